@@ -134,7 +134,7 @@ describe('in the sources,', () => {
 
   it('the ledger of diff shares no reading of tasks with the comparison', () => {
     const allowed =
-      /^(?:base|formats|ansible\/files)\/|^analysis\/(?:playbooks\/(?:model|nodes|project-files|scopes)|questions\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^diff\/(?:model\/(?:boolean-options|both|comparison|evidence|model|reasons|settings-text)|plays\/changed-files)\.js$/;
+      /^(?:base|formats|ansible\/files)\/|^analysis\/(?:playbooks\/(?:model|nodes|project-files|scopes)|search\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^diff\/(?:model\/(?:boolean-options|both|comparison|evidence|model|reasons|settings-text)|plays\/changed-files)\.js$/;
     const targets = listTargets('diff/ledger/');
     expect(targets).to.include('diff/model/evidence.js');
     expect(targets.filter((to) => !allowed.test(to))).to.deep.equal([]);
@@ -162,10 +162,11 @@ describe('in the sources,', () => {
       .filter((folder) => !folder.startsWith('analysis/plays'));
     expect(new Set(importers)).to.deep.equal(
       new Set([
-        'analysis/questions/plays',
-        'analysis/questions/host-files',
-        'analysis/questions/catalog',
-        'analysis/questions/catalog/faults',
+        'analysis/traces',
+        'analysis/host-files',
+        'analysis/catalog',
+        'analysis/catalog/faults',
+        'analysis/names',
       ]),
     );
   });
@@ -188,13 +189,13 @@ describe('in the sources,', () => {
           /^(?:import|export) (?:type )?\*.*'\./m.test(code(file)),
       ),
     ).to.deep.equal([]);
-    expect([...forbidden]).to.include('analysis/questions/plays/steps.ts PlayRun');
+    expect([...forbidden]).to.include('analysis/traces/steps.ts PlayRun');
   });
 
   it('the types of an answer import nothing from the interpreter or its questions', () => {
-    const sources = namedImportsOf('analysis/questions/answers/model.ts').map(({ to }) => to);
+    const sources = namedImportsOf('analysis/answer-model/model.ts').map(({ to }) => to);
     expect(sources).to.include('ansible/layers/fold.ts');
-    expect(sources.filter((to) => /^analysis\/(?:plays|questions)\//.test(to))).to.deep.equal([]);
+    expect(sources.filter((to) => /^analysis\/(?:plays|traces)\//.test(to))).to.deep.equal([]);
   });
 
   it('there are no import cycles, not even between types', () => {
@@ -331,5 +332,5 @@ function listAliases(names: readonly string[]): ReadonlySet<string> {
 function isInternalOfPlays(path: string, name: string): boolean {
   const openers =
     /^(?:PlaybookOptions|Plays|viewAsNamed|open(?:Plays|NamedPlays|ProjectOf|ExplainedProject))$/;
-  return path.startsWith('analysis/questions/plays/') && !openers.test(name);
+  return path.startsWith('analysis/traces/') && !openers.test(name);
 }

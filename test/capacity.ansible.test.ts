@@ -1,7 +1,7 @@
 /** An ordinary inventory that would not fit into the heap is refused before Ansible reads it. */
 import { expect } from 'chai';
 import { exampleVersions, temporaryFolder } from './support/ansible.js';
-import { lines, runWithHeap } from './support/large-inventories.js';
+import { lines, runWithHeap } from './support/inventory/large-inventories.js';
 import { writeFiles } from './support/repository.js';
 
 const [ansible] = await exampleVersions();

@@ -8,7 +8,7 @@ import {
   shapes,
   withValues,
   type Files,
-} from './support/large-inventories.js';
+} from './support/inventory/large-inventories.js';
 import { writeFiles } from './support/repository.js';
 import { temporaryFolder } from './support/temporary-folder.js';
 

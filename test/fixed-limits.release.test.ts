@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { runCommandLine, type CommandOutput } from './support/command-line.js';
 import { importServers } from './support/import.js';
-import { lines, type Files } from './support/large-inventories.js';
+import { lines, type Files } from './support/inventory/large-inventories.js';
 import { testRepository, writeFiles } from './support/repository.js';
 import { temporaryFolder } from './support/temporary-folder.js';
 

@@ -16,7 +16,7 @@ import { layersOf } from '../src/ansible/layers/host-layers.js';
 import { showJson } from '../src/query/show/show.js';
 import { parsePath } from '../src/base/text/path-text.js';
 import { resolvePath, validatePath } from '../src/inventory/pipeline.js';
-import { reviewOf, sideOf } from './support/diff-sides.js';
+import { reviewOf, sideOf } from './support/diff/diff-sides.js';
 import {
   expectGolden,
   fixtureFolder,

@@ -2,7 +2,7 @@
 import { rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { lines, runWithHeap, type Files } from './support/large-inventories.js';
+import { lines, runWithHeap, type Files } from './support/inventory/large-inventories.js';
 import { writeFiles } from './support/repository.js';
 import { temporaryFolder } from './support/temporary-folder.js';
 

@@ -16,7 +16,7 @@ import {
   type Command,
   type Step,
 } from './support/pages/steps.js';
-import { startS3, type S3Service } from './support/s3.js';
+import { startS3, type S3Service } from './support/inventory/s3.js';
 
 /** `docs/codes.md` is generated from the catalogue, whose examples have their own test. */
 const pages = [

@@ -13,7 +13,7 @@ import { renderText } from '../src/base/diagnostics/render-text.js';
 import { validatePath } from '../src/inventory/pipeline.js';
 import { projectRoot, temporaryFolder, tool } from './support/ansible.js';
 import { expectGolden, fixtureFolder, systemIn } from './support/golden.js';
-import { terminalPicture } from './support/terminal-picture.js';
+import { terminalPicture } from './support/query/terminal-picture.js';
 
 const example = join(projectRoot, 'examples/environments');
 const images = join(projectRoot, 'docs/images');

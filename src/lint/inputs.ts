@@ -1,6 +1,6 @@
 /** What a lint rule can need. A run has those that its caller has: the editor, for example, only `typed`. */
-import type { UnreadSource } from '../analysis/questions/names/unseen-setters.js';
-import type { FileUse } from '../analysis/file-use/file-use.js';
+import type { UnreadSource } from '../analysis/names/unseen-setters.js';
+import type { FileUse } from '../analysis/vars-use/file-use.js';
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
 import type { Project } from '../analysis/playbooks/model.js';
 import type { VarsFolder } from '../inventory/vars-files/vars-folder.js';

@@ -1,6 +1,6 @@
 /** Gives the rules the files and hosts of a project, in the same way for both kinds of inventory. */
-import type { FileUse } from '../analysis/file-use/file-use.js';
-import { isNotForAnsible } from '../analysis/file-use/project-text.js';
+import type { FileUse } from '../analysis/vars-use/file-use.js';
+import { isNotForAnsible } from '../analysis/vars-use/project-text.js';
 import type { Files } from '../ansible/files/files.js';
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
 import type { Project } from '../analysis/playbooks/model.js';

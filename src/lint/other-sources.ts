@@ -3,7 +3,7 @@
  * those too. Whatever is wrong with them is a warning, and a missing Ansible is a note.
  * Loads late: most typed inventories are the only source.
  */
-import type { OpenOptions } from '../analysis/questions/analysis.js';
+import type { OpenOptions } from '../analysis/analysis.js';
 import { findAnsible } from '../ansible/ask/start-driver.js';
 import type { Environment } from '../ansible/environments/environment.js';
 import type { Files } from '../ansible/files/files.js';

@@ -8,7 +8,7 @@
  */
 import { resolve } from 'node:path';
 import { findOtherSources } from '../ansible/environments/configured-sources.js';
-import { readSourceNames } from '../analysis/file-use/source-names.js';
+import { readSourceNames } from '../analysis/vars-use/source-names.js';
 import type { Files } from '../ansible/files/files.js';
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
 import { once } from '../base/data/memo.js';
@@ -16,7 +16,7 @@ import type { Source } from '../base/source/source.js';
 import { someNames } from '../base/text/some-names.js';
 import { constructedGroup } from '../inventory/model/safe-name.js';
 import type { LoadedInventory } from '../inventory/pipeline.js';
-import type { UnreadSource } from '../analysis/questions/names/unseen-setters.js';
+import type { UnreadSource } from '../analysis/names/unseen-setters.js';
 import type { LintedHosts } from './inputs.js';
 
 export function describeUnread({

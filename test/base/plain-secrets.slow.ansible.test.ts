@@ -7,7 +7,7 @@ import { temporaryFolder } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
 import { importServers } from '../support/import.js';
 import { testRepository, writeFiles, type Files } from '../support/repository.js';
-import { sourceOf } from '../support/syntax.js';
+import { sourceOf } from '../support/formats/syntax.js';
 
 const [oldest] = await importServers(1);
 const marker = /s3cr|73519|30289/;

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { findingsIn } from '../support/doctor.js';
+import { findingsIn } from '../support/tools/doctor.js';
 import { runIn, writeFolder } from '../support/plugin.js';
 
 const play = '- hosts: all\n  tasks: []\n';

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { hoverAt } from '../../src/lsp/navigate/hover.js';
 import { runCommandLine } from '../support/command-line.js';
-import { edit } from '../support/editing.js';
+import { edit } from '../support/editor/editing.js';
 import { memorySystem } from '../support/memory-system.js';
 import { everything, loadInventory, renderText, resolveHosts } from '../../src/index.js';
 

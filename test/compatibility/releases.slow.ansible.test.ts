@@ -18,7 +18,7 @@ import { expect } from 'chai';
 import { run } from '../../scripts/tools/ansible-core.mjs';
 import { ansibleVersions, projectRoot, temporaryFolder, tool } from '../support/ansible.js';
 import { withCollection } from '../support/plugin.js';
-import { edit } from '../support/services.js';
+import { edit } from '../support/services/services.js';
 import { listPublicNames, runCheckout } from './public-names.js';
 
 const releases = join(projectRoot, 'test/fixtures/releases');

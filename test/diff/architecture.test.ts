@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect } from 'chai';
-import { readLiterals } from '../support/sentences.js';
+import { readLiterals } from '../support/diff/sentences.js';
 import { code, namedImportsOf, root, sourcesIn } from '../support/source-text.js';
 
 const files = sourcesIn(join(root, 'diff')).map((file) => relative(root, file));

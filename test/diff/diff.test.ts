@@ -2,8 +2,8 @@
 import { expect } from 'chai';
 import { maxMarkdownLength, renderMarkdown } from '../../src/diff/output/render-markdown.js';
 import { runCommandLine, type CommandOutput } from '../support/command-line.js';
-import { withoutSides } from '../support/diff-edits.js';
-import { reviewOf, diffOf, linesOf } from '../support/diff-sides.js';
+import { withoutSides } from '../support/diff/diff-edits.js';
+import { reviewOf, diffOf, linesOf } from '../support/diff/diff-sides.js';
 import { memorySystem, type MemoryEntry } from '../support/memory-system.js';
 import { composePage } from '../../src/diff/output/compose-page.js';
 

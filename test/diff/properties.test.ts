@@ -12,7 +12,7 @@ import { safeName } from '../../src/inventory/model/safe-name.js';
 import type { Resolution } from '../../src/inventory/pipeline.js';
 import { pathText } from '../../src/base/text/path-text.js';
 import { draft, draftText, type Draft } from '../support/arbitrary-inventories.js';
-import { resolutionOf, sideOf } from '../support/diff-sides.js';
+import { resolutionOf, sideOf } from '../support/diff/diff-sides.js';
 
 interface Listed {
   readonly _meta: {

@@ -21,7 +21,7 @@ import {
   temporaryFolder,
   toolPath,
 } from '../support/ansible.js';
-import { edit, write } from '../support/services.js';
+import { edit, write } from '../support/services/services.js';
 
 /** A secret from the example's encrypted file. */
 const token = 'not-to-be-seen-7f3a';

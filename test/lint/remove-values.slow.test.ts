@@ -7,7 +7,7 @@ import { isSameWithout } from '../../src/lint/merge-without.js';
 import { removerFrom } from '../../src/lint/remove-values.js';
 import type { Rank } from '../../src/lint/trace-values.js';
 import type { Entry, Node } from '../../src/formats/yaml/node.js';
-import { compatibleNodes, markedNode } from '../support/arbitrary-nodes.js';
+import { compatibleNodes, markedNode } from '../support/inventory/arbitrary-nodes.js';
 
 const entryOf = (value: Node): Entry => ({
   source: { path: '/inventory.yaml', name: 'inventory.yaml', text: '' },

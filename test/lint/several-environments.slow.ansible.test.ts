@@ -5,7 +5,7 @@ import { lintRules } from '../../src/lint/records/all-records.js';
 import { runCommandLine } from '../support/command-line.js';
 import { importServers } from '../support/import.js';
 import { testRepository, type Files } from '../support/repository.js';
-import { below, setting } from '../support/review-project.js';
+import { below, setting } from '../support/diff/review-project.js';
 
 const [server] = await importServers(1);
 

@@ -1,7 +1,7 @@
 /** Code actions over the protocol. Every fix must give a valid inventory and keep the line ends of its file. */
 import { expect } from 'chai';
 import type { CodeAction } from 'vscode-languageserver-protocol';
-import { errorsIn, useEditors, type Files } from '../support/protocol-editor.js';
+import { errorsIn, useEditors, type Files } from '../support/editor/protocol-editor.js';
 
 const range = { start: { line: 0, character: 0 }, end: { line: 99, character: 0 } };
 const network = 'types:\n  VpcId: {type: string}\nhosts: []\n';

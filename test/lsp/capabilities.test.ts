@@ -16,8 +16,8 @@ import {
   type SymbolInformation,
 } from 'vscode-languageserver/node';
 import { toMarkup } from '../../src/lsp/protocol/markup.js';
-import { usualCapabilities } from '../support/client-capabilities.js';
-import { ProtocolEditor, uriOf, useEditors } from '../support/protocol-editor.js';
+import { usualCapabilities } from '../support/editor/client-capabilities.js';
+import { ProtocolEditor, uriOf, useEditors } from '../support/editor/protocol-editor.js';
 
 const tags = 'tags:\n  web: {description: the `web` tier}\n';
 const withTypo = { 'inventory.yaml': `${tags}hosts: [{name: web1, tags: [w|>be]}]\n` };

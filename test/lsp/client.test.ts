@@ -11,8 +11,8 @@ import type {
   ShowDocumentParams,
   SymbolInformation,
 } from 'vscode-languageserver-protocol';
-import { files } from '../support/editor-fleet.js';
-import { uriOf, useEditors, type ProtocolEditor } from '../support/protocol-editor.js';
+import { files } from '../support/editor/editor-fleet.js';
+import { uriOf, useEditors, type ProtocolEditor } from '../support/editor/protocol-editor.js';
 
 const commands = ['inventoryScript.showHosts', 'inventoryScript.showReferences'];
 

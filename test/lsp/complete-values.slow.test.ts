@@ -7,7 +7,7 @@ import {
   useEditors,
   type EditorOptions,
   type Files,
-} from '../support/protocol-editor.js';
+} from '../support/editor/protocol-editor.js';
 
 const neighbours = {
   'network/inventory.yaml': `types:

@@ -3,8 +3,8 @@ import { expect } from 'chai';
 import { complete } from '../../src/lsp/complete/complete.js';
 import { hoverAt } from '../../src/lsp/navigate/hover.js';
 import { hintsIn } from '../../src/lsp/navigate/outline.js';
-import { edit, type Editing } from '../support/editing.js';
-import { files, editing } from '../support/editor-fleet.js';
+import { edit, type Editing } from '../support/editor/editing.js';
+import { files, editing } from '../support/editor/editor-fleet.js';
 import { hostsLens } from '../../src/lsp/navigate/lenses.js';
 
 function labels({ system, session, located, text, offset }: Editing): string[] {

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { complete } from '../../src/lsp/complete/complete.js';
 import { hoverAt } from '../../src/lsp/navigate/hover.js';
 import { rename, renameableAt } from '../../src/lsp/actions/rename.js';
-import { edit } from '../support/editing.js';
+import { edit } from '../support/editor/editing.js';
 
 const hosts = 'hosts: [{name: h, tags: [web]}, {name: own, tags: [web], vars: {size: large}}]\n';
 const declared = 'variables: {size: {type: {enum: [small, large]}}}\n';

@@ -7,8 +7,8 @@ import { findEmacs } from '../../scripts/tools/emacs.mjs';
 import { findNeovim, findRecentNeovim, type Neovim } from '../../scripts/tools/neovim.mjs';
 import { defaultSettings } from '../../src/lsp/session/settings.js';
 import { ansibleVersions, projectRoot, temporaryFolder, tool } from '../support/ansible.js';
-import { files } from '../support/editor-fleet.js';
-import { useEditors } from '../support/protocol-editor.js';
+import { files } from '../support/editor/editor-fleet.js';
+import { useEditors } from '../support/editor/protocol-editor.js';
 
 const page = ['docs/guides/editors.md', 'docs/editors.md']
   .map((path) => readFileSync(join(projectRoot, path), 'utf8'))

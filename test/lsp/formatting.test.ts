@@ -1,7 +1,7 @@
 /** Formatting over the protocol. */
 import { expect } from 'chai';
 import type { TextEdit } from 'vscode-languageserver/node';
-import { uriOf, useEditors } from '../support/protocol-editor.js';
+import { uriOf, useEditors } from '../support/editor/protocol-editor.js';
 
 describe('formatting in an editor', () => {
   const startEditor = useEditors();

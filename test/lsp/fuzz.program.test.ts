@@ -12,7 +12,7 @@ import {
 import { createSession } from '../../src/lsp/session/session.js';
 import { nodeSystem } from '../../src/base/platform/system.js';
 import { temporaryFolder } from '../support/ansible.js';
-import { startClient, type LanguageClient } from '../support/language-client.js';
+import { startClient, type LanguageClient } from '../support/editor/language-client.js';
 
 const files = {
   'inventory.yaml':

@@ -4,7 +4,7 @@ import { complete } from '../../src/lsp/complete/complete.js';
 import { hoverAt } from '../../src/lsp/navigate/hover.js';
 import { definitionsAt, mentionAt, mentionsOf } from '../../src/lsp/navigate/navigate.js';
 import { toDiagnostic } from '../../src/lsp/protocol/convert.js';
-import { edit, places } from '../support/editing.js';
+import { edit, places } from '../support/editor/editing.js';
 
 const declarations = `types:
   Role: {enum: [web, db]}

@@ -1,7 +1,7 @@
 /** The hover of a reference names the state that its value comes from. */
 import { expect } from 'chai';
 import { hoverAt } from '../../src/lsp/navigate/hover.js';
-import { edit } from '../support/editing.js';
+import { edit } from '../support/editor/editing.js';
 
 describe('the hover of a reference', () => {
   it('shows the serial, time and user of the state, and follows re-exports', () => {

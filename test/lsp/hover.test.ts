@@ -1,8 +1,8 @@
 /** The hover text at a cursor (`|>`). */
 import { expect } from 'chai';
 import { hoverAt } from '../../src/lsp/navigate/hover.js';
-import { files, editing } from '../support/editor-fleet.js';
-import { edit } from '../support/editing.js';
+import { files, editing } from '../support/editor/editor-fleet.js';
+import { edit } from '../support/editor/editing.js';
 
 /** [file, old text, new text, expected hover] */
 const hovers: readonly (readonly [keyof typeof files, string, string, RegExp])[] = [

@@ -1,7 +1,7 @@
 /** The message of an exception may quote a secret, so it must not reach the editor. */
 import { expect } from 'chai';
 import type { LogMessageParams } from 'vscode-languageserver/node';
-import { uriOf, useEditors } from '../support/protocol-editor.js';
+import { uriOf, useEditors } from '../support/editor/protocol-editor.js';
 
 describe('an exception in the language server', () => {
   const start = useEditors();

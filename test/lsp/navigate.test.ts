@@ -2,8 +2,8 @@
 import { expect } from 'chai';
 import { definitionsAt, mentionAt, mentionsOf } from '../../src/lsp/navigate/navigate.js';
 import { rename } from '../../src/lsp/actions/rename.js';
-import { edit, places } from '../support/editing.js';
-import { base, files, editing } from '../support/editor-fleet.js';
+import { edit, places } from '../support/editor/editing.js';
+import { base, files, editing } from '../support/editor/editor-fleet.js';
 
 /** [file, old text, new text, locations of the definition] */
 const definitions: readonly (readonly [keyof typeof files, string, string, readonly string[]])[] = [

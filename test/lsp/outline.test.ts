@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { linksIn } from '../../src/lsp/navigate/navigate.js';
 import { hintsIn, outlineOf } from '../../src/lsp/navigate/outline.js';
-import { editing } from '../support/editor-fleet.js';
+import { editing } from '../support/editor/editor-fleet.js';
 import { hostsLens, lensesIn } from '../../src/lsp/navigate/lenses.js';
 
 describe('the editor', () => {

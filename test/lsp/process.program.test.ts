@@ -14,7 +14,7 @@ import type {
   WorkspaceEdit,
 } from 'vscode-languageserver-protocol';
 import { temporaryFolder } from '../support/ansible.js';
-import { startClient } from '../support/language-client.js';
+import { startClient } from '../support/editor/language-client.js';
 import { runTool } from '../support/tool.js';
 
 const network = 'exports:\n  vpc_id: {type: string}\n  port: {value: 443}\nhosts: []\n';

@@ -1,7 +1,7 @@
 /** Which files the server treats as inventories, and where it looks for them. */
 import { expect } from 'chai';
 import type { WorkspaceEdit } from 'vscode-languageserver-protocol';
-import { uriOf, useEditors, type Files } from '../support/protocol-editor.js';
+import { uriOf, useEditors, type Files } from '../support/editor/protocol-editor.js';
 
 /** The first file is open. */
 const foreignFiles: Readonly<Record<string, Files>> = {

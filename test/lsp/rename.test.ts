@@ -1,7 +1,7 @@
 /** A rename changes nothing but the name, or is refused with the reason. */
 import { expect } from 'chai';
 import { rename, renameableAt } from '../../src/lsp/actions/rename.js';
-import { edit } from '../support/editing.js';
+import { edit } from '../support/editor/editing.js';
 
 const host = 'hosts: [{name: h, tags: [web]}]\n';
 const tag = `tags: {w|>eb: {}}\n${host}`;

@@ -5,7 +5,7 @@ import { rename, renameableAt } from '../../src/lsp/actions/rename.js';
 import { complete } from '../../src/lsp/complete/complete.js';
 import { hoverAt } from '../../src/lsp/navigate/hover.js';
 import { definitionsAt, mentionsOf } from '../../src/lsp/navigate/navigate.js';
-import { edit, places } from '../support/editing.js';
+import { edit, places } from '../support/editor/editing.js';
 
 const common = `tags:
   web: {order: 10, description: The front ends, vars: {workers: 4}}

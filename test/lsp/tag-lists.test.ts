@@ -4,7 +4,7 @@ import { rename, renameableAt } from '../../src/lsp/actions/rename.js';
 import { complete } from '../../src/lsp/complete/complete.js';
 import { hoverAt } from '../../src/lsp/navigate/hover.js';
 import { definitionsAt } from '../../src/lsp/navigate/navigate.js';
-import { edit, places } from '../support/editing.js';
+import { edit, places } from '../support/editor/editing.js';
 
 const common = 'tags:\n  queue: {order: 10, description: The brokers}\n';
 

@@ -4,7 +4,7 @@ import { rename, renameableAt } from '../../src/lsp/actions/rename.js';
 import { complete } from '../../src/lsp/complete/complete.js';
 import { hoverAt } from '../../src/lsp/navigate/hover.js';
 import { definitionsAt, mentionAt, mentionsOf } from '../../src/lsp/navigate/navigate.js';
-import { edit, places } from '../support/editing.js';
+import { edit, places } from '../support/editor/editing.js';
 
 function open(tag: string) {
   const hosts = 'hosts:\n  - {name: app1, tags: [web]}\n  - {name: db1, tags: [eu]}\n';

@@ -10,7 +10,7 @@ import type {
   SemanticTokens,
   WorkspaceEdit,
 } from 'vscode-languageserver-protocol';
-import { errorsIn, useEditors, type Files } from '../support/protocol-editor.js';
+import { errorsIn, useEditors, type Files } from '../support/editor/protocol-editor.js';
 
 /** In each case, exactly the names in «» refer to the same symbol. */
 const sameNames: Readonly<Record<string, Files>> = {

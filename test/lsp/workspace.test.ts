@@ -9,7 +9,7 @@ import { rename } from '../../src/lsp/actions/rename.js';
 import { createPaths } from '../../src/lsp/protocol/paths.js';
 import { createSession, type Session } from '../../src/lsp/session/session.js';
 import { memorySystem } from '../support/memory-system.js';
-import { places } from '../support/editing.js';
+import { places } from '../support/editor/editing.js';
 import { hostsLens } from '../../src/lsp/navigate/lenses.js';
 
 const common = 'tags:\n  home: {order: 1, vars: {a: 1}}\n';

@@ -3,12 +3,12 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { ansibleVersions } from '../support/ansible.js';
-import { expand, inputValues, prepareGitlabJob, textOf } from '../support/ci-jobs.js';
-import type { Values } from '../support/ci-jobs.js';
-import { createJobRunner } from '../support/job-runner.js';
+import { expand, inputValues, prepareGitlabJob, textOf } from '../support/ci/ci-jobs.js';
+import type { Values } from '../support/ci/ci-jobs.js';
+import { createJobRunner } from '../support/ci/job-runner.js';
 import { testRepository, writeFiles, type TestRepository } from '../support/repository.js';
-import { startReviewServer, type ReviewServer } from '../support/review-server.js';
-import { isSarif } from '../support/sarif.js';
+import { startReviewServer, type ReviewServer } from '../support/ci/review-server.js';
+import { isSarif } from '../support/ci/sarif.js';
 
 describe('without hosts in Git,', function () {
   this.timeout(120_000);

@@ -6,13 +6,13 @@ import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { ansibleVersions, projectRoot, temporaryFolder } from '../support/ansible.js';
-import { documentsOf, expand, inputValues, prepareGitlabJob, textOf } from '../support/ci-jobs.js';
-import type { Inputs, Step, Values } from '../support/ci-jobs.js';
+import { documentsOf, expand, inputValues, prepareGitlabJob, textOf } from '../support/ci/ci-jobs.js';
+import type { Inputs, Step, Values } from '../support/ci/ci-jobs.js';
 import { runCommandLine } from '../support/command-line.js';
-import { createJobRunner } from '../support/job-runner.js';
+import { createJobRunner } from '../support/ci/job-runner.js';
 import { testRepository, writeFiles, type TestRepository } from '../support/repository.js';
-import { startReviewServer, type ReviewServer } from '../support/review-server.js';
-import { isSarif } from '../support/sarif.js';
+import { startReviewServer, type ReviewServer } from '../support/ci/review-server.js';
+import { isSarif } from '../support/ci/sarif.js';
 
 describe('in the CI of examples/company,', function () {
   this.timeout(120_000);

@@ -1,11 +1,11 @@
 /** The input `fail-on` of both CI jobs. */
 import { expect } from 'chai';
 import { ansibleVersions } from '../support/ansible.js';
-import { expand, inputValues, prepareGitlabJob } from '../support/ci-jobs.js';
-import type { JobResult, Values } from '../support/ci-jobs.js';
-import { createJobRunner } from '../support/job-runner.js';
+import { expand, inputValues, prepareGitlabJob } from '../support/ci/ci-jobs.js';
+import type { JobResult, Values } from '../support/ci/ci-jobs.js';
+import { createJobRunner } from '../support/ci/job-runner.js';
 import { testRepository, type Files, type TestRepository } from '../support/repository.js';
-import { startReviewServer, type ReviewServer } from '../support/review-server.js';
+import { startReviewServer, type ReviewServer } from '../support/ci/review-server.js';
 
 describe('a CI job with `fail-on`', function () {
   this.timeout(180_000);

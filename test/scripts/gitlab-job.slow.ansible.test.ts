@@ -2,11 +2,11 @@
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { ansibleVersions } from '../support/ansible.js';
-import { expand, inputValues, prepareGitlabJob, textOf } from '../support/ci-jobs.js';
-import type { JobResult, Values } from '../support/ci-jobs.js';
-import { createJobRunner } from '../support/job-runner.js';
+import { expand, inputValues, prepareGitlabJob, textOf } from '../support/ci/ci-jobs.js';
+import type { JobResult, Values } from '../support/ci/ci-jobs.js';
+import { createJobRunner } from '../support/ci/job-runner.js';
 import { testRepository, type TestRepository } from '../support/repository.js';
-import type { ReviewServer } from '../support/review-server.js';
+import type { ReviewServer } from '../support/ci/review-server.js';
 
 describe('the GitLab job, in a clone with umask 0000,', function () {
   this.timeout(120_000);

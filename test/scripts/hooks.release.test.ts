@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { findPreCommit } from '../../scripts/tools/python-tools.mjs';
-import { freshCheckout, paste, removeLargeFolders } from '../support/installation.js';
+import { freshCheckout, paste, removeLargeFolders } from '../support/ci/installation.js';
 import { testedBlock } from '../support/pages/tested-blocks.js';
 import { testRepository } from '../support/repository.js';
 

@@ -3,11 +3,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { ansibleVersions } from '../support/ansible.js';
-import { expand, inputValues, prepareGitlabJob } from '../support/ci-jobs.js';
-import type { JobResult, Values } from '../support/ci-jobs.js';
-import { createJobRunner } from '../support/job-runner.js';
+import { expand, inputValues, prepareGitlabJob } from '../support/ci/ci-jobs.js';
+import type { JobResult, Values } from '../support/ci/ci-jobs.js';
+import { createJobRunner } from '../support/ci/job-runner.js';
 import { testRepository, writeFiles, type TestRepository } from '../support/repository.js';
-import { startReviewServer, type ReviewServer } from '../support/review-server.js';
+import { startReviewServer, type ReviewServer } from '../support/ci/review-server.js';
 
 describe('a CI job with `requirements`', function () {
   this.timeout(180_000);

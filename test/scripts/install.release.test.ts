@@ -7,7 +7,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { findWheelTools } from '../../scripts/tools/python-tools.mjs';
 import { exampleVersions, quietly, temporaryFolder } from '../support/ansible.js';
-import { freshCheckout, paste, removeLargeFolders } from '../support/installation.js';
+import { freshCheckout, paste, removeLargeFolders } from '../support/ci/installation.js';
 import { testedBlock } from '../support/pages/tested-blocks.js';
 import { writeFolder } from '../support/plugin.js';
 

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect } from 'chai';
 import { projectRoot } from '../support/ansible.js';
-import { documentsOf } from '../support/ci-jobs.js';
+import { documentsOf } from '../support/ci/ci-jobs.js';
 
 function runRelease(...words: string[]) {
   const args = ['scripts/test.mjs', '--release', ...words];

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { expect } from 'chai';
 import { projectRoot } from '../support/ansible.js';
 import { createCertificate, startProxy } from '../support/loopback-tls.js';
-import { startReviewServer, type ReviewServer } from '../support/review-server.js';
+import { startReviewServer, type ReviewServer } from '../support/ci/review-server.js';
 
 interface Script {
   readonly reviewOf: (env: object) => object;

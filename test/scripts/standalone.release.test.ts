@@ -20,7 +20,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { findEmulator, findRpm } from '../../scripts/tools/package-tools.mjs';
 import { version } from '../../src/base/platform/version.js';
 import { ansibleVersions, projectRoot, temporaryFolder, toolPath } from '../support/ansible.js';
-import { startClient } from '../support/language-client.js';
+import { startClient } from '../support/editor/language-client.js';
 import { writeInventory } from '../support/tool.js';
 
 const script = join(projectRoot, 'scripts/release/package.mjs');

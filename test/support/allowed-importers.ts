@@ -58,7 +58,7 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:crypto': [
     'inventory/state/s3/objects.ts',
     'inventory/host-sources/source-digest.ts',
-    'analysis/questions/host-files/digests.ts',
+    'analysis/host-files/digests.ts',
     'ansible/cache',
     'diff/ledger/account-for-edits.ts',
     'base/platform/system.ts',

@@ -1,6 +1,6 @@
 /** Random projects with `group_vars` and `host_vars` beside the inventory, beside a second source and beside the playbook. */
 import fc from 'fast-check';
-import { acceptLosses } from './accept-losses.js';
+import { acceptLosses } from './tools/accept-losses.js';
 import { varyNotation } from './vary-notation.js';
 
 export const hostNames = ['h1', 'h2.example.org', 'h3', 'h4'];

@@ -1,7 +1,7 @@
 /** Projects whose services run roles on local hosts. Their tasks only print events, or write below the project. */
 import { join } from 'node:path';
 import type { Ansible, RunResult } from './ansible.js';
-import { installCollection, write, writeProject } from './services.js';
+import { installCollection, write, writeProject } from './services/services.js';
 
 export const deploy = 'inventory_script.core.deploy';
 export const ownPlay = 'own.yml';

@@ -13,7 +13,7 @@ import {
   withoutParent,
   withoutSides,
   type DiffEdit,
-} from './diff-edits.js';
+} from './diff/diff-edits.js';
 import { fixtureFolder } from './golden.js';
 import { memorySystem } from './memory-system.js';
 

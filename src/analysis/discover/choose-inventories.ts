@@ -1,5 +1,5 @@
 /** Turns files, folders and a list of changed files into the inventories that a command works on. */
-import type { Analysis } from '../questions/analysis.js';
+import type { Analysis } from '../analysis.js';
 import type { Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';

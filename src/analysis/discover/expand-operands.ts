@@ -1,6 +1,6 @@
 /** Finds the inventories that the files and folders of a command line stand for. */
 import { resolve } from 'node:path';
-import type { Analysis } from '../questions/analysis.js';
+import type { Analysis } from '../analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { listUnignored } from '../../ansible/environments/search-folders.js';
 import type { Files } from '../../ansible/files/files.js';

@@ -4,7 +4,7 @@
  * Loads late: only the action asks.
  */
 import { isAbsolute } from 'node:path';
-import { openAnalysis } from '../questions/analysis.js';
+import { openAnalysis } from '../analysis.js';
 import { findSourceFiles } from '../../ansible/ask/source-files.js';
 import { defaultIgnoredNames, listSourceFiles } from '../../ansible/environments/source-folders.js';
 import { findFormat } from '../../ansible/environments/source-format.js';

@@ -1,6 +1,6 @@
 /** The files and folders through which the playbooks of a project change what its hosts get. */
 import { basename, dirname, join } from 'node:path';
-import { isPlaybook, maxQuickFiles, mayBeReached } from '../questions/may-be-reached.js';
+import { isPlaybook, maxQuickFiles, mayBeReached } from '../file-users/may-be-reached.js';
 import { findRoot } from '../playbooks/find-playbooks.js';
 import { isSkippedFolder, outlineProject } from '../playbooks/project-walk.js';
 import { listLoadedFiles } from '../playbooks/loaded-files.js';

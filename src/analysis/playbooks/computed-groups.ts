@@ -10,7 +10,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import { scanJinja, type JinjaForm, type JinjaToken } from '../../formats/jinja/scan-jinja.js';
-import { patternOfArgument, textOf } from '../templates/lookup-reads.js';
+import { patternOfArgument, textOf } from '../jinja/lookup-reads.js';
 import { listProjectFiles } from './all-files.js';
 import { itemsOf, stringsIn } from './fields.js';
 import { listInventoryExpressions, visitCodeOfFile } from './file-reads.js';
@@ -22,7 +22,7 @@ import {
   type Tokens,
 } from './group-operands.js';
 import type { Project } from './model.js';
-import { isTemplated, replaceTemplates, wildcard, type NamePattern } from './name-pattern.js';
+import { isTemplated, replaceTemplates, wildcard, type NamePattern } from '../jinja/name-pattern.js';
 import { listFilesOfPlays } from './reads.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';

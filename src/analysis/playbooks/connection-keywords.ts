@@ -10,7 +10,7 @@ import { findEntry, type Entry, type MapNode, type Node } from '../../formats/ya
 import { shortConnectionName } from '../../inventory/model/connection.js';
 import { flagOf, mapsOf, textOf } from './fields.js';
 import type { Play, Project } from './model.js';
-import { isTemplated } from './name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { listDistinctScopes, taskLister } from './scope-files.js';
 
 export const keywordOfVariable: ReadonlyMap<string, string> = new Map([

@@ -10,7 +10,7 @@ import { findEntry, type Entry, type MapNode, type Node } from '../../formats/ya
 import { walkNodes } from '../../formats/yaml/walk.js';
 import type { PlayVarsKind, VarsKind } from '../../inventory/resolve/layer.js';
 import { itemsOf, mapsOf, textOf } from './fields.js';
-import { fitsPattern, hasFixedText, isTemplated, toPattern } from './name-pattern.js';
+import { fitsPattern, hasFixedText, isTemplated, toPattern } from '../jinja/name-pattern.js';
 import { listParameters, nameOfRoleEntry } from './roles.js';
 import { listAssigned, listRegistered, readTasks, taskSections, type Task } from './tasks.js';
 

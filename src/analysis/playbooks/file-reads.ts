@@ -16,9 +16,9 @@ import {
   listLookupReads,
   patternsOfExpression,
   type LookupRead,
-} from '../templates/lookup-reads.js';
+} from '../jinja/lookup-reads.js';
 import { itemsOf } from './fields.js';
-import { fitsPattern, hasFixedText, toPattern, type NamePattern } from './name-pattern.js';
+import { fitsPattern, hasFixedText, toPattern, type NamePattern } from '../jinja/name-pattern.js';
 
 /** A place that reads a variable, or may do so. */
 export interface Use {

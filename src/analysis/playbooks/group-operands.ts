@@ -11,8 +11,8 @@ import {
   patternsOfExpression,
   split,
   textOf,
-} from '../templates/lookup-reads.js';
-import type { NamePattern } from './name-pattern.js';
+} from '../jinja/lookup-reads.js';
+import type { NamePattern } from '../jinja/name-pattern.js';
 
 export type Tokens = readonly JinjaToken[];
 

@@ -6,7 +6,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { itemsOf, stringsIn, textOf } from './fields.js';
 import type { Place } from './locate-files.js';
 import type { Play, Project, TaskScope, RoleUse } from './model.js';
-import { isTemplated, mayBe } from './name-pattern.js';
+import { isTemplated, mayBe } from '../jinja/name-pattern.js';
 import { listPart, findRoleFiles } from './roles.js';
 import { keyOfFiles } from './scope-files.js';
 import { linksOf, contentsOf, isTaskFile, locateTasks } from './scopes.js';

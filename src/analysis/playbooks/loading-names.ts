@@ -7,7 +7,7 @@ import { listExtraVars } from '../../ansible/vars-files/extra-vars.js';
 import { itemsOf, mapsOf, stringsIn } from './fields.js';
 import { locate } from './locate-files.js';
 import type { Play, PlaybookFolder, Project } from './model.js';
-import { isTemplated, replaceTemplates } from './name-pattern.js';
+import { isTemplated, replaceTemplates } from '../jinja/name-pattern.js';
 import { textAt, undecidedAt } from './nodes.js';
 import type { ProjectFiles } from './project-files.js';
 import { resolveOne } from './resolve-name.js';

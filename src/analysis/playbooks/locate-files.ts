@@ -6,7 +6,7 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
 import { stringsIn } from './fields.js';
 import type { PlaybookFolder, Project, Role, RoleUse } from './model.js';
-import { fitsPattern, isTemplated, replaceTemplates, wildcard } from './name-pattern.js';
+import { fitsPattern, isTemplated, replaceTemplates, wildcard } from '../jinja/name-pattern.js';
 import { inputsOf, type Task } from './tasks.js';
 import type { Gap, ProjectFiles } from './project-files.js';
 import type { ResolvedName } from './resolve-name.js';

@@ -8,7 +8,7 @@ import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
 import { itemsOf } from './fields.js';
 import { visitCodeOfFile } from './file-reads.js';
 import type { Play, Project } from './model.js';
-import { isTemplated } from './name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { listFilesOfPlays } from './reads.js';
 import { isTemplateFile } from '../../ansible/files/path-kind.js';
 

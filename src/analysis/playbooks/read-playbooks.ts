@@ -11,7 +11,7 @@ import { findCollectionAround, findCollectionPlaybook } from './collections.js';
 import { mapsOf, textOf } from './fields.js';
 import { resolveOnLoading } from './loading-names.js';
 import type { Play, Playbook, PlaybookFolder, RunCollections } from './model.js';
-import { isTemplated } from './name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { noteWrongKind, type ProjectFiles } from './project-files.js';
 import { taskSections } from './tasks.js';
 

@@ -9,7 +9,7 @@ import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { readsIn, readsInTemplate, type Reads } from './file-reads.js';
 import type { Project, TaskScope } from './model.js';
-import { fitsPattern, hasFixedText } from './name-pattern.js';
+import { fitsPattern, hasFixedText } from '../jinja/name-pattern.js';
 import type { TextTest } from './project-files.js';
 import { listPart } from './roles.js';
 import { keyOfFiles, listDistinctScopes, listPlayFiles, listTaskFiles } from './scope-files.js';

@@ -8,7 +8,7 @@ import type { Span } from '../../base/source/source.js';
 import { scanJinja } from '../../formats/jinja/scan-jinja.js';
 import { globalNames } from '../templates/scopes.js';
 import { textOf } from './fields.js';
-import { hasFixedText, isTemplated, replaceTemplates, toPattern } from './name-pattern.js';
+import { hasFixedText, isTemplated, replaceTemplates, toPattern } from '../jinja/name-pattern.js';
 import { templateAt } from './nodes.js';
 import { nodeOf, notSet, optionsOf, type Value, type UnknownValue } from './value.js';
 import type { Variables } from './variables.js';

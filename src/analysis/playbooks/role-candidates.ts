@@ -14,7 +14,7 @@ import {
   replaceTemplates,
   toPattern,
   wildcard,
-} from './name-pattern.js';
+} from '../jinja/name-pattern.js';
 import type { ProjectFiles } from './project-files.js';
 import type { Task } from './tasks.js';
 import { guessRole } from './tracked-roles.js';

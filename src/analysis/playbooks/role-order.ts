@@ -12,7 +12,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate } from './locate-files.js';
 import { privateRoleVars } from './locations.js';
 import type { Play, Project, RoleUse, TaskScope } from './model.js';
-import { isTemplated } from './name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { mapAt, undecidedAt } from './nodes.js';
 import type { Gap } from './project-files.js';
 import { maxDepth } from './read-playbooks.js';

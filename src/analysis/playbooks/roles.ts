@@ -11,7 +11,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import { noteRoleInSubmodule } from './absent-submodules.js';
 import { findRole, type RoleSearch } from './locations.js';
 import type { Role, RoleUse } from './model.js';
-import { isTemplated, replaceTemplates } from './name-pattern.js';
+import { isTemplated, replaceTemplates } from '../jinja/name-pattern.js';
 import type { Gap, ProjectFiles } from './project-files.js';
 import { listPossibleRoles } from './role-candidates.js';
 import type { Task } from './tasks.js';

@@ -15,7 +15,7 @@ import {
   replaceTemplates,
   toPattern,
   type NamePattern,
-} from './name-pattern.js';
+} from '../jinja/name-pattern.js';
 import { readsOnlyFacts } from './resolve-name.js';
 import { keyOfFiles, listDistinctScopes, listTasks } from './scope-files.js';
 import { inputsOf, type Task } from './tasks.js';

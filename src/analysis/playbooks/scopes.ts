@@ -9,7 +9,7 @@ import { itemsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate, locateForTask, noteCut, type Place } from './locate-files.js';
 import type { Play, PlaybookFolder, Project, Role, RoleUse, TaskScope } from './model.js';
-import { isTemplated } from './name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import type { Gap } from './project-files.js';
 import { maxDepth } from './read-playbooks.js';
 import {

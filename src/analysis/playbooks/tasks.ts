@@ -7,7 +7,7 @@ import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play } from './model.js';
-import { isTemplated } from './name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { sopsLoader } from './sops-tasks.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 

@@ -6,7 +6,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { textOf } from '../playbooks/fields.js';
-import { isTemplated, mayBe } from '../playbooks/name-pattern.js';
+import { isTemplated, mayBe } from '../jinja/name-pattern.js';
 import { listLoopVariables, type Task } from '../playbooks/tasks.js';
 import { globalNames } from '../templates/scopes.js';
 import type { State, Step, TaskStep } from './trace.js';

@@ -7,7 +7,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { textOf } from '../playbooks/fields.js';
 import type { RoleUse, TaskScope } from '../playbooks/model.js';
-import { isTemplated } from '../playbooks/name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { isEncrypted } from '../playbooks/project-files.js';
 import { describeCachedRole } from '../playbooks/role-entries.js';
 import { findRoleFiles } from '../playbooks/roles.js';

@@ -3,7 +3,7 @@ import { itemAt } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { itemsOf, stringsIn, textOf } from '../playbooks/fields.js';
-import { isTemplated, mayBe } from '../playbooks/name-pattern.js';
+import { isTemplated, mayBe } from '../jinja/name-pattern.js';
 import { readTasks, type Task } from '../playbooks/tasks.js';
 import type { ByHost } from './by-host.js';
 import { findEntryDoubts, ownDoubt, withCondition } from './conditions.js';

@@ -11,7 +11,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { stringsIn, textOf } from '../playbooks/fields.js';
-import { isTemplated } from '../playbooks/name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { keyOfValue, mapAt, textAt, undecidedAt } from '../playbooks/nodes.js';
 import { resolveOne } from '../playbooks/resolve-name.js';
 import { findLoop, listAssigned, type Task } from '../playbooks/tasks.js';

@@ -21,7 +21,7 @@ import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
 import { itemsOf, stringsIn } from '../playbooks/fields.js';
 import { mayBeFact } from '../playbooks/locate-files.js';
 import type { Play } from '../playbooks/model.js';
-import { isTemplated, replaceTemplates, wildcard } from '../playbooks/name-pattern.js';
+import { isTemplated, replaceTemplates, wildcard } from '../jinja/name-pattern.js';
 import { resolveOne } from '../playbooks/resolve-name.js';
 import { canCreate } from '../playbooks/run-time.js';
 import { lowest, negate, nodeOf, type Verdict } from '../playbooks/value.js';

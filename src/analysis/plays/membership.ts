@@ -3,7 +3,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import type { ReadInventory } from '../../ansible/output/read-back.js';
-import type { NamePattern } from '../playbooks/name-pattern.js';
+import type { NamePattern } from '../jinja/name-pattern.js';
 import { canCreate, type Created } from '../playbooks/run-time.js';
 import { unknownMembers } from '../templates/members.js';
 import type { Members } from '../templates/template-inventory.js';

@@ -3,7 +3,7 @@ import { isAbsolute } from 'node:path';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { stringsIn, textOf } from '../playbooks/fields.js';
 import { locate } from '../playbooks/locate-files.js';
-import { isTemplated } from '../playbooks/name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { templateAt } from '../playbooks/nodes.js';
 import { findLoop, listLoopVariables } from '../playbooks/tasks.js';
 import { findSearch, follow, placeOf } from './find-files.js';

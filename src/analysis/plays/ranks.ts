@@ -4,7 +4,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import { isReplaceable } from '../../ansible/layers/own-names.js';
 import { lineOf, type RoleUse } from '../playbooks/model.js';
-import { mayBe } from '../playbooks/name-pattern.js';
+import { mayBe } from '../jinja/name-pattern.js';
 import { mapAt, undecidedAt } from '../playbooks/nodes.js';
 import {
   maySkipInOldest,

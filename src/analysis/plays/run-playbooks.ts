@@ -6,7 +6,7 @@ import { itemAt } from '../../base/data/arrays.js';
 import { memo, once } from '../../base/data/memo.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Play, Project } from '../playbooks/model.js';
-import { isTemplated } from '../playbooks/name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { listCreated, mayCreate } from '../playbooks/run-time.js';
 import { listDistinctScopes, listTaskFiles } from '../playbooks/scope-files.js';
 import { includesSomething, isTaskFile } from '../playbooks/scopes.js';

@@ -4,7 +4,7 @@ import { nowhere } from '../../base/source/source.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
 import { isReplaceable } from '../../ansible/layers/own-names.js';
 import type { Role } from '../playbooks/model.js';
-import { isTemplated } from '../playbooks/name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { textAt, listAt } from '../playbooks/nodes.js';
 import { knownValue, notSet, unknownValue, type Value } from '../playbooks/value.js';
 import {

@@ -27,7 +27,7 @@ import { countWrites } from './state.js';
 import type { Interpreter, Step } from './trace.js';
 import type { Hosts } from './hosts.js';
 import { placeOf } from './find-files.js';
-import { wildcard } from '../playbooks/name-pattern.js';
+import { wildcard } from '../jinja/name-pattern.js';
 import { expandPattern, locate, listBases } from '../playbooks/locate-files.js';
 import { maxLength, type ProjectFiles } from '../playbooks/project-files.js';
 import type { SecretOptions } from '../templates/read-secret.js';

@@ -12,7 +12,7 @@ import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { shortName, type ExpressionNode, type Statement } from '../../formats/jinja/expressions.js';
 import { parseVariable } from '../../formats/jinja/template-files.js';
 import { textOf } from '../playbooks/fields.js';
-import { isTemplated } from '../playbooks/name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { templateAt, textAt } from '../playbooks/nodes.js';
 import { readsOnlyFacts } from '../playbooks/resolve-name.js';
 import { knownValue, nodeOf } from '../playbooks/value.js';

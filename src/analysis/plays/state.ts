@@ -1,7 +1,7 @@
 /** The state of a run: its writes, and which of them a reader sees. */
 import { countBefore } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
-import { fitsPattern, isTemplated, toPattern } from '../playbooks/name-pattern.js';
+import { fitsPattern, isTemplated, toPattern } from '../jinja/name-pattern.js';
 import type { Verdict } from '../playbooks/value.js';
 import type {
   Condition,

@@ -2,7 +2,7 @@
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { itemsOf, textOf } from '../playbooks/fields.js';
-import { isTemplated } from '../playbooks/name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { nodeOf, type Verdict } from '../playbooks/value.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { noHost } from './hosts.js';

@@ -5,7 +5,7 @@ import { variablesAt } from './read.js';
 import { memo } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { textOf } from '../playbooks/fields.js';
-import { isTemplated } from '../playbooks/name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import type { ByHost } from './by-host.js';
 import {
   findEntryDoubts,

@@ -4,7 +4,7 @@ import { expressionsIn, type TemplateText } from '../../formats/jinja/expression
 import { readsOfTemplate } from '../../formats/jinja/read-variables.js';
 import { scanJinja } from '../../formats/jinja/scan-jinja.js';
 import { parseVariable, hasFilter } from '../../formats/jinja/template-files.js';
-import { listLookupReads } from './lookup-reads.js';
+import { listLookupReads } from '../jinja/lookup-reads.js';
 import { dependsOnGroupOrder, dependsOnSetOrder } from './result-order.js';
 import type { Obstacle } from './template-inventory.js';
 

@@ -1,6 +1,6 @@
 /** The part of the command line that is common to all commands. */
 import type { System } from '../../base/platform/system.js';
-import type { OpenOptions } from '../../analysis/questions/analysis.js';
+import type { OpenOptions } from '../../analysis/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { OrdinarySources } from '../../ansible/environments/find-environment.js';
 import type { FoundProject } from '../../ansible/environments/find-project.js';

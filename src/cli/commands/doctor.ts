@@ -28,7 +28,7 @@ import {
   openAnalysis,
   type Analysis,
   type OpenOptions,
-} from '../../analysis/questions/analysis.js';
+} from '../../analysis/analysis.js';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
 import { ordinaryMember, type Member } from '../../analysis/discover/member.js';
 import { inspectInventoryFolders } from '../../tools/doctor/inventory-folder.js';

@@ -19,7 +19,7 @@ import { withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 import { narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { type OpenInventory } from '../../ansible/layers/open-inventory.js';
-import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import { runExplain } from '../explain/explain-host.js';
 import { compareWithHost } from '../explain/find-compared-hosts.js';
 import { isSetInProject } from '../explain/explain-in-plays.js';

@@ -1,5 +1,5 @@
 /** `render HOST [PATH]`: lists the files that the plays write on a host, or prints one. */
-import { openNamedPlays } from '../../analysis/questions/plays/named-plays.js';
+import { openNamedPlays } from '../../analysis/traces/named-plays.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { detectForHost } from '../inventory/inventory-of-host.js';
 import { defineCommand } from '../arguments/define-command.js';

@@ -23,7 +23,7 @@ import type { CommandRequest, Context } from '../arguments/context.js';
 import { findStalePages, replacePages } from '../files/stale-pages.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
-import { isOfEncryptedFile, lacksPassword } from '../../analysis/questions/missing-values.js';
+import { isOfEncryptedFile, lacksPassword } from '../../analysis/answer-model/missing-values.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { version } from '../../base/platform/version.js';
 import { notWritten, writeText } from '../files/write-output.js';

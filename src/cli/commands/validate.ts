@@ -25,7 +25,7 @@ import { runFix } from '../validate/run-fix.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
 import { readOpenOptions, ordinaryFlags, detectOrdinary } from '../inventory/ordinary-flags.js';
 import { validateEnvironments, validateEnvironment } from '../validate/validate-environments.js';
-import { type OpenOptions, openAnalysis } from '../../analysis/questions/analysis.js';
+import { type OpenOptions, openAnalysis } from '../../analysis/analysis.js';
 import type { Inventories } from '../../analysis/discover/choose-inventories.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
 import { findLeakedVariables } from '../../ansible/layers/leaked-variables.js';

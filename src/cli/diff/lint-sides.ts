@@ -2,7 +2,7 @@
  * Runs `lint` on the sides of a comparison, with the files and inventories that they have loaded.
  * Loads late: only the gate needs it.
  */
-import type { OpenOptions } from '../../analysis/questions/analysis.js';
+import type { OpenOptions } from '../../analysis/analysis.js';
 import { isMixed } from '../../ansible/environments/environment.js';
 import { sortDiagnostics } from '../../ansible/layers/open-inventory.js';
 import { isOldCore } from '../../ansible/plugin-setup/python-packages.js';

@@ -11,7 +11,7 @@ import { diagnosticsText } from '../terminal/report-failure.js';
 import type { DiffOptions } from './choice.js';
 import { passwordHelp } from '../../inventory/vars-files/read-vars-file.js';
 import { listMistakes } from '../../base/diagnostics/likely-mistakes.js';
-import { isMissingValue } from '../../analysis/questions/missing-values.js';
+import { isMissingValue } from '../../analysis/answer-model/missing-values.js';
 
 /**
  * Formats the errors of all sides, without duplicates. If there are none, JSON gets the warnings about unapplied

@@ -5,7 +5,7 @@
 import {
   openExplainedProject,
   type PlaybookOptions,
-} from '../../analysis/questions/plays/named-plays.js';
+} from '../../analysis/traces/named-plays.js';
 import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { addIfImplicit } from '../../ansible/ordinary/implicit-localhost.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -2,7 +2,7 @@
  * The forms of `explain` that cover all hosts: `PATH --all` and `--group NAME`. If the inventory
  * has errors, they explain what could be resolved, print the errors and exit with 1.
  */
-import { lacksPassword } from '../../analysis/questions/missing-values.js';
+import { lacksPassword } from '../../analysis/answer-model/missing-values.js';
 import { findOrigins, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { readBack } from '../../ansible/output/read-back.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -33,7 +33,7 @@ import {
   type OpenResolution,
 } from '../inventory/with-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { type PlaybookOptions, viewAsNamed } from '../../analysis/questions/plays/named-plays.js';
+import { type PlaybookOptions, viewAsNamed } from '../../analysis/traces/named-plays.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { explainGroupUses } from './explain-group-uses.js';

@@ -3,10 +3,10 @@
  * Loads late: only this form of `explain` needs it.
  */
 import { gapsData } from '../../analysis/playbooks/gap-messages.js';
-import { findGroupUses, listGroupGaps } from '../../analysis/questions/groups/group-uses.js';
-import { isOfInventory } from '../../analysis/questions/groups/model.js';
-import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
-import { openProjectOf } from '../../analysis/questions/plays/open-plays.js';
+import { findGroupUses, listGroupGaps } from '../../analysis/groups/group-uses.js';
+import { isOfInventory } from '../../analysis/groups/model.js';
+import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
+import { openProjectOf } from '../../analysis/traces/open-plays.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';

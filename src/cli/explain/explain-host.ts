@@ -2,7 +2,7 @@
  * `explain HOST [PATH]`. A host with conflicting tags is still explained, but the errors are printed too.
  * The exit code is 1 then, and if only plays give the variable a value.
  */
-import { isOfEncryptedFile, lacksPassword } from '../../analysis/questions/missing-values.js';
+import { isOfEncryptedFile, lacksPassword } from '../../analysis/answer-model/missing-values.js';
 import { resolve } from 'node:path';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { describeLeafResults } from '../inventory/evaluate-templates.js';
@@ -45,7 +45,7 @@ import {
   sortDiagnostics,
   type OpenInventory,
 } from '../../ansible/layers/open-inventory.js';
-import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { withHostHelp, withInventoryName } from '../inventory/suggest-host.js';
 import { findRivals } from '../inventory/with-inventory.js';
@@ -53,7 +53,7 @@ import { withRecursiveHint } from '../inventory/suggest-recursive.js';
 import { addIfImplicit } from '../../ansible/ordinary/implicit-localhost.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { answerText, explainInPlays, type PlayAddition } from './explain-in-plays.js';
-import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
+import type { Subject } from '../../analysis/answers/ask-variable.js';
 import { listUnknownGroups } from '../ansible/unknown-values.js';
 
 /** The request of `explain HOST [PATH]`. */

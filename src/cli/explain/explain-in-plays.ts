@@ -6,16 +6,16 @@
  * Loads late: only `explain` needs it.
  */
 import type { Addition } from '../../query/explain/explain-json.js';
-import type { Answer } from '../../analysis/questions/answers/model.js';
+import type { Answer } from '../../analysis/answer-model/model.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Keys } from '../../analysis/questions/answers/origins.js';
+import type { Keys } from '../../analysis/answers/origins.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import {
   type PlaybookOptions,
   openExplainedProject,
   viewAsNamed,
-} from '../../analysis/questions/plays/named-plays.js';
+} from '../../analysis/traces/named-plays.js';
 import { type PlaysReport, describeResult, sortAnswers } from '../../query/explain/plays-report.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { type Span, isNowhere } from '../../base/source/source.js';
@@ -23,13 +23,13 @@ import {
   type Subject,
   askVariable,
   listGroupsOf,
-} from '../../analysis/questions/answers/ask-variable.js';
-import { agree, isDisagreement } from '../../analysis/questions/answers/agree.js';
+} from '../../analysis/answers/ask-variable.js';
+import { agree, isDisagreement } from '../../analysis/answer-model/agree.js';
 import { describeNoPlaybooks, describeUnreadPlaybooks } from '../../query/explain/no-playbooks.js';
 import { explainText } from '../../query/explain/explain-text.js';
-import { findDefinitions, findSetFor } from '../../analysis/questions/definitions.js';
-import { findPlayEffects } from '../../analysis/questions/answers/play-effects.js';
-import { findPreferredAliases } from '../../analysis/questions/answers/preferred-aliases.js';
+import { findDefinitions, findSetFor } from '../../analysis/search/definitions.js';
+import { findPlayEffects } from '../../analysis/answers/play-effects.js';
+import { findPreferredAliases } from '../../analysis/answers/preferred-aliases.js';
 import { aliasData, aliasLines } from '../../query/explain/alias-text.js';
 import { droppedLines } from '../../query/explain/dropped-rows.js';
 import { escapeControls } from '../../base/text/terminal.js';

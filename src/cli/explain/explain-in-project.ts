@@ -6,7 +6,7 @@ import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import {
   openExplainedProject,
   type PlaybookOptions,
-} from '../../analysis/questions/plays/named-plays.js';
+} from '../../analysis/traces/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import {
   projectData,

@@ -1,7 +1,7 @@
 /** `explain --recursive VARIABLE`: the values of a variable in each environment, and the hosts that get them. */
-import type { Definition } from '../../analysis/questions/definitions.js';
-import { isMissingValue, lacksPassword } from '../../analysis/questions/missing-values.js';
-import { openExplainedProject, viewAsNamed } from '../../analysis/questions/plays/named-plays.js';
+import type { Definition } from '../../analysis/search/definitions.js';
+import { isMissingValue, lacksPassword } from '../../analysis/answer-model/missing-values.js';
+import { openExplainedProject, viewAsNamed } from '../../analysis/traces/named-plays.js';
 import { findOrigins } from '../../ansible/layers/open-inventory.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';

@@ -22,11 +22,11 @@ import { limitPatterns, argumentSource } from '../inventory/limit-patterns.js';
 import { matchPatterns } from '../inventory/match-patterns.js';
 import { evaluateShownHosts } from '../inventory/evaluate-templates.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { viewAsNamed, type PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import { viewAsNamed, type PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import { findAsked, findUsed } from '../../query/hosts/used-variables.js';
 import { once } from '../../base/data/memo.js';
 import { isDisabled } from '../../inventory/model/disabled-hosts.js';
-import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
+import type { Subject } from '../../analysis/answers/ask-variable.js';
 
 /** The hosts that `hosts` lists, and the output format. */
 export interface HostsRequest extends CommandRequest, Selection {

@@ -3,7 +3,7 @@
  * on its own, but a name needs to exist in only one of them.
  * Loads late: most runs are about one inventory.
  */
-import { isMissingValue } from '../../analysis/questions/missing-values.js';
+import { isMissingValue } from '../../analysis/answer-model/missing-values.js';
 import { sortDiagnostics } from '../../ansible/layers/open-inventory.js';
 import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { listMistakes } from '../../base/diagnostics/likely-mistakes.js';

@@ -7,16 +7,16 @@ import type { FindResult } from '../../query/report/page-hosts.js';
 import {
   type HostEvaluator,
   evaluateInPlays,
-} from '../../analysis/questions/answers/evaluate-in-plays.js';
+} from '../../analysis/answers/evaluate-in-plays.js';
 import { type HostsEvaluation, evaluateHosts } from '../../query/hosts/evaluate-hosts.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import type { LeafAddition } from '../../query/explain/explain-text.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
-import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
+import type { Subject } from '../../analysis/answers/ask-variable.js';
 import { describeLeaves } from '../../query/explain/result-text.js';
-import { explainTemplates } from '../../analysis/questions/answers/explain-templates.js';
+import { explainTemplates } from '../../analysis/answers/explain-templates.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
-import { isDisagreement } from '../../analysis/questions/answers/agree.js';
+import { isDisagreement } from '../../analysis/answer-model/agree.js';
 import { notesText } from '../../query/show/notes-text.js';
 import { withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 

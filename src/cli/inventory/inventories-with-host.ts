@@ -2,7 +2,7 @@
  * Finds the environments of a project that have a host.
  * Loads late: most runs name their inventory.
  */
-import { openAnalysis, type OpenOptions } from '../../analysis/questions/analysis.js';
+import { openAnalysis, type OpenOptions } from '../../analysis/analysis.js';
 import {
   findPlaybookFolder,
   hasInventorySetting,

@@ -1,5 +1,5 @@
 /** Lets a command accept an ordinary inventory. */
-import type { OpenOptions } from '../../analysis/questions/analysis.js';
+import type { OpenOptions } from '../../analysis/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import {
   findEnvironment,

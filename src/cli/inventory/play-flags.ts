@@ -7,7 +7,7 @@ import { findCollectionPlaybook } from '../../analysis/playbooks/collections.js'
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { vaultFlags } from '../flags.js';
-import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import { runFolder } from '../../base/source/display-name.js';
 import { openPasswords, type PasswordFlagValues } from './passwords.js';
 

@@ -2,19 +2,19 @@
  * Help for a variable that the inventory lacks, but a play has.
  * Loads late: only a refusal of `get` needs it.
  */
-import type { Read, Answer } from '../../analysis/questions/answers/model.js';
+import type { Read, Answer } from '../../analysis/answer-model/model.js';
 import {
   type Question,
   type Subject,
   askVariable,
-} from '../../analysis/questions/answers/ask-variable.js';
+} from '../../analysis/answers/ask-variable.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import { fileWord } from '../../base/text/shell-word.js';
-import { findDefinitions } from '../../analysis/questions/definitions.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
 import { getValue } from '../../query/show/get-value.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { openExplainedProject } from '../../analysis/questions/plays/named-plays.js';
+import { openExplainedProject } from '../../analysis/traces/named-plays.js';
 
 const maxTried = 3;
 

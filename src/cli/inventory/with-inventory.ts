@@ -20,7 +20,7 @@ import {
 import { openFiles } from '../../ansible/files/files.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { findRivalValue, type RivalRequest } from '../../query/show/rival-values.js';
-import { openAnalysis } from '../../analysis/questions/analysis.js';
+import { openAnalysis } from '../../analysis/analysis.js';
 
 type Run<Need> = (need: Need) => CommandResult | Promise<CommandResult>;
 

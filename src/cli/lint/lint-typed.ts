@@ -1,5 +1,5 @@
 /** `lint` and `lint --fix` for typed inventories. */
-import type { OpenOptions } from '../../analysis/questions/analysis.js';
+import type { OpenOptions } from '../../analysis/analysis.js';
 import { isMixed, type Environment } from '../../ansible/environments/environment.js';
 import type { Decrypter, Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -2,7 +2,7 @@
  * Opens the ordinary ones among several inventories, and decides how much their findings count.
  * Loads late: most projects with typed inventories have no such environment.
  */
-import type { OpenOptions } from '../../analysis/questions/analysis.js';
+import type { OpenOptions } from '../../analysis/analysis.js';
 import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';

@@ -3,7 +3,7 @@
  * that a command works on.
  */
 import { resolve } from 'node:path';
-import { openAnalysis, type OpenOptions } from '../../analysis/questions/analysis.js';
+import { openAnalysis, type OpenOptions } from '../../analysis/analysis.js';
 import { failureText, resolveRange } from '../../diff/sides/revision-range.js';
 import {
   chooseInventories as choose,

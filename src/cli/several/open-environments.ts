@@ -5,8 +5,8 @@
 import type { Inventories } from '../../analysis/discover/choose-inventories.js';
 import { narrowEnvironment, type Member } from '../../analysis/discover/member.js';
 import { wasRead } from '../../analysis/discover/skip-unread.js';
-import type { OpenOptions } from '../../analysis/questions/analysis.js';
-import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import type { OpenOptions } from '../../analysis/analysis.js';
+import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
 import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { memo } from '../../base/data/memo.js';

@@ -3,10 +3,10 @@
  * certainly fails, and with `--strict` for anything that could not be read.
  * Loads late: only `tasks` needs it.
  */
-import { readTagFlags } from '../../analysis/questions/catalog/configured-tags.js';
-import type { CatalogQuestion } from '../../analysis/questions/catalog/catalog.js';
-import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
-import { openPlays, openProjectOf } from '../../analysis/questions/plays/open-plays.js';
+import { readTagFlags } from '../../analysis/catalog/configured-tags.js';
+import type { CatalogQuestion } from '../../analysis/catalog/catalog.js';
+import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
+import { openPlays, openProjectOf } from '../../analysis/traces/open-plays.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { matchHosts } from '../../ansible/output/host-pattern.js';
 import { readBack } from '../../ansible/output/read-back.js';

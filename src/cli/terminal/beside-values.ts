@@ -1,5 +1,5 @@
 /** The warnings that a command prints beside values. Without `--verbose`, those of one kind share a line. */
-import { foldEncryptedFiles, isMissingValue } from '../../analysis/questions/missing-values.js';
+import { foldEncryptedFiles, isMissingValue } from '../../analysis/answer-model/missing-values.js';
 import { foldGapWarnings } from '../../analysis/playbooks/gap-messages.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';

@@ -2,7 +2,7 @@
  * `validate` for ordinary inventories: whether Ansible can read their sources and variables files.
  * Loads late: most projects with typed inventories have no such environment.
  */
-import type { OpenOptions } from '../../analysis/questions/analysis.js';
+import type { OpenOptions } from '../../analysis/analysis.js';
 import { hasErrors } from '../../base/diagnostics/diagnostic.js';
 import { counted } from '../../base/text/counted.js';
 import type { Inventories } from '../../analysis/discover/choose-inventories.js';

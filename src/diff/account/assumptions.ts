@@ -2,13 +2,13 @@
 import {
   assumesUndefined,
   isAssumedSkipped,
-} from '../../analysis/questions/catalog/assumed-undefined.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { anyGroup } from '../../analysis/questions/catalog/words.js';
-import { isPlay } from '../../analysis/questions/file-users.js';
-import { listVaultsAt } from '../../analysis/questions/host-files/unread.js';
-import { otherHost } from '../../analysis/questions/plays/steps.js';
-import { listMissing } from '../../analysis/questions/project-gaps.js';
+} from '../../analysis/catalog/assumed-undefined.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import { anyGroup } from '../../analysis/catalog/words.js';
+import { isPlay } from '../../analysis/file-users/file-users.js';
+import { listVaultsAt } from '../../analysis/host-files/unread.js';
+import { otherHost } from '../../analysis/traces/steps.js';
+import { listMissing } from '../../analysis/search/project-gaps.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { distinctGaps } from '../../analysis/playbooks/project-files.js';
 import { isUnreadCode, listFilesOfPlays } from '../../analysis/playbooks/reads.js';

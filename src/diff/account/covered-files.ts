@@ -1,15 +1,15 @@
 /** A changed file leaves "Not compared" only if the catalogs of both sides cover all that it does. */
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { isOurs } from '../../analysis/questions/catalog/unknown.js';
-import { wordOfPath } from '../../analysis/questions/catalog/words.js';
-import { writesFiles } from '../../analysis/questions/host-files/task-files.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import { isOurs } from '../../analysis/catalog/unknown.js';
+import { wordOfPath } from '../../analysis/catalog/words.js';
+import { writesFiles } from '../../analysis/host-files/task-files.js';
 import { once } from '../../base/data/memo.js';
 import { inputsOfArguments } from '../files/call-parts.js';
 import type { UncomparedFile } from '../model/model.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
-import { listLoadedPaths, listReads } from '../../analysis/questions/catalog/flows.js';
+import { listLoadedPaths, listReads } from '../../analysis/catalog/flows.js';
 import { resolve } from 'node:path';
-import { isWork } from '../../analysis/questions/plays/steps.js';
+import { isWork } from '../../analysis/traces/steps.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import type { CatalogDiff, Difference } from '../tasks/differences.js';
 

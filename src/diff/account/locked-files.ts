@@ -1,6 +1,6 @@
 /** Turns the warnings on encrypted files without a password into doubts, so that a review names these files once. */
 import { resolve } from 'node:path';
-import { lacksPassword } from '../../analysis/questions/missing-values.js';
+import { lacksPassword } from '../../analysis/answer-model/missing-values.js';
 import { listEncryptedOf } from '../../analysis/playbooks/gap-messages.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';

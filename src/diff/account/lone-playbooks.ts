@@ -4,7 +4,7 @@
  */
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
-import { openPlays, openProjectOf } from '../../analysis/questions/plays/open-plays.js';
+import { openPlays, openProjectOf } from '../../analysis/traces/open-plays.js';
 import type { Both } from '../model/both.js';
 import type { UncomparedFile } from '../model/model.js';
 import { findCopies, type PlaySide } from '../plays/play-side.js';

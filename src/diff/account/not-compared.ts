@@ -1,6 +1,6 @@
 /** Finds the changed files that a play or the inventory reaches, and that `diff` has not compared. */
-import { isPlay, type FileUser } from '../../analysis/questions/file-users.js';
-import { narrowToRenderers } from '../../analysis/questions/plays/named-files.js';
+import { isPlay, type FileUser } from '../../analysis/file-users/file-users.js';
+import { narrowToRenderers } from '../../analysis/traces/named-files.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';

@@ -3,14 +3,14 @@
  * known, a changed file that nothing else uses may be that file.
  */
 import { basename } from 'node:path';
-import { callOf } from '../../analysis/questions/catalog/keywords.js';
-import { namesNoFile } from '../../analysis/questions/catalog/named-files.js';
-import { findDefinitions } from '../../analysis/questions/definitions.js';
-import { isUsersName } from '../../analysis/questions/plays/steps.js';
+import { callOf } from '../../analysis/catalog/keywords.js';
+import { namesNoFile } from '../../analysis/catalog/named-files.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
+import { isUsersName } from '../../analysis/traces/steps.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 import { flagOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { mayNamePath } from '../../analysis/playbooks/name-pattern.js';
+import { mayNamePath } from '../../analysis/jinja/name-pattern.js';
 import { listFilesOfPlays } from '../../analysis/playbooks/reads.js';
 import { listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
 import { findLoop, listLoopVariables, type Task } from '../../analysis/playbooks/tasks.js';

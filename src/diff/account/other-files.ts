@@ -3,7 +3,7 @@
  * any of them, so those that look like variables are listed as not compared, and the rest is counted.
  */
 import { basename, dirname, join } from 'node:path';
-import { findWrittenUses, isCertain } from '../../analysis/questions/uses.js';
+import { findWrittenUses, isCertain } from '../../analysis/search/uses.js';
 import { hasOwnInventory } from '../../ansible/environments/playbook-owners.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';

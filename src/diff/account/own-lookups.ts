@@ -1,5 +1,5 @@
 /** Finds the lookup plugins of the project itself, whose code may read any variable. */
-import { indexNames } from '../../analysis/questions/name-index.js';
+import { indexNames } from '../../analysis/search/name-index.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { listOwnPlugins } from '../../analysis/playbooks/own-plugins.js';
 import { byCodePoint } from '../../base/data/order.js';

@@ -1,5 +1,5 @@
 /** Finds the plays that gain or lose hosts, also because they were added or removed. */
-import { listHostsOfPlay } from '../../analysis/questions/plays/open-plays.js';
+import { listHostsOfPlay } from '../../analysis/traces/open-plays.js';
 import { describePlay, type Play } from '../../analysis/playbooks/model.js';
 import type { Verdict } from '../../analysis/playbooks/value.js';
 import { spanOf } from '../../base/source/source.js';

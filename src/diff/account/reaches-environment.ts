@@ -1,6 +1,6 @@
 /** Decides without reading its hosts whether a changed file can reach an environment or its plays. */
-import { openFileUses } from '../../analysis/questions/file-users.js';
-import { maxQuickFiles, mayBeReached } from '../../analysis/questions/may-be-reached.js';
+import { openFileUses } from '../../analysis/file-users/file-users.js';
+import { maxQuickFiles, mayBeReached } from '../../analysis/file-users/may-be-reached.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
 import { isNeverInventory } from '../../ansible/files/file-kind.js';

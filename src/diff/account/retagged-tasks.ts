@@ -6,8 +6,8 @@
 import {
   describeSelection,
   readTagFlags,
-} from '../../analysis/questions/catalog/configured-tags.js';
-import type { Step } from '../../analysis/questions/plays/steps.js';
+} from '../../analysis/catalog/configured-tags.js';
+import type { Step } from '../../analysis/traces/steps.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, type Both } from '../model/both.js';

@@ -2,7 +2,7 @@
  * Both sides read a guessed role, so its tasks stay the same after a commit that takes it out of Ansible's reach.
  * This finds such commits: it is a difference whenever a playbook needs another search path than before.
  */
-import { listRoleUses } from '../../analysis/questions/role-uses.js';
+import { listRoleUses } from '../../analysis/search/role-uses.js';
 import { findRole } from '../../analysis/playbooks/locations.js';
 import type { NeededSetting, Role } from '../../analysis/playbooks/model.js';
 import { dismissGuesses } from '../../analysis/playbooks/needed-setting.js';

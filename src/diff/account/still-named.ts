@@ -2,7 +2,7 @@
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { listNamedFiles, type FileReference } from '../../analysis/playbooks/loaded-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { findRoleFiles, listPart } from '../../analysis/playbooks/roles.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

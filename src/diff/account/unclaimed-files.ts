@@ -1,6 +1,6 @@
 /** Finds the changed files that neither an inventory nor its plays are known to use. */
 import { join } from 'node:path';
-import { isPlay } from '../../analysis/questions/file-users.js';
+import { isPlay } from '../../analysis/file-users/file-users.js';
 import type { Both } from '../model/both.js';
 import type { Evidence } from '../model/evidence.js';
 import type { OwnerFiles } from '../plays/changed-folders.js';

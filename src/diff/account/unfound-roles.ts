@@ -3,8 +3,8 @@
  * guessed, as when the repository has two of that name.
  */
 import { dirname, join } from 'node:path';
-import { listMissing } from '../../analysis/questions/project-gaps.js';
-import { listRoleUses } from '../../analysis/questions/role-uses.js';
+import { listMissing } from '../../analysis/search/project-gaps.js';
+import { listRoleUses } from '../../analysis/search/role-uses.js';
 import type { Files } from '../../ansible/files/files.js';
 import { findNeededSetting } from '../../analysis/playbooks/needed-setting.js';
 import type { Project } from '../../analysis/playbooks/model.js';

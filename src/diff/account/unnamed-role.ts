@@ -2,7 +2,7 @@
  * Explains why no play reaches an edit in a repository that is itself a role. Its playbook names a role that is not
  * found, and that role may be the repository under another name.
  */
-import { listMissing } from '../../analysis/questions/project-gaps.js';
+import { listMissing } from '../../analysis/search/project-gaps.js';
 import type { Files } from '../../ansible/files/files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { findEnclosingRole } from '../../analysis/playbooks/enclosing-role.js';

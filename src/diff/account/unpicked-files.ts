@@ -2,13 +2,13 @@
  * Finds the changed files that no host gets. Either no task names such a file, or it only fits a computed name:
  * `keys/{{ item }}.pub` fits every key in that folder, but the evaluated tasks read only those of the users in their list.
  */
-import { isOpaque } from '../../analysis/questions/catalog/compared-calls.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { sourceKey } from '../../analysis/questions/catalog/named-files.js';
-import { mayReadFile } from '../../analysis/questions/catalog/open-sources.js';
-import type { Namer } from '../../analysis/questions/file-namers.js';
-import { listLeaves } from '../../analysis/questions/host-files/arguments.js';
-import { knownText } from '../../analysis/questions/host-files/model.js';
+import { isOpaque } from '../../analysis/catalog/compared-calls.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import { sourceKey } from '../../analysis/catalog/named-files.js';
+import { mayReadFile } from '../../analysis/catalog/open-sources.js';
+import type { Namer } from '../../analysis/file-users/file-namers.js';
+import { listLeaves } from '../../analysis/host-files/arguments.js';
+import { knownText } from '../../analysis/host-files/model.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import { inputsOfArguments } from '../files/call-parts.js';

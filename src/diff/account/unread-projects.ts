@@ -3,7 +3,7 @@
  * If it has no inventory either, nothing compares them, and their edits must not pass for unused files.
  */
 import { dirname, join } from 'node:path';
-import { isPlaybook } from '../../analysis/questions/may-be-reached.js';
+import { isPlaybook } from '../../analysis/file-users/may-be-reached.js';
 import { holdsPlaybook } from '../../ansible/environments/find-environments.js';
 import { hasOwnInventory } from '../../ansible/environments/playbook-owners.js';
 import type { Files } from '../../ansible/files/files.js';

@@ -2,7 +2,7 @@
  * Finds the edits that change a run, but no value and no call: a file that the settings name, and an executable bit.
  * Examples are the file of `ssh_args = -F ssh.cfg`, and `chmod -x` on a password script.
  */
-import { openFileUses } from '../../analysis/questions/file-users.js';
+import { openFileUses } from '../../analysis/file-users/file-users.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { once } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';

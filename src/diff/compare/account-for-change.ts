@@ -2,7 +2,7 @@
  * The last step of a comparison, which all its inventories share: every changed file is compared, listed as not
  * compared, or counted, and if tasks are compared, every edit gets a fate.
  */
-import { listMissing } from '../../analysis/questions/project-gaps.js';
+import { listMissing } from '../../analysis/search/project-gaps.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';

@@ -2,7 +2,7 @@
  * What `diff` learns about variables, plays and changed files from the playbooks, and whether it compares the tasks.
  */
 import { findVarsParent } from '../../ansible/files/path-kind.js';
-import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
@@ -27,7 +27,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import type { Audience } from '../model/comparison.js';
 import type { Change, Diff } from '../model/model.js';
 import { findChangedOwners } from '../plays/changed-folders.js';
-import { findDirectUse, listLoadedPaths } from '../../analysis/questions/loaded-places.js';
+import { findDirectUse, listLoadedPaths } from '../../analysis/file-users/loaded-places.js';
 import { listEditedGroups } from '../plays/inline-variables.js';
 import { fitsLimit } from '../plays/task-estimate.js';
 import { comparePlays, type PlayChanges } from '../plays/compare-plays.js';

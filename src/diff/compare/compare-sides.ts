@@ -1,6 +1,6 @@
 /** Loads the two sides of one inventory, and finds their differences. The result holds secrets, and nothing here prints it. */
 import { basename } from 'node:path';
-import { listMissingValues, isOfEncryptedFile } from '../../analysis/questions/missing-values.js';
+import { listMissingValues, isOfEncryptedFile } from '../../analysis/answer-model/missing-values.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';

@@ -1,5 +1,5 @@
 /** A play without hosts is compared for a made-up host. That is needless if another environment has real hosts for it. */
-import type { Step } from '../../analysis/questions/plays/steps.js';
+import type { Step } from '../../analysis/traces/steps.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Difference } from '../tasks/differences.js';
 import type { Findings } from './compare-sides.js';

@@ -1,6 +1,6 @@
 /** Finds a change that a template without a public result may read, although it does not name the variable. */
 import type { OpenRead } from '../../analysis/playbooks/file-reads.js';
-import { fitsPattern, hasFixedText } from '../../analysis/playbooks/name-pattern.js';
+import { fitsPattern, hasFixedText } from '../../analysis/jinja/name-pattern.js';
 import { listTemplates, type Path } from '../../analysis/templates/convert-value.js';
 import type { Evaluator } from '../../analysis/templates/evaluator.js';
 import type { TemplateScope } from '../../analysis/templates/scopes.js';

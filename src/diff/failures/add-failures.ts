@@ -1,5 +1,5 @@
 /** Gives the differences the failures of their new calls, before anything is worded. */
-import type { Call } from '../../analysis/questions/catalog/model.js';
+import type { Call } from '../../analysis/catalog/model.js';
 import { memo } from '../../base/data/memo.js';
 import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';

@@ -1,10 +1,10 @@
 /** Decides whether the fault that the catalog gives a call is new, whether it stops the gate, and which name is missing. */
-import { missesFact } from '../../analysis/questions/catalog/compared-calls.js';
-import { endsRun, type Fault } from '../../analysis/questions/catalog/faults/model.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import type { OpenCondition } from '../../analysis/questions/host-files/model.js';
-import { asksFor } from '../../analysis/questions/names/expectations.js';
-import { isGuest } from '../../analysis/questions/plays/steps.js';
+import { missesFact } from '../../analysis/catalog/compared-calls.js';
+import { endsRun, type Fault } from '../../analysis/catalog/faults/model.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import type { OpenCondition } from '../../analysis/host-files/model.js';
+import { asksFor } from '../../analysis/names/expectations.js';
+import { isGuest } from '../../analysis/traces/steps.js';
 import type { JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import type { Both } from '../model/both.js';

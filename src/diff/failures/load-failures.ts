@@ -1,9 +1,9 @@
 /** Finds the files and roles that Ansible can no longer load, because they cannot be parsed or are gone. */
 import { dirname, resolve } from 'node:path';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { otherHost } from '../../analysis/questions/plays/steps.js';
-import { listMissing } from '../../analysis/questions/project-gaps.js';
-import { listRoleUses } from '../../analysis/questions/role-uses.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import { otherHost } from '../../analysis/traces/steps.js';
+import { listMissing } from '../../analysis/search/project-gaps.js';
+import { listRoleUses } from '../../analysis/search/role-uses.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 import { mayBeIgnored } from '../../analysis/playbooks/ignore-files.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
@@ -26,9 +26,9 @@ import { listRemovedSubmodules } from './removed-submodules.js';
 import type { LoadFailure } from '../model/comparison.js';
 import type { Difference } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
-import { checkEntryPoint } from '../../analysis/questions/catalog/unknown.js';
+import { checkEntryPoint } from '../../analysis/catalog/unknown.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { findRoleFiles } from '../../analysis/playbooks/roles.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Project } from '../../analysis/playbooks/model.js';

@@ -1,8 +1,8 @@
 /** Where the old side defined a name that a task now lacks, and why a definition that still exists no longer counts. */
 import { join } from 'node:path';
-import { findDefinitions, type Definition } from '../../analysis/questions/definitions.js';
-import { findGivenValue, type GivenValue } from '../../analysis/questions/plays/given-value.js';
-import type { PlayRun, Step } from '../../analysis/questions/plays/steps.js';
+import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
+import { findGivenValue, type GivenValue } from '../../analysis/traces/given-value.js';
+import type { PlayRun, Step } from '../../analysis/traces/steps.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -1,8 +1,8 @@
 /** Whether the old side failed in the same way, so that the fault of a call is not the change's doing. */
-import { describeFault } from '../../analysis/questions/catalog/faults/describe-fault.js';
-import type { Fault } from '../../analysis/questions/catalog/faults/model.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { asksFor } from '../../analysis/questions/names/expectations.js';
+import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
+import type { Fault } from '../../analysis/catalog/faults/model.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import { asksFor } from '../../analysis/names/expectations.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';

@@ -3,12 +3,12 @@
  * Imports are only followed if a changed file has a refusal, or imports something else.
  */
 import { resolve } from 'node:path';
-import type { Catalog } from '../../analysis/questions/catalog/catalog.js';
+import type { Catalog } from '../../analysis/catalog/catalog.js';
 import {
   findRefusalsOfInclude,
   findRefusalsOfPlaybook,
   listRefusedCalls,
-} from '../../analysis/questions/catalog/refused.js';
+} from '../../analysis/catalog/refused.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { keyOfValue } from '../../analysis/playbooks/nodes.js';
@@ -29,7 +29,7 @@ import type { EditedFile, Edits } from '../tasks/reach/edits.js';
 import { namePlaybook } from '../tasks/context/name-playbook.js';
 import { listUnmatched, type Located } from './match-refusals.js';
 import type { PlaybookPair } from '../tasks/reach/pair-playbooks.js';
-import type { OpenCondition } from '../../analysis/questions/host-files/model.js';
+import type { OpenCondition } from '../../analysis/host-files/model.js';
 
 export interface RefusedChanges {
   readonly loadings: readonly RefusedLoading[];

@@ -4,7 +4,7 @@
  * its roles in a way that we cannot see, and so gets no warning.
  */
 import { join } from 'node:path';
-import { listMissing } from '../../analysis/questions/project-gaps.js';
+import { listMissing } from '../../analysis/search/project-gaps.js';
 import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
 import { listRoleFolders } from '../../analysis/playbooks/locations.js';

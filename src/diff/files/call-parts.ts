@@ -2,12 +2,12 @@
  * Decides which arguments and keywords of a call are compared, and finds the values in which two calls differ. The name
  * of a task, its place and the spelling of its values are ignored.
  */
-import { gathersOnlyIfAsked } from '../../analysis/questions/catalog/implicit-calls.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import type { Digests } from '../../analysis/questions/host-files/digests.js';
-import type { Argument, Inputs } from '../../analysis/questions/host-files/model.js';
-import { asMode } from '../../analysis/questions/host-files/task-files.js';
-import { spellingOf } from '../../analysis/questions/host-files/trace-writers.js';
+import { gathersOnlyIfAsked } from '../../analysis/catalog/implicit-calls.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import type { Digests } from '../../analysis/host-files/digests.js';
+import type { Argument, Inputs } from '../../analysis/host-files/model.js';
+import { asMode } from '../../analysis/host-files/task-files.js';
+import { spellingOf } from '../../analysis/host-files/trace-writers.js';
 import { takesCommand, findModule } from '../../analysis/playbooks/written-call.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { inputsOf, type Segment } from '../../formats/jinja/template-files.js';
@@ -16,7 +16,7 @@ import {
   isOn,
   textArgument,
   listLeaves,
-} from '../../analysis/questions/host-files/arguments.js';
+} from '../../analysis/host-files/arguments.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { pairBy } from '../plays/pair-plays.js';
 import { isBooleanKeyword, isBooleanOption } from '../model/boolean-options.js';

@@ -1,7 +1,7 @@
 /** The files that only one side writes, and that may still have a counterpart: under an unknown name, or on an unknown host. */
-import type { Digests } from '../../analysis/questions/host-files/digests.js';
-import type { FileWrite } from '../../analysis/questions/host-files/model.js';
-import { fitsPattern } from '../../analysis/playbooks/name-pattern.js';
+import type { Digests } from '../../analysis/host-files/digests.js';
+import type { FileWrite } from '../../analysis/host-files/model.js';
+import { fitsPattern } from '../../analysis/jinja/name-pattern.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import type { WritePair } from './pair-files.js';

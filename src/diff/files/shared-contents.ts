@@ -1,6 +1,6 @@
 /** Large files of many hosts often change in the same lines of a loop over all hosts. One pair of them then stands for all. */
-import type { Digests } from '../../analysis/questions/host-files/digests.js';
-import type { Content, Segment } from '../../analysis/questions/host-files/model.js';
+import type { Digests } from '../../analysis/host-files/digests.js';
+import type { Content, Segment } from '../../analysis/host-files/model.js';
 import { itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import { mapBoth, type Both } from '../model/both.js';

@@ -1,5 +1,5 @@
 /** What the other side of a change has for an edited leaf: the same literal, or another value under the same key. */
-import { findWrittenUses } from '../../analysis/questions/uses.js';
+import { findWrittenUses } from '../../analysis/search/uses.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';

@@ -1,5 +1,5 @@
 /** The fate of a changed file that is not cut into units: one that nothing reaches, or one that counts by its bytes. */
-import { listMissing } from '../../analysis/questions/project-gaps.js';
+import { listMissing } from '../../analysis/search/project-gaps.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { maxLength } from '../../analysis/playbooks/project-files.js';

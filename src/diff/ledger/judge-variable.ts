@@ -1,5 +1,5 @@
 /** The fate of one leaf of an edited variable. The first rule that fits wins. */
-import { findUses, findWrittenUses } from '../../analysis/questions/uses.js';
+import { findUses, findWrittenUses } from '../../analysis/search/uses.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { otherOf } from '../model/both.js';
 import type { PlacedUnit } from './find-edits.js';

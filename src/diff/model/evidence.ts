@@ -2,7 +2,7 @@
  * What one comparison of tasks has done with the changed files, for the ledger. It says where the comparison has
  * looked, and never what a task means. All paths are real paths. It may hold secrets, and is never printed.
  */
-import type { FileUse } from '../../analysis/questions/file-users.js';
+import type { FileUse } from '../../analysis/file-users/file-users.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Both } from './both.js';

@@ -1,7 +1,7 @@
 /** What is new and probably a mistake, for `--fail-on warning`. Only a `DescribedWarning` may be published. */
 import type { Code } from '../../base/diagnostics/codes.js';
 import type { Span } from '../../base/source/source.js';
-import type { FileWrite } from '../../analysis/questions/host-files/model.js';
+import type { FileWrite } from '../../analysis/host-files/model.js';
 import type { FailureReason, NameReason } from './reasons.js';
 
 export interface GateWarning {

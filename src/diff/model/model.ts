@@ -2,7 +2,7 @@
  * The differences between two inventories as plain data: the inputs (`Side`), and one `Change` for
  * each difference, which lists all hosts that share it. Values still hold secrets, which `publish/` hides.
  */
-import type { FileUse } from '../../analysis/questions/file-users.js';
+import type { FileUse } from '../../analysis/file-users/file-users.js';
 import type { Controller } from '../../analysis/templates/controller.js';
 import type { Layer } from '../../ansible/layers/host-layers.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';

@@ -1,7 +1,7 @@
 /** Why the comparison doubts, fails or warns. A reason names files, keys and names, but no value. `publish/word-reasons.ts` words it. */
 import type { NeededSetting } from '../../analysis/playbooks/model.js';
-import type { Fault } from '../../analysis/questions/catalog/faults/model.js';
-import type { UnseenSetter } from '../../analysis/questions/names/unseen-setters.js';
+import type { Fault } from '../../analysis/catalog/faults/model.js';
+import type { UnseenSetter } from '../../analysis/names/unseen-setters.js';
 import type { Code } from '../../base/diagnostics/codes.js';
 
 export type Reason = FileReason | FailureReason | Loss | NameReason | SourceReason;

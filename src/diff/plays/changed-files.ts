@@ -5,7 +5,7 @@ import {
   isPlaybook,
   maxQuickFiles,
   mayBeReached,
-} from '../../analysis/questions/may-be-reached.js';
+} from '../../analysis/file-users/may-be-reached.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { maxEntries } from '../../analysis/playbooks/project-files.js';

@@ -1,6 +1,6 @@
 /** Pairs the plays of both sides, each with the hosts that one of them applies to. */
 import { resolve } from 'node:path';
-import { appliesTo } from '../../analysis/questions/plays/open-plays.js';
+import { appliesTo } from '../../analysis/traces/open-plays.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';

@@ -2,7 +2,7 @@
 import { dirname, resolve, join, basename } from 'node:path';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { findRoot } from '../../analysis/playbooks/find-playbooks.js';
-import { openPlays, openProjectOf, type Plays } from '../../analysis/questions/plays/open-plays.js';
+import { openPlays, openProjectOf, type Plays } from '../../analysis/traces/open-plays.js';
 import { readBack } from '../../ansible/output/read-back.js';
 import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Play } from '../../analysis/playbooks/model.js';

@@ -4,7 +4,7 @@
  * is not added yet, nor one between two folders.
  */
 import { basename } from 'node:path';
-import { isPlaybook } from '../../analysis/questions/may-be-reached.js';
+import { isPlaybook } from '../../analysis/file-users/may-be-reached.js';
 import type { Files } from '../../ansible/files/files.js';
 import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -1,7 +1,7 @@
 /** Who uses a file on one side of `diff`, and which hosts that means. */
-import { isPlay, type FileUse, type FileUser } from '../../analysis/questions/file-users.js';
-import { findFileUse, isInUse, type NameScope } from '../../analysis/questions/names/scope.js';
-import { listHostsOfPlay, type Plays } from '../../analysis/questions/plays/open-plays.js';
+import { isPlay, type FileUse, type FileUser } from '../../analysis/file-users/file-users.js';
+import { findFileUse, isInUse, type NameScope } from '../../analysis/names/scope.js';
+import { listHostsOfPlay, type Plays } from '../../analysis/traces/open-plays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';

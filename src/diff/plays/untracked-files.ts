@@ -3,7 +3,7 @@
  * the new side keeps their old content, and each is a doubt. The copy on this machine is not read: it may hold secrets now.
  */
 import { join } from 'node:path';
-import { createAnalysis } from '../../analysis/questions/analysis.js';
+import { createAnalysis } from '../../analysis/analysis.js';
 import { isIgnoredByGit } from '../../ansible/files/ignore-rules.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';

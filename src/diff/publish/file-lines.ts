@@ -2,7 +2,7 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { diffArrays } from 'diff';
-import { inBrackets, type Segment } from '../../analysis/questions/host-files/model.js';
+import { inBrackets, type Segment } from '../../analysis/host-files/model.js';
 import type { SecretRange } from '../../base/secrecy/redact-text.js';
 import { createSecretFinder, cutRanges } from '../../query/render/show-content.js';
 import type { SideKey } from '../model/model.js';

@@ -8,7 +8,7 @@ import {
   holdsSecret,
   type Inputs,
   type Segment,
-} from '../../analysis/questions/host-files/model.js';
+} from '../../analysis/host-files/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { listInputs } from '../../formats/jinja/template-files.js';

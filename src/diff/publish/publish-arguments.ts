@@ -1,6 +1,6 @@
 /** Decides what is shown of the arguments of a task. Each leaf is published like a small file, by the same rules. */
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import type { Argument } from '../../analysis/questions/host-files/model.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import type { Argument } from '../../analysis/host-files/model.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { findLoop } from '../../analysis/playbooks/tasks.js';
 import { pushAll } from '../../base/data/arrays.js';
@@ -9,8 +9,8 @@ import { redacted } from '../../base/secrecy/secrecy.js';
 import { shorten } from '../../base/text/shorten.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { Segment } from '../../formats/jinja/template-files.js';
-import { listLeaves } from '../../analysis/questions/host-files/arguments.js';
-import { callOf } from '../../analysis/questions/catalog/keywords.js';
+import { listLeaves } from '../../analysis/host-files/arguments.js';
+import { callOf } from '../../analysis/catalog/keywords.js';
 import { showCode } from '../../query/render/show-content.js';
 import { findSecretLeaves, isCommandKey, typedValue } from '../../query/tasks/show-arguments.js';
 import { mapBoth, type Both } from '../model/both.js';
@@ -23,12 +23,12 @@ import {
   maxValueLength,
   type ChangeLine,
 } from '../model/change-line.js';
-import { nameOf } from '../../analysis/questions/host-files/contents.js';
+import { nameOf } from '../../analysis/host-files/contents.js';
 import type { Publicity } from './publicity.js';
 import { isUndefinedName, publishLines } from './publish-lines.js';
 import { splitLines } from './file-lines.js';
 import { actionOf, type SideKey } from '../model/model.js';
-import { listChain } from '../../analysis/questions/plays/steps.js';
+import { listChain } from '../../analysis/traces/steps.js';
 import { openTemplates } from './looked-up-templates.js';
 import { publishChecks, publishCondition } from './publish-conditions.js';
 import {

@@ -1,12 +1,12 @@
 /** Shows conditions as they are written: those of `when`, of `assert`, and of keywords such as `failed_when`. */
-import type { Check } from '../../analysis/questions/catalog/model.js';
+import type { Check } from '../../analysis/catalog/model.js';
 import { shorten } from '../../base/text/shorten.js';
 import { showCode, showCondition } from '../../query/render/show-content.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { contrast, line, type ChangeLine } from '../model/change-line.js';
 import type { SideKey } from '../model/model.js';
 import type { Publicity } from './publicity.js';
-import type { OpenCondition } from '../../analysis/questions/host-files/model.js';
+import type { OpenCondition } from '../../analysis/host-files/model.js';
 
 const maxLength = 160;
 

@@ -1,5 +1,5 @@
 /** The changed lines of a file or argument, as the host gets them. A value that is hidden stays `{{ … }}`. */
-import type { Input, Segment } from '../../analysis/questions/host-files/model.js';
+import type { Input, Segment } from '../../analysis/host-files/model.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once, oncePerObject } from '../../base/data/memo.js';

@@ -1,6 +1,6 @@
 /** Decides what is shown of the parameters of an added role that is not installed. */
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import type { Argument } from '../../analysis/questions/host-files/model.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import type { Argument } from '../../analysis/host-files/model.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { line, type ChangeLine } from '../model/change-line.js';
 import type { SideKey } from '../model/model.js';

@@ -4,8 +4,8 @@ import {
   type FileWrite,
   type Input,
   type Segment,
-} from '../../analysis/questions/host-files/model.js';
-import { nameOf } from '../../analysis/questions/host-files/contents.js';
+} from '../../analysis/host-files/model.js';
+import { nameOf } from '../../analysis/host-files/contents.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import type { Path } from '../../analysis/templates/convert-value.js';

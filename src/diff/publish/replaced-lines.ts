@@ -3,7 +3,7 @@ import {
   holdsSecret,
   type Input,
   type Segment,
-} from '../../analysis/questions/host-files/model.js';
+} from '../../analysis/host-files/model.js';
 import { inputsOf, listInputs, type Inputs } from '../../formats/jinja/template-files.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { ReplacedText, SideKey } from '../model/model.js';

@@ -13,7 +13,7 @@ import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { editsVault, hasOwn, type PlacedSecret } from '../inventory/exposed-sides.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { FileUse } from '../../analysis/questions/file-users.js';
+import type { FileUse } from '../../analysis/file-users/file-users.js';
 import { losesNoSecret, successorOf } from './lost-words.js';
 
 interface EditedFile extends Pick<FileUse, 'kind'> {

@@ -1,6 +1,6 @@
 /** Words the reasons that the comparison gives for its doubts, failures and warnings. */
 import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
-import { describeFault } from '../../analysis/questions/catalog/faults/describe-fault.js';
+import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
 import { someNames } from '../../base/text/some-names.js';
 import { listSome } from '../model/change-line.js';
 import type { DerivedValue, Note } from '../model/model.js';

@@ -4,7 +4,7 @@
  * comes from each revision. With an ignored `prod/hosts`, an edit of the tracked `prod/group_vars/web.yml` therefore still shows.
  */
 import { dirname, isAbsolute, join, sep } from 'node:path';
-import { createAnalysis } from '../../analysis/questions/analysis.js';
+import { createAnalysis } from '../../analysis/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { throughProgramLink } from '../../ansible/environments/configured-sources.js';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';

@@ -3,7 +3,7 @@
  * are read from its commit. States that Git does not track are read from this machine.
  */
 import { dirname, isAbsolute, join } from 'node:path';
-import type { OpenOptions } from '../../analysis/questions/analysis.js';
+import type { OpenOptions } from '../../analysis/analysis.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { StandIn } from '../../ansible/ask/session.js';
 import { findSourceFiles } from '../../ansible/ask/source-files.js';

@@ -1,5 +1,5 @@
 /** What a side of `diff` reads: a revision, the working tree or the whole disk. Each has one analysis. */
-import { createAnalysis, openAnalysis, type Analysis } from '../../analysis/questions/analysis.js';
+import { createAnalysis, openAnalysis, type Analysis } from '../../analysis/analysis.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { Blobs } from '../../base/git/blobs.js';
 import { openCommitView } from '../../base/git/commit-view.js';

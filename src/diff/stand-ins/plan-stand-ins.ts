@@ -3,7 +3,7 @@
  * one that is in none of these, and the guests that the change calls for.
  * Loads late: only a project whose hosts are not known needs it.
  */
-import type { PlayRun } from '../../analysis/questions/plays/steps.js';
+import type { PlayRun } from '../../analysis/traces/steps.js';
 import type { StandInHost, UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
 import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
 import { patternOf } from '../../analysis/playbooks/model.js';

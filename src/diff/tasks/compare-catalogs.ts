@@ -2,13 +2,13 @@
  * Compares the calls of each playbook and host. The tasks of both sides are lined up in *rows*, and a row is evaluated
  * only if a *cause* reaches it, that is, a changed variable, group, file or task. The result holds secrets.
  */
-import { isOpaque } from '../../analysis/questions/catalog/compared-calls.js';
-import { createDigests } from '../../analysis/questions/host-files/digests.js';
+import { isOpaque } from '../../analysis/catalog/compared-calls.js';
+import { createDigests } from '../../analysis/host-files/digests.js';
 import { itemAt, pushAll } from '../../base/data/arrays.js';
 import { once, oncePerObject, memo } from '../../base/data/memo.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { anyByLookup } from '../../analysis/questions/catalog/words.js';
-import { isGuest } from '../../analysis/questions/plays/steps.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import { anyByLookup } from '../../analysis/catalog/words.js';
+import { isGuest } from '../../analysis/traces/steps.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { listSuspects } from './pair/doubts.js';
@@ -17,7 +17,7 @@ import { createAligner, type Row } from './reach/align-stops.js';
 import { openCatalogs, pairPlaybooks, type PlaybookPair } from './reach/pair-playbooks.js';
 import { findReach, type Reach } from './reach/reach.js';
 import { findMoves, pairCalls } from './pair/pair-calls.js';
-import { listCallsAt } from '../../analysis/questions/catalog/stops.js';
+import { listCallsAt } from '../../analysis/catalog/stops.js';
 import {
   leaveOut,
   startWork,

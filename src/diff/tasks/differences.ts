@@ -1,11 +1,11 @@
 /** The result of comparing two catalogs. It holds secrets, so only what describes it may be printed. */
 
-import type { Catalog } from '../../analysis/questions/catalog/catalog.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import type { Digests } from '../../analysis/questions/host-files/digests.js';
-import type { FileWrite } from '../../analysis/questions/host-files/model.js';
+import type { Catalog } from '../../analysis/catalog/catalog.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import type { Digests } from '../../analysis/host-files/digests.js';
+import type { FileWrite } from '../../analysis/host-files/model.js';
 import type { Verdict } from '../../analysis/playbooks/value.js';
-import type { Step } from '../../analysis/questions/plays/steps.js';
+import type { Step } from '../../analysis/traces/steps.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Both } from '../model/both.js';
 import type { Row } from './reach/align-stops.js';

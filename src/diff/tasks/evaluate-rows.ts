@@ -2,8 +2,8 @@
  * Evaluates the rows of one host, until the limit on the work is reached. A row pairs a step of the old side with the
  * same step of the new side, and may lack either.
  */
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import type { Step } from '../../analysis/questions/plays/steps.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import type { Step } from '../../analysis/traces/steps.js';
 import { itemAt } from '../../base/data/arrays.js';
 import type { Both } from '../model/both.js';
 import type { Row } from './reach/align-stops.js';

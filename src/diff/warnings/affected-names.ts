@@ -3,8 +3,8 @@
  * find too many. A name gets a new read if an edited file or a newly reached one reads it. It loses a
  * definition if an edited file no longer sets it, or if a playbook no longer reaches the file that does.
  */
-import { listReadsOfFile } from '../../analysis/questions/names/reads.js';
-import { isEvaluated, isTemplate } from '../../analysis/questions/names/scope.js';
+import { listReadsOfFile } from '../../analysis/names/reads.js';
+import { isEvaluated, isTemplate } from '../../analysis/names/scope.js';
 import { isTemplateFile } from '../../ansible/files/path-kind.js';
 import { definitionsIn } from '../../analysis/playbooks/file-definitions.js';
 import { readsIn, readsInTemplate } from '../../analysis/playbooks/file-reads.js';

@@ -1,6 +1,6 @@
 /** Decides whether a change may have moved any name to a place that cannot be read, such as a vault. */
 import { basename } from 'node:path';
-import { hidesSetters, listAbsentParts } from '../../analysis/questions/names/unseen-setters.js';
+import { hidesSetters, listAbsentParts } from '../../analysis/names/unseen-setters.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';

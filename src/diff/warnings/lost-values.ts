@@ -2,15 +2,15 @@
  * Finds the names that some hosts lose while others keep them, as when a change deletes a default that one host overrides.
  * The task of such a host is a failure, unless a missing role or an unread file may set the name. It is then a warning.
  */
-import { listOpenInputs } from '../../analysis/questions/catalog/compared-calls.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { isGiven } from '../../analysis/questions/given-names.js';
-import type { Inputs } from '../../analysis/questions/host-files/model.js';
-import { listVaultsAt } from '../../analysis/questions/host-files/unread.js';
-import { findReads } from '../../analysis/questions/names/reads.js';
-import { listSetters } from '../../analysis/questions/names/setters.js';
-import { findGivenValue } from '../../analysis/questions/plays/given-value.js';
-import { isGuest } from '../../analysis/questions/plays/steps.js';
+import { listOpenInputs } from '../../analysis/catalog/compared-calls.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import { isGiven } from '../../analysis/search/given-names.js';
+import type { Inputs } from '../../analysis/host-files/model.js';
+import { listVaultsAt } from '../../analysis/host-files/unread.js';
+import { findReads } from '../../analysis/names/reads.js';
+import { listSetters } from '../../analysis/names/setters.js';
+import { findGivenValue } from '../../analysis/traces/given-value.js';
+import { isGuest } from '../../analysis/traces/steps.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { listInputs } from '../../formats/jinja/template-files.js';

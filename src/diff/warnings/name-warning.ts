@@ -2,16 +2,16 @@
  * The parts of `lint/left-undefined` that serve both a name without any definition and a name that only some hosts
  * lose: which signs prevent the warning, and what may still set the name.
  */
-import { isPlay } from '../../analysis/questions/file-users.js';
-import { listExpectations, type Expectation } from '../../analysis/questions/names/expectations.js';
-import { listUsers } from '../../analysis/questions/names/scope.js';
-import { listSetters } from '../../analysis/questions/names/setters.js';
+import { isPlay } from '../../analysis/file-users/file-users.js';
+import { listExpectations, type Expectation } from '../../analysis/names/expectations.js';
+import { listUsers } from '../../analysis/names/scope.js';
+import { listSetters } from '../../analysis/names/setters.js';
 import {
   isPassed,
   listUnseenSetters,
   type UnseenSetter,
-} from '../../analysis/questions/names/unseen-setters.js';
-import { findComputedSetting } from '../../analysis/questions/plays/computed-setters.js';
+} from '../../analysis/names/unseen-setters.js';
+import { findComputedSetting } from '../../analysis/traces/computed-setters.js';
 import type { Span } from '../../base/source/source.js';
 import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';

@@ -9,17 +9,17 @@
  *
  * A name that starts with `ansible_` may also be a fact, so it must be a slip, or of a family that the project sets.
  */
-import { isGiven, isModuleFact } from '../../analysis/questions/given-names.js';
-import { textAfter, textBefore } from '../../analysis/questions/mentions.js';
+import { isGiven, isModuleFact } from '../../analysis/search/given-names.js';
+import { textAfter, textBefore } from '../../analysis/search/mentions.js';
 import {
   isDoubtfulAnsibleName,
   isOfProjectFamily,
-} from '../../analysis/questions/names/ansible-names.js';
-import { openMeantNames } from '../../analysis/questions/names/meant-names.js';
-import { findReads, type NameRead } from '../../analysis/questions/names/reads.js';
-import { isEvaluated } from '../../analysis/questions/names/scope.js';
-import { listSetters, listUnsetReads } from '../../analysis/questions/names/setters.js';
-import { listReaching } from '../../analysis/questions/plays/reached-files.js';
+} from '../../analysis/names/ansible-names.js';
+import { openMeantNames } from '../../analysis/names/meant-names.js';
+import { findReads, type NameRead } from '../../analysis/names/reads.js';
+import { isEvaluated } from '../../analysis/names/scope.js';
+import { listSetters, listUnsetReads } from '../../analysis/names/setters.js';
+import { listReaching } from '../../analysis/traces/reached-files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { isEncrypted } from '../../analysis/playbooks/project-files.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';

@@ -4,7 +4,7 @@
  * A hole must not be the cause. One that follows other text in an unedited line, as in `address: ⟦ip⟧`, is tried
  * with several values. Any other may stand for whole lines, so only a fault above it counts.
  */
-import type { FileWrite, Segment } from '../../analysis/questions/host-files/model.js';
+import type { FileWrite, Segment } from '../../analysis/host-files/model.js';
 import { memo } from '../../base/data/memo.js';
 import { spanOf, startOf, type Span } from '../../base/source/source.js';
 import type { Both } from '../model/both.js';

@@ -6,7 +6,7 @@
  */
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Advice } from '../../base/diagnostics/suggestion.js';

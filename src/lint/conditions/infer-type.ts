@@ -6,7 +6,7 @@ import {
   type ExpressionNode,
   type Statement,
 } from '../../formats/jinja/expressions.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import {
   isBroken,
   limited,

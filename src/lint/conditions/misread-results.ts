@@ -7,8 +7,8 @@
  *
  * `is changed` after `changed_when: false` is the same mistake as the first. All reads after one such keyword are one finding.
  */
-import { noOptions, parseCode } from '../../analysis/questions/names/read-text.js';
-import { listReadsOfCondition } from '../../analysis/questions/names/reads.js';
+import { noOptions, parseCode } from '../../analysis/jinja/read-text.js';
+import { listReadsOfCondition } from '../../analysis/names/reads.js';
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';

@@ -1,7 +1,7 @@
 /** The places that set a variable, and which of them can reach a place that reads it. */
-import { findDefinitions, type Definition } from '../../analysis/questions/definitions.js';
-import { isPlay } from '../../analysis/questions/file-users.js';
-import { findDirectUse } from '../../analysis/questions/loaded-places.js';
+import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
+import { isPlay } from '../../analysis/file-users/file-users.js';
+import { findDirectUse } from '../../analysis/file-users/loaded-places.js';
 import { classifyPath, findVarsParent, type ProjectPlace } from '../../ansible/files/path-kind.js';
 import type { Playbook, Project } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

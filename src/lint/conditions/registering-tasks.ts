@@ -1,5 +1,5 @@
 /** Says which tasks may have registered the result that a condition reads. */
-import type { Definition } from '../../analysis/questions/definitions.js';
+import type { Definition } from '../../analysis/search/definitions.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';

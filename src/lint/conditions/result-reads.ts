@@ -1,6 +1,6 @@
 /** The places where a condition asks for the outcome of what may be a registered result, or takes it as a truth value. */
 import { stringOf } from '../../formats/jinja/expressions.js';
-import { readAccess } from '../../analysis/questions/names/read-access.js';
+import { readAccess } from '../../analysis/jinja/read-access.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import {
   walkExpressions,

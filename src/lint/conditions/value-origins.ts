@@ -6,10 +6,10 @@
  *
  * It may find too few. What a filter computes has no origin, and neither has a file that nothing loads.
  */
-import type { Definition } from '../../analysis/questions/definitions.js';
+import type { Definition } from '../../analysis/search/definitions.js';
 import { mapsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { readTasks, taskSections } from '../../analysis/playbooks/tasks.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';

@@ -2,10 +2,10 @@
  * What a variable may hold in a task, from the places that set it. A place counts if it is the nearest
  * or belongs to the inventory. Among several, the analysis of plays says which one the task gets.
  */
-import type { Definition } from '../../analysis/questions/definitions.js';
-import { openPlays } from '../../analysis/questions/plays/open-plays.js';
-import { listCandidates } from '../../analysis/questions/plays/task-values.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import type { Definition } from '../../analysis/search/definitions.js';
+import { openPlays } from '../../analysis/traces/open-plays.js';
+import { listCandidates } from '../../analysis/traces/task-values.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';

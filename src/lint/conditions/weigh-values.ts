@@ -1,6 +1,6 @@
 /** Decides which of the values of a variable can break a condition, if there are several. */
-import type { Definition } from '../../analysis/questions/definitions.js';
-import type { Candidates } from '../../analysis/questions/plays/task-values.js';
+import type { Definition } from '../../analysis/search/definitions.js';
+import type { Candidates } from '../../analysis/traces/task-values.js';
 import { isBroken, limited, type Possible } from './possible-types.js';
 
 interface Weighed {

@@ -2,8 +2,8 @@
  * Finds variables that are one slip away from a setting of Ansible, such as `ansible_hots`. Ansible ignores them.
  * A name is not reported if a plugin knows it, if the project reads it, or if the setting stands beside it.
  */
-import { indexNames } from '../../analysis/questions/name-index.js';
-import { findWrittenUses } from '../../analysis/questions/uses.js';
+import { indexNames } from '../../analysis/search/name-index.js';
+import { findWrittenUses } from '../../analysis/search/uses.js';
 import { transportKinds } from '../../ansible/layers/transport-layers.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';

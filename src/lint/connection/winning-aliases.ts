@@ -10,7 +10,7 @@
  * is made of the other. If a template or a vault hides whether the two differ, the finding is a hint.
  * The messages quote no value, since it may be a password.
  */
-import { isUsed } from '../../analysis/questions/uses.js';
+import { isUsed } from '../../analysis/search/uses.js';
 import { isSameData } from '../../ansible/ordinary/host-layers.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';

@@ -1,13 +1,13 @@
 /** Whether a file that a play names is missing. One that does not exist here may exist when the play runs. */
 import { basename, dirname, join, normalize, resolve } from 'node:path';
-import type { FileUse } from '../../analysis/file-use/file-use.js';
+import type { FileUse } from '../../analysis/vars-use/file-use.js';
 import { listProjectFiles, listRoles } from '../../analysis/playbooks/all-files.js';
 import { flagOf, itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { walkProject } from '../../analysis/playbooks/project-walk.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
-import { listOuterRoles } from '../../analysis/questions/outer-roles.js';
-import { listRoleCallers } from '../../analysis/questions/role-callers.js';
+import { listOuterRoles } from '../../analysis/file-users/outer-roles.js';
+import { listRoleCallers } from '../../analysis/file-users/role-callers.js';
 import { keywordOf, type Task } from '../../analysis/playbooks/tasks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject, memo } from '../../base/data/memo.js';

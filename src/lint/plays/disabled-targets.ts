@@ -2,8 +2,8 @@
  * Finds the tasks and templates that still name a disabled host. Ansible runs `delegate_to: NAME` for a
  * host that it does not know, and then without its address, user or jump host. `hostvars['NAME']` is undefined.
  */
-import { findDefinitions } from '../../analysis/questions/definitions.js';
-import { findLinesIn } from '../../analysis/file-use/project-text.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
+import { findLinesIn } from '../../analysis/vars-use/project-text.js';
 import { memo } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';

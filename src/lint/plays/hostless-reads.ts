@@ -2,10 +2,10 @@
  * Finds a variable of the inventory that is read where Ansible has no host: in `hosts`, `serial`, and the name of
  * a role or import. With a `default`, nothing fails, and a rollout that is meant for one host at a time runs on all.
  */
-import { isGiven } from '../../analysis/questions/given-names.js';
-import { findDefinitions, type Definition } from '../../analysis/questions/definitions.js';
-import { isPassed } from '../../analysis/questions/names/unseen-setters.js';
-import { listHostless } from '../../analysis/questions/plays/hostless-values.js';
+import { isGiven } from '../../analysis/search/given-names.js';
+import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
+import { isPassed } from '../../analysis/names/unseen-setters.js';
+import { listHostless } from '../../analysis/traces/hostless-values.js';
 import { readsIn } from '../../analysis/playbooks/file-reads.js';
 import { memo, once } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';

@@ -3,7 +3,7 @@
  * `ansible_connection`, which beats the keyword, so the task runs on the host and not on the controller.
  */
 import { transportKinds } from '../../ansible/layers/transport-layers.js';
-import { openPlays } from '../../analysis/questions/plays/open-plays.js';
+import { openPlays } from '../../analysis/traces/open-plays.js';
 import { contradicts, listKeywords } from '../../analysis/playbooks/connection-keywords.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -3,7 +3,7 @@
  * for each such role, and one for each of its files of tasks that nothing includes.
  */
 import { basename, join } from 'node:path';
-import { listReaching } from '../../analysis/questions/plays/reached-files.js';
+import { listReaching } from '../../analysis/traces/reached-files.js';
 import type { Project, ServicePlay } from '../../analysis/playbooks/model.js';
 import { withServices } from '../../analysis/playbooks/project.js';
 import { relativePath } from '../../base/source/relative-path.js';

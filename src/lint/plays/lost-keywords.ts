@@ -1,5 +1,5 @@
 /** Finds a keyword such as `become_user` that a connection variable of the inventory beats. One hint stands for each variable. */
-import { openPlays } from '../../analysis/questions/plays/open-plays.js';
+import { openPlays } from '../../analysis/traces/open-plays.js';
 import {
   contradicts,
   keywordOfVariable,

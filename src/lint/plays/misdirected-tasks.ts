@@ -2,12 +2,12 @@
  * Finds a task that is delegated to a host whose `ansible_host` reads `inventory_hostname`. In such a task, that is
  * still the name of the original host, so the task reaches the wrong machine. One hint stands for each value.
  */
-import { openPlays } from '../../analysis/questions/plays/open-plays.js';
+import { openPlays } from '../../analysis/traces/open-plays.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';
 import { listDistinctScopes, taskLister } from '../../analysis/playbooks/scope-files.js';
 import { keywordOf } from '../../analysis/playbooks/tasks.js';
-import { listNeeded } from '../../analysis/questions/names/needed-variables.js';
+import { listNeeded } from '../../analysis/names/needed-variables.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';

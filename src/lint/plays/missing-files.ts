@@ -4,7 +4,7 @@ import { classifyPath } from '../../ansible/files/path-kind.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { importsTasks, includesTasks, type Task } from '../../analysis/playbooks/tasks.js';
-import type { Step } from '../../analysis/questions/plays/steps.js';
+import type { Step } from '../../analysis/traces/steps.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { displayName } from '../../base/source/display-name.js';

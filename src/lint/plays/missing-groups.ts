@@ -3,13 +3,13 @@
  * is reported only if a play with hosts evaluates it without a guard. Nothing is reported if a source was not read, if
  * another inventory may have the group, or if a task may create it.
  */
-import { openCatalog } from '../../analysis/questions/catalog/catalog.js';
+import { openCatalog } from '../../analysis/catalog/catalog.js';
 import {
   openFailingReads,
   type FailingStep,
-} from '../../analysis/questions/catalog/failing-reads.js';
-import { expectsUnset, findReads, type KeyRead } from '../../analysis/questions/names/reads.js';
-import { openPlays } from '../../analysis/questions/plays/open-plays.js';
+} from '../../analysis/names/failing-reads.js';
+import { expectsUnset, findReads, type KeyRead } from '../../analysis/names/reads.js';
+import { openPlays } from '../../analysis/traces/open-plays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';

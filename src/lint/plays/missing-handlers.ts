@@ -2,7 +2,7 @@
  * Finds a `notify` that names no handler of its play. Ansible fails only when the task changes something.
  * It is a hint if the task has a condition and another play has the handler, since the condition may keep them apart.
  */
-import { indexPossibleSteps } from '../../analysis/questions/plays/written-scopes.js';
+import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import { handlersOfPlay, handlersOfScope } from '../../analysis/playbooks/handlers.js';
 import {
@@ -11,7 +11,7 @@ import {
   type Project,
   type TaskScope,
 } from '../../analysis/playbooks/model.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { keyOfFiles, listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
 import { keywordOf } from '../../analysis/playbooks/tasks.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';

@@ -2,7 +2,7 @@
  * Finds a rare key in one of several alike maps, if the others have its twin and nothing else mentions it.
  * Maps are alike if they have the same path in a variable, apart from their places in a list or in a map of maps.
  */
-import { listMentions } from '../../analysis/questions/mentions.js';
+import { listMentions } from '../../analysis/search/mentions.js';
 import { listRoles, readDefaults } from '../../analysis/playbooks/all-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -3,12 +3,12 @@
  * It is a hint if the same file sets both, or if a host with the variable runs a role that is missing.
  * A missing role makes no difference if an installed one reads the twin, and nothing sets that.
  */
-import { compareWithMissingRoles } from '../../analysis/questions/names/unseen-setters.js';
-import { findDefinitions } from '../../analysis/questions/definitions.js';
-import { indexNames } from '../../analysis/questions/name-index.js';
-import { findReads } from '../../analysis/questions/names/reads.js';
+import { compareWithMissingRoles } from '../../analysis/names/unseen-setters.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
+import { indexNames } from '../../analysis/search/name-index.js';
+import { findReads } from '../../analysis/names/reads.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { listNeeded } from '../../analysis/questions/names/needed-variables.js';
+import { listNeeded } from '../../analysis/names/needed-variables.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -20,7 +20,7 @@ import { findEntry, type Entry } from '../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { identifyEntry, isOfInventory, type Variable } from './inventory-variables.js';
-import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.js';
+import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import type { UnreadFinding } from './name-pairs.js';
 import { isThirdParty } from './third-party.js';
 import { unreadTester, missingReaderTester } from './unread-tests.js';

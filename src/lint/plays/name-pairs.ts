@@ -2,8 +2,8 @@
  * Makes one finding of a name that nothing reads and the similar name that is read. It stands at the rarer of
  * the two, which is more likely to be the mistake.
  */
-import { findDefinitions } from '../../analysis/questions/definitions.js';
-import { findReads } from '../../analysis/questions/names/reads.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
+import { findReads } from '../../analysis/names/reads.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';

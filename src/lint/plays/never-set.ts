@@ -5,14 +5,14 @@
  * It is a hint if a missing role may register the result, or if the similar name is more than one edit away.
  */
 import { basename } from 'node:path';
-import { findDefinitions, type Definition } from '../../analysis/questions/definitions.js';
-import { listMentions, textAfter, textBefore } from '../../analysis/questions/mentions.js';
-import { isAssumedByAssertion } from '../../analysis/questions/names/expectations.js';
-import { passesOn } from '../../analysis/questions/names/near-names.js';
-import { expectsUnset, findReads, type NameRead } from '../../analysis/questions/names/reads.js';
-import { findRarerSlip } from '../../analysis/questions/names/slips.js';
-import { isPassed } from '../../analysis/questions/names/unseen-setters.js';
-import { listReaching } from '../../analysis/questions/plays/reached-files.js';
+import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
+import { listMentions, textAfter, textBefore } from '../../analysis/search/mentions.js';
+import { isAssumedByAssertion } from '../../analysis/names/expectations.js';
+import { passesOn } from '../../analysis/names/near-names.js';
+import { expectsUnset, findReads, type NameRead } from '../../analysis/names/reads.js';
+import { findRarerSlip } from '../../analysis/names/slips.js';
+import { isPassed } from '../../analysis/names/unseen-setters.js';
+import { listReaching } from '../../analysis/traces/reached-files.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { oncePerObject } from '../../base/data/memo.js';

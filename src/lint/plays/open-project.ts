@@ -7,11 +7,11 @@ import {
   openFileUse,
   type FileUse,
   type FileUseOptions,
-} from '../../analysis/file-use/file-use.js';
+} from '../../analysis/vars-use/file-use.js';
 import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { openProject, withServices } from '../../analysis/playbooks/project.js';
-import { isFileLayer } from '../../analysis/file-use/other-uses.js';
-import { openVaultCopies } from '../../analysis/file-use/vault-copies.js';
+import { isFileLayer } from '../../analysis/vars-use/other-uses.js';
+import { openVaultCopies } from '../../analysis/vars-use/vault-copies.js';
 import { withoutText } from '../../ansible/ordinary/used-files.js';
 import { decryptVarsFile } from '../../ansible/vars-files/decrypt-vars-file.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
@@ -27,7 +27,7 @@ import { listServices } from '../../analysis/playbooks/service-plays.js';
 import { memo } from '../../base/data/memo.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
-import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import type { Files } from '../../ansible/files/files.js';
 
 export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'> &

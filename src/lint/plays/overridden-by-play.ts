@@ -4,9 +4,9 @@
  * which value wins, but not that this one loses.
  * The finding is a hint if another play does see the value.
  */
-import { findUses, lineAround } from '../../analysis/questions/uses.js';
-import type { FileUse } from '../../analysis/file-use/file-use.js';
-import { isFileLayer, isLink } from '../../analysis/file-use/other-uses.js';
+import { findUses, lineAround } from '../../analysis/search/uses.js';
+import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import { isFileLayer, isLink } from '../../analysis/vars-use/other-uses.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import { describePlay, type Play, type Project } from '../../analysis/playbooks/model.js';
@@ -25,7 +25,7 @@ import { isLoadedByPlay } from '../precedence/overrides.js';
 import { asHint, unlessRefuted } from '../seriousness.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { findLosses, type Loss } from './play-losses.js';
-import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.js';
+import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 
 export function findOverriddenByPlay(
   files: LintedFiles,

@@ -1,5 +1,5 @@
 /** What the playbooks and roles of a project need, and what could not be read. */
-import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.js';
+import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
 import { noteCut } from '../../analysis/playbooks/locate-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';

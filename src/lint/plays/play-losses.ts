@@ -2,7 +2,7 @@
 import { listWinners } from '../../ansible/layers/fold.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
 import type { Play, Project, TaskScope } from '../../analysis/playbooks/model.js';
-import type { PlayLayer } from '../../analysis/questions/plays/values.js';
+import type { PlayLayer } from '../../analysis/traces/values.js';
 import { findFirstRead } from '../../analysis/playbooks/reads.js';
 import { keyOfFiles } from '../../analysis/playbooks/scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -14,9 +14,9 @@ import type { LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { identifyEntry, type Variable } from './inventory-variables.js';
 import { scopeViewer, type ScopeView } from './scope-views.js';
-import { askWinnersInPlay } from '../../analysis/questions/answers/confirm-reads.js';
-import { keyOfSpan } from '../../analysis/questions/answers/join-answers.js';
-import { openPlays } from '../../analysis/questions/plays/open-plays.js';
+import { askWinnersInPlay } from '../../analysis/answers/confirm-reads.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
+import { openPlays } from '../../analysis/traces/open-plays.js';
 
 /** The first play that reads a variable and certainly gets another value. */
 export interface Loss {

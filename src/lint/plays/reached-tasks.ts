@@ -1,6 +1,6 @@
 /** Says whether a task that cannot work makes a play fail. These questions run plays, so ask them only about a finding. */
-import type { Step } from '../../analysis/questions/plays/steps.js';
-import { indexPossibleSteps } from '../../analysis/questions/plays/written-scopes.js';
+import type { Step } from '../../analysis/traces/steps.js';
+import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
 import { flagOf, itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Play, Project, TaskScope } from '../../analysis/playbooks/model.js';
 import {

@@ -1,8 +1,8 @@
 /** For each play and each role in it: its hosts, and the variables that the play puts below and above theirs. */
-import { appliesTo, openPlays } from '../../analysis/questions/plays/open-plays.js';
-import { listScopes } from '../../analysis/questions/plays/written-scopes.js';
-import { openingOf, type Step } from '../../analysis/questions/plays/steps.js';
-import { listWrittenLayers, type ScopeLayers } from '../../analysis/questions/plays/values.js';
+import { appliesTo, openPlays } from '../../analysis/traces/open-plays.js';
+import { listScopes } from '../../analysis/traces/written-scopes.js';
+import { openingOf, type Step } from '../../analysis/traces/steps.js';
+import { listWrittenLayers, type ScopeLayers } from '../../analysis/traces/values.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';

@@ -3,7 +3,7 @@
  * An operator in quotes or in Jinja is none, and neither is a sign within a word, as in `pip install a>=2`.
  */
 import { posix } from 'node:path';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { listWords } from '../../analysis/playbooks/split-arguments.js';
 import type { OffsetRange } from '../../base/source/ranges.js';
 

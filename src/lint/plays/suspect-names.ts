@@ -2,13 +2,13 @@
  * A quick filter for `never-set.ts`: the words in the Jinja of the plays that may be read by mistake. It looks only at
  * text, and so finds too many. The syntax tree then decides which of them are reads.
  */
-import { isGiven, isModuleFact } from '../../analysis/questions/given-names.js';
-import { indexNames } from '../../analysis/questions/name-index.js';
+import { isGiven, isModuleFact } from '../../analysis/search/given-names.js';
+import { indexNames } from '../../analysis/search/name-index.js';
 import {
   isMistyped,
   openNearNames,
   type NearName,
-} from '../../analysis/questions/names/near-names.js';
+} from '../../analysis/names/near-names.js';
 import { stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { listFilesOfPlays } from '../../analysis/playbooks/reads.js';

@@ -1,9 +1,9 @@
 /** Finds where playbooks, roles and templates rely on a group, although it may have no hosts. */
-import type { FileUse } from '../../analysis/file-use/file-use.js';
+import type { FileUse } from '../../analysis/vars-use/file-use.js';
 import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
 import { buildGroups } from '../../inventory/resolve/groups.js';
 import { listGroupReads } from '../../analysis/playbooks/computed-groups.js';
-import { fitsPattern } from '../../analysis/playbooks/name-pattern.js';
+import { fitsPattern } from '../../analysis/jinja/name-pattern.js';
 import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { canCreate, listCreated, listFillers } from '../../analysis/playbooks/run-time.js';

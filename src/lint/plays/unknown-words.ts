@@ -1,7 +1,7 @@
 /** Finds the modules that do not exist, and the arguments and choices that a builtin module lacks. */
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import { isTaskKeyword } from '../../analysis/playbooks/keywords.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
 import { readCall } from '../../analysis/playbooks/written-call.js';
 import { checkCall, type Literal } from '../../analysis/vocabulary/check-call.js';

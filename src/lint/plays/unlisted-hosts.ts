@@ -1,11 +1,11 @@
 /** Finds the variables of a typed inventory that a play reads on a host which the inventory does not list. */
-import { findDefinitions } from '../../analysis/questions/definitions.js';
-import { isPassed } from '../../analysis/questions/names/unseen-setters.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
+import { isPassed } from '../../analysis/names/unseen-setters.js';
 import {
   listDifferences,
   listUnlisted,
   type Difference,
-} from '../../analysis/questions/plays/unlisted-hosts.js';
+} from '../../analysis/traces/unlisted-hosts.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';
 import { listReadsOfScope } from '../../analysis/playbooks/reads.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';

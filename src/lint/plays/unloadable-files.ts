@@ -4,8 +4,8 @@
  * the files that a task copies or renders are spared. Broken playbooks are left to `unread-parts.ts`.
  */
 import { basename, dirname, extname, join, normalize, resolve } from 'node:path';
-import type { FileUse } from '../../analysis/file-use/file-use.js';
-import { isNotForAnsible } from '../../analysis/file-use/project-text.js';
+import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import { isNotForAnsible } from '../../analysis/vars-use/project-text.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';

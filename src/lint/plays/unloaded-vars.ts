@@ -5,8 +5,8 @@
  */
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
-import type { FileUse } from '../../analysis/file-use/file-use.js';
-import { isNotForAnsible } from '../../analysis/file-use/project-text.js';
+import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import { isNotForAnsible } from '../../analysis/vars-use/project-text.js';
 import { findKind, isNeverInventory } from '../../ansible/files/file-kind.js';
 import { isIgnoredByGit } from '../../ansible/files/ignore-rules.js';
 import type { Project } from '../../analysis/playbooks/model.js';

@@ -4,8 +4,8 @@
  * If another environment has the name, or if it has only two characters, the twin must be one that nothing uses.
  */
 import { join } from 'node:path';
-import type { FileUse } from '../../analysis/file-use/file-use.js';
-import { findUnusedVarsFiles } from '../../analysis/file-use/unused-vars-files.js';
+import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import { findUnusedVarsFiles } from '../../analysis/vars-use/unused-vars-files.js';
 import { listNamedTargets, type NamedTarget } from '../../analysis/playbooks/named-targets.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';

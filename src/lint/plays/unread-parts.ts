@@ -2,7 +2,7 @@
  * Reports the playbooks, roles and variables files of plays that could not be read, with one hint for each kind of
  * cause, and the guessed roles. A playbook that cannot be parsed gets its own finding, and `broken-files.ts` has those of other files.
  */
-import { listRoleUses } from '../../analysis/questions/role-uses.js';
+import { listRoleUses } from '../../analysis/search/role-uses.js';
 import { adviseOnSettings, dismissGuesses } from '../../analysis/playbooks/needed-setting.js';
 import { inAbsentSubmodules } from '../../analysis/playbooks/absent-submodules.js';
 import type { Project } from '../../analysis/playbooks/model.js';

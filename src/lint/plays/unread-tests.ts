@@ -1,10 +1,10 @@
 /** Whether anything may read a variable of the inventory: a file of the project, or a role that is not installed. */
-import { meetsMissingCode } from '../../analysis/questions/names/unseen-setters.js';
-import { listMissing } from '../../analysis/questions/project-gaps.js';
-import { isUsed } from '../../analysis/questions/uses.js';
+import { meetsMissingCode } from '../../analysis/names/unseen-setters.js';
+import { listMissing } from '../../analysis/search/project-gaps.js';
+import { isUsed } from '../../analysis/search/uses.js';
 import { listLoadedFiles } from '../../analysis/playbooks/loaded-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { openPlays } from '../../analysis/questions/plays/open-plays.js';
+import { openPlays } from '../../analysis/traces/open-plays.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { holdsAnchor } from '../removal-edits.js';

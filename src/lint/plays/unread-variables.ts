@@ -5,7 +5,7 @@
  * role does not count as having a role's prefix.
  * A missing role may read anything, so on its hosts the finding is a hint, unless `unset-reads.ts` finds the name that was meant.
  */
-import { compareWithMissingRoles } from '../../analysis/questions/names/unseen-setters.js';
+import { compareWithMissingRoles } from '../../analysis/names/unseen-setters.js';
 import { listRoles, readDefaults } from '../../analysis/playbooks/all-files.js';
 import type { Project, Role } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -3,9 +3,9 @@
  * nothing sets that. With both halves of the mistake in sight, a missing role is no explanation for either.
  */
 import { join } from 'node:path';
-import { findDefinitions } from '../../analysis/questions/definitions.js';
-import { indexNames } from '../../analysis/questions/name-index.js';
-import { findReads } from '../../analysis/questions/names/reads.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
+import { indexNames } from '../../analysis/search/name-index.js';
+import { findReads } from '../../analysis/names/reads.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
 import type { Role } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

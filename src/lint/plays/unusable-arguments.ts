@@ -9,7 +9,7 @@
  */
 import { flagOf, textOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
 import { findModule, readCall } from '../../analysis/playbooks/written-call.js';
 import { mayBeAdded } from '../../analysis/vocabulary/added-names.js';

@@ -1,5 +1,5 @@
 /** Tells the files of installed roles that no play uses. Their mistakes break no run. */
-import { findDirectUse } from '../../analysis/questions/loaded-places.js';
+import { findDirectUse } from '../../analysis/file-users/loaded-places.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { isThirdParty } from './third-party.js';
 

@@ -1,6 +1,6 @@
 /** The arguments that a task gives its module, in any of the ways to write them. */
 import { mapsOf } from '../../analysis/playbooks/fields.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
 import type { WrittenCall } from '../../analysis/playbooks/written-call.js';
 import { spanOf } from '../../base/source/source.js';

@@ -1,13 +1,13 @@
 /** Which unread source could refute a finding about a value. One that cannot touch its groups, hosts or variable does not. */
-import type { FileUse } from '../../analysis/file-use/file-use.js';
-import type { GroupRelations } from '../../analysis/file-use/other-uses.js';
+import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import type { GroupRelations } from '../../analysis/vars-use/other-uses.js';
 import { listAllGroupLayers } from '../../ansible/layers/open-inventory.js';
 import { findParents } from '../../inventory/vars-files/group-ranks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
-import type { UnreadSource } from '../../analysis/questions/names/unseen-setters.js';
+import type { UnreadSource } from '../../analysis/names/unseen-setters.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { Override } from './overrides.js';
 

@@ -1,8 +1,8 @@
 /** Finds where a project needs a key of a map, as in `limits.memory` and `limits['memory']`, and for which hosts. */
-import { isPlay, openFileUses } from '../../analysis/questions/file-users.js';
-import { expectsUnset, findReads, type NameRead } from '../../analysis/questions/names/reads.js';
+import { isPlay, openFileUses } from '../../analysis/file-users/file-users.js';
+import { expectsUnset, findReads, type NameRead } from '../../analysis/names/reads.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
-import { openPlays } from '../../analysis/questions/plays/open-plays.js';
+import { openPlays } from '../../analysis/traces/open-plays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';

@@ -1,5 +1,5 @@
 /** Finds the values that lose to others: always, or for a reason that surprises. */
-import { relateGroups } from '../../analysis/file-use/other-uses.js';
+import { relateGroups } from '../../analysis/vars-use/other-uses.js';
 import { memo } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';

@@ -3,7 +3,7 @@
  * when someone edits a file that an import has copied. Either value may be a secret, so excerpts show neither.
  * It is a hint if only narrower groups or single hosts override it, because it may be a default for new hosts.
  */
-import { findVarsFolder, isFileLayer, isLink } from '../../analysis/file-use/other-uses.js';
+import { findVarsFolder, isFileLayer, isLink } from '../../analysis/vars-use/other-uses.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { isSameData } from '../../ansible/ordinary/host-layers.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';

@@ -1,5 +1,5 @@
 /** Collects, over all hosts and playbook folders, which value of an inventory or a variables file overrides which. */
-import type { FileUse } from '../../analysis/file-use/file-use.js';
+import type { FileUse } from '../../analysis/vars-use/file-use.js';
 import { findLostValues, type LostValue } from '../../ansible/layers/fold.js';
 import { memo } from '../../base/data/memo.js';
 import { spanOf } from '../../base/source/source.js';

@@ -2,7 +2,7 @@
  * Presents the layers of a typed inventory as Ansible ranks them, so that the rules about precedence
  * need not know the kind of inventory. Between its own layers, the rules for typed inventories judge.
  */
-import { isFileLayer } from '../../analysis/file-use/other-uses.js';
+import { isFileLayer } from '../../analysis/vars-use/other-uses.js';
 import { foldValue } from '../../ansible/layers/fold.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { rankAllGroups, rankOfAll } from '../../inventory/vars-files/group-ranks.js';

@@ -16,7 +16,7 @@ import { asHint } from '../seriousness.js';
 import type { OverrideContext } from './doubts.js';
 import type { Setting, UnusedValue } from './overrides.js';
 import { isTypedLayer } from './typed-layers.js';
-import { isFileLayer, isLink, findVarsFolder } from '../../analysis/file-use/other-uses.js';
+import { isFileLayer, isLink, findVarsFolder } from '../../analysis/vars-use/other-uses.js';
 import { oncePerObject } from '../../base/data/memo.js';
 
 export function unusedValueChecker({

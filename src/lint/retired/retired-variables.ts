@@ -2,7 +2,7 @@
  * Finds the facts that are read as variables, and the variables that Ansible drops. One hint counts all places of a
  * kind in the project's own files. If `inject_facts_as_vars` is off, each file that a play uses gets a warning instead.
  */
-import { findDefinitions } from '../../analysis/questions/definitions.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
 import {
   isKnownInjectedFact,
   keyOfFact,

@@ -8,7 +8,7 @@
  * A key of another value, such as a registered result, is no such place. Neither is a name that the template sets.
  */
 import { stringOf } from '../../formats/jinja/expressions.js';
-import { listBoundNames } from '../../analysis/questions/names/read-statements.js';
+import { listBoundNames } from '../../analysis/jinja/read-statements.js';
 import { looksLikeFact } from '../../analysis/templates/run-time-names.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';

@@ -6,9 +6,9 @@
  *
  * Many formats nest braces themselves, so split braces count only around what Jinja could evaluate in this project.
  */
-import { findLookup } from '../../analysis/questions/names/read-access.js';
-import { listBoundNames } from '../../analysis/questions/names/read-statements.js';
-import { noOptions } from '../../analysis/questions/names/read-text.js';
+import { findLookup } from '../../analysis/jinja/read-access.js';
+import { listBoundNames } from '../../analysis/jinja/read-statements.js';
+import { noOptions } from '../../analysis/jinja/read-text.js';
 import { magicVariables } from '../../analysis/templates/magic-variables.js';
 import { looksLikeFact } from '../../analysis/templates/run-time-names.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';

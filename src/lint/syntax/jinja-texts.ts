@@ -1,6 +1,6 @@
 /** A text that Ansible may pass to Jinja, and how to get such texts from a YAML value or a file. */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import { codeOfFile, noOptions } from '../../analysis/questions/names/read-text.js';
+import { codeOfFile, noOptions } from '../../analysis/jinja/read-text.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';

@@ -1,5 +1,5 @@
 /** The expressions of a template that must give a list: what a `for` loops over, and what a filter for lists gets. */
-import { listBoundNames } from '../../analysis/questions/names/read-statements.js';
+import { listBoundNames } from '../../analysis/jinja/read-statements.js';
 import { shortName } from '../../formats/jinja/expressions.js';
 import {
   walkExpressions,

@@ -6,9 +6,9 @@
  *
  * The finding is at the value. A reader is spared if it parses the text, or if its file tests the type.
  */
-import { findWrittenUses, isCertain } from '../../analysis/questions/uses.js';
+import { findWrittenUses, isCertain } from '../../analysis/search/uses.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';

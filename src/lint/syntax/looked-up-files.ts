@@ -1,6 +1,6 @@
 /** The files that the lookups `file` and `template` need, where their paths are written out. */
 import { stringOf } from '../../formats/jinja/expressions.js';
-import { findLookup, ignoresErrors } from '../../analysis/questions/names/read-access.js';
+import { findLookup, ignoresErrors } from '../../analysis/jinja/read-access.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import {
   walkExpressions,

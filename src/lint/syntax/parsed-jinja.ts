@@ -3,10 +3,10 @@
  * conditions and arguments, and the variables that are loaded. A text that several plays use may be listed several times.
  */
 import { dirname } from 'node:path';
-import { noOptions, parseCode } from '../../analysis/questions/names/read-text.js';
+import { noOptions, parseCode } from '../../analysis/jinja/read-text.js';
 import { locate } from '../../analysis/playbooks/locate-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { hasFixedText, toPattern } from '../../analysis/playbooks/name-pattern.js';
+import { hasFixedText, toPattern } from '../../analysis/jinja/name-pattern.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once, memo } from '../../base/data/memo.js';

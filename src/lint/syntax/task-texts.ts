@@ -1,14 +1,14 @@
 /** The Jinja of plays and tasks: their conditions, keywords and arguments, and the files that `template` renders. */
 import { basename } from 'node:path';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import { readDelimiters } from '../../analysis/questions/names/read-renderings.js';
-import { noOptions } from '../../analysis/questions/names/read-text.js';
-import { listRounds, otherHost, type Step } from '../../analysis/questions/plays/steps.js';
-import { indexPossibleSteps } from '../../analysis/questions/plays/written-scopes.js';
+import { readDelimiters } from '../../analysis/names/read-renderings.js';
+import { noOptions } from '../../analysis/jinja/read-text.js';
+import { listRounds, otherHost, type Step } from '../../analysis/traces/steps.js';
+import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
 import { itemsOf, textOf, mapsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import { listSpellings, locate } from '../../analysis/playbooks/locate-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { hasFixedText, toPattern, isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { hasFixedText, toPattern, isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { keyOfFiles, listTasks, type PlacedTask } from '../../analysis/playbooks/scope-files.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { taskSections } from '../../analysis/playbooks/tasks.js';

@@ -1,6 +1,6 @@
 /** The Jinja in variables. It counts if the variable is loaded, and if something that runs reads it. */
-import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.js';
-import { isCertain, findWrittenUses } from '../../analysis/questions/uses.js';
+import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
+import { isCertain, findWrittenUses } from '../../analysis/search/uses.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
 import { mapsOf } from '../../analysis/playbooks/fields.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';

@@ -2,7 +2,7 @@
  * Finds the keys that `ansible_facts` never has, such as `ansible_facts['ansible_lsb']` and `ansible_facts.user`.
  * A key that the project may add itself is spared. The places of one key in a file are one finding.
  */
-import { findDefinitions } from '../../analysis/questions/definitions.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
 import { listAssigned } from '../../analysis/playbooks/tasks.js';
 import {
   explainWrongKey,

@@ -5,10 +5,10 @@
  * an encrypted file is likely to have it: the name has the word `vault`, or the file has the same path in this
  * environment.
  */
-import { compareWithMissingRoles } from '../../analysis/questions/names/unseen-setters.js';
-import type { Definition } from '../../analysis/questions/definitions.js';
-import { openNearNames, type NearName } from '../../analysis/questions/names/near-names.js';
-import { listNeeded } from '../../analysis/questions/names/needed-variables.js';
+import { compareWithMissingRoles } from '../../analysis/names/unseen-setters.js';
+import type { Definition } from '../../analysis/search/definitions.js';
+import { openNearNames, type NearName } from '../../analysis/names/near-names.js';
+import { listNeeded } from '../../analysis/names/needed-variables.js';
 import { once } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../base/source/source.js';

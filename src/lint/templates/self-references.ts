@@ -3,14 +3,14 @@
  * read, so such a value never sees the one that it replaces. Only `set_fact` does.
  * A map may read another of its own keys, and a value from `-e` or an unread file of `include_vars` hides the one that is written.
  */
-import { findDefinitions, type Definition } from '../../analysis/questions/definitions.js';
-import { includesUnreadFile, isPassed } from '../../analysis/questions/names/unseen-setters.js';
-import type { PlayLayer } from '../../analysis/questions/plays/values.js';
-import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.js';
+import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
+import { includesUnreadFile, isPassed } from '../../analysis/names/unseen-setters.js';
+import type { PlayLayer } from '../../analysis/traces/values.js';
+import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { findDecidingLayer } from '../../ansible/layers/fold.js';
 import type { Project, TaskScope } from '../../analysis/playbooks/model.js';
 import { listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
-import { listNeeded } from '../../analysis/questions/names/needed-variables.js';
+import { listNeeded } from '../../analysis/names/needed-variables.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';

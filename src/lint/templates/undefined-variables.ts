@@ -4,19 +4,19 @@
  * A variable in a branch of a condition, or before `default` or `mandatory`, is not needed. Nothing is reported
  * if an encrypted file, a missing file or a missing role could set it, or if the project passes it with `-e`.
  */
-import { isGiven } from '../../analysis/questions/given-names.js';
-import { listDefinitions, sortSetters } from '../../analysis/questions/names/setters.js';
+import { isGiven } from '../../analysis/search/given-names.js';
+import { listDefinitions, sortSetters } from '../../analysis/names/setters.js';
 import {
   findSettingSource,
   hiddenValueTester,
   isPassed,
-} from '../../analysis/questions/names/unseen-setters.js';
-import { openPlays } from '../../analysis/questions/plays/open-plays.js';
+} from '../../analysis/names/unseen-setters.js';
+import { openPlays } from '../../analysis/traces/open-plays.js';
 import { findFirstRead } from '../../analysis/playbooks/reads.js';
 import {
   listNeeded,
   type NeededVariable,
-} from '../../analysis/questions/names/needed-variables.js';
+} from '../../analysis/names/needed-variables.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';

@@ -6,9 +6,9 @@
  * A name is spared if the project may read it as a whole, as in `vars['shop.port']`, and so is a file that
  * `include_vars` loads into a map. Other rules report the typed inventory, and the `vars` of plays and tasks.
  */
-import { findDefinitions } from '../../analysis/questions/definitions.js';
-import { indexNames } from '../../analysis/questions/name-index.js';
-import { findUses, findWrittenUses, isCertain } from '../../analysis/questions/uses.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
+import { indexNames } from '../../analysis/search/name-index.js';
+import { findUses, findWrittenUses, isCertain } from '../../analysis/search/uses.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
 import { listIncludeTasks, listNamedFiles } from '../../analysis/playbooks/loaded-files.js';

@@ -1,6 +1,6 @@
 /** How a project uses a variable that looks like a boolean but is a string. */
-import { findReads } from '../../analysis/questions/names/reads.js';
-import { findUses } from '../../analysis/questions/uses.js';
+import { findReads } from '../../analysis/names/reads.js';
+import { findUses } from '../../analysis/search/uses.js';
 import type { Span } from '../../base/source/source.js';
 import type { LintedFiles } from '../inputs.js';
 

@@ -4,7 +4,7 @@
  * A replaced value is not reported if only `hostvars` or an expression of the inventory reads it, and can get
  * it.
  */
-import { findWrittenUses, isUsed, lineAround, type Use } from '../../analysis/questions/uses.js';
+import { findWrittenUses, isUsed, lineAround, type Use } from '../../analysis/search/uses.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import { isHiddenByAnsible, isOwnName, isSetOnTop } from '../../ansible/layers/own-names.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';

@@ -5,7 +5,7 @@ import { scanYaml } from '../../formats/inventory-text/scan-yaml.js';
 import { Outline } from '../../ansible/ask/outline/outline.js';
 import { scanSource } from '../../ansible/ask/outline/scan-source.js';
 import { allVarsFiles } from '../../ansible/ask/source-files.js';
-import { isNotForAnsible } from '../../analysis/file-use/project-text.js';
+import { isNotForAnsible } from '../../analysis/vars-use/project-text.js';
 import type { Files } from '../../ansible/files/files.js';
 import { listOrdinaryFiles, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -14,7 +14,7 @@ import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { listRoleVarsFiles } from '../../analysis/playbooks/all-files.js';
-import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.js';
+import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 
 export interface LintedFile extends ScannedFile {

@@ -1,5 +1,5 @@
 /** Searches the definitions of all inventories, and the variables of projects, by name. */
-import type { Definition } from '../../analysis/questions/definitions.js';
+import type { Definition } from '../../analysis/search/definitions.js';
 import { memo } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import type { InventoryIndex } from '../session/analysis.js';

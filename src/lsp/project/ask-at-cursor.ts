@@ -1,7 +1,7 @@
 /** Puts the editor's questions to the analysis. The server has no password, so nothing is decrypted. */
-import { type Subject, askInFile } from '../../analysis/questions/answers/ask-variable.js';
-import type { FilePosition } from '../../analysis/questions/answers/in-file.js';
-import type { Keys } from '../../analysis/questions/answers/origins.js';
+import { type Subject, askInFile } from '../../analysis/answers/ask-variable.js';
+import type { FilePosition } from '../../analysis/answers/in-file.js';
+import type { Keys } from '../../analysis/answers/origins.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
 import { noKeyring } from './no-keyring.js';
 import type { OpenEnvironment } from './open-environment.js';

@@ -1,15 +1,15 @@
 /** Where a name in a file of a project leads, and where a variable is read. */
-import { findDefinitions, type Definition } from '../../analysis/questions/definitions.js';
-import { findWrittenUses } from '../../analysis/questions/uses.js';
+import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
+import { findWrittenUses } from '../../analysis/search/uses.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { spanOf, type Source, type Span } from '../../base/source/source.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import type { ProjectView } from './open-environment.js';
 import { findFileAt, findGroupAt } from './targets.js';
 import { listSources, locateVariable, type Cursor, type VariableAt } from './variable-at.js';
-import type { Answer } from '../../analysis/questions/answers/model.js';
+import type { Answer } from '../../analysis/answer-model/model.js';
 import { askAtVariable } from './ask-at-cursor.js';
-import { isInDefinition } from '../../analysis/questions/answers/in-file.js';
+import { isInDefinition } from '../../analysis/answers/in-file.js';
 import { pushAll } from '../../base/data/arrays.js';
 
 /** For a variable, the places that win on most hosts come first, then those that lose, then the others. */

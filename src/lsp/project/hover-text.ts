@@ -1,5 +1,5 @@
 /** Words what a variable is on each host, so that it fits on a screen. */
-import type { Definition } from '../../analysis/questions/definitions.js';
+import type { Definition } from '../../analysis/search/definitions.js';
 import type { Contribution } from '../../ansible/layers/fold.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { toUnread, type Unread } from '../../analysis/playbooks/gap-messages.js';
@@ -20,7 +20,7 @@ import {
   valueText,
   withBullets,
 } from './hover-parts.js';
-import type { Answer } from '../../analysis/questions/answers/model.js';
+import type { Answer } from '../../analysis/answer-model/model.js';
 
 export interface Wording {
   readonly keys: readonly string[];

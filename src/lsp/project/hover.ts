@@ -1,5 +1,5 @@
 /** The hover for a variable in any file of a project, with a part for each environment that reaches the file. */
-import { findDefinitions } from '../../analysis/questions/definitions.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
 import { listOrdinaryFiles } from '../../ansible/layers/open-inventory.js';
 import { summarizeUnread } from '../../analysis/playbooks/gap-messages.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -17,8 +17,8 @@ import {
 } from './hover-text.js';
 import { lacksAnsible, type OpenEnvironment, type ProjectView } from './open-environment.js';
 import { listSources, locateVariable, type Cursor, type VariableAt } from './variable-at.js';
-import type { Answer } from '../../analysis/questions/answers/model.js';
-import { type Completeness, isInDefinition } from '../../analysis/questions/answers/in-file.js';
+import type { Answer } from '../../analysis/answer-model/model.js';
+import { type Completeness, isInDefinition } from '../../analysis/answers/in-file.js';
 import { askAtVariable } from './ask-at-cursor.js';
 
 export interface ProjectHover {

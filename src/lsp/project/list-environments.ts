@@ -3,7 +3,7 @@
  * opened or named in a setting. The search leaves out what Git ignores; the others count anyway.
  */
 import { dirname, join, resolve } from 'node:path';
-import type { Analysis } from '../../analysis/questions/analysis.js';
+import type { Analysis } from '../../analysis/analysis.js';
 import {
   findNearestConfig,
   listTypedSources,

@@ -1,12 +1,12 @@
 /** Reads an environment for the editor. No state is read, no source runs, and nothing is decrypted. */
 import { dirname } from 'node:path';
-import type { Analysis } from '../../analysis/questions/analysis.js';
+import type { Analysis } from '../../analysis/analysis.js';
 import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
 import type { Files } from '../../ansible/files/files.js';
 import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { openProject } from '../../analysis/playbooks/project.js';
-import { openProjectOf } from '../../analysis/questions/plays/open-plays.js';
+import { openProjectOf } from '../../analysis/traces/open-plays.js';
 import { once } from '../../base/data/memo.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isWithin } from '../../base/source/relative-path.js';

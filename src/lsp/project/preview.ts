@@ -1,7 +1,7 @@
 /** The file that a template gives on a host, as `render` prints it. Nothing is decrypted, and secrets are hidden. */
-import { listHostFiles } from '../../analysis/questions/catalog/files-of-hosts.js';
-import type { HostFile } from '../../analysis/questions/host-files/model.js';
-import { openPlays, type Plays } from '../../analysis/questions/plays/open-plays.js';
+import { listHostFiles } from '../../analysis/catalog/files-of-hosts.js';
+import type { HostFile } from '../../analysis/host-files/model.js';
+import { openPlays, type Plays } from '../../analysis/traces/open-plays.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { renderHost } from '../../query/render/render-host.js';

@@ -27,7 +27,7 @@ import { outlineInventories, scanInventories } from '../../lint/written/scanned-
 import { findHandlers } from './handlers.js';
 import type { OpenEnvironment, ProjectView } from './open-environment.js';
 import { parseDocument, readDocument, wordAt, type Cursor } from './variable-at.js';
-import { listPlaysAt, findUse } from '../../analysis/questions/answers/in-file.js';
+import { listPlaysAt, findUse } from '../../analysis/answers/in-file.js';
 import { classifyPath, findVarsParent } from '../../ansible/files/path-kind.js';
 
 /** One way in which Ansible reads the file. */

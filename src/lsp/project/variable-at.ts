@@ -1,5 +1,5 @@
 /** The variable that is read or set at a place in a file of a project. */
-import { findDefinitions, type Definition } from '../../analysis/questions/definitions.js';
+import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
 import { readsIn, readsInTemplate } from '../../analysis/playbooks/file-reads.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { positionAt } from '../../base/source/position.js';
@@ -7,7 +7,7 @@ import { textAt, type Source, type Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import type { ProjectView } from './open-environment.js';
-import type { WrittenVariable } from '../../analysis/questions/answers/in-file.js';
+import type { WrittenVariable } from '../../analysis/answers/in-file.js';
 import { isTemplateFile } from '../../ansible/files/path-kind.js';
 
 export interface VariableAt extends WrittenVariable {

@@ -3,7 +3,7 @@
  * each edit, and their environments. The server has one for its answers, and `lint` has another.
  */
 import { basename, delimiter, dirname, resolve } from 'node:path';
-import { openAnalysis, type Analysis } from '../../analysis/questions/analysis.js';
+import { openAnalysis, type Analysis } from '../../analysis/analysis.js';
 import { withExtraVars } from '../../ansible/vars-files/extra-vars.js';
 import { searchPathOf } from '../../base/platform/find-program.js';
 import { overlay, type System } from '../../base/platform/system.js';

@@ -1,6 +1,6 @@
 /** Compares two hosts, which may be of different inventories. */
-import type { PlayEffects } from '../../analysis/questions/answers/play-effects.js';
-import type { HostRun } from '../../analysis/questions/answers/model.js';
+import type { PlayEffects } from '../../analysis/answers/play-effects.js';
+import type { HostRun } from '../../analysis/answer-model/model.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { overlaps } from './compare-values.js';
 import { compareVariables } from './compare-variables.js';

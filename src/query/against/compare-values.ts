@@ -1,5 +1,5 @@
 /** Compares two values as `diff` does, except that a secret or unknown part is never equal to anything. */
-import { childOf } from '../../analysis/questions/answers/origins.js';
+import { childOf } from '../../analysis/answers/origins.js';
 import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf } from '../../base/source/source.js';
 import { pathText } from '../../base/text/path-text.js';

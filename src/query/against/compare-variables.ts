@@ -1,5 +1,5 @@
 /** Compares the variables of two hosts: first as they are written, and then the results of the templates that both have. */
-import { descend } from '../../analysis/questions/answers/origins.js';
+import { descend } from '../../analysis/answers/origins.js';
 import { compareResults, visitTemplatePairs } from '../../analysis/templates/compare-results.js';
 import { containsTemplate, type Path } from '../../analysis/templates/convert-value.js';
 import {

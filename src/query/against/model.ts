@@ -1,7 +1,7 @@
 /** Two hosts, and what differs between them, as data. The values still hold secrets, which the printers hide. */
-import type { PlayEffects } from '../../analysis/questions/answers/play-effects.js';
-import type { HostTemplates } from '../../analysis/questions/answers/host-templates.js';
-import type { HostRun, HostRuns } from '../../analysis/questions/answers/model.js';
+import type { PlayEffects } from '../../analysis/answers/play-effects.js';
+import type { HostTemplates } from '../../analysis/answers/host-templates.js';
+import type { HostRun, HostRuns } from '../../analysis/answer-model/model.js';
 import type { EvaluatedValue } from '../../analysis/templates/evaluate-value.js';
 import type { Contribution } from '../../ansible/layers/fold.js';
 import type { Layer } from '../../ansible/layers/host-layers.js';

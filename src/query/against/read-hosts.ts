@@ -1,10 +1,10 @@
 /** Reads what is compared of one or two hosts of an inventory. They share its plays and its evaluator. */
-import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
-import { findPlayEffects } from '../../analysis/questions/answers/play-effects.js';
-import { askRuns } from '../../analysis/questions/answers/ask-runs.js';
-import { openHostTemplates } from '../../analysis/questions/answers/host-templates.js';
-import type { HostRuns } from '../../analysis/questions/answers/model.js';
-import { openNamedPlays, viewAsNamed } from '../../analysis/questions/plays/named-plays.js';
+import type { Subject } from '../../analysis/answers/ask-variable.js';
+import { findPlayEffects } from '../../analysis/answers/play-effects.js';
+import { askRuns } from '../../analysis/answers/ask-runs.js';
+import { openHostTemplates } from '../../analysis/answers/host-templates.js';
+import type { HostRuns } from '../../analysis/answer-model/model.js';
+import { openNamedPlays, viewAsNamed } from '../../analysis/traces/named-plays.js';
 import { containsTemplate } from '../../analysis/templates/convert-value.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';

@@ -6,7 +6,7 @@
  *     beaten by  "root"  hosts:5:18  group all
  *                ssh prefers ansible_ssh_user, even to -e ansible_user=…
  */
-import type { PreferredAlias } from '../../analysis/questions/answers/preferred-aliases.js';
+import type { PreferredAlias } from '../../analysis/answers/preferred-aliases.js';
 import { describePlay } from '../../analysis/playbooks/model.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { PlaysJson } from './explain-json.js';

@@ -14,7 +14,7 @@ import { partAt } from './explain-plays-text.js';
 import { nodeText, rowText } from './explain-text.js';
 import { fitRow } from './short-rows.js';
 import type { PlaysReport } from './plays-report.js';
-import type { PossibleValue } from '../../analysis/questions/answers/model.js';
+import type { PossibleValue } from '../../analysis/answer-model/model.js';
 
 export interface Doubts {
   readonly leaves: readonly Leaf[];

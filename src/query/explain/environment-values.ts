@@ -2,9 +2,9 @@
  * The values that one variable has in an environment, in a form that can be compared with those of other environments.
  * Templates are evaluated, since the same text may give each environment another value.
  */
-import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
-import { isDisagreement } from '../../analysis/questions/answers/agree.js';
-import { evaluateInPlays } from '../../analysis/questions/answers/evaluate-in-plays.js';
+import type { Subject } from '../../analysis/answers/ask-variable.js';
+import { isDisagreement } from '../../analysis/answer-model/agree.js';
+import { evaluateInPlays } from '../../analysis/answers/evaluate-in-plays.js';
 import { containsTemplate, isTemplate } from '../../analysis/templates/convert-value.js';
 import { withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 import { explainLeaves, foldValue, isConflict } from '../../ansible/layers/fold.js';

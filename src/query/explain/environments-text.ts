@@ -1,5 +1,5 @@
 /** Prints what one variable is in each environment: as a short table, or completely as JSON. */
-import type { Definition } from '../../analysis/questions/definitions.js';
+import type { Definition } from '../../analysis/search/definitions.js';
 import { withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 import { isConflict } from '../../ansible/layers/fold.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -19,11 +19,11 @@ import {
   rowText,
   valueText,
 } from './explain-text.js';
-import type { Answer, Place, PossibleValue, Read } from '../../analysis/questions/answers/model.js';
+import type { Answer, Place, PossibleValue, Read } from '../../analysis/answer-model/model.js';
 import type { PlaysJson, PossibleJson, SeenJson, ViewerJson } from './explain-json.js';
 import { type PlaysReport, describeResult, focus, listDistinctReads } from './plays-report.js';
-import { haveSameValue } from '../../analysis/questions/answers/agree.js';
-import { keyOfSpan, keyOfWinners } from '../../analysis/questions/answers/join-answers.js';
+import { haveSameValue } from '../../analysis/answer-model/agree.js';
+import { keyOfSpan, keyOfWinners } from '../../analysis/answers/join-answers.js';
 import { playData, resultData } from './result-text.js';
 
 const maxListed = 3;

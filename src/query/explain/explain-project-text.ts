@@ -1,6 +1,6 @@
 /** Prints where a project sets and reads a variable: in a few lines of text, or completely as JSON. */
-import type { Definition } from '../../analysis/questions/definitions.js';
-import { isCertain, type Use } from '../../analysis/questions/uses.js';
+import type { Definition } from '../../analysis/search/definitions.js';
+import { isCertain, type Use } from '../../analysis/search/uses.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { describeGaps, gapsData, summarizeUnread } from '../../analysis/playbooks/gap-messages.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -1,9 +1,9 @@
 /** For `explain PATH --all`: where a whole project sets a variable, and where it reads it. */
-import { findDefinitions, type Definition } from '../../analysis/questions/definitions.js';
-import { findUses, isCertain, type Use } from '../../analysis/questions/uses.js';
+import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
+import { findUses, isCertain, type Use } from '../../analysis/search/uses.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { distinctGaps, type Gap } from '../../analysis/playbooks/project-files.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { positionAt } from '../../base/source/position.js';

@@ -37,7 +37,7 @@ import type {
   RawJson,
   UpstreamJson,
 } from './explain-json.js';
-import type { Place } from '../../analysis/questions/answers/model.js';
+import type { Place } from '../../analysis/answer-model/model.js';
 
 const reasons: Readonly<Record<LossReason, string>> = {
   replaced: 'replaced',

@@ -5,7 +5,7 @@ import {
   type GapJson,
 } from '../../analysis/playbooks/gap-messages.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
-import type { GroupUse, GroupUseKind } from '../../analysis/questions/groups/model.js';
+import type { GroupUse, GroupUseKind } from '../../analysis/groups/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { positionAt } from '../../base/source/position.js';

@@ -1,7 +1,7 @@
 /** Orders the values that a short answer shows for one host: that of the inventory, and those of the tasks that read it. */
-import { groupByValue } from '../../analysis/questions/answers/agree.js';
-import { keyOfWinners } from '../../analysis/questions/answers/join-answers.js';
-import type { Answer, Place, Read } from '../../analysis/questions/answers/model.js';
+import { groupByValue } from '../../analysis/answer-model/agree.js';
+import { keyOfWinners } from '../../analysis/answers/join-answers.js';
+import type { Answer, Place, Read } from '../../analysis/answer-model/model.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted } from '../../base/text/counted.js';

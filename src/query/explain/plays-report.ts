@@ -1,8 +1,8 @@
 /** Chooses what `explain HOST VARIABLE` shows of the answers of the plays. The short text, the long one and JSON all print this. */
-import { isReadByAnsible } from '../../analysis/questions/answers/at-readers.js';
-import { joinAnswers } from '../../analysis/questions/answers/join-answers.js';
-import type { Answer, Read, Result } from '../../analysis/questions/answers/model.js';
-import type { PreferredAlias } from '../../analysis/questions/answers/preferred-aliases.js';
+import { isReadByAnsible } from '../../analysis/answers/at-readers.js';
+import { joinAnswers } from '../../analysis/answers/join-answers.js';
+import type { Answer, Read, Result } from '../../analysis/answer-model/model.js';
+import type { PreferredAlias } from '../../analysis/answers/preferred-aliases.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -23,8 +23,8 @@ import type {
   ExplainedRead,
   ExplainedResult,
   TaskResult,
-} from '../../analysis/questions/answers/explain-templates.js';
-import type { Place } from '../../analysis/questions/answers/model.js';
+} from '../../analysis/answers/explain-templates.js';
+import type { Place } from '../../analysis/answer-model/model.js';
 
 /** A template may read a variable of thousands of hosts. JSON lists them all. */
 const maxOtherHosts = 10;

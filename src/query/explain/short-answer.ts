@@ -30,7 +30,7 @@ import {
   type Row,
 } from './explain-text.js';
 import { describeOnlyLayer, fitRow, lineWidth, mapLines, rowLines } from './short-rows.js';
-import { type Comparable, haveSameValue } from '../../analysis/questions/answers/agree.js';
+import { type Comparable, haveSameValue } from '../../analysis/answer-model/agree.js';
 import {
   type EqualValues,
   type ListedValue,
@@ -39,9 +39,9 @@ import {
   hasValue,
   listValues,
 } from './list-values.js';
-import type { Place, Read } from '../../analysis/questions/answers/model.js';
+import type { Place, Read } from '../../analysis/answer-model/model.js';
 import { type PlaysReport, focus } from './plays-report.js';
-import { keyOfSpan, keyOfWinners } from '../../analysis/questions/answers/join-answers.js';
+import { keyOfSpan, keyOfWinners } from '../../analysis/answers/join-answers.js';
 import { toBrief } from './result-text.js';
 
 export interface Explanation {

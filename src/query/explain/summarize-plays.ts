@@ -1,6 +1,6 @@
 /** For `explain HOST`: names the variables that plays replace, and counts those that their folders add. */
 import type { Addition } from './explain-json.js';
-import type { PlayEffects } from '../../analysis/questions/answers/play-effects.js';
+import type { PlayEffects } from '../../analysis/answers/play-effects.js';
 import { counted } from '../../base/text/counted.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { someNames } from '../../base/text/some-names.js';

@@ -20,8 +20,8 @@ import { withValue } from '../../inventory/resolve/overlay.js';
 import type { HostListFormat } from './host-lists.js';
 import { findShown, type ListShown } from './used-variables.js';
 import type { ResultNote } from '../../analysis/templates/notes.js';
-import type { HostEvaluator } from '../../analysis/questions/answers/evaluate-in-plays.js';
-import { agree, isDisagreement } from '../../analysis/questions/answers/agree.js';
+import type { HostEvaluator } from '../../analysis/answers/evaluate-in-plays.js';
+import { agree, isDisagreement } from '../../analysis/answer-model/agree.js';
 
 export interface HostsEvaluation {
   readonly where: Spanned<string> | undefined;

@@ -4,7 +4,7 @@ import { scanJinja } from '../../formats/jinja/scan-jinja.js';
 import { isConnectionVariable } from '../../inventory/model/connection.js';
 import { parsePath } from '../../base/text/path-text.js';
 import type { HostListFormat } from './host-lists.js';
-import type { UsedVariables } from '../../analysis/questions/answers/warnings.js';
+import type { UsedVariables } from '../../analysis/answer-model/warnings.js';
 
 interface Question {
   readonly where: string | undefined;

@@ -3,12 +3,12 @@
  * Loads late: only these need it.
  */
 import { resolve } from 'node:path';
-import { openCatalog, listUnreadVaults } from '../../analysis/questions/catalog/catalog.js';
-import { listHostFiles, listUnknownOf } from '../../analysis/questions/catalog/files-of-hosts.js';
-import { chooseByPath } from '../../analysis/questions/host-files/choose-by-path.js';
-import { nameOf } from '../../analysis/questions/host-files/contents.js';
-import { liesBeside, type FileWrite } from '../../analysis/questions/host-files/model.js';
-import type { Plays } from '../../analysis/questions/plays/open-plays.js';
+import { openCatalog, listUnreadVaults } from '../../analysis/catalog/catalog.js';
+import { listHostFiles, listUnknownOf } from '../../analysis/catalog/files-of-hosts.js';
+import { chooseByPath } from '../../analysis/host-files/choose-by-path.js';
+import { nameOf } from '../../analysis/host-files/contents.js';
+import { liesBeside, type FileWrite } from '../../analysis/host-files/model.js';
+import type { Plays } from '../../analysis/traces/open-plays.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { withVault } from '../../analysis/templates/open-vault.js';
 import type { Decrypt } from '../../analysis/templates/read-secret.js';

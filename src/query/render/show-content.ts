@@ -3,7 +3,7 @@ import {
   inBrackets,
   holdsSecret,
   type Segment,
-} from '../../analysis/questions/host-files/model.js';
+} from '../../analysis/host-files/model.js';
 import { obstacleOf } from '../../analysis/templates/obstacles.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';

@@ -2,11 +2,11 @@
  * `get` with `--playbook` or `--evaluate`: the value on which the plays of a host agree, with warnings unless it is certain.
  * Loads late: only these flags need it.
  */
-import { type Comparable, listDistinct } from '../../analysis/questions/answers/agree.js';
-import { type Subject, askVariable } from '../../analysis/questions/answers/ask-variable.js';
-import type { Answer } from '../../analysis/questions/answers/model.js';
-import { warnOfOwnNames, warnOfPossiblePlays } from '../../analysis/questions/answers/warnings.js';
-import { openExplainedProject } from '../../analysis/questions/plays/named-plays.js';
+import { type Comparable, listDistinct } from '../../analysis/answer-model/agree.js';
+import { type Subject, askVariable } from '../../analysis/answers/ask-variable.js';
+import type { Answer } from '../../analysis/answer-model/model.js';
+import { warnOfOwnNames, warnOfPossiblePlays } from '../../analysis/answer-model/warnings.js';
+import { openExplainedProject } from '../../analysis/traces/named-plays.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
 import { warnOfGaps } from '../../analysis/playbooks/gap-messages.js';
 import { describePlay, lineOf } from '../../analysis/playbooks/model.js';

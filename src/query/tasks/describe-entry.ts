@@ -1,10 +1,10 @@
 /** Turns one entry of a host's catalog into an item of `tasks`: plain data without secrets, and the reason for a skip. */
 import { resolve } from 'node:path';
-import { describeFault } from '../../analysis/questions/catalog/faults/describe-fault.js';
-import { alwaysFails, type Fault } from '../../analysis/questions/catalog/faults/model.js';
-import type { Call, Entry, PlayEntries, Skipped } from '../../analysis/questions/catalog/model.js';
-import { isOn } from '../../analysis/questions/host-files/arguments.js';
-import { inBrackets } from '../../analysis/questions/host-files/model.js';
+import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
+import { alwaysFails, type Fault } from '../../analysis/catalog/faults/model.js';
+import type { Call, Entry, PlayEntries, Skipped } from '../../analysis/catalog/model.js';
+import { isOn } from '../../analysis/host-files/arguments.js';
+import { inBrackets } from '../../analysis/host-files/model.js';
 import { keywordOfVariable } from '../../analysis/playbooks/connection-keywords.js';
 import { displayName, type Viewpoint } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';

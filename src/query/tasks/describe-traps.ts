@@ -1,6 +1,6 @@
 /** The traps of a selection in words. */
-import type { Named } from '../../analysis/questions/catalog/model.js';
-import type { Trap } from '../../analysis/questions/catalog/traps.js';
+import type { Named } from '../../analysis/catalog/model.js';
+import type { Trap } from '../../analysis/catalog/traps.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { didYouMean, nearest } from '../../base/text/suggest.js';

@@ -2,13 +2,13 @@
  * What will run on one host, as plain data without secrets.
  * Loads late: only `tasks` needs it.
  */
-import { endsRun } from '../../analysis/questions/catalog/faults/model.js';
-import { findGathering } from '../../analysis/questions/catalog/implicit-calls.js';
-import { listServicePlays } from '../../analysis/questions/catalog/services.js';
-import { listTraps } from '../../analysis/questions/catalog/traps.js';
-import { isOurs, toUnknown } from '../../analysis/questions/catalog/unknown.js';
-import { isOn } from '../../analysis/questions/host-files/arguments.js';
-import type { Plays } from '../../analysis/questions/plays/open-plays.js';
+import { endsRun } from '../../analysis/catalog/faults/model.js';
+import { findGathering } from '../../analysis/catalog/implicit-calls.js';
+import { listServicePlays } from '../../analysis/catalog/services.js';
+import { listTraps } from '../../analysis/catalog/traps.js';
+import { isOurs, toUnknown } from '../../analysis/catalog/unknown.js';
+import { isOn } from '../../analysis/host-files/arguments.js';
+import type { Plays } from '../../analysis/traces/open-plays.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { distinctGaps, type Gap } from '../../analysis/playbooks/project-files.js';
 import { describeRefusal } from '../../analysis/playbooks/refusals/judge.js';
@@ -30,9 +30,9 @@ import {
   listUnreadVaults,
   type Catalog,
   type CatalogQuestion,
-} from '../../analysis/questions/catalog/catalog.js';
-import type { Entry, Named, PlayEntries } from '../../analysis/questions/catalog/model.js';
-import type { Argument } from '../../analysis/questions/host-files/model.js';
+} from '../../analysis/catalog/catalog.js';
+import type { Entry, Named, PlayEntries } from '../../analysis/catalog/model.js';
+import type { Argument } from '../../analysis/host-files/model.js';
 import { describeEntry, emptyTask, type Display, type ListedTask } from './describe-entry.js';
 import { describeTraps } from './describe-traps.js';
 import { findRefusedPlaybooks, type RefusedPlaybooks } from './refused-playbooks.js';

@@ -1,6 +1,6 @@
 /** The playbooks of a host that Ansible refuses. Such a playbook runs no task, so its failure stands for all its plays. */
-import { listRuns, type Catalog } from '../../analysis/questions/catalog/catalog.js';
-import { findRefusalsOfPlaybook } from '../../analysis/questions/catalog/refused.js';
+import { listRuns, type Catalog } from '../../analysis/catalog/catalog.js';
+import { findRefusalsOfPlaybook } from '../../analysis/catalog/refused.js';
 import type { Playbook } from '../../analysis/playbooks/model.js';
 import { distinctGaps, type Gap } from '../../analysis/playbooks/project-files.js';
 import type { JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';

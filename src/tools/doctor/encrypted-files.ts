@@ -1,5 +1,5 @@
 /** Opens the encrypted variables files of a typed inventory, and names the files that stay unchecked. */
-import { openVaultCopies } from '../../analysis/file-use/vault-copies.js';
+import { openVaultCopies } from '../../analysis/vars-use/vault-copies.js';
 import type { Decrypter, Files } from '../../ansible/files/files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';

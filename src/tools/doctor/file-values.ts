@@ -11,9 +11,9 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
-import type { GroupRelations } from '../../analysis/file-use/other-uses.js';
+import type { GroupRelations } from '../../analysis/vars-use/other-uses.js';
 import { listTagGroups } from '../../inventory/model/tag-groups.js';
-import { listVaultTexts } from '../../analysis/file-use/vault-copies.js';
+import { listVaultTexts } from '../../analysis/vars-use/vault-copies.js';
 
 export interface FileValue {
   readonly file: FileLayer;

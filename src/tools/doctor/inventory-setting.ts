@@ -8,7 +8,7 @@ import {
   isNamedBy,
 } from '../../ansible/environments/inventory-setting.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
-import { readSourceNames, type SourceNames } from '../../analysis/file-use/source-names.js';
+import { readSourceNames, type SourceNames } from '../../analysis/vars-use/source-names.js';
 import { findKindOfSource } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';

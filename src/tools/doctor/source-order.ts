@@ -2,7 +2,7 @@
  * The sources that Ansible should read once an imported inventory replaces the old ones. The last source wins, and
  * `constructed` sees only those before it, so the inventory must take the place of the sources that it came from.
  */
-import { readSourceNames } from '../../analysis/file-use/source-names.js';
+import { readSourceNames } from '../../analysis/vars-use/source-names.js';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import { findKindOfSource } from '../../ansible/files/file-kind.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';

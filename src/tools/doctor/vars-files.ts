@@ -27,9 +27,9 @@ import {
   isReportedAsRepeated,
   hasAnchor,
 } from './repeated-vars.js';
-import { openFileUse, type FileUse } from '../../analysis/file-use/file-use.js';
-import { relateGroups, hasOtherUse } from '../../analysis/file-use/other-uses.js';
-import { findUnusedVarsFiles } from '../../analysis/file-use/unused-vars-files.js';
+import { openFileUse, type FileUse } from '../../analysis/vars-use/file-use.js';
+import { relateGroups, hasOtherUse } from '../../analysis/vars-use/other-uses.js';
+import { findUnusedVarsFiles } from '../../analysis/vars-use/unused-vars-files.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 
 /** Without `inPlay`, the inventory is not valid, and only unreadable files are reported. */

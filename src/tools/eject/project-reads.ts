@@ -1,6 +1,6 @@
 /** What the project around a typed inventory means for `eject`: its playbooks, its other sources, and what it reads. */
 import { basename, dirname, join } from 'node:path';
-import { findWrittenUses, isCertain, isUsed } from '../../analysis/questions/uses.js';
+import { findWrittenUses, isCertain, isUsed } from '../../analysis/search/uses.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { AnsibleSettings } from '../../ansible/ask/settings.js';
 import { findSourceFiles } from '../../ansible/ask/source-files.js';

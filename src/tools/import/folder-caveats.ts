@@ -1,6 +1,6 @@
 /** Warns about the values that a full import changes for plays because of their folder, or of a group that they fill. */
 import { dirname, join } from 'node:path';
-import type { Analysis } from '../../analysis/questions/analysis.js';
+import type { Analysis } from '../../analysis/analysis.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import { resolveSources } from '../../ansible/environments/source-format.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';

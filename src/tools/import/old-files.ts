@@ -2,8 +2,8 @@
 import { dirname, resolve } from 'node:path';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import { allVarsFiles } from '../../ansible/ask/source-files.js';
-import { openFileUse } from '../../analysis/file-use/file-use.js';
-import { relateGroups } from '../../analysis/file-use/other-uses.js';
+import { openFileUse } from '../../analysis/vars-use/file-use.js';
+import { relateGroups } from '../../analysis/vars-use/other-uses.js';
 import { openFiles } from '../../ansible/files/files.js';
 import { listFillers } from '../../analysis/playbooks/run-time.js';
 import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';

@@ -1,6 +1,6 @@
 /** The folders of the playbooks that may run on an imported inventory, with their plays. */
 import { dirname } from 'node:path';
-import { openAnalysis, type Analysis } from '../../analysis/questions/analysis.js';
+import { openAnalysis, type Analysis } from '../../analysis/analysis.js';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import { findReplacingSetting } from '../../ansible/environments/inventory-setting.js';
 import { resolveSources } from '../../ansible/environments/source-format.js';

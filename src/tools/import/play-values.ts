@@ -3,10 +3,10 @@
  * one folder of playbooks, and hosts in their listed groups. Other folders have other `group_vars`,
  * and a play can put a host into more groups.
  */
-import { isUsed } from '../../analysis/questions/uses.js';
+import { isUsed } from '../../analysis/search/uses.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay, type PlayRequest } from '../../ansible/layers/play-view.js';
-import { openPlays, type Plays } from '../../analysis/questions/plays/open-plays.js';
+import { openPlays, type Plays } from '../../analysis/traces/open-plays.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { canCreate, listCreated, type Created } from '../../analysis/playbooks/run-time.js';
 import { openPlayFolders } from '../../ansible/vars-files/precedence.js';

@@ -1,6 +1,6 @@
 /** Warns about what an import changes for the playbooks, roles and templates of the project. */
 import { dirname, join, resolve } from 'node:path';
-import { findWrittenUses, isCertain, type Use } from '../../analysis/questions/uses.js';
+import { findWrittenUses, isCertain, type Use } from '../../analysis/search/uses.js';
 import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import type { Project } from '../../analysis/playbooks/model.js';

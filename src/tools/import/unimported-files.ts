@@ -2,9 +2,9 @@
 import type { AnsibleInventory } from '../../ansible/ask/ansible-document.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { VarsFiles } from '../../ansible/ask/source-files.js';
-import { openFileUse } from '../../analysis/file-use/file-use.js';
-import { isNotForAnsible } from '../../analysis/file-use/project-text.js';
-import { findUnusedVarsFiles } from '../../analysis/file-use/unused-vars-files.js';
+import { openFileUse } from '../../analysis/vars-use/file-use.js';
+import { isNotForAnsible } from '../../analysis/vars-use/project-text.js';
+import { findUnusedVarsFiles } from '../../analysis/vars-use/unused-vars-files.js';
 import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';

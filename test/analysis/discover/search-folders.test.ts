@@ -1,6 +1,6 @@
 /** Every search for inventories sees the same ones. */
 import { expect } from 'chai';
-import { openAnalysis } from '../../../src/analysis/questions/analysis.js';
+import { openAnalysis } from '../../../src/analysis/analysis.js';
 import { findUses } from '../../../src/diff/inventory/consumers.js';
 import { chooseInventories } from '../../../src/analysis/discover/choose-inventories.js';
 import { searchBelow } from '../../../src/ansible/environments/find-project.js';

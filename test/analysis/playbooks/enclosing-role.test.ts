@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { overlay } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { testRepository, type Files } from '../../support/repository.js';
-import { below } from '../../support/review-project.js';
+import { below } from '../../support/diff/review-project.js';
 
 const meta = (fields: string): Files => ({ 'meta/main.yml': `galaxy_info: {${fields}}\n` });
 

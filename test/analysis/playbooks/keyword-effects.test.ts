@@ -4,7 +4,7 @@
  */
 import { expect } from 'chai';
 import { keywordsOf } from '../../../src/analysis/playbooks/keywords.js';
-import { diffFolders } from '../../support/diff-edits.js';
+import { diffFolders } from '../../support/diff/diff-edits.js';
 
 const play = (fields: string): string => `- {hosts: all, tasks: [{command: go}], ${fields}}`;
 const tasks = (fields: string): string => `- {hosts: all, tasks: [{${fields}}]}`;

@@ -1,11 +1,11 @@
 /** The files and roles that the names in a project lead to, and the limits of that search. */
 import { resolve } from 'node:path';
 import { expect } from 'chai';
-import { findDefinitions } from '../../../src/analysis/questions/definitions.js';
-import { findDirectUse } from '../../../src/analysis/questions/loaded-places.js';
+import { findDefinitions } from '../../../src/analysis/search/definitions.js';
+import { findDirectUse } from '../../../src/analysis/file-users/loaded-places.js';
 import { openFiles } from '../../../src/ansible/files/files.js';
 import { textOf } from '../../../src/analysis/playbooks/fields.js';
-import { listNamesInYaml } from '../../../src/analysis/playbooks/file-names.js';
+import { listNamesInYaml } from '../../../src/analysis/file-users/file-names.js';
 import { listIncludeTasks, listLoadedFiles } from '../../../src/analysis/playbooks/loaded-files.js';
 import {
   expandPattern,
@@ -13,7 +13,7 @@ import {
   locateResolved,
 } from '../../../src/analysis/playbooks/locate-files.js';
 import { lineOf, type Project } from '../../../src/analysis/playbooks/model.js';
-import { wildcard } from '../../../src/analysis/playbooks/name-pattern.js';
+import { wildcard } from '../../../src/analysis/jinja/name-pattern.js';
 import { maxEntries, openProjectFiles } from '../../../src/analysis/playbooks/project-files.js';
 import { outlineProject, walkProject } from '../../../src/analysis/playbooks/project-walk.js';
 import { openProject } from '../../../src/analysis/playbooks/project.js';
@@ -24,9 +24,9 @@ import { readTasks } from '../../../src/analysis/playbooks/tasks.js';
 import { asSensitive, isSensitive } from '../../../src/base/secrecy/secrecy.js';
 import { nodeAt } from '../../../src/formats/yaml/look-up.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { play } from '../../support/name-projects.js';
-import type { Entries } from '../../support/small-projects.js';
-import { rootOf } from '../../support/syntax.js';
+import { play } from '../../support/analysis/name-projects.js';
+import type { Entries } from '../../support/analysis/small-projects.js';
+import { rootOf } from '../../support/formats/syntax.js';
 
 function open(entries: Entries, root = '/p', inventories = ['hosts']): Project {
   const all = Object.entries(entries).map(([path, entry]) => [resolve(root, path), entry] as const);

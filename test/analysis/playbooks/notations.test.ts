@@ -1,9 +1,9 @@
 /** The less common ways in which a file reads or defines a variable. */
 import { expect } from 'chai';
-import { findDefinitions } from '../../../src/analysis/questions/definitions.js';
-import { findUses, isUsed } from '../../../src/analysis/questions/uses.js';
-import { openInMemory } from '../../support/memory-project.js';
-import { play, task, template, type Texts } from '../../support/name-projects.js';
+import { findDefinitions } from '../../../src/analysis/search/definitions.js';
+import { findUses, isUsed } from '../../../src/analysis/search/uses.js';
+import { openInMemory } from '../../support/analysis/memory-project.js';
+import { play, task, template, type Texts } from '../../support/analysis/name-projects.js';
 
 type Row = readonly [title: string, files: Texts, expected: readonly string[]];
 

@@ -12,7 +12,7 @@ import {
   web,
   type Entries,
   type Explained,
-} from '../../support/small-projects.js';
+} from '../../support/analysis/small-projects.js';
 
 const git = (folder: string): Entries => ({ [`${folder}/.git`]: { folder: true } });
 

@@ -1,13 +1,13 @@
 /** What the files of plays read: variables, the variables of other hosts, and groups. */
 import { expect } from 'chai';
-import { findUses } from '../../../src/analysis/questions/uses.js';
+import { findUses } from '../../../src/analysis/search/uses.js';
 import { lineOf } from '../../../src/analysis/playbooks/model.js';
 import { listNamedTargets } from '../../../src/analysis/playbooks/named-targets.js';
 import { findFirstRead, mayRead } from '../../../src/analysis/playbooks/reads.js';
 import { listDistinctScopes } from '../../../src/analysis/playbooks/scope-files.js';
 import type { Span } from '../../../src/base/source/source.js';
-import { openInMemory } from '../../support/memory-project.js';
-import { play, task, template } from '../../support/name-projects.js';
+import { openInMemory } from '../../support/analysis/memory-project.js';
+import { play, task, template } from '../../support/analysis/name-projects.js';
 
 const withRole = play('roles: [app]');
 const textAt = ({ source, start, end }: Span): string => source.text.slice(start, end);

@@ -8,7 +8,7 @@ import { readController } from '../../../src/analysis/templates/controller.js';
 import { readPlaySettings } from '../../../src/ansible/vars-files/play-settings.js';
 import { nodeAt } from '../../../src/formats/yaml/look-up.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { rootOf } from '../../support/syntax.js';
+import { rootOf } from '../../support/formats/syntax.js';
 
 const vars = rootOf(`
 count: "{{ 1 }}"

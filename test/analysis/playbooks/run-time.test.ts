@@ -1,16 +1,16 @@
 /** What the tasks of a play may set or create. */
 import { expect } from 'chai';
 import { lineOf, type Project } from '../../../src/analysis/playbooks/model.js';
-import { openInterpreter } from '../../../src/analysis/questions/plays/interpreter.js';
-import { openSetters } from '../../../src/analysis/questions/plays/setters.js';
-import { endOf } from '../../../src/analysis/questions/plays/steps.js';
-import { listGaps, listLayers } from '../../../src/analysis/questions/plays/values.js';
+import { openInterpreter } from '../../../src/analysis/traces/interpreter.js';
+import { openSetters } from '../../../src/analysis/traces/setters.js';
+import { endOf } from '../../../src/analysis/traces/steps.js';
+import { listGaps, listLayers } from '../../../src/analysis/traces/values.js';
 import { listCreated } from '../../../src/analysis/playbooks/run-time.js';
 import { openNoHosts, otherHost } from '../../../src/analysis/plays/hosts.js';
 import { planForAnyHost } from '../../../src/analysis/plays/run-playbooks.js';
 import { wordSearcher } from '../../../src/analysis/playbooks/word-search.js';
-import { openInMemory } from '../../support/memory-project.js';
-import { play, task, vault, type Texts } from '../../support/name-projects.js';
+import { openInMemory } from '../../support/analysis/memory-project.js';
+import { play, task, vault, type Texts } from '../../support/analysis/name-projects.js';
 
 const inPlay = (text: string): Texts => play(`tasks: [{${text}}]`);
 const inRole = (text: string): Texts => ({ ...play('roles: [app]'), ...task(text) });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { overlay } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { testRepository, writeFiles, type Files } from '../../support/repository.js';
-import { below } from '../../support/review-project.js';
+import { below } from '../../support/diff/review-project.js';
 import { temporaryFolder } from '../../support/temporary-folder.js';
 
 const role = (folder: string): Files => ({ [`${folder}/tasks/main.yml`]: '- command: start it\n' });

@@ -13,7 +13,7 @@ import {
   site,
   web,
   type Entries,
-} from '../../support/small-projects.js';
+} from '../../support/analysis/small-projects.js';
 import { vaultText } from '../../support/vault.js';
 
 const encrypted = vaultText('y: a\n', 'pw');

@@ -1,12 +1,12 @@
 /** A play is asked only about its candidates, and they include every host to which it may apply. */
 import { expect } from 'chai';
-import { openAnalysis } from '../../../src/analysis/questions/analysis.js';
+import { openAnalysis } from '../../../src/analysis/analysis.js';
 import {
   createPlays,
   listApplying,
   openProjectOf,
   type Plays,
-} from '../../../src/analysis/questions/plays/open-plays.js';
+} from '../../../src/analysis/traces/open-plays.js';
 import { everything } from '../../../src/inventory/resolve/select.js';
 import { systemWith } from '../../support/lint-findings.js';
 

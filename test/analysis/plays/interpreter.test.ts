@@ -1,11 +1,11 @@
 /** What the interpreter promises beside its answers: sharing changes none, and the work grows linearly. */
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { openAnalysis } from '../../../src/analysis/questions/analysis.js';
-import { findReaders } from '../../../src/analysis/questions/plays/find-readers.js';
-import { createPlays, openProjectOf } from '../../../src/analysis/questions/plays/open-plays.js';
-import { getsTo, listSteps } from '../../../src/analysis/questions/plays/steps.js';
-import { listLayers, readValue } from '../../../src/analysis/questions/plays/values.js';
+import { openAnalysis } from '../../../src/analysis/analysis.js';
+import { findReaders } from '../../../src/analysis/traces/find-readers.js';
+import { createPlays, openProjectOf } from '../../../src/analysis/traces/open-plays.js';
+import { getsTo, listSteps } from '../../../src/analysis/traces/steps.js';
+import { listLayers, readValue } from '../../../src/analysis/traces/values.js';
 import { keyOf } from '../../../src/analysis/playbooks/value.js';
 import type { System } from '../../../src/base/platform/system.js';
 import { everything } from '../../../src/inventory/resolve/select.js';

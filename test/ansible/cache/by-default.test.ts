@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { nodeDisk } from '../../../src/ansible/cache/disk.js';
 import { runProgram } from '../../../src/cli/program.js';
-import { createSandbox, filesOf, list, run, systemOf } from '../../support/cached.js';
+import { createSandbox, filesOf, list, run, systemOf } from '../../support/cache/cached.js';
 import { testRepository, type Files } from '../../support/repository.js';
 
 const day = 24 * 60 * 60 * 1000;

@@ -16,8 +16,8 @@ import { expect } from 'chai';
 import { nodeDisk } from '../../../src/ansible/cache/disk.js';
 import { tidyFolder } from '../../../src/ansible/cache/tidy.js';
 import { temporaryFolder } from '../../support/ansible.js';
-import { entryOf, fresh, run, createSandbox } from '../../support/cached.js';
-import { inventory, warm } from '../../support/cache-entries.js';
+import { entryOf, fresh, run, createSandbox } from '../../support/cache/cached.js';
+import { inventory, warm } from '../../support/cache/cache-entries.js';
 
 describe('the cache folder', () => {
   const states: [what: string, act: (path: string) => void][] = [

@@ -10,9 +10,9 @@ import {
   run,
   createSandbox,
   type Sandbox,
-} from '../../support/cached.js';
+} from '../../support/cache/cached.js';
 import { fixtureFolder, readRequest } from '../../support/golden.js';
-import { warm } from '../../support/cached-fleet.js';
+import { warm } from '../../support/cache/cached-fleet.js';
 
 describe('cached output', () => {
   for (const name of readdirSync(fixtureFolder('list'))) {

@@ -1,8 +1,8 @@
 /** The cache of an inventory that is reached through a link. */
 import { mkdirSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { fresh, host, run, createSandbox } from '../../support/cached.js';
-import { inventory, files } from '../../support/linked-inventory.js';
+import { fresh, host, run, createSandbox } from '../../support/cache/cached.js';
+import { inventory, files } from '../../support/inventory/linked-inventory.js';
 
 describe('the cache of an inventory that is a symbolic link', () => {
   async function cachedLink(): Promise<ReturnType<typeof createSandbox>> {

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { temporaryFolder } from '../../support/ansible.js';
 import { importServers } from '../../support/import.js';
-import { cachedProject, releaseFile } from '../../support/reply-cache.js';
+import { cachedProject, releaseFile } from '../../support/cache/reply-cache.js';
 import { writeFiles, type Files } from '../../support/repository.js';
 
 const [server] = await importServers(1);

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { importServers } from '../../support/import.js';
-import { cachedProject } from '../../support/reply-cache.js';
+import { cachedProject } from '../../support/cache/reply-cache.js';
 
 const [server] = await importServers(1);
 const runs = Number(process.env.CACHE_RUNS ?? 4);

@@ -3,7 +3,7 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { runProgram } from '../../../src/cli/program.js';
 
-import { filesOf, run, systemOf, createSandbox, type Sandbox } from '../../support/cached.js';
+import { filesOf, run, systemOf, createSandbox, type Sandbox } from '../../support/cache/cached.js';
 
 const web =
   'upstreams: {network: {source: network}}\nhosts: [{name: gena, vars: {a: "${network.id}"}}]\n';

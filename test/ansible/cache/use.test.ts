@@ -10,7 +10,7 @@ import {
   run,
   createSandbox,
   type Sandbox,
-} from '../../support/cached.js';
+} from '../../support/cache/cached.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 /** Creates a sandbox whose list is cached because the environment enables the cache. */

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect } from 'chai';
-import { createSandbox, fresh, host, run } from '../../support/cached.js';
+import { createSandbox, fresh, host, run } from '../../support/cache/cached.js';
 
 const hosts = 'tags: {web: {}}\nhosts: [{name: web1, tags: [web]}]\n';
 

@@ -19,7 +19,7 @@ import {
   type RunOptions,
 } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { createFleet, listedHosts } from '../../support/live-fleet.js';
+import { createFleet, listedHosts } from '../../support/inventory/live-fleet.js';
 
 function declare(options: string, fields = '{name: hostname}'): string {
   return `host_sources:

@@ -3,7 +3,7 @@ import { createServer } from 'node:https';
 import { expect } from 'chai';
 import { run } from '../../../scripts/tools/ansible-core.mjs';
 import { tool, toolPath } from '../../support/ansible.js';
-import { createFleet } from '../../support/live-fleet.js';
+import { createFleet } from '../../support/inventory/live-fleet.js';
 import { createCertificate, listen, startProxy } from '../../support/loopback-tls.js';
 
 describe('NetBox over HTTPS', function () {

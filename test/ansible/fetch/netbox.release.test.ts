@@ -5,14 +5,14 @@ import { expect } from 'chai';
 import { netboxTokens, startNetbox, type Netbox } from '../../../scripts/tools/netbox-server.mjs';
 import { requestOverHttp } from '../../../src/base/platform/http-request.js';
 import { ansibleVersions, projectRoot } from '../../support/ansible.js';
-import { createFleet, listedHosts } from '../../support/live-fleet.js';
+import { createFleet, listedHosts } from '../../support/inventory/live-fleet.js';
 import {
   checkNetboxCase,
   netboxCases,
   pageSize,
   recordingPath,
   type Recording,
-} from '../../support/netbox-cases.js';
+} from '../../support/inventory/netbox-cases.js';
 import { Reader } from '../../support/pages/reader.js';
 import { matchesOutput, stepsOf } from '../../support/pages/steps.js';
 

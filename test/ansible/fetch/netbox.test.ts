@@ -4,13 +4,13 @@ import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect } from 'chai';
-import { createFleet, listedHosts, type Fleet } from '../../support/live-fleet.js';
+import { createFleet, listedHosts, type Fleet } from '../../support/inventory/live-fleet.js';
 import {
   checkNetboxCase,
   netboxCases,
   recordingPath,
   type Recording,
-} from '../../support/netbox-cases.js';
+} from '../../support/inventory/netbox-cases.js';
 
 describe('the recorded answers of NetBox', function () {
   this.timeout(30_000);

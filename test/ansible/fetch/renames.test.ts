@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { createFleet, listedHosts } from '../../support/live-fleet.js';
+import { createFleet, listedHosts } from '../../support/inventory/live-fleet.js';
 import { writeFiles } from '../../support/repository.js';
 
 /** Each machine is `name address`. */

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { openAnalysis } from '../../../src/analysis/questions/analysis.js';
+import { openAnalysis } from '../../../src/analysis/analysis.js';
 import { findAbsentSubmodule } from '../../../src/ansible/files/absent-submodules.js';
 import { openRepository, resolveRevision } from '../../../src/base/git/repository.js';
 import { openRevision } from '../../../src/base/git/revision-tree.js';

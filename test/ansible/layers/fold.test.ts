@@ -13,8 +13,8 @@ import { asSensitive } from '../../../src/base/secrecy/secrecy.js';
 import type { MapNode } from '../../../src/formats/yaml/node.js';
 import type { Layer } from '../../../src/inventory/resolve/layer.js';
 import { plainText } from '../../../src/query/show/look-up-value.js';
-import { layerOf } from '../../support/layers.js';
-import { rootOf } from '../../support/syntax.js';
+import { layerOf } from '../../support/inventory/layers.js';
+import { rootOf } from '../../support/formats/syntax.js';
 
 const merged = (values: readonly string[]): readonly Layer[] =>
   values.map((value) => layerOf(`x: ${value}`, { combines: 'merge' }));

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { explainLeaves } from '../../../src/ansible/layers/fold.js';
 import { explainLoss } from '../../../src/ansible/layers/loss-rules.js';
 import type { Layer } from '../../../src/inventory/resolve/layer.js';
-import { layerOf } from '../../support/layers.js';
+import { layerOf } from '../../support/inventory/layers.js';
 
 const group = (
   name: string,

@@ -19,7 +19,7 @@ import type { Layer } from '../../../src/inventory/resolve/layer.js';
 import { everything } from '../../../src/inventory/resolve/select.js';
 import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { plainText } from '../../../src/query/show/look-up-value.js';
-import { layerOf } from '../../support/layers.js';
+import { layerOf } from '../../support/inventory/layers.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 /** A group of another source that has the host `h`. */

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { reduceLayers } from '../../../src/ansible/layers/reduce-layers.js';
 import { findNeeded, isSameWithout } from '../../../src/ansible/layers/removal.js';
-import { layerOf } from '../../support/layers.js';
+import { layerOf } from '../../support/inventory/layers.js';
 
 describe('the values that must stay', () => {
   for (const [title, combines, ...values] of [

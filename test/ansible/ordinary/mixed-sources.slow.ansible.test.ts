@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { ansibleVersions } from '../../support/ansible.js';
 import { importServers } from '../../support/import.js';
-import { compareWithPlays, mixedProject } from '../../support/mixed-projects.js';
+import { compareWithPlays, mixedProject } from '../../support/inventory/mixed-projects.js';
 
 const count = Math.ceil(Number(process.env.PLAY_PROJECTS ?? 24) / 8);
 const [versions, servers] = [await ansibleVersions(), await importServers()];

@@ -2,7 +2,7 @@
 import { chmodSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { openAnalysis } from '../../../src/analysis/questions/analysis.js';
+import { openAnalysis } from '../../../src/analysis/analysis.js';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
 import { everything } from '../../../src/inventory/resolve/select.js';
 import { runCommandLine } from '../../support/command-line.js';

@@ -13,7 +13,7 @@ import { emitHost, emitList } from '../../../src/ansible/output/list.js';
 import { resolvePath } from '../../../src/inventory/pipeline.js';
 import type { ResolvedInventory } from '../../../src/inventory/resolve/resolve.js';
 import { draft, draftText, type Draft } from '../../support/arbitrary-inventories.js';
-import { resolutionOf } from '../../support/diff-sides.js';
+import { resolutionOf } from '../../support/diff/diff-sides.js';
 import type { ExactJson } from '../../support/exact-json.js';
 import { fixtureFolder, readRequest, systemIn } from '../../support/golden.js';
 import {

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { ansibleVersions } from '../../support/ansible.js';
-import { projectWith, shebang } from '../../support/eject.js';
+import { projectWith, shebang } from '../../support/tools/eject.js';
 import { runTool } from '../../support/tool.js';
 
 const typed = `ansible: {group_variables: true}

@@ -15,7 +15,7 @@ import {
   tool,
   type Ansible,
 } from '../../support/ansible.js';
-import { composedTexts, hostileTexts, joinedTexts } from '../../support/hostile-texts.js';
+import { composedTexts, hostileTexts, joinedTexts } from '../../support/inventory/hostile-texts.js';
 import { listOf, runTool, writeInventory } from '../../support/tool.js';
 
 type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };

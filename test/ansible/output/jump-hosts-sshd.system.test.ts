@@ -9,7 +9,7 @@ import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { ansibleVersions, temporaryFolder, tool, toolPath } from '../../support/ansible.js';
 import { enabledPlugins, withCollection } from '../../support/plugin.js';
-import { longPrivateName, privateLogin, startSshServers } from '../../support/sshd.js';
+import { longPrivateName, privateLogin, startSshServers } from '../../support/services/sshd.js';
 import { writeInventory } from '../../support/tool.js';
 import { vaultText } from '../../support/vault.js';
 

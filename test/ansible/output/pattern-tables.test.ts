@@ -5,7 +5,7 @@ import { matchHosts } from '../../../src/ansible/output/host-pattern.js';
 import { readBack } from '../../../src/ansible/output/read-back.js';
 import { splitPattern } from '../../../src/inventory/hosts/patterns/split-pattern.js';
 import { nowhere, type Spanned } from '../../../src/base/source/source.js';
-import { resolutionOf } from '../../support/diff-sides.js';
+import { resolutionOf } from '../../support/diff/diff-sides.js';
 
 function split(value: string): Spanned<string>[] {
   return splitPattern({ value, span: { ...nowhere, start: 0, end: value.length } });

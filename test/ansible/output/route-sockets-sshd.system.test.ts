@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path';
 import { ansibleVersions, temporaryFolder, tool, toolPath } from '../../support/ansible.js';
 import { enabledPlugins, withCollection } from '../../support/plugin.js';
 import { writeFiles } from '../../support/repository.js';
-import { privateLogin, startSshServers } from '../../support/sshd.js';
+import { privateLogin, startSshServers } from '../../support/services/sshd.js';
 import { writeInventory } from '../../support/tool.js';
 
 type Site = 'live' | 'stage';

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { expect } from 'chai';
 import type { ListRequest } from '../../../src/cli/ansible/hot-arguments.js';
-import { createSandbox, filesOf, list, run, type Sandbox } from '../../support/cached.js';
+import { createSandbox, filesOf, list, run, type Sandbox } from '../../support/cache/cached.js';
 
 function sandboxWith(settings = ''): Sandbox {
   const sandbox = createSandbox({ 'inventory.yaml': `${settings}hosts: [{name: gena}]\n` });

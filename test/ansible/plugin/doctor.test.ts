@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { pluginName } from '../../../src/base/text/collection-names.js';
 import { tool } from '../../support/ansible.js';
-import { about, bad, findingsIn } from '../../support/doctor.js';
+import { about, bad, findingsIn } from '../../support/tools/doctor.js';
 import {
   enabledPlugins,
   runIn,

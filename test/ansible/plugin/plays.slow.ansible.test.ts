@@ -11,7 +11,7 @@ import {
   temporaryFolder,
   tool,
 } from '../../support/ansible.js';
-import { hostileTexts } from '../../support/hostile-texts.js';
+import { hostileTexts } from '../../support/inventory/hostile-texts.js';
 import { enabledPlugins, pluginConfig, withCollection, writeFolder } from '../../support/plugin.js';
 import { runTool } from '../../support/tool.js';
 import { vaultText } from '../../support/vault.js';

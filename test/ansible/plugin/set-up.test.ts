@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import { version } from '../../../src/base/platform/version.js';
 import { pluginName } from '../../../src/base/text/collection-names.js';
 import { pluginLines } from '../../../src/cli/init/starter.js';
-import { bad, findingsIn, programs } from '../../support/doctor.js';
+import { bad, findingsIn, programs } from '../../support/tools/doctor.js';
 import { enabledPlugins, runIn, writeFolder } from '../../support/plugin.js';
 
 const core = 'ansible_collections/inventory_script/core';

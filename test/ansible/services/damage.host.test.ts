@@ -3,9 +3,9 @@ import { expect } from 'chai';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { exampleVersions, projectRoot } from '../../support/ansible.js';
-import { useDamageProject } from '../../support/damage-project.js';
-import { only } from '../../support/host-project.js';
-import { unpackReleasedCollection, write } from '../../support/services.js';
+import { useDamageProject } from '../../support/services/damage-project.js';
+import { only } from '../../support/services/host-project.js';
+import { unpackReleasedCollection, write } from '../../support/services/services.js';
 
 for (const ansible of await exampleVersions()) {
   describe(`a host that services could damage, with ${ansible.label}`, function () {

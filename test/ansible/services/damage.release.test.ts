@@ -2,8 +2,8 @@
 import { expect } from 'chai';
 import { offerPackage } from '../../../scripts/tools/debian-repository.mjs';
 import { ansibleVersions } from '../../support/ansible.js';
-import { useDamageProject } from '../../support/damage-project.js';
-import { only, useHostProject } from '../../support/host-project.js';
+import { useDamageProject } from '../../support/services/damage-project.js';
+import { only, useHostProject } from '../../support/services/host-project.js';
 
 for (const ansible of await ansibleVersions()) {
   describe(`more damage that services could do, with ${ansible.label}`, function () {

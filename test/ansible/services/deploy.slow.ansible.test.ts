@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { cpSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { exampleVersions, projectRoot, temporaryFolder } from '../../support/ansible.js';
-import { installCollection, listSteps } from '../../support/services.js';
+import { installCollection, listSteps } from '../../support/services/services.js';
 
 for (const ansible of await exampleVersions()) {
   describe(`inventory_script.core.deploy with ${ansible.label}`, () => {

@@ -1,7 +1,7 @@
 /** What keeps a bad change from going far, on a throw-away host. The tests of a core build on each other. */
 import { expect } from 'chai';
 import { ansibleVersions } from '../../support/ansible.js';
-import { only, useHostProject } from '../../support/host-project.js';
+import { only, useHostProject } from '../../support/services/host-project.js';
 
 for (const ansible of await ansibleVersions()) {
   describe(`the guards of services, with ${ansible.label}`, function () {

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { delimiter, join } from 'node:path';
 import { run } from '../../../scripts/tools/ansible-core.mjs';
 import { findAnsibleLint } from '../../../scripts/tools/ansible-lint.mjs';
-import { installCollection } from '../../support/services.js';
+import { installCollection } from '../../support/services/services.js';
 import { temporaryHome } from '../../support/isolate/home.js';
 
 const programs = await findAnsibleLint();

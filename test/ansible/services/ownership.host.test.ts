@@ -1,8 +1,8 @@
 /** Which files a removal takes for the service's own, also after a deployment by the release bc254e18. */
 import { expect } from 'chai';
 import { exampleVersions } from '../../support/ansible.js';
-import { only, useHostProject } from '../../support/host-project.js';
-import { unpackReleasedCollection } from '../../support/services.js';
+import { only, useHostProject } from '../../support/services/host-project.js';
+import { unpackReleasedCollection } from '../../support/services/services.js';
 
 const data = '/var/lib/inventory-script';
 

@@ -13,7 +13,7 @@ import {
 import { join } from 'node:path';
 import { exampleVersions, temporaryFolder } from '../../support/ansible.js';
 import { deploy, runPlay } from '../../support/service-roles.js';
-import { listSteps, write, writeProject } from '../../support/services.js';
+import { listSteps, write, writeProject } from '../../support/services/services.js';
 
 type Stage = 'first' | 'second' | 'removal';
 /** Text is a file, and null is none. */

@@ -1,7 +1,7 @@
 /** Roles, task files and batches. Every host of the inventory is the throw-away host, which refuses the user `nobody`. */
 import { expect } from 'chai';
 import { exampleVersions } from '../../support/ansible.js';
-import { useHostProject } from '../../support/host-project.js';
+import { useHostProject } from '../../support/services/host-project.js';
 
 /** What the tasks and handlers of one host printed, in order. */
 function listEvents(output: string, host: string): string[] {

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ansibleVersions, isAtLeast } from '../../support/ansible.js';
-import { rejectedFile, rivalHandlers, sharedHandler } from '../../support/role-fleets.js';
+import { rejectedFile, rivalHandlers, sharedHandler } from '../../support/services/role-fleets.js';
 import {
   deploy,
   event,
@@ -13,7 +13,7 @@ import {
   writeRoleProject,
   type RoleProject,
 } from '../../support/service-roles.js';
-import { write } from '../../support/services.js';
+import { write } from '../../support/services/services.js';
 
 const free = { ANSIBLE_STRATEGY: 'free' };
 

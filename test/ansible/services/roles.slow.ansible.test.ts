@@ -3,9 +3,9 @@ import { expect } from 'chai';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ansibleVersions, exampleVersions, projectRoot } from '../../support/ansible.js';
-import { rejectedFile, rivalHandlers, sharedHandler } from '../../support/role-fleets.js';
+import { rejectedFile, rivalHandlers, sharedHandler } from '../../support/services/role-fleets.js';
 import { deploy, event, runPlay, writeRoleProject } from '../../support/service-roles.js';
-import { edit } from '../../support/services.js';
+import { edit } from '../../support/services/services.js';
 
 const secrets = readFileSync(join(projectRoot, 'test/fixtures/services/secrets.yaml'), 'utf8');
 const encrypted = secrets.slice(secrets.indexOf('$ANSIBLE_VAULT')).replaceAll(' ', '');

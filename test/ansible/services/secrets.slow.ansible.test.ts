@@ -5,7 +5,7 @@ import { chmodSync, existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
 import { runPlay } from '../../support/service-roles.js';
-import { write, writeProject } from '../../support/services.js';
+import { write, writeProject } from '../../support/services/services.js';
 
 type Modes = readonly [folder: number, file: number];
 

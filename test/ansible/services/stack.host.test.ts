@@ -3,8 +3,8 @@ import { expect } from 'chai';
 import { join } from 'node:path';
 import { offerPackage } from '../../../scripts/tools/debian-repository.mjs';
 import { exampleVersions } from '../../support/ansible.js';
-import { only, useHostProject } from '../../support/host-project.js';
-import { write } from '../../support/services.js';
+import { only, useHostProject } from '../../support/services/host-project.js';
+import { write } from '../../support/services/services.js';
 
 for (const ansible of await exampleVersions()) {
   describe(`examples/stack on a throw-away host, with ${ansible.label}`, function () {

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ansibleVersions, exampleVersions } from '../../support/ansible.js';
 import { useRoleConfirmations } from '../../support/confirmed-roles.js';
-import { rivalHandlers } from '../../support/role-fleets.js';
+import { rivalHandlers } from '../../support/services/role-fleets.js';
 import {
   deploy,
   event,

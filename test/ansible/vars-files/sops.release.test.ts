@@ -13,7 +13,7 @@ import {
 import { runCommandLine } from '../../support/command-line.js';
 import { testRepository } from '../../support/repository.js';
 import { runPlay } from '../../support/service-roles.js';
-import { installCollection, write } from '../../support/services.js';
+import { installCollection, write } from '../../support/services/services.js';
 import { isForSops, loadingPlay, loadingRules, ruleHosts, sopsLast } from '../../support/sops.js';
 
 const { programs, collections } = await findSopsTools();

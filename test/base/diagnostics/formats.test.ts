@@ -4,7 +4,7 @@ import { diagnostic } from '../../../src/base/diagnostics/diagnostic.js';
 import { renderGithub } from '../../../src/base/diagnostics/render-github.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { isSarif, spanIn, unknown, warned } from '../../support/sarif.js';
+import { isSarif, spanIn, unknown, warned } from '../../support/ci/sarif.js';
 
 describe('renderGithub', () => {
   it('writes one line per diagnostic, with columns only for single-line spans', () => {

@@ -9,7 +9,7 @@ import { groupedBy } from '../../../src/base/data/grouped-by.js';
 import { nowhere, type Source } from '../../../src/base/source/source.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { isSarif, unknown, warned } from '../../support/sarif.js';
+import { isSarif, unknown, warned } from '../../support/ci/sarif.js';
 
 interface Sarif {
   readonly runs: readonly [

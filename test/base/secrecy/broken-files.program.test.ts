@@ -6,7 +6,7 @@ import { renderText } from '../../../src/base/diagnostics/render-text.js';
 import { validatePath } from '../../../src/inventory/pipeline.js';
 import { temporaryFolder, tool } from '../../support/ansible.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { printed } from '../../support/secret-fleet.js';
+import { printed } from '../../support/inventory/secret-fleet.js';
 import { startOnTerminal } from '../../support/terminal.js';
 
 const inventoryWith = (field: string): string =>

@@ -15,10 +15,10 @@ import { validateApplied } from '../../../src/inventory/pipeline.js';
 import { crashText } from '../../../src/base/secrecy/crash-text.js';
 import { redacted } from '../../../src/base/secrecy/secrecy.js';
 import { projectRoot } from '../../support/ansible.js';
-import { filesOf, systemOf, createSandbox } from '../../support/cached.js';
+import { filesOf, systemOf, createSandbox } from '../../support/cache/cached.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem, type MemorySystem } from '../../support/memory-system.js';
-import { printed } from '../../support/secret-fleet.js';
+import { printed } from '../../support/inventory/secret-fleet.js';
 
 /**
  * Secret values and keys contain `zq`. Vault text is a long run of hex-encoded hex digits. The secret `yqword` is

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { respell } from '../../../src/base/secrecy/misspelled-names.js';
 import { classifyName, nameHint } from '../../../src/base/secrecy/secret-names.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { diffFolders } from '../../support/diff-edits.js';
+import { diffFolders } from '../../support/diff/diff-edits.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 describe('a misspelled name', () => {

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { forExcerpts } from '../../../src/base/diagnostics/conceal.js';
 import { diagnostic } from '../../../src/base/diagnostics/diagnostic.js';
 import { createCopyHiders } from '../../../src/diff/publish/replaced-text.js';
-import { diffFolders } from '../../support/diff-edits.js';
+import { diffFolders } from '../../support/diff/diff-edits.js';
 
 describe('a copy of a secret inside a longer word', () => {
   const rows = [

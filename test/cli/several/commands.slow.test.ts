@@ -8,7 +8,7 @@ import { overlay, type System } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { testRepository } from '../../support/repository.js';
-import { isSarif } from '../../support/sarif.js';
+import { isSarif } from '../../support/ci/sarif.js';
 
 const run = (system: System, line: string) => runCommandLine(system, line.split(' '));
 const inventory = (host: string, tag = 'base'): string =>

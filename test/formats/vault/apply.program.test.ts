@@ -8,7 +8,7 @@ import { expect } from 'chai';
 import { temporaryFolder, tool } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem, type MemorySystem } from '../../support/memory-system.js';
-import { printed } from '../../support/secret-fleet.js';
+import { printed } from '../../support/inventory/secret-fleet.js';
 import { startOnTerminal } from '../../support/terminal.js';
 import { runTool } from '../../support/tool.js';
 import { damagedTexts, plaintextOf, vaultText } from '../../support/vault.js';

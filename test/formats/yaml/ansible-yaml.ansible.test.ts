@@ -4,7 +4,7 @@ import type { Node } from '../../../src/formats/yaml/node.js';
 import { parseAnsibleYaml } from '../../../src/formats/yaml/read/ansible-yaml.js';
 import { textAt } from '../../../src/base/source/source.js';
 import { ansibleVersions } from '../../support/ansible.js';
-import { sourceOf } from '../../support/syntax.js';
+import { sourceOf } from '../../support/formats/syntax.js';
 
 const accepted: readonly (readonly [text: string, value: unknown])[] = [
   ['', null],

@@ -1,6 +1,6 @@
 /** Larger constructs: maps, lists, block scalars, anchors, merge keys, as PyYAML 6.0.3 was measured to read them. */
 import { expect } from 'chai';
-import { parse, treeOf } from '../../support/syntax.js';
+import { parse, treeOf } from '../../support/formats/syntax.js';
 import constructs from '../../data/yaml-constructs.json' with { type: 'json' };
 
 interface Construct {

@@ -3,10 +3,10 @@
  */
 import { expect } from 'chai';
 import { codes } from '../../../src/base/diagnostics/codes.js';
-import { valueRows } from '../../support/faulty-values.js';
-import { invalidRows } from '../../support/invalid-yaml.js';
-import { parse } from '../../support/syntax.js';
-import { type Row, itReports } from '../../support/syntax-diagnostics.js';
+import { valueRows } from '../../support/formats/faulty-values.js';
+import { invalidRows } from '../../support/formats/invalid-yaml.js';
+import { parse } from '../../support/formats/syntax.js';
+import { type Row, itReports } from '../../support/formats/syntax-diagnostics.js';
 
 const rows: readonly Row[] = [
   // The document as a whole

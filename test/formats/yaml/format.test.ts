@@ -4,9 +4,9 @@ import fc from 'fast-check';
 import { Lexer } from 'yaml';
 import { formatDocument } from '../../../src/formats/yaml/format/format-document.js';
 import { edited } from '../../../src/base/source/edits.js';
-import { parse, rootOf, sourceOf, treeOf } from '../../support/syntax.js';
-import { mutated, wellFormed } from '../../support/yaml-documents.js';
-import { yamlSamples } from '../../support/yaml-samples.js';
+import { parse, rootOf, sourceOf, treeOf } from '../../support/formats/syntax.js';
+import { mutated, wellFormed } from '../../support/formats/yaml-documents.js';
+import { yamlSamples } from '../../support/formats/yaml-samples.js';
 
 const runs = { numRuns: 150 };
 

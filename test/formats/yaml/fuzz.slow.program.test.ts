@@ -8,8 +8,8 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import type { Node } from '../../../src/formats/yaml/node.js';
 import { findDifferentReadings } from '../../../src/formats/yaml/readings.js';
-import { parse } from '../../support/syntax.js';
-import { anyPieces, mutated, wellFormed } from '../../support/yaml-documents.js';
+import { parse } from '../../support/formats/syntax.js';
+import { anyPieces, mutated, wellFormed } from '../../support/formats/yaml-documents.js';
 
 function checkSpans(text: string): void {
   const { value, diagnostics } = parse(text);

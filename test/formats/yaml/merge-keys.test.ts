@@ -1,7 +1,7 @@
 /** The semantics of merge keys and aliases. */
 import { expect } from 'chai';
-import { rootOf } from '../../support/syntax.js';
-import { check } from '../../support/syntax-rows.js';
+import { rootOf } from '../../support/formats/syntax.js';
+import { check } from '../../support/formats/syntax-rows.js';
 
 describe('merge keys', () => {
   check([

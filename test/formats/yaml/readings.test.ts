@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { findDifferentReadings } from '../../../src/formats/yaml/readings.js';
 import scalars from '../../data/yaml-scalars.json' with { type: 'json' };
-import { parse } from '../../support/syntax.js';
+import { parse } from '../../support/formats/syntax.js';
 
 function warningsOf(text: string): string[] {
   return findDifferentReadings(parse(text).value).map(

@@ -5,9 +5,9 @@ import type { Entry, Node } from '../../../src/formats/yaml/node.js';
 import { lineAt } from '../../../src/base/yaml-tokens/lines.js';
 import { scanTokens } from '../../../src/base/yaml-tokens/tokens.js';
 import { sketchOf, sketchValues } from '../../../src/formats/yaml/read/sketch.js';
-import { parse, sourceOf, writtenText } from '../../support/syntax.js';
-import { anyPieces, mutated, wellFormed } from '../../support/yaml-documents.js';
-import { yamlSamples } from '../../support/yaml-samples.js';
+import { parse, sourceOf, writtenText } from '../../support/formats/syntax.js';
+import { anyPieces, mutated, wellFormed } from '../../support/formats/yaml-documents.js';
+import { yamlSamples } from '../../support/formats/yaml-samples.js';
 
 const runs = { numRuns: 300 };
 

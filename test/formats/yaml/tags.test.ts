@@ -1,7 +1,7 @@
 /** The semantics of YAML tags on scalars and collections. */
 import { expect } from 'chai';
-import { parse } from '../../support/syntax.js';
-import { check } from '../../support/syntax-rows.js';
+import { parse } from '../../support/formats/syntax.js';
+import { check } from '../../support/formats/syntax-rows.js';
 
 describe('tags', () => {
   check([

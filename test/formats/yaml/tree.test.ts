@@ -9,8 +9,8 @@ import {
   treeOf,
   valueOfA,
   writtenText,
-} from '../../support/syntax.js';
-import { check } from '../../support/syntax-rows.js';
+} from '../../support/formats/syntax.js';
+import { check } from '../../support/formats/syntax-rows.js';
 
 describe('keys', () => {
   check([

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { validatePath } from '../../../src/index.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { createFleet, listedHosts } from '../../support/live-fleet.js';
+import { createFleet, listedHosts } from '../../support/inventory/live-fleet.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 type Files = Readonly<Record<string, string>>;

@@ -12,7 +12,7 @@ import { createSession } from '../../../src/lsp/session/session.js';
 import { validatePath } from '../../../src/inventory/pipeline.js';
 import { fixtureFolder, systemIn } from '../../support/golden.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { isSarif } from '../../support/sarif.js';
+import { isSarif } from '../../support/ci/sarif.js';
 
 const fixtures = readdirSync(fixtureFolder('diagnostics'))
   .map((name) => join(fixtureFolder('diagnostics', name), 'inventory.yaml'))

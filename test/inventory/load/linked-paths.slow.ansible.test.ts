@@ -22,7 +22,7 @@ import { runCommandLine } from '../../support/command-line.js';
 import { systemIn } from '../../support/golden.js';
 import { memorySystem, type MemoryEntry } from '../../support/memory-system.js';
 import { runTool } from '../../support/tool.js';
-import { inventory, files } from '../../support/linked-inventory.js';
+import { inventory, files } from '../../support/inventory/linked-inventory.js';
 
 /**
  * Creates `real/` with an inventory and its files, and `links/` with a link to it and the files in

@@ -7,7 +7,7 @@ import { dataToJson } from '../../../src/inventory/model/json.js';
 import { resolvePath, type Resolution } from '../../../src/inventory/pipeline.js';
 import { layersOf } from '../../../src/ansible/layers/host-layers.js';
 import { shortHash } from '../../../src/base/data/short-hash.js';
-import { diffOf, linesOf } from '../../support/diff-sides.js';
+import { diffOf, linesOf } from '../../support/diff/diff-sides.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 const inventory = (path: string, extra = ''): string => `

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { diagnostic } from '../../../src/base/diagnostics/diagnostic.js';
 import { layersLackedBy } from '../../../src/inventory/resolve/broken-layers.js';
-import { resolutionOf } from '../../support/diff-sides.js';
+import { resolutionOf } from '../../support/diff/diff-sides.js';
 
 /** The hosts that are reported to lack a variable if this file is included. Host `a` has no tags. */
 function reportedHosts(included: string): string {

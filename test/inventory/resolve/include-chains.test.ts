@@ -1,7 +1,7 @@
 /** The chain of includes that messages show for a tag. */
 import { expect } from 'chai';
 import { includeChains } from '../../../src/inventory/resolve/tag-sets.js';
-import { resolutionOf } from '../../support/diff-sides.js';
+import { resolutionOf } from '../../support/diff/diff-sides.js';
 
 const names = Array.from({ length: 21 }, (_, index) => `t${index}`);
 

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { connectHosts } from '../../../src/inventory/resolve/connect-hosts.js';
 import { everything } from '../../../src/inventory/resolve/select.js';
-import { resolutionOf } from '../../support/diff-sides.js';
+import { resolutionOf } from '../../support/diff/diff-sides.js';
 
 describe('literal arguments for a jump host', () => {
   // The check of host names rejects the second name, but the arguments do not rely on that.

@@ -1,7 +1,7 @@
 /** Hosts with many tags and maps with many keys are merged by faster code, which must give the same values. */
 import { expect } from 'chai';
 import { emitList } from '../../../src/ansible/output/list.js';
-import { resolutionOf } from '../../support/diff-sides.js';
+import { resolutionOf } from '../../support/diff/diff-sides.js';
 
 type Variables = Record<string, unknown>;
 

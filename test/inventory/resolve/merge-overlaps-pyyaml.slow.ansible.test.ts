@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { findMergeOverlaps } from '../../../src/inventory/resolve/merge-overlaps.js';
 import { ansibleVersions } from '../../support/ansible.js';
-import { parse, treeOf } from '../../support/syntax.js';
+import { parse, treeOf } from '../../support/formats/syntax.js';
 
 const versions = await ansibleVersions();
 

@@ -1,7 +1,7 @@
 /** Warnings about merge keys whose value depends on the version of PyYAML. */
 import { expect } from 'chai';
 import { findMergeOverlaps } from '../../../src/inventory/resolve/merge-overlaps.js';
-import { parse } from '../../support/syntax.js';
+import { parse } from '../../support/formats/syntax.js';
 
 const maps = `base: &base {port: 80, name: base, s: 1}
 other: &other {port: 81, zone: eu}

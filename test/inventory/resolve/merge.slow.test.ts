@@ -15,7 +15,7 @@ import {
   plainNode,
   textOf,
   unset,
-} from '../../support/arbitrary-nodes.js';
+} from '../../support/inventory/arbitrary-nodes.js';
 import { propertyRuns } from '../../support/property-runs.js';
 
 const path = { key: 'x', parent: undefined };

@@ -3,9 +3,9 @@
  */
 import { expect } from 'chai';
 import { complete } from '../../../src/lsp/complete/complete.js';
-import { edit } from '../../support/editing.js';
+import { edit } from '../../support/editor/editing.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { declared, network, printed, secretFleet } from '../../support/secret-fleet.js';
+import { declared, network, printed, secretFleet } from '../../support/inventory/secret-fleet.js';
 
 describe('sensitive values in error messages', () => {
   const wrong: Readonly<Record<string, readonly [string, RegExp]>> = {

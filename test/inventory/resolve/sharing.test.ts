@@ -1,6 +1,6 @@
 /** Hosts share merged values instead of copying them, which keeps large inventories small and fast. */
 import { expect } from 'chai';
-import { resolutionOf } from '../../support/diff-sides.js';
+import { resolutionOf } from '../../support/diff/diff-sides.js';
 
 const inventory = `
 vars: {single: {k: [1]}, pair: {a: 1, gone: 1}}

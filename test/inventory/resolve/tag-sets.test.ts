@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import type { Tag } from '../../../src/inventory/model/inventory.js';
 import { tagSetsOf } from '../../../src/inventory/resolve/tag-sets.js';
-import { resolutionOf } from '../../support/diff-sides.js';
+import { resolutionOf } from '../../support/diff/diff-sides.js';
 
 describe('tag sets', () => {
   it('stay distinct with more than 65,536 tags', () => {

@@ -15,7 +15,7 @@ import {
 import { unify } from '../../../src/inventory/resolve/unify.js';
 import { findEntry, type MapNode, type Node } from '../../../src/formats/yaml/node.js';
 import { nowhere } from '../../../src/base/source/source.js';
-import { compatibleNodes, markedNode, textOf } from '../../support/arbitrary-nodes.js';
+import { compatibleNodes, markedNode, textOf } from '../../support/inventory/arbitrary-nodes.js';
 import { propertyRuns } from '../../support/property-runs.js';
 
 /** The values of one variable in each order: alone, agreeing or conflicting. */

@@ -1,7 +1,7 @@
 /** How a value that is not known yet merges with the value of another layer. */
 import { expect } from 'chai';
 import { emitList } from '../../../src/ansible/output/list.js';
-import { resolutionOf } from '../../support/diff-sides.js';
+import { resolutionOf } from '../../support/diff/diff-sides.js';
 
 const network = `
 exports: {text: {type: string}, name: {type: string}, map: {type: map<any>}, list: {type: list<any>}}

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { hostsWhere } from '../../../src/inventory/resolve/where.js';
 import { nowhere } from '../../../src/base/source/source.js';
-import { resolutionOf } from '../../support/diff-sides.js';
+import { resolutionOf } from '../../support/diff/diff-sides.js';
 
 describe('a condition that fails', () => {
   for (const [condition, strict, code] of [

@@ -23,8 +23,8 @@ import type { Node } from '../../../src/formats/yaml/node.js';
 import type { Source } from '../../../src/base/source/source.js';
 import { typeKey } from '../../../src/inventory/types/data.js';
 import { builtIn, typeText, unionOf, type Type } from '../../../src/inventory/types/type.js';
-import { plainNode, textOf } from '../../support/arbitrary-nodes.js';
-import { sourceOf, read } from '../../support/json-nodes.js';
+import { plainNode, textOf } from '../../support/inventory/arbitrary-nodes.js';
+import { sourceOf, read } from '../../support/inventory/json-nodes.js';
 
 const baseType: fc.Arbitrary<Type> = fc.constantFrom<Type>(
   builtIn('string'),

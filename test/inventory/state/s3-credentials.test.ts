@@ -10,7 +10,7 @@ import { expect } from 'chai';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
 import type { S3State } from '../../../src/inventory/state/declaration.js';
 import { temporaryFolder } from '../../support/ansible.js';
-import { declare, open, summarizeResult } from '../../support/s3-state.js';
+import { declare, open, summarizeResult } from '../../support/inventory/s3-state.js';
 
 const Expiration = '2999-01-01T00:00:00Z';
 const keysOf = (AccessKeyId: string): string =>

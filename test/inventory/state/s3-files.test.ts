@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { memorySystem } from '../../support/memory-system.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { declare, firstRequest } from '../../support/s3-state.js';
+import { declare, firstRequest } from '../../support/inventory/s3-state.js';
 
 const keys = (id: string, indent = ''): string =>
   `${indent}aws_access_key_id = ${id}\n${indent}aws_secret_access_key = s\n`;

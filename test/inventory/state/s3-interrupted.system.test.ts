@@ -8,7 +8,7 @@ import { expect } from 'chai';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { pickSteps, runWithFault, type Place } from '../../support/faulty-runs.js';
-import { startS3, type S3Service } from '../../support/s3.js';
+import { startS3, type S3Service } from '../../support/inventory/s3.js';
 import { temporaryFolder } from '../../support/temporary-folder.js';
 
 describe('`apply` to a state in S3 survives', function () {

@@ -13,8 +13,8 @@ import type { Backend } from '../../../src/inventory/state/slot.js';
 import { nodeSystem, type System } from '../../../src/base/platform/system.js';
 import { temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
-import type { Keys } from '../../support/s3.js';
-import { declare, open, summarizeResult } from '../../support/s3-state.js';
+import type { Keys } from '../../support/inventory/s3.js';
+import { declare, open, summarizeResult } from '../../support/inventory/s3-state.js';
 
 const keys: Keys = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'secret' };
 

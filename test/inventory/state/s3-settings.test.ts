@@ -4,7 +4,7 @@
  */
 import { expect } from 'chai';
 import type { S3State } from '../../../src/inventory/state/declaration.js';
-import { declare, firstRequest } from '../../support/s3-state.js';
+import { declare, firstRequest } from '../../support/inventory/s3-state.js';
 
 describe('a state in S3 requests', () => {
   const environment = { AWS_ACCESS_KEY_ID: 'ENV', AWS_SECRET_ACCESS_KEY: 's' };

@@ -15,8 +15,8 @@ import { run } from '../../../scripts/tools/ansible-core.mjs';
 import { temporaryFolder, tool } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { startS3, type Keys, type S3Service } from '../../support/s3.js';
-import { declare, open, summarizeResult } from '../../support/s3-state.js';
+import { startS3, type Keys, type S3Service } from '../../support/inventory/s3.js';
+import { declare, open, summarizeResult } from '../../support/inventory/s3-state.js';
 import { plaintextOf } from '../../support/vault.js';
 
 describe('a state in S3, on a real server', () => {

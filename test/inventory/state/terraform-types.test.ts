@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { typeOfTerraform } from '../../../src/inventory/state/terraform-types.js';
 import { typeText } from '../../../src/inventory/types/type.js';
-import { read } from '../../support/json-nodes.js';
+import { read } from '../../support/inventory/json-nodes.js';
 
 describe('the Terraform type', () => {
   const rows: readonly [string, string, string | undefined][] = [

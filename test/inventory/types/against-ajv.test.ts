@@ -8,7 +8,7 @@ import { findMismatches } from '../../../src/inventory/types/find-mismatches.js'
 import { formats } from '../../../src/inventory/types/formats.js';
 import { typeToSchema } from '../../../src/inventory/types/schema.js';
 import { plainType, type Literal, type Type } from '../../../src/inventory/types/type.js';
-import { literals, typeOf, types } from '../../support/types.js';
+import { literals, typeOf, types } from '../../support/inventory/types.js';
 
 const ajv = new Ajv({ allErrors: true, strict: false, code: { optimize: false } });
 for (const [name, { accepts }] of formats) ajv.addFormat(name, accepts);

@@ -6,7 +6,7 @@ import { typeFromData, typeToData } from '../../../src/inventory/types/data.js';
 import { throughUpstream } from '../../../src/inventory/types/declare.js';
 import { fits, sameType } from '../../../src/inventory/types/fits.js';
 import { typeText, unknownType, type Type } from '../../../src/inventory/types/type.js';
-import { literals, typeOf, types } from '../../support/types.js';
+import { literals, typeOf, types } from '../../support/inventory/types.js';
 
 /** from → the types that it fits, and some that it does not. */
 const table: readonly (readonly [string, readonly string[], readonly string[]])[] = [

@@ -4,8 +4,8 @@ import { helpText } from '../../../src/base/diagnostics/suggestion.js';
 import { inferType } from '../../../src/inventory/types/infer.js';
 import { narrow, type TypeStep } from '../../../src/inventory/types/narrow.js';
 import { typeText, type Type } from '../../../src/inventory/types/type.js';
-import { valueOfA } from '../../support/syntax.js';
-import { typeOf } from '../../support/types.js';
+import { valueOfA } from '../../support/formats/syntax.js';
+import { typeOf } from '../../support/inventory/types.js';
 
 describe('inference', () => {
   const cases: readonly (readonly [string, string])[] = [

@@ -8,8 +8,8 @@ import { parseType } from '../../../src/inventory/types/parse.js';
 import { noTypes } from '../../../src/inventory/types/parse-text.js';
 import { typeToSchema } from '../../../src/inventory/types/schema.js';
 import { builtIns, typeText } from '../../../src/inventory/types/type.js';
-import { summarizeDiagnostic, valueOfA } from '../../support/syntax.js';
-import { typeOf, types, userTypes } from '../../support/types.js';
+import { summarizeDiagnostic, valueOfA } from '../../support/formats/syntax.js';
+import { typeOf, types, userTypes } from '../../support/inventory/types.js';
 
 /** The YAML after `type:` → the printed type. */
 const readable: readonly (readonly [string, string])[] = [

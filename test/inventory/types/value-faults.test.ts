@@ -3,8 +3,8 @@ import { expect } from 'chai';
 import type { Node, UnknownNode } from '../../../src/formats/yaml/node.js';
 import { checkValue } from '../../../src/inventory/types/check-value.js';
 import { typeText, unknownType, type Type } from '../../../src/inventory/types/type.js';
-import { summarizeDiagnostic, valueOfA } from '../../support/syntax.js';
-import { typeOf } from '../../support/types.js';
+import { summarizeDiagnostic, valueOfA } from '../../support/formats/syntax.js';
+import { typeOf } from '../../support/inventory/types.js';
 
 describe('errors in values', () => {
   const help = (yaml: string, value: string): string | undefined =>

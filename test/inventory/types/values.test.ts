@@ -6,8 +6,8 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { checkValue } from '../../../src/inventory/types/check-value.js';
 import { passes } from '../../../src/inventory/types/find-mismatches.js';
-import { summarizeDiagnostic, valueOfA } from '../../support/syntax.js';
-import { typeOf } from '../../support/types.js';
+import { summarizeDiagnostic, valueOfA } from '../../support/formats/syntax.js';
+import { typeOf } from '../../support/inventory/types.js';
 
 /** [type, valid YAML values, invalid YAML values with their first error] */
 const table: readonly (readonly [

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { ansibleVersions, isAtLeast, tool, type Ansible } from '../../support/ansible.js';
-import { shebang } from '../../support/eject.js';
+import { shebang } from '../../support/tools/eject.js';
 import { pluginConfig, withCollection, writeFolder } from '../../support/plugin.js';
 
 const inventory = `${shebang}

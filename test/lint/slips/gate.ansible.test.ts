@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { importServers } from '../../support/import.js';
 import type { Files } from '../../support/repository.js';
-import { reviewWith, setting } from '../../support/review-project.js';
+import { reviewWith, setting } from '../../support/diff/review-project.js';
 import { tasks } from '../task-rows.js';
 
 const [oldest] = await importServers();

@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import { useProjectEditors } from '../../support/project-editor.js';
+import { useProjectEditors } from '../../support/editor/project-editor.js';
 import { shop, tasks, template } from './shop.js';
 
 describe('findings in a project', () => {

@@ -4,8 +4,8 @@ import { expect } from 'chai';
 import { overlay } from '../../../src/base/platform/system.js';
 import { startAnsible } from '../../support/ansible-server.js';
 import { ansibleVersions } from '../../support/ansible.js';
-import { createDisk, useProjectEditors, type ProjectEditor } from '../../support/project-editor.js';
-import type { Files } from '../../support/protocol-editor.js';
+import { createDisk, useProjectEditors, type ProjectEditor } from '../../support/editor/project-editor.js';
+import type { Files } from '../../support/editor/protocol-editor.js';
 
 const ansible = (await ansibleVersions()).at(-1);
 if (ansible === undefined) throw new Error('no Ansible');

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import type { ShowMessageParams, SymbolInformation } from 'vscode-languageserver/node';
-import { useProjectEditors } from '../../support/project-editor.js';
+import { useProjectEditors } from '../../support/editor/project-editor.js';
 import { defaults, shop, tasks, template } from './shop.js';
 
 const definitions: readonly (readonly [

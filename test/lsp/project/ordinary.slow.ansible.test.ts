@@ -4,9 +4,9 @@ import { expect } from 'chai';
 import type { Hover, ShowMessageParams } from 'vscode-languageserver/node';
 import { overlay } from '../../../src/base/platform/system.js';
 import { ansibleVersions, type Ansible } from '../../support/ansible.js';
-import { startClient } from '../../support/language-client.js';
-import { createDisk, useProjectEditors, type Disk } from '../../support/project-editor.js';
-import type { Files } from '../../support/protocol-editor.js';
+import { startClient } from '../../support/editor/language-client.js';
+import { createDisk, useProjectEditors, type Disk } from '../../support/editor/project-editor.js';
+import type { Files } from '../../support/editor/protocol-editor.js';
 import { checkParity } from './parity.js';
 import { defaults, shopFiles, template } from './shop.js';
 

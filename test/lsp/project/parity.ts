@@ -16,7 +16,7 @@ import {
   type Project,
 } from '../../support/law/project.js';
 import { show } from '../../support/law/verdict.js';
-import { createDisk, type Disk, type ProjectEditor } from '../../support/project-editor.js';
+import { createDisk, type Disk, type ProjectEditor } from '../../support/editor/project-editor.js';
 
 type Files = Readonly<Record<string, string | undefined>>;
 

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import type { listTemplateHosts, Preview } from '../../../src/lsp/project/preview.js';
-import { useProjectEditors, type ProjectEditor } from '../../support/project-editor.js';
+import { useProjectEditors, type ProjectEditor } from '../../support/editor/project-editor.js';
 import { shop, template } from './shop.js';
 
 const included = 'roles/nginx/templates/extra.j2';

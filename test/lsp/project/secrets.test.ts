@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { privateKey, secretForms, mark } from '../../base/secrecy/unencrypted-forms.js';
-import { useProjectEditors, type ProjectEditor } from '../../support/project-editor.js';
+import { useProjectEditors, type ProjectEditor } from '../../support/editor/project-editor.js';
 import { defaults, shop, template } from './shop.js';
 
 const encrypted = '$ANSIBLE_VAULT;1.1;AES256\n3031\n';

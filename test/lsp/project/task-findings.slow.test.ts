@@ -1,6 +1,6 @@
 /** The editor shows the findings of `lint` about tasks, and offers the right name as an edit. */
 import { expect } from 'chai';
-import { useProjectEditors } from '../../support/project-editor.js';
+import { useProjectEditors } from '../../support/editor/project-editor.js';
 import { base, lines, main, play, site } from '../../lint/task-rows.js';
 
 const project = {

@@ -12,7 +12,7 @@ import type { Picture } from '../../../src/query/graph/picture.js';
 import { runCommandLine, type CommandOutput } from '../../support/command-line.js';
 import { expectGolden, fixtureFolder, systemIn } from '../../support/golden.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { titlesIn, kinds, arrowKinds } from '../../support/pictures.js';
+import { titlesIn, kinds, arrowKinds } from '../../support/query/pictures.js';
 
 const fleet = fixtureFolder('graph', 'fleet');
 

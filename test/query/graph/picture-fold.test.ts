@@ -5,7 +5,7 @@ import { maxNodes, foldPicture } from '../../../src/query/graph/picture-fold.js'
 import type { Picture, PictureNode } from '../../../src/query/graph/picture.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { titlesIn, kinds, arrowKinds } from '../../support/pictures.js';
+import { titlesIn, kinds, arrowKinds } from '../../support/query/pictures.js';
 
 /** Generates a fleet with pseudo-random tags, which are the same on every call. */
 function largeFleet(hosts: number, extra: boolean): string {

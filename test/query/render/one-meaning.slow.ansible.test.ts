@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import { nodeSystem } from '../../../src/base/platform/system.js';
 import { ansibleVersions, exampleVersions, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { useProjectEditors } from '../../support/project-editor.js';
+import { useProjectEditors } from '../../support/editor/project-editor.js';
 import { writeFiles } from '../../support/repository.js';
 
 const expressions = [

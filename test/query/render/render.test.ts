@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import { nodeSystem } from '../../../src/base/platform/system.js';
 import { projectRoot, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { describeBothWays, diffWorkingTree } from '../../support/diff-edits.js';
+import { describeBothWays, diffWorkingTree } from '../../support/diff/diff-edits.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { vaultText } from '../../support/vault.js';
 

@@ -4,7 +4,7 @@ import { chromium } from 'playwright-core';
 import { findChromium } from '../../../scripts/tools/chromium.mjs';
 import { temporaryFolder } from '../../support/ansible.js';
 import { importServers } from '../../support/import.js';
-import { pageOf } from '../../support/report-fleet.js';
+import { pageOf } from '../../support/query/report-fleet.js';
 import { writeFiles } from '../../support/repository.js';
 
 const [oldest] = await importServers(1);

@@ -1,7 +1,7 @@
 /** The page of `report` knows which groups carry values in place of hosts (`variables: groups`). */
 import { expect } from 'chai';
 import { pageCarriers } from '../../../src/query/report/page-carriers.js';
-import { resolutionOf } from '../../support/diff-sides.js';
+import { resolutionOf } from '../../support/diff/diff-sides.js';
 
 describe('report, with `variables: groups`', () => {
   it('names the groups that carry values instead of hosts', () => {

@@ -21,7 +21,7 @@ import { temporaryFolder } from '../../support/ansible.js';
 import { draft, draftText } from '../../support/arbitrary-inventories.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem, type MemorySystem } from '../../support/memory-system.js';
-import { attack, fleet, pageOf, secrets } from '../../support/report-fleet.js';
+import { attack, fleet, pageOf, secrets } from '../../support/query/report-fleet.js';
 import { runTool } from '../../support/tool.js';
 
 function dataIn(page: string): PageData {

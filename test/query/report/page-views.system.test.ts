@@ -7,7 +7,7 @@ import { chromium, type Browser, type Page } from 'playwright-core';
 import { findChromium } from '../../../scripts/tools/chromium.mjs';
 import { temporaryFolder } from '../../support/ansible.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { pageOf } from '../../support/report-fleet.js';
+import { pageOf } from '../../support/query/report-fleet.js';
 
 const folder = temporaryFolder('report-views');
 const filler = 'lorem ipsum '.repeat(60);

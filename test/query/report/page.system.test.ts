@@ -12,7 +12,7 @@ import { generate } from '../../../bench/generate.mjs';
 import { findChromium } from '../../../scripts/tools/chromium.mjs';
 import { temporaryFolder } from '../../support/ansible.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { fleet, pageOf } from '../../support/report-fleet.js';
+import { fleet, pageOf } from '../../support/query/report-fleet.js';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const folder = temporaryFolder('report');

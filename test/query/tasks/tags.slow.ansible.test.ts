@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { ansibleVersions } from '../../support/ansible.js';
 import { renderHosts } from '../../support/file-law/project.js';
 import { recordCalls } from '../../support/file-law/real-calls.js';
-import { tagRows } from '../../support/tag-rows.js';
+import { tagRows } from '../../support/analysis/tag-rows.js';
 
 const machine = {
   'hosts.ini': 'h3\n[web]\nh1\nh2\n',

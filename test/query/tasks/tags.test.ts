@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { complete } from '../../../src/cli/completion/complete.js';
 import { listCalls } from '../../support/file-law/judge-tasks.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { tagRows } from '../../support/tag-rows.js';
+import { tagRows } from '../../support/analysis/tag-rows.js';
 
 describe('tasks follows tags and limits:', () => {
   for (const { title, files, flags, calls } of tagRows)

@@ -1,7 +1,7 @@
 /** What `tasks` says about a task that holds whole entries of `hostvars`. */
 import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
-import { diffFolders } from '../../support/diff-edits.js';
+import { diffFolders } from '../../support/diff/diff-edits.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { inventoryFiles, wholeEntryRows } from './whole-entry-rows.js';
 

@@ -3,9 +3,9 @@ import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { acceptLosses } from '../../support/accept-losses.js';
+import { acceptLosses } from '../../support/tools/accept-losses.js';
 import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
-import { findingsIn } from '../../support/doctor.js';
+import { findingsIn } from '../../support/tools/doctor.js';
 import { writeFiles } from '../../support/repository.js';
 import { runPlays } from '../../support/seen-values.js';
 

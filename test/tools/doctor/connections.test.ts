@@ -1,6 +1,6 @@
 /** What `doctor` reports about connection settings in `group_vars` and `host_vars`. */
 import { expect } from 'chai';
-import { findingsIn } from '../../support/doctor.js';
+import { findingsIn } from '../../support/tools/doctor.js';
 import { writeFolder } from '../../support/plugin.js';
 
 const inventory = `plugin: inventory-script

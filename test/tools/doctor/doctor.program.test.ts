@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { temporaryFolder } from '../../support/ansible.js';
 import type { CheckResult } from '../../../src/tools/doctor/finding.js';
-import { about, bad, findingsIn, fleet, programs } from '../../support/doctor.js';
+import { about, bad, findingsIn, fleet, programs } from '../../support/tools/doctor.js';
 import { runTool } from '../../support/tool.js';
 
 describe('doctor, checking the inventory file,', () => {

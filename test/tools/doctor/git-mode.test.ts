@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { join } from 'node:path';
 import type { CheckResult } from '../../../src/tools/doctor/finding.js';
-import { about, body, findingsIn } from '../../support/doctor.js';
+import { about, body, findingsIn } from '../../support/tools/doctor.js';
 import { testRepository, type TestRepository } from '../../support/repository.js';
 import { writeInventory } from '../../support/tool.js';
 

@@ -2,7 +2,7 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { findingsIn, type Situation } from '../../support/doctor.js';
+import { findingsIn, type Situation } from '../../support/tools/doctor.js';
 import { createProject } from '../../support/lint-findings.js';
 import type { Files } from '../../support/repository.js';
 

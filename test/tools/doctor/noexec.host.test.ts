@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { run } from '../../../scripts/tools/ansible-core.mjs';
 import { temporaryFolder } from '../../support/ansible.js';
-import { about, body, findingsIn } from '../../support/doctor.js';
+import { about, body, findingsIn } from '../../support/tools/doctor.js';
 import { writeInventory } from '../../support/tool.js';
 
 it('doctor reports a real mount that forbids execution', async () => {

@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
 import { runInit } from '../../../src/cli/init/run-init.js';
 import { tool } from '../../support/ansible.js';
-import { findingsIn } from '../../support/doctor.js';
+import { findingsIn } from '../../support/tools/doctor.js';
 import { runIn, writeFolder } from '../../support/plugin.js';
 import { testRepository } from '../../support/repository.js';
 

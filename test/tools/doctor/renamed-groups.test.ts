@@ -1,6 +1,6 @@
 /** `doctor` says when `force_valid_group_names` takes away the name of a tag. */
 import { expect } from 'chai';
-import { findingsIn, fleet } from '../../support/doctor.js';
+import { findingsIn, fleet } from '../../support/tools/doctor.js';
 
 describe('doctor and force_valid_group_names', () => {
   for (const [setting, style, isWarned] of [

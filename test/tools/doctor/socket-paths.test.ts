@@ -1,7 +1,7 @@
 /** What `doctor` reports about the length of the ssh sockets of hosts behind a jump. */
 import { expect } from 'chai';
 import { maxSocketPath } from '../../../src/base/platform/socket-limit.js';
-import { findingsIn } from '../../support/doctor.js';
+import { findingsIn } from '../../support/tools/doctor.js';
 import { writeFolder } from '../../support/plugin.js';
 
 const inventory = `plugin: inventory-script

@@ -6,7 +6,7 @@ import { run } from '../../../scripts/tools/ansible-core.mjs';
 import type { Machine } from '../../../src/base/platform/machine.js';
 import { nodeSystem, type System } from '../../../src/base/platform/system.js';
 import { ansibleVersions, temporaryFolder, tool } from '../../support/ansible.js';
-import { about, findingsIn, fleet, programs } from '../../support/doctor.js';
+import { about, findingsIn, fleet, programs } from '../../support/tools/doctor.js';
 import { writeFiles } from '../../support/repository.js';
 import { runTool, writeInventory } from '../../support/tool.js';
 

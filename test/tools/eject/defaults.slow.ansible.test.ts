@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { parse } from 'yaml';
 import { tool } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { fleet, openEject, projectWith, readTree } from '../../support/eject.js';
+import { fleet, openEject, projectWith, readTree } from '../../support/tools/eject.js';
 
 const { server, ejected } = await openEject();
 

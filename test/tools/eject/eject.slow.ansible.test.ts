@@ -11,7 +11,7 @@ import {
   projectWith,
   readTree,
   seenInPlay,
-} from '../../support/eject.js';
+} from '../../support/tools/eject.js';
 import { importIn } from '../../support/import.js';
 
 const { server, eject, ejected } = await openEject();

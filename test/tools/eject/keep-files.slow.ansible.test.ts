@@ -12,7 +12,7 @@ import {
   readTree,
   seenInPlay,
   shebang,
-} from '../../support/eject.js';
+} from '../../support/tools/eject.js';
 import { testRepository } from '../../support/repository.js';
 import { vaultText } from '../../support/vault.js';
 

@@ -5,10 +5,10 @@
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { acceptLosses } from '../../support/accept-losses.js';
+import { acceptLosses } from '../../support/tools/accept-losses.js';
 import { ansibleVersions, tool } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { projectWith, seenInPlay, shebang } from '../../support/eject.js';
+import { projectWith, seenInPlay, shebang } from '../../support/tools/eject.js';
 import { importServers } from '../../support/import.js';
 import { vaultText } from '../../support/vault.js';
 

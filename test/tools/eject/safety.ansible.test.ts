@@ -12,7 +12,7 @@ import {
   projectWith,
   readTree,
   seenInPlay,
-} from '../../support/eject.js';
+} from '../../support/tools/eject.js';
 import { testRepository } from '../../support/repository.js';
 import { encrypted, sopsFile } from '../../support/sops.js';
 import { vaultText } from '../../support/vault.js';

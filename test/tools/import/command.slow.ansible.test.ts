@@ -16,7 +16,7 @@ import { expect } from 'chai';
 import { overlay } from '../../../src/base/platform/system.js';
 import { ansibleVersions, temporaryFolder, tool } from '../../support/ansible.js';
 import type { CommandOutput } from '../../support/command-line.js';
-import { readTree } from '../../support/eject.js';
+import { readTree } from '../../support/tools/eject.js';
 import { fixtureFolder } from '../../support/golden.js';
 import { copyOfSources, importIn, importServers } from '../../support/import.js';
 import { startOnTerminal } from '../../support/terminal.js';

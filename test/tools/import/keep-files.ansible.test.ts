@@ -3,7 +3,7 @@ import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { exampleVersions } from '../../support/ansible.js';
-import { readTree } from '../../support/eject.js';
+import { readTree } from '../../support/tools/eject.js';
 import { useImport } from '../../support/import.js';
 import { runIn, writeFolder } from '../../support/plugin.js';
 import { writeFiles } from '../../support/repository.js';

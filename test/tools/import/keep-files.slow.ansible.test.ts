@@ -10,7 +10,7 @@ import fc from 'fast-check';
 import { stringify } from 'yaml';
 import { ansibleVersions, tool, type Ansible } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { readTree } from '../../support/eject.js';
+import { readTree } from '../../support/tools/eject.js';
 import { importServers } from '../../support/import.js';
 import { enabledPlugins, withCollection, writeFolder } from '../../support/plugin.js';
 

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { exampleVersions, toolPath } from '../../support/ansible.js';
-import { readTree } from '../../support/eject.js';
+import { readTree } from '../../support/tools/eject.js';
 import { useImport } from '../../support/import.js';
 import { writeFolder } from '../../support/plugin.js';
 import { propertyRuns } from '../../support/property-runs.js';

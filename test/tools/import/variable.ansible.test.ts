@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import { overlay } from '../../../src/base/platform/system.js';
 import { startAnsible, type AnsibleServer } from '../../support/ansible-server.js';
 import { exampleVersions } from '../../support/ansible.js';
-import { readTree } from '../../support/eject.js';
+import { readTree } from '../../support/tools/eject.js';
 import { importIn } from '../../support/import.js';
 import { writeFolder } from '../../support/plugin.js';
 import { accepted, project, refused, type Row } from './variable-rows.js';

@@ -6,7 +6,7 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { textOf } from '../../playbooks/fields.js';
 import type { RoleUse } from '../../playbooks/model.js';
-import { isTemplated } from '../../playbooks/name-pattern.js';
+import { isTemplated } from '../../jinja/name-pattern.js';
 import { exposeRole, listImports } from '../../playbooks/role-order.js';
 import { linksOf, linksOfFile } from '../../playbooks/scopes.js';
 import { findEntryDoubts, ownDoubt } from '../conditions.js';

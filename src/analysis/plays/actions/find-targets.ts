@@ -5,7 +5,7 @@ import type { Entry } from '../../../formats/yaml/node.js';
 import { textOf } from '../../playbooks/fields.js';
 import { locate } from '../../playbooks/locate-files.js';
 import type { RoleUse } from '../../playbooks/model.js';
-import { hasFixedText, isTemplated, toPattern } from '../../playbooks/name-pattern.js';
+import { hasFixedText, isTemplated, toPattern } from '../../jinja/name-pattern.js';
 import { textAt } from '../../playbooks/nodes.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import { resolveName, resolveOne } from '../../playbooks/resolve-name.js';

@@ -4,7 +4,7 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { itemsOf, stringsIn } from '../../playbooks/fields.js';
-import { fitsPattern, isTemplated, mayBe, toPattern } from '../../playbooks/name-pattern.js';
+import { fitsPattern, isTemplated, mayBe, toPattern } from '../../jinja/name-pattern.js';
 import { resolveName, type ResolvedName } from '../../playbooks/resolve-name.js';
 import {
   describeCreated,

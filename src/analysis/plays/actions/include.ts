@@ -5,7 +5,7 @@ import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import { keyOfOrigin } from '../../playbooks/describe-read.js';
 import { mapsOf } from '../../playbooks/fields.js';
-import { isTemplated, hasFixedText, toPattern } from '../../playbooks/name-pattern.js';
+import { isTemplated, hasFixedText, toPattern } from '../../jinja/name-pattern.js';
 import { keyOfValue, mapAt, hasUnknownPart } from '../../playbooks/nodes.js';
 import { parameters, type VarsSource } from '../../playbooks/role-order.js';
 import { searchBelow } from '../../playbooks/roles.js';

@@ -2,7 +2,7 @@
 import { isSelected } from '../tags.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { textOf } from '../../playbooks/fields.js';
-import { isTemplated } from '../../playbooks/name-pattern.js';
+import { isTemplated } from '../../jinja/name-pattern.js';
 import { lowest, negate, type Verdict } from '../../playbooks/value.js';
 import { findDoubts, toVerdict } from '../conditions.js';
 import type { TaskStep, Walker } from '../trace.js';

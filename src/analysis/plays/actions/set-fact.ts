@@ -4,7 +4,7 @@ import { spanOf } from '../../../base/source/source.js';
 import type { Entry, Node } from '../../../formats/yaml/node.js';
 import { keyOfOrigin } from '../../playbooks/describe-read.js';
 import { textOf } from '../../playbooks/fields.js';
-import { isTemplated, mayBe } from '../../playbooks/name-pattern.js';
+import { isTemplated, mayBe } from '../../jinja/name-pattern.js';
 import { mapAt, undecidedAt } from '../../playbooks/nodes.js';
 import { resolveOne } from '../../playbooks/resolve-name.js';
 import { listAssigned, listRegistered, findLoop } from '../../playbooks/tasks.js';

@@ -3,10 +3,10 @@
  * side may show values that no host ever has. That also holds for the roles that the bumped one brings in, and
  * for any task whose old value is a default of that version.
  */
-import { keyOfSpan } from '../../../analysis/questions/answers/join-answers.js';
-import { findReceiver } from '../../../analysis/questions/catalog/files-of-hosts.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+import { keyOfSpan } from '../../../analysis/answers/join-answers.js';
+import { findReceiver } from '../../../analysis/catalog/files-of-hosts.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
@@ -18,7 +18,7 @@ import type { Difference } from '../../tasks/differences.js';
 import type { VersionChange } from '../../model/version-changes.js';
 import type { Bump } from '../../versions/find-bumps.js';
 import type { Origins } from '../../tasks/reach/causes.js';
-import { findGivenValue } from '../../../analysis/questions/plays/given-value.js';
+import { findGivenValue } from '../../../analysis/traces/given-value.js';
 
 interface Entries {
   readonly files: readonly FileChange[];

@@ -1,7 +1,7 @@
 /** Says why two unknown values may differ, by naming the *inputs* that differ: the variables and files that each has read. */
-import type { Digests } from '../../../analysis/questions/host-files/digests.js';
-import { givenName } from '../../../analysis/questions/host-files/engine.js';
-import type { Input, Inputs } from '../../../analysis/questions/host-files/model.js';
+import type { Digests } from '../../../analysis/host-files/digests.js';
+import { givenName } from '../../../analysis/host-files/engine.js';
+import type { Input, Inputs } from '../../../analysis/host-files/model.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { withoutStandIn } from '../../../base/text/stand-in-names.js';

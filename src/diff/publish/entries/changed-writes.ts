@@ -1,7 +1,7 @@
 /** Words the changed files of hosts, and finds the secrets in them. */
-import { keyOfSpan } from '../../../analysis/questions/answers/join-answers.js';
-import type { Digests } from '../../../analysis/questions/host-files/digests.js';
-import type { FileWrite, Segment } from '../../../analysis/questions/host-files/model.js';
+import { keyOfSpan } from '../../../analysis/answers/join-answers.js';
+import type { Digests } from '../../../analysis/host-files/digests.js';
+import type { FileWrite, Segment } from '../../../analysis/host-files/model.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo } from '../../../base/data/memo.js';

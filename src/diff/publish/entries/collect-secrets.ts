@@ -1,6 +1,6 @@
 /** Collects the secrets in all that a review will print of tasks and files, since what is a secret in one entry is hidden in all. */
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { listLeaves } from '../../../analysis/questions/host-files/arguments.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { listLeaves } from '../../../analysis/host-files/arguments.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Segment } from '../../../formats/jinja/template-files.js';
 import type { Findings } from '../../compare/compare-sides.js';

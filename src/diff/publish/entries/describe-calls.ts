@@ -1,9 +1,9 @@
 /** What changes between two calls, in words that may be published. */
-import { listOpenInputs } from '../../../analysis/questions/catalog/compared-calls.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { listUnrendered } from '../../../analysis/questions/catalog/unknown.js';
-import { certainlyDiffer, type Digests } from '../../../analysis/questions/host-files/digests.js';
-import { knownText, type Argument } from '../../../analysis/questions/host-files/model.js';
+import { listOpenInputs } from '../../../analysis/catalog/compared-calls.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { listUnrendered } from '../../../analysis/catalog/unknown.js';
+import { certainlyDiffer, type Digests } from '../../../analysis/host-files/digests.js';
+import { knownText, type Argument } from '../../../analysis/host-files/model.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
 import { showCondition, showCode } from '../../../query/render/show-content.js';
@@ -13,7 +13,7 @@ import type { Publicity } from '../publicity.js';
 import { pairBy } from '../../plays/pair-plays.js';
 import { openTemplates } from '../looked-up-templates.js';
 import { publishPath } from '../rendered-secrets.js';
-import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
+import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import {
   areRefusedAlike,
   listChangedParts,
@@ -23,9 +23,9 @@ import {
   type PartChange,
 } from '../../files/call-parts.js';
 import { conditionLine, line, listSome, remarkLine } from '../../model/change-line.js';
-import { isPrivate } from '../../../analysis/questions/catalog/make-call.js';
-import { listNotified } from '../../../analysis/questions/catalog/stops.js';
-import { textOfArgument } from '../../../analysis/questions/host-files/arguments.js';
+import { isPrivate } from '../../../analysis/catalog/make-call.js';
+import { listNotified } from '../../../analysis/catalog/stops.js';
+import { textOfArgument } from '../../../analysis/host-files/arguments.js';
 import { compareContents, type Description } from './describe-change.js';
 import {
   mayChange,
@@ -36,14 +36,14 @@ import {
 } from '../../model/task-changes.js';
 import { publishPart } from '../publish-arguments.js';
 import { publishGuards } from '../publish-conditions.js';
-import { otherHost } from '../../../analysis/questions/plays/steps.js';
+import { otherHost } from '../../../analysis/traces/steps.js';
 import { describeMove } from './describe-order.js';
 import type { Difference, Move } from '../../tasks/differences.js';
 import { compareConditions } from './describe-conditions.js';
 import { listOtherChanges } from './other-changes.js';
 import { withRefusal } from './describe-refusal.js';
 import { mayRenameFile } from '../../tasks/pair/renamed-sources.js';
-import { hasUnread } from '../../../analysis/questions/host-files/unread.js';
+import { hasUnread } from '../../../analysis/host-files/unread.js';
 import { describeReason } from './changed-inputs.js';
 import { signLines, describeLone } from './describe-lone.js';
 import { wordMissingName, wordReason } from '../word-reasons.js';

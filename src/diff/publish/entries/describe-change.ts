@@ -1,9 +1,9 @@
 /** What changes between two writes of one destination. */
-import { describeSourceFault } from '../../../analysis/questions/catalog/faults/describe-fault.js';
+import { describeSourceFault } from '../../../analysis/catalog/faults/describe-fault.js';
 import { oncePerObject, memo } from '../../../base/data/memo.js';
 import { listSome } from '../../model/change-line.js';
-import { nameOf } from '../../../analysis/questions/host-files/contents.js';
-import { certainlyDiffer, type Digests } from '../../../analysis/questions/host-files/digests.js';
+import { nameOf } from '../../../analysis/host-files/contents.js';
+import { certainlyDiffer, type Digests } from '../../../analysis/host-files/digests.js';
 import {
   inBrackets,
   knownText,
@@ -11,7 +11,7 @@ import {
   type FileWrite,
   type Inputs,
   type Segment,
-} from '../../../analysis/questions/host-files/model.js';
+} from '../../../analysis/host-files/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { formatLocation } from '../../../base/source/position.js';

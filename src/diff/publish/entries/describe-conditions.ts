@@ -1,9 +1,9 @@
 /** Words how the conditions of a call change. */
-import type { Step } from '../../../analysis/questions/plays/steps.js';
+import type { Step } from '../../../analysis/traces/steps.js';
 import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import type { Publicity } from '../publicity.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import type { Digests } from '../../../analysis/questions/host-files/digests.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import type { Digests } from '../../../analysis/host-files/digests.js';
 import { publishWhen } from '../publish-conditions.js';
 import type { SideKey } from '../../model/model.js';
 import { listConditions } from '../../tasks/pair/edited-conditions.js';

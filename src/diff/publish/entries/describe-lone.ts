@@ -1,9 +1,9 @@
 /** Words a call that only one side makes, so that it may be published. */
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
-import { isPrivate } from '../../../analysis/questions/catalog/make-call.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { entryOf } from '../../../analysis/questions/catalog/stops.js';
-import { otherHost } from '../../../analysis/questions/plays/steps.js';
+import { isPrivate } from '../../../analysis/catalog/make-call.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { entryOf } from '../../../analysis/catalog/stops.js';
+import { otherHost } from '../../../analysis/traces/steps.js';
 import { findLoop } from '../../../analysis/playbooks/tasks.js';
 import { conditionLine, remarkLine, type ChangeLine } from '../../model/change-line.js';
 import { publishCall } from '../publish-arguments.js';

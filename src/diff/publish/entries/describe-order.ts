@@ -1,9 +1,9 @@
 /** Words a change in the order between hosts. */
-import { otherHost } from '../../../analysis/questions/plays/steps.js';
+import { otherHost } from '../../../analysis/traces/steps.js';
 import { lineOf } from '../../../analysis/playbooks/model.js';
 import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
+import type { Call } from '../../../analysis/catalog/model.js';
 import { mapBoth } from '../../model/both.js';
 import { line, listSome, type ChangeLine } from '../../model/change-line.js';
 import { nameHosts } from '../../model/host-words.js';

@@ -1,6 +1,6 @@
 /** Words a condition that gives no boolean, and that only one side has. */
-import { needsBoolean } from '../../../analysis/questions/catalog/faults/describe-fault.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { needsBoolean } from '../../../analysis/catalog/faults/describe-fault.js';
+import type { Call } from '../../../analysis/catalog/model.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { line } from '../../model/change-line.js';
 import { publishCondition } from '../publish-conditions.js';

@@ -1,12 +1,12 @@
 /** Words the playbooks and includes that Ansible refuses. */
-import { otherHost } from '../../../analysis/questions/plays/steps.js';
+import { otherHost } from '../../../analysis/traces/steps.js';
 import { describeRefusal } from '../../../analysis/playbooks/refusals/judge.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { showCondition } from '../../../query/render/show-content.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import { toEntry, toUnreadChange, type CallChange } from '../../model/task-changes.js';
 import { judgeRefusal } from '../../failures/judge-call.js';
-import type { OpenCondition } from '../../../analysis/questions/host-files/model.js';
+import type { OpenCondition } from '../../../analysis/host-files/model.js';
 import { publishGuards } from '../publish-conditions.js';
 import type { RefusedChanges, RefusedLoading } from '../../failures/refused-changes.js';
 

@@ -1,7 +1,7 @@
 /** Words the tasks that no host runs. Each gets a notice, or "may change" if a host may run it after all. */
-import { callOf } from '../../../analysis/questions/catalog/keywords.js';
-import { findFalseCondition } from '../../../analysis/questions/catalog/skips.js';
-import type { Step } from '../../../analysis/questions/plays/steps.js';
+import { callOf } from '../../../analysis/catalog/keywords.js';
+import { findFalseCondition } from '../../../analysis/catalog/skips.js';
+import type { Step } from '../../../analysis/traces/steps.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import { showCode, showCondition } from '../../../query/render/show-content.js';
 import { inHostOrder } from '../../plays/play-side.js';
@@ -12,7 +12,7 @@ import {
   type CallChange,
   type TaskNotice,
 } from '../../model/task-changes.js';
-import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
+import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import { namePlaybook } from '../../tasks/context/name-playbook.js';
 import type { ComparedCalls } from '../../compare/compare-calls.js';
 import type { EditedStep } from '../../tasks/context/skipped-tasks.js';

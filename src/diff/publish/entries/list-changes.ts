@@ -1,13 +1,13 @@
 /** Turns the differences of single hosts into one entry for each task and result, and into notices. */
-import { listOpenInputs } from '../../../analysis/questions/catalog/compared-calls.js';
-import { listProducers } from '../../../analysis/questions/host-files/trace-writers.js';
+import { listOpenInputs } from '../../../analysis/catalog/compared-calls.js';
+import { listProducers } from '../../../analysis/host-files/trace-writers.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { formatLocation } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { otherHost, type PlayRun, type Step } from '../../../analysis/questions/plays/steps.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { otherHost, type PlayRun, type Step } from '../../../analysis/traces/steps.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { distinctLines } from '../../model/change-line.js';
 import type { Publicity } from '../publicity.js';

@@ -1,7 +1,7 @@
 /** Finds the causes of a difference for the reader: the changed variables and files that its calls have read. */
 import { resolve } from 'node:path';
-import { listOpenInputs } from '../../../analysis/questions/catalog/compared-calls.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { listOpenInputs } from '../../../analysis/catalog/compared-calls.js';
+import type { Call } from '../../../analysis/catalog/model.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { inputsOf, listInputs } from '../../../formats/jinja/template-files.js';
 import { inputsOfArguments } from '../../files/call-parts.js';

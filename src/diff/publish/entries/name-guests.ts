@@ -3,7 +3,7 @@
  * its name must say which play it has joined: `⟦prod⟧` in a play for `web` becomes `⟦web:&prod⟧`, a host of `web` that
  * is also in `prod`.
  */
-import { isGuest } from '../../../analysis/questions/plays/steps.js';
+import { isGuest } from '../../../analysis/traces/steps.js';
 import { memo } from '../../../base/data/memo.js';
 import { formatLocation } from '../../../base/source/position.js';
 import type { Span } from '../../../base/source/source.js';

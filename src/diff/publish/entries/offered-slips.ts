@@ -1,5 +1,5 @@
 /** Keeps a warning from suggesting the very name that the change has misspelled. */
-import { isIntroducedSlip } from '../../../analysis/questions/names/slips.js';
+import { isIntroducedSlip } from '../../../analysis/names/slips.js';
 import type { Code } from '../../../base/diagnostics/codes.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import type { DescribedWarning } from '../../model/gate-warning.js';

@@ -1,8 +1,8 @@
 /** What certainly changes between two calls beside their arguments, keywords and conditions. */
-import { endsRun } from '../../../analysis/questions/catalog/faults/model.js';
-import { gathersOnlyIfAsked } from '../../../analysis/questions/catalog/implicit-calls.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { listNotified } from '../../../analysis/questions/catalog/stops.js';
+import { endsRun } from '../../../analysis/catalog/faults/model.js';
+import { gathersOnlyIfAsked } from '../../../analysis/catalog/implicit-calls.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { listNotified } from '../../../analysis/catalog/stops.js';
 import { otherOf, mapBoth, type Both } from '../../model/both.js';
 import { listSome } from '../../model/change-line.js';
 import { hasNeverTag, haveSameModule, partsOfCall } from '../../files/call-parts.js';

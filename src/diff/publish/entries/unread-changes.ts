@@ -1,8 +1,8 @@
 /** The entries for what was not compared: changed files that cannot be read, unread playbooks, and the limits on the work. */
-import { listUnreadPlaybooks } from '../../../analysis/questions/catalog/catalog.js';
-import { scanReadsOfHosts } from '../../../analysis/questions/catalog/host-words.js';
-import { isPlay } from '../../../analysis/questions/file-users.js';
-import { otherHost } from '../../../analysis/questions/plays/steps.js';
+import { listUnreadPlaybooks } from '../../../analysis/catalog/catalog.js';
+import { scanReadsOfHosts } from '../../../analysis/catalog/host-words.js';
+import { isPlay } from '../../../analysis/file-users/file-users.js';
+import { otherHost } from '../../../analysis/traces/steps.js';
 import { hasWrongShape } from '../../../analysis/playbooks/project-files.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { isGitCryptText, isVaultText } from '../../../base/secrecy/vault-text.js';

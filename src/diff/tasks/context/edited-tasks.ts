@@ -1,6 +1,6 @@
 /** Tells the tasks whose own text a change has edited from those that it only reaches. */
-import { callOf } from '../../../analysis/questions/catalog/keywords.js';
-import type { Step } from '../../../analysis/questions/plays/steps.js';
+import { callOf } from '../../../analysis/catalog/keywords.js';
+import type { Step } from '../../../analysis/traces/steps.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { needsTags } from '../../../analysis/playbooks/tasks.js';
 import { findModule } from '../../../analysis/playbooks/written-call.js';
@@ -11,7 +11,7 @@ import type { Node } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
 import { type Both, mapBoth, otherOf } from '../../model/both.js';
 import type { PlaySide } from '../../plays/play-side.js';
-import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
+import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import type { CatalogDiff } from '../differences.js';
 import type { Edits } from '../reach/edits.js';
 import type { CallComparer } from '../pair/call-comparer.js';

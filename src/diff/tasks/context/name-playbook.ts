@@ -1,6 +1,6 @@
 /** The name of a playbook, which is the same on both sides. */
 import { displayName } from '../../../base/source/display-name.js';
-import type { PlayRun } from '../../../analysis/questions/plays/steps.js';
+import type { PlayRun } from '../../../analysis/traces/steps.js';
 import type { Both } from '../../model/both.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { resolve } from 'node:path';

@@ -7,10 +7,10 @@ import {
   isDelegated,
   listHostFiles,
   type Within,
-} from '../../../analysis/questions/catalog/files-of-hosts.js';
-import { chooseByDestination } from '../../../analysis/questions/host-files/choose-by-path.js';
-import type { FileWrite } from '../../../analysis/questions/host-files/model.js';
-import { otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+} from '../../../analysis/catalog/files-of-hosts.js';
+import { chooseByDestination } from '../../../analysis/host-files/choose-by-path.js';
+import type { FileWrite } from '../../../analysis/host-files/model.js';
+import { otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { memo } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { addFormerContents, doubtReplaced } from '../../files/lone-writes.js';

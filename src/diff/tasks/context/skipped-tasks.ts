@@ -1,7 +1,7 @@
 /** Finds the edited tasks that no host runs. They have no calls to compare. */
-import { isAssumedSkipped } from '../../../analysis/questions/catalog/assumed-undefined.js';
-import { mayRunTask } from '../../../analysis/questions/catalog/stops.js';
-import { isGuest, isWork, otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+import { isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js';
+import { mayRunTask } from '../../../analysis/catalog/stops.js';
+import { isGuest, isWork, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';

@@ -3,9 +3,9 @@
  * a *cause*, and a set of causes is a bit mask. A *visit* is one host at a task that a cause reaches.
  */
 import { resolve } from 'node:path';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import type { Segment } from '../../../analysis/questions/host-files/model.js';
-import { listPossibleValues } from '../../../analysis/questions/catalog/possible-values.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import type { Segment } from '../../../analysis/host-files/model.js';
+import { listPossibleValues } from '../../../analysis/catalog/possible-values.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';

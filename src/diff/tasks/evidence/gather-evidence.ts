@@ -4,10 +4,10 @@
  * trace of a playbook, and a *difference* is a call that the two sides do not make alike.
  */
 import { basename } from 'node:path';
-import { isAssumedSkipped } from '../../../analysis/questions/catalog/assumed-undefined.js';
-import { listLoadedPaths } from '../../../analysis/questions/catalog/flows.js';
-import { entryOf, listGiven } from '../../../analysis/questions/catalog/stops.js';
-import { isWork, otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+import { isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js';
+import { listLoadedPaths } from '../../../analysis/catalog/flows.js';
+import { entryOf, listGiven } from '../../../analysis/catalog/stops.js';
+import { isWork, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { listNamedFiles } from '../../../analysis/playbooks/loaded-files.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import { inheritedKeywords } from '../../../analysis/playbooks/written-call.js';

@@ -2,11 +2,11 @@
 import {
   assumesUndefined,
   isAssumedSkipped,
-} from '../../../analysis/questions/catalog/assumed-undefined.js';
-import type { Catalog } from '../../../analysis/questions/catalog/catalog.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { mayRunTask } from '../../../analysis/questions/catalog/stops.js';
-import { isWork, otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+} from '../../../analysis/catalog/assumed-undefined.js';
+import type { Catalog } from '../../../analysis/catalog/catalog.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { mayRunTask } from '../../../analysis/catalog/stops.js';
+import { isWork, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import type { Finding, Stage } from '../../model/evidence.js';
 import type { SideKey } from '../../model/model.js';
 import type { CatalogDiff } from '../differences.js';

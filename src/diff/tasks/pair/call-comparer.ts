@@ -1,8 +1,8 @@
 /** Says whether two calls are the same, and has the types of a pair of calls. */
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import type { Digests } from '../../../analysis/questions/host-files/digests.js';
-import type { FileWrite } from '../../../analysis/questions/host-files/model.js';
-import type { Step } from '../../../analysis/questions/plays/steps.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import type { Digests } from '../../../analysis/host-files/digests.js';
+import type { FileWrite } from '../../../analysis/host-files/model.js';
+import type { Step } from '../../../analysis/traces/steps.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Both } from '../../model/both.js';
 import {

@@ -3,29 +3,29 @@
  * example, an encrypted template may read a changed `port`, or include a changed file in `templates/`.
  */
 import { basename, dirname } from 'node:path';
-import type { Catalog } from '../../../analysis/questions/catalog/catalog.js';
-import { findVariableReads } from '../../../analysis/questions/catalog/compared-calls.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { mayReadFile } from '../../../analysis/questions/catalog/open-sources.js';
-import { listUnrendered } from '../../../analysis/questions/catalog/unknown.js';
-import type { Digests } from '../../../analysis/questions/host-files/digests.js';
+import type { Catalog } from '../../../analysis/catalog/catalog.js';
+import { findVariableReads } from '../../../analysis/catalog/compared-calls.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { mayReadFile } from '../../../analysis/catalog/open-sources.js';
+import { listUnrendered } from '../../../analysis/catalog/unknown.js';
+import type { Digests } from '../../../analysis/host-files/digests.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import type { Causes, Origin, Origins, Spread } from '../reach/causes.js';
 import { findChangedNames } from '../../plays/changed-names.js';
-import { entryOf, listLayersAt, traceName } from '../../../analysis/questions/catalog/stops.js';
+import { entryOf, listLayersAt, traceName } from '../../../analysis/catalog/stops.js';
 import type { Row } from '../reach/align-stops.js';
 import type { EditedFile } from '../reach/edits.js';
-import { folderWord, wordOfPath, wordsIn } from '../../../analysis/questions/catalog/words.js';
-import { listPossibleValues } from '../../../analysis/questions/catalog/possible-values.js';
-import { listComputedWords } from '../../../analysis/questions/catalog/computed-files.js';
-import { judgeHanding } from '../../../analysis/questions/catalog/handed-files.js';
+import { folderWord, wordOfPath, wordsIn } from '../../../analysis/catalog/words.js';
+import { listPossibleValues } from '../../../analysis/catalog/possible-values.js';
+import { listComputedWords } from '../../../analysis/catalog/computed-files.js';
+import { judgeHanding } from '../../../analysis/catalog/handed-files.js';
 import type { Verdict } from '../../../analysis/playbooks/value.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { findGivenValue } from '../../../analysis/questions/plays/given-value.js';
-import { fitsPattern, hasFixedText } from '../../../analysis/playbooks/name-pattern.js';
+import { findGivenValue } from '../../../analysis/traces/given-value.js';
+import { fitsPattern, hasFixedText } from '../../../analysis/jinja/name-pattern.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
-import { listLookupReads } from '../../../analysis/templates/lookup-reads.js';
+import { listLookupReads } from '../../../analysis/jinja/lookup-reads.js';
 import { scanJinja } from '../../../formats/jinja/scan-jinja.js';
 
 export interface Surroundings {

@@ -1,14 +1,14 @@
 /** Finds the edited `when` because of which a task starts or stops running. */
-import type { Catalog } from '../../../analysis/questions/catalog/catalog.js';
-import { mayRunTask } from '../../../analysis/questions/catalog/stops.js';
-import { fromWhen, listChain, type Step } from '../../../analysis/questions/plays/steps.js';
+import type { Catalog } from '../../../analysis/catalog/catalog.js';
+import { mayRunTask } from '../../../analysis/catalog/stops.js';
+import { fromWhen, listChain, type Step } from '../../../analysis/traces/steps.js';
 import { itemsOf } from '../../../analysis/playbooks/fields.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import { pairBy } from '../../plays/pair-plays.js';
-import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
+import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import type { Row } from '../reach/align-stops.js';
 import type { Difference, EditedCondition } from '../differences.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';

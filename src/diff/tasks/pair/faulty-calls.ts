@@ -1,9 +1,9 @@
 /** Collects the calls of the new side that the catalog gives a fault, with what `../failures/` needs to say whether that is new. */
-import type { Fault } from '../../../analysis/questions/catalog/faults/model.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import type { Stop } from '../../../analysis/questions/catalog/stops.js';
-import { getsTo, otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
-import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
+import type { Fault } from '../../../analysis/catalog/faults/model.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import type { Stop } from '../../../analysis/catalog/stops.js';
+import { getsTo, otherHost, type Step } from '../../../analysis/traces/steps.js';
+import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Both } from '../../model/both.js';

@@ -1,7 +1,7 @@
 /** The handlers whose calls differ on a host that does not run them. */
-import { mayBeNotified, type Stop } from '../../../analysis/questions/catalog/stops.js';
-import { listSwitchesOfHandler } from '../../../analysis/questions/catalog/switched-off.js';
-import { getsTo } from '../../../analysis/questions/plays/steps.js';
+import { mayBeNotified, type Stop } from '../../../analysis/catalog/stops.js';
+import { listSwitchesOfHandler } from '../../../analysis/catalog/switched-off.js';
+import { getsTo } from '../../../analysis/traces/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { otherOf } from '../../model/both.js';

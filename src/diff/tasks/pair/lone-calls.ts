@@ -1,5 +1,5 @@
 /** Explains the calls that only one side makes: a whole role or play has come or gone, or the other side cannot read them. */
-import { getsTo, type Step } from '../../../analysis/questions/plays/steps.js';
+import { getsTo, type Step } from '../../../analysis/traces/steps.js';
 import type { Gap } from '../../../analysis/playbooks/project-files.js';
 import { once } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -9,7 +9,7 @@ import { hasNeverTag } from '../../files/call-parts.js';
 import type { Difference } from '../differences.js';
 import type { PlaybookPair } from '../reach/pair-playbooks.js';
 import type { CallPair } from './call-comparer.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
+import type { Call } from '../../../analysis/catalog/model.js';
 
 /** Returns a function that says what the other side has in place of a call without a counterpart. */
 export function openLoneCalls(

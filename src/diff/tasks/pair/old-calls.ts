@@ -1,7 +1,7 @@
 /** Finds the calls of the old side that can show whether the failure of a call without a counterpart is new. */
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { listCallsAt, type Stop } from '../../../analysis/questions/catalog/stops.js';
-import { getsTo } from '../../../analysis/questions/plays/steps.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { listCallsAt, type Stop } from '../../../analysis/catalog/stops.js';
+import { getsTo } from '../../../analysis/traces/steps.js';
 import { stringsIn } from '../../../analysis/playbooks/fields.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { PlaybookPair } from '../reach/pair-playbooks.js';

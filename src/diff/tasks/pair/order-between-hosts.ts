@@ -6,9 +6,9 @@
  *
  * All tasks that pass the same task together are one difference.
  */
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { listCallsAt } from '../../../analysis/questions/catalog/stops.js';
-import { isWork, listBatches, type Step } from '../../../analysis/questions/plays/steps.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { listCallsAt } from '../../../analysis/catalog/stops.js';
+import { isWork, listBatches, type Step } from '../../../analysis/traces/steps.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';

@@ -1,13 +1,13 @@
 /** Pairs the calls that one host makes in a playbook, and finds those that have moved. */
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { textOfArgument } from '../../../analysis/questions/host-files/arguments.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { textOfArgument } from '../../../analysis/host-files/arguments.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
 import { pairBy } from '../../plays/pair-plays.js';
-import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
+import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import { moduleOf, subjectOf, digestArgument, hasNeverTag } from '../../files/call-parts.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
 

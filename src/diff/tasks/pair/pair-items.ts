@@ -8,9 +8,9 @@
  *
  * The others count as removed and added, which is always true.
  */
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import type { Digests } from '../../../analysis/questions/host-files/digests.js';
-import { listChain, type Step } from '../../../analysis/questions/plays/steps.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import type { Digests } from '../../../analysis/host-files/digests.js';
+import { listChain, type Step } from '../../../analysis/traces/steps.js';
 import { findLoop } from '../../../analysis/playbooks/tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
@@ -18,7 +18,7 @@ import { otherOf, mapBoth, type Both } from '../../model/both.js';
 import { digestArgument, partsOfCall, subjectOf } from '../../files/call-parts.js';
 import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
 import { itemAt } from '../../../base/data/arrays.js';
-import { segmentsOf } from '../../../analysis/questions/host-files/arguments.js';
+import { segmentsOf } from '../../../analysis/host-files/arguments.js';
 
 type Items = Both<readonly PlacedCall[]>;
 

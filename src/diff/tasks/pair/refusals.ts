@@ -2,7 +2,7 @@
  * Compares the calls that have a condition which the newest versions of Ansible refuse. For example, `when: packages`
  * gives a list, and fails from ansible-core 2.19 on. If the version is not known, the task only may change.
  */
-import type { Call } from '../../../analysis/questions/catalog/model.js';
+import type { Call } from '../../../analysis/catalog/model.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { CallPair, PlacedCall } from './call-comparer.js';
 

@@ -3,8 +3,8 @@
  * source may write another file, unless the destination plainly is a file.
  */
 import { posix } from 'node:path';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { textOfArgument } from '../../../analysis/questions/host-files/arguments.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { textOfArgument } from '../../../analysis/host-files/arguments.js';
 import { mapBoth, type Both } from '../../model/both.js';
 
 /** False if the name of the source stays, or does not matter. */

@@ -3,13 +3,13 @@
  * nothing but a new `app_version`, for a task that runs only with `-e app_apply=true`. Such a task is treated as if it
  * were edited: it may change if nothing sets its switch.
  */
-import { findGate } from '../../../analysis/questions/catalog/assumed-undefined.js';
-import { mayRunTask } from '../../../analysis/questions/catalog/stops.js';
+import { findGate } from '../../../analysis/catalog/assumed-undefined.js';
+import { mayRunTask } from '../../../analysis/catalog/stops.js';
 import {
   findSwitchedOff,
   listSkippedCalls,
-} from '../../../analysis/questions/catalog/switched-off.js';
-import { isWork, otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+} from '../../../analysis/catalog/switched-off.js';
+import { isWork, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { mapBoth, type Both } from '../../model/both.js';

@@ -3,10 +3,10 @@
  * `when: reset_cache | default(false)`, if nothing in the project sets that name. Those that only read a changed variable
  * are left to `skipped-readers.ts`.
  */
-import type { Catalog } from '../../../analysis/questions/catalog/catalog.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { findSwitchedOff } from '../../../analysis/questions/catalog/switched-off.js';
-import { listChain } from '../../../analysis/questions/plays/steps.js';
+import type { Catalog } from '../../../analysis/catalog/catalog.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { findSwitchedOff } from '../../../analysis/catalog/switched-off.js';
+import { listChain } from '../../../analysis/traces/steps.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
 import type { Row } from '../reach/align-stops.js';

@@ -2,8 +2,8 @@
  * Lines up the two sides of a playbook in *rows*, as a diff of texts does with lines. A *stop* is a place at which a
  * host may call something, such as a task. Two stops share a row if they have the same text in the same surroundings.
  */
-import { countEarlierRepeats } from '../../../analysis/questions/host-files/trace-writers.js';
-import { isTemplated } from '../../../analysis/playbooks/name-pattern.js';
+import { countEarlierRepeats } from '../../../analysis/host-files/trace-writers.js';
+import { isTemplated } from '../../../analysis/jinja/name-pattern.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
@@ -11,22 +11,22 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Play } from '../../../analysis/playbooks/model.js';
-import { entryOf, listNotified, type Stop } from '../../../analysis/questions/catalog/stops.js';
-import type { Step, PlayRun } from '../../../analysis/questions/plays/steps.js';
-import { listWritten } from '../../../analysis/questions/catalog/flows.js';
+import { entryOf, listNotified, type Stop } from '../../../analysis/catalog/stops.js';
+import type { Step, PlayRun } from '../../../analysis/traces/steps.js';
+import { listWritten } from '../../../analysis/catalog/flows.js';
 import {
   findHandler,
   isNamed,
   resolveHandlerName,
   writtenName,
-} from '../../../analysis/questions/catalog/picked-handlers.js';
-import { listSections } from '../../../analysis/questions/catalog/keywords.js';
+} from '../../../analysis/catalog/picked-handlers.js';
+import { listSections } from '../../../analysis/catalog/keywords.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
 import { pairBy } from '../../plays/pair-plays.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
-import { checkEntryPoint } from '../../../analysis/questions/catalog/unknown.js';
+import { checkEntryPoint } from '../../../analysis/catalog/unknown.js';
 
 /** A stop on both sides, or on one. */
 export type Row = Both<Stop | undefined>;

@@ -5,7 +5,7 @@
 import { stringsIn } from '../../../analysis/playbooks/fields.js';
 import { findLoop } from '../../../analysis/playbooks/tasks.js';
 import { canCreate, type Created } from '../../../analysis/playbooks/run-time.js';
-import type { PlayRun, Step } from '../../../analysis/questions/plays/steps.js';
+import type { PlayRun, Step } from '../../../analysis/traces/steps.js';
 import { reachableFrom } from '../../../base/data/reachable.js';
 import { compileGlob } from '../../../inventory/hosts/patterns/glob.js';
 

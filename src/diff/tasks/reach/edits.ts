@@ -2,17 +2,17 @@
  * Finds the *causes* of a change before any play is followed: the changed variables, groups and files. Each is added to
  * the *spread*, which records the variables and other words that it may change in turn.
  */
-import { courseOfRun } from '../../../analysis/questions/catalog/flows.js';
+import { courseOfRun } from '../../../analysis/catalog/flows.js';
 import {
   groupWord,
   anyGroup,
   playHosts,
   folderWord,
   wordOfPath,
-} from '../../../analysis/questions/catalog/words.js';
-import { findDirectUse } from '../../../analysis/questions/loaded-places.js';
+} from '../../../analysis/catalog/words.js';
+import { findDirectUse } from '../../../analysis/file-users/loaded-places.js';
 import { listInventoryPaths } from '../../../ansible/layers/open-inventory.js';
-import { isTemplated } from '../../../analysis/playbooks/name-pattern.js';
+import { isTemplated } from '../../../analysis/jinja/name-pattern.js';
 import { containsTemplate } from '../../../analysis/templates/convert-value.js';
 import { listExtraVars } from '../../../ansible/vars-files/extra-vars.js';
 import { memo, once } from '../../../base/data/memo.js';
@@ -20,7 +20,7 @@ import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { displayName } from '../../../base/source/display-name.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import type { Play } from '../../../analysis/playbooks/model.js';
-import { otherHost } from '../../../analysis/questions/plays/steps.js';
+import { otherHost } from '../../../analysis/traces/steps.js';
 import { dirname, join } from 'node:path';
 import type { ChangedFile } from '../../plays/changed-files.js';
 import { readVariables } from '../../plays/read-variables.js';
@@ -37,15 +37,15 @@ import {
   type Readers,
   type Spread,
 } from './causes.js';
-import { isPlay, type FileUse } from '../../../analysis/questions/file-users.js';
+import { isPlay, type FileUse } from '../../../analysis/file-users/file-users.js';
 import type { Change, SideKey } from '../../model/model.js';
 import { readInventory, type PlaySide } from '../../plays/play-side.js';
 import { listEditedGroups } from '../../plays/inline-variables.js';
 import {
   listComputedWords,
   type Distance,
-} from '../../../analysis/questions/catalog/computed-files.js';
-import { listLinkedPaths } from '../../../analysis/questions/linked-paths.js';
+} from '../../../analysis/catalog/computed-files.js';
+import { listLinkedPaths } from '../../../analysis/file-users/linked-paths.js';
 
 export interface EditRequest {
   /** What the comparison of the inventories has found. */

@@ -3,20 +3,20 @@ import {
   openCatalog,
   isDeploy,
   type Catalog,
-} from '../../../analysis/questions/catalog/catalog.js';
-import { listAssignedServices, writerOf } from '../../../analysis/questions/catalog/services.js';
+} from '../../../analysis/catalog/catalog.js';
+import { listAssignedServices, writerOf } from '../../../analysis/catalog/services.js';
 import { patternOf, type Project, type Play } from '../../../analysis/playbooks/model.js';
 import {
   listGroupsOfPlay,
   listStops,
   runWithStandIn,
   type Stop,
-} from '../../../analysis/questions/catalog/stops.js';
+} from '../../../analysis/catalog/stops.js';
 import {
   otherHost,
   type PlannedPlay,
   type PlayRun,
-} from '../../../analysis/questions/plays/steps.js';
+} from '../../../analysis/traces/steps.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { listFilesOfScope } from '../../../analysis/playbooks/reads.js';
 import { listCreated } from '../../../analysis/playbooks/run-time.js';
@@ -38,8 +38,8 @@ import {
   wordsOfHosts,
   anyGroup,
   type Words,
-} from '../../../analysis/questions/catalog/words.js';
-import { appliesTo, openPlays } from '../../../analysis/questions/plays/open-plays.js';
+} from '../../../analysis/catalog/words.js';
+import { appliesTo, openPlays } from '../../../analysis/traces/open-plays.js';
 
 /**
  * The two sides of what is compared as one sequence: a playbook, all playbooks that the user has named, or a service.

@@ -2,10 +2,10 @@
  * Counts the work of a review, and says when the rest must be left out. Beyond the limit, only the rows next to an edit are
  * still compared, and each stage of the review stops within a reserve.
  */
-import type { Catalog } from '../../../analysis/questions/catalog/catalog.js';
-import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { isGuest, type Step } from '../../../analysis/questions/plays/steps.js';
-import { effortOf } from '../../../analysis/questions/host-files/effort.js';
+import type { Catalog } from '../../../analysis/catalog/catalog.js';
+import type { Call } from '../../../analysis/catalog/model.js';
+import { isGuest, type Step } from '../../../analysis/traces/steps.js';
+import { effortOf } from '../../../analysis/host-files/effort.js';
 
 /**
  * `calls` limits the work for all hosts, and `guests` that for the stand-ins of groups and hosts which no play names.

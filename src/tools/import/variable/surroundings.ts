@@ -1,7 +1,7 @@
 /** What else in a project depends on the files of an inventory: other inventories, plays and Git. */
 import { dirname, resolve } from 'node:path';
-import { openFileUse, type FileUse } from '../../../analysis/file-use/file-use.js';
-import { readSourceNames } from '../../../analysis/file-use/source-names.js';
+import { openFileUse, type FileUse } from '../../../analysis/vars-use/file-use.js';
+import { readSourceNames } from '../../../analysis/vars-use/source-names.js';
 import { listProjectFiles } from '../../../analysis/playbooks/all-files.js';
 import { listCreated, listFillers, type Created } from '../../../analysis/playbooks/run-time.js';
 import { listSourceFiles, readIgnoredNames } from '../../../ansible/environments/source-folders.js';

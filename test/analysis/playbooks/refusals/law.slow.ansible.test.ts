@@ -4,8 +4,8 @@
  */
 import { expect } from 'chai';
 import { ansibleVersions, type Ansible } from '../../../support/ansible.js';
-import { askBoth } from '../../../support/refusals.js';
-import { makeSlip, otherFiles, validProject } from '../../../support/slips.js';
+import { askBoth } from '../../../support/analysis/refusals.js';
+import { makeSlip, otherFiles, validProject } from '../../../support/analysis/slips.js';
 
 const slipCount = Number(process.env.SLIP_CASES ?? 10);
 const firstSeed = Number(process.env.SEED ?? 1);

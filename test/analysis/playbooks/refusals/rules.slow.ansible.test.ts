@@ -1,7 +1,7 @@
 /** Each rule of the check, and the odd forms that Ansible accepts. Each core must agree with us about each row. */
 import { expect } from 'chai';
 import { ansibleVersions } from '../../../support/ansible.js';
-import { askBoth } from '../../../support/refusals.js';
+import { askBoth } from '../../../support/analysis/refusals.js';
 
 const play = (fields: string): string => `- {hosts: all, ${fields}}`;
 const task = (fields: string): string => play(`tasks: [{${fields}}]`);

@@ -1,0 +1,106 @@
+/**
+ * One analysis of a project, from which every command gets its answers. It reads what a question
+ * needs and keeps the result, but no answer depends on what was asked before. It never changes:
+ * `change` gives a new analysis, which parses only the changed file again, and keeps what Ansible has
+ * said unless a source has changed.
+ */
+import type { Outcome } from '../base/diagnostics/diagnostic.js';
+import type { System } from '../base/platform/system.js';
+import { createFileStore } from '../inventory/load/file-store.js';
+import { loadApplied } from '../inventory/pipeline.js';
+import type { Environment } from '../ansible/environments/environment.js';
+import { findEnvironments } from '../ansible/environments/find-environments.js';
+import { listUnignored } from '../ansible/environments/search-folders.js';
+import { openFiles, type Files } from '../ansible/files/files.js';
+import { openTyped, type OpenInventory } from '../ansible/layers/open-inventory.js';
+import type { OrdinaryRequest } from '../ansible/ordinary/ask-ansible.js';
+import type { KeptAnswers } from '../ansible/ordinary/kept-answers.js';
+import { loadMixed } from '../ansible/ordinary/load-mixed.js';
+import { loadOrdinary } from '../ansible/ordinary/load-ordinary.js';
+
+export interface Analysis {
+  readonly files: Files;
+  /** The environments below a folder, without those that Git ignores. */
+  listEnvironments(folder: string): readonly Environment[];
+  /**
+   * Reads an environment with the settings of its `ansible.cfg`, and merges its sources as Ansible does.
+   * The diagnostics are those of loading. `loadTyped` takes the place of `openTyped`, which reads states.
+   */
+  open(
+    environment: Environment,
+    options: OpenOptions,
+    loadTyped?: LoadTyped,
+  ): Promise<Outcome<OpenInventory>>;
+  openTyped(path: string): Promise<Outcome<OpenInventory>>;
+  openOrdinary(request: OrdinaryRequest): Promise<Outcome<OpenInventory>>;
+  /** With `text` in place of what the disk has. Without it, the file is read again, and may be new or gone. */
+  change(path: string, text?: string): Analysis;
+}
+
+type LoadTyped = (files: Files, path: string) => Outcome<OpenInventory>;
+
+export type OpenOptions = Omit<OrdinaryRequest, 'sources'>;
+
+export function openAnalysis(system: System): Analysis {
+  return createAnalysis(system, openFiles(system));
+}
+
+/** States are read from the `machine`, because another run may be writing them. */
+export function createAnalysis(
+  machine: System,
+  files: Files,
+  kept: KeptAnswers = new Map(),
+): Analysis {
+  const withConfig = (path: string): Analysis =>
+    files.keep(createAnalysis, path, () => createAnalysis(machine, files.withConfig(path), kept));
+  const analysis: Analysis = {
+    files,
+    open(environment, options, loadTyped) {
+      const {
+        sources,
+        typed: [typed],
+        config,
+      } = environment;
+      if (config !== undefined)
+        return withConfig(config).open({ ...environment, config: undefined }, options, loadTyped);
+      const request = { ...options, sources };
+      if (typed === undefined) return analysis.openOrdinary(request);
+      const openOwn = (): Promise<Outcome<OpenInventory>> =>
+        loadTyped ? Promise.resolve(loadTyped(files, typed)) : analysis.openTyped(typed);
+      if (sources.every((source) => source === typed)) return openOwn();
+      return files.keep(
+        loadMixed,
+        JSON.stringify([typed, request, loadTyped === undefined]),
+        async () => loadMixed(await openOwn(), request, kept),
+      );
+    },
+    listEnvironments: (folder) =>
+      files.keep(findEnvironments, folder, () =>
+        findEnvironments(files, folder, listUnignored(files, folder)),
+      ),
+    openTyped: (path) =>
+      files.keep(openTyped, path, async () => {
+        const states = files.revision?.withUntracked ?? machine;
+        const { isProtected } = files.store();
+        const store = { ...createFileStore(files.system, files.texts.parseTyped), isProtected };
+        const options = { store, states };
+        const { value, diagnostics } = await loadApplied(files.system, path, machine, options);
+        return { value: openTyped(files, value), diagnostics };
+      }),
+    openOrdinary: (request) =>
+      files.keep(loadOrdinary, JSON.stringify(request), () => loadOrdinary(files, request, kept)),
+    change: (path, text) =>
+      createAnalysis(
+        machine,
+        files.change(path, text),
+        text === undefined ? noteSaved(kept, path) : kept,
+      ),
+  };
+  return analysis;
+}
+
+function noteSaved(kept: KeptAnswers, path: string): KeptAnswers {
+  return new Map(
+    [...kept].map(([key, answer]) => [key, { ...answer, saved: new Set(answer.saved).add(path) }]),
+  );
+}

@@ -1,0 +1,84 @@
+/** The one comparison of what several plays or tasks see of a variable. */
+import { isRedacted } from '../../base/secrecy/secrecy.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { identical } from '../../inventory/resolve/unify.js';
+import { withoutUnsafeMarks, type EvaluatedValue } from '../templates/evaluate-value.js';
+
+/** An `Answer`, or as much of one as a caller has. With neither field, the variable is not set. */
+export interface Comparable {
+  readonly written?: Node | undefined;
+  readonly result?: EvaluatedValue | undefined;
+}
+
+export interface Disagreement<T> {
+  /** One for each value. */
+  readonly disputed: readonly [T, T, ...T[]];
+}
+
+/**
+ * The answer that stands for all, or the different ones. Undefined if there are none.
+ *
+ * A play does not count if it lacks the variable, or one that its template needs, while another play has it:
+ * the first cannot use the value. Of equal answers, the first with the most doubts stands for the others.
+ */
+export function agree<T extends Comparable>(
+  answers: readonly T[],
+): T | Disagreement<T> | undefined {
+  const [first, second, ...others] = listDistinct(answers);
+  return first && second ? { disputed: [first, second, ...others] } : first;
+}
+
+export function isDisagreement<T extends Comparable>(
+  outcome: T | Disagreement<T> | undefined,
+): outcome is Disagreement<T> {
+  return outcome !== undefined && 'disputed' in outcome;
+}
+
+/** Like `agree`, as a list: it has several items if the plays disagree. */
+export function listDistinct<T extends Comparable>(answers: readonly T[]): readonly T[] {
+  const set = answers.filter(({ written, result }) => written ?? result);
+  const usable = set.filter(
+    ({ result }) => !result?.obstacles.some(({ kind }) => kind === 'undefined'),
+  );
+  const counted = usable.length > 0 ? usable : (set.length > 0 ? set : answers).slice(0, 1);
+  return groupByValue(counted).map((alike) =>
+    alike.reduce((best, one) => (countDoubts(one) > countDoubts(best) ? one : best)),
+  );
+}
+
+/** Sorts all answers by their value, also those that would not count. */
+export function groupByValue<T extends Comparable>(
+  answers: readonly T[],
+): readonly (readonly [T, ...T[]])[] {
+  const groups: [T, ...T[]][] = [];
+  for (const answer of answers) {
+    const group = groups.find(([first]) => haveSameValue(first, answer));
+    if (group === undefined) groups.push([answer]);
+    else group.push(answer);
+  }
+  return groups;
+}
+
+/** A template and a literal are the same if one gives the other. Two hidden results are so only if they are written alike. */
+export function haveSameValue(left: Comparable, right: Comparable): boolean {
+  const isWrittenAlike = isSame(left.written, right.written);
+  const evaluated = [left, right].filter(({ result }) => result).length;
+  if (evaluated === 0 || (evaluated === 1 && isWrittenAlike)) return isWrittenAlike;
+  const value = valueOf(left);
+  return (
+    isSame(value, valueOf(right)) && (isWrittenAlike || (value !== undefined && !isRedacted(value)))
+  );
+}
+
+function valueOf({ written, result }: Comparable): Node | undefined {
+  const value = result ? result.value : written;
+  return value && withoutUnsafeMarks(value);
+}
+
+function isSame(left: Node | undefined, right: Node | undefined): boolean {
+  return left === undefined || right === undefined ? left === right : identical(left, right);
+}
+
+function countDoubts({ result }: Comparable): number {
+  return result?.notes.filter(({ kind }) => kind !== 'assumption').length ?? 0;
+}

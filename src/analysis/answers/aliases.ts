@@ -1,0 +1,33 @@
+/** A task that reads `url` also reads `port`, if a layer has `url: "http://app:{{ port }}"`. `url` is then an alias. */
+import { holdsSensitive } from '../../base/secrecy/secrecy.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import { readsIn } from '../playbooks/file-reads.js';
+import { mayReadByName, readsByName } from '../playbooks/reads.js';
+
+/** The readers of a variable, or if it has none, those of its first alias that has any. */
+export function findThroughAliases<Reader>(
+  name: string,
+  listLayers: () => readonly Layer[],
+  listReaders: (name: string) => readonly Reader[],
+): { readonly readers: readonly Reader[]; readonly through: string | undefined } {
+  const own = listReaders(name);
+  for (const alias of own.length > 0 ? [] : listAliases(listLayers(), name)) {
+    const readers = listReaders(alias);
+    if (readers.length > 0) return { readers, through: alias };
+  }
+  return { readers: own, through: undefined };
+}
+
+const maxAliases = 20;
+
+/** The variables whose templates read this one, directly or through each other. */
+function listAliases(layers: readonly Layer[], name: string): readonly string[] {
+  const names = new Set([name]);
+  for (const read of names)
+    for (const { vars } of layers)
+      if (names.size <= maxAliases && mayReadByName(read)(vars.source.text))
+        for (const { key, value } of vars.entries)
+          if (!holdsSensitive(value) && readsByName(readsIn(value), read).length > 0)
+            names.add(key);
+  return [...names].slice(1, maxAliases);
+}

@@ -1,0 +1,169 @@
+/**
+ * The one question about a variable: what it is for some hosts, in the inventory or in plays. `README.md` has an example.
+ * Loads late: only a question about plays or templates needs it.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { asAgreeing } from '../traces/agreeing-plays.js';
+import { openNamedPlays, type PlaybookOptions } from '../traces/named-plays.js';
+import type { Plays } from '../traces/open-plays.js';
+import { withTasks, type TaskOpener, type Task } from '../traces/with-tasks.js';
+import { lookAtReaders } from './at-readers.js';
+import { findPlaces, type FilePosition, type Completeness } from './in-file.js';
+import { lookInServices } from './in-services.js';
+import { keyOfLeaves } from './join-answers.js';
+import { lookInInventory, openLooker, type Look } from './look.js';
+import type { Answer, Result } from '../answer-model/model.js';
+import type { Keys } from './origins.js';
+import { evaluateTemplate, evaluateUnset, findTemplate, type Secrecy } from './results.js';
+import { lookThroughHostvars } from './through-hostvars.js';
+
+/** The hosts in question, and what the user says about the plays. */
+export interface Subject {
+  readonly inventory: OpenInventory;
+  /** The values of the inventory come from here, so its hosts need their variables files for those. */
+  readonly shown: ResolvedInventory;
+  readonly play: PlaybookOptions;
+}
+
+export interface Question extends Secrecy {
+  /**
+   * `inventory`: before any play. `starts`: in each play, outside its roles. `readers`: at each task or
+   * service that reads it, also through `hostvars`.
+   */
+  readonly at: 'inventory' | 'starts' | 'readers';
+  /** True to give the answers their results. Of `readers`, only those with reads get one. */
+  readonly evaluates?: boolean;
+  /** True to parse only the files that set what a template reads. The notes then name no other broken file. */
+  readonly readsFew?: boolean;
+}
+
+/** The answers are in the order of the run. `keys` are spelled as in the inventory. */
+export async function askVariable(
+  subject: Subject,
+  keys: Keys,
+  question: Question,
+): Promise<readonly Answer[]> {
+  const { inventory, shown, play } = subject;
+  const { at, evaluates = false } = question;
+  const plays = once(() => openNamedPlays(inventory, shown, play));
+  const look = (): readonly Look[] =>
+    at === 'inventory' ? lookInInventory(shown, keys) : lookInPlays(plays(), shown, keys, at);
+  const looks = at === 'inventory' ? look() : await plays().withDecrypted(play.openKeyring, look);
+  const isEvaluated = (one: Look): boolean =>
+    one.origin.whole !== undefined &&
+    (at !== 'readers' || one.reads !== undefined) &&
+    findTemplate(one.origin.whole, keys, question) !== undefined;
+  if (!evaluates || !looks.some(isEvaluated)) return toAnswers(looks, () => undefined);
+  const options = { ...play, ...question, skipsPlays: at !== 'starts' };
+  return await withTasks(inventory, shown, options, (_listTasks, opener) => {
+    // To decrypt what a template reads, the plays are followed again.
+    const current = at === 'starts' ? look() : looks;
+    const chosen = new Set(limitEvaluations(current.filter(isEvaluated), at));
+    const evaluate = createEvaluation(opener, keys, question);
+    return toAnswers(current, (one) => (chosen.has(one) ? evaluate(one) : undefined));
+  });
+}
+
+/** The answers at a position in a file, with their results, for all hosts that get there. */
+export async function askInFile(
+  { inventory, shown: resolved, play }: Subject,
+  keys: Keys,
+  position: FilePosition,
+): Promise<{ readonly answers: readonly Answer[]; readonly reach: Completeness }> {
+  const plays = openNamedPlays(inventory, resolved, play);
+  const { shown, hostsByStep, reach } = findPlaces(plays, resolved, position, play.playbookDir);
+  const looker = openLooker(plays, keys);
+  const looks = [...hostsByStep].flatMap(([step, hosts]) =>
+    step ? looker.lookAt(step, hosts) : lookInInventory({ ...shown, hosts }, keys),
+  );
+  const answers = await withTasks(inventory, shown, play, (_listTasks, opener) =>
+    toAnswers(looks, createEvaluation(opener, keys, { at: 'readers', hidesPasswords: true })),
+  );
+  return { answers, reach };
+}
+
+/** The groups of a host in the inventory, without `all`. A play may add it to more. */
+export function listGroupsOf({ inventory, shown, play }: Subject, host: string): readonly string[] {
+  return openNamedPlays(inventory, shown, play).listGroups(host);
+}
+
+function lookInPlays(
+  plays: Plays,
+  shown: ResolvedInventory,
+  keys: Keys,
+  at: 'starts' | 'readers',
+): readonly Look[] {
+  const looker = openLooker(plays, keys, at === 'starts' ? asAgreeing : undefined);
+  const hosts = shown.hosts.map((host) => host.files?.listed ?? host);
+  if (at === 'readers')
+    return [
+      ...hosts.flatMap((host) => lookAtReaders(looker, host)),
+      ...hosts.flatMap((host) => lookThroughHostvars(plays, keys, host)),
+      ...lookInServices(plays, shown, keys),
+    ];
+  return hosts.flatMap((host) =>
+    plays.listStarts(host.host.name).flatMap((start) => looker.lookAt(start, [host])),
+  );
+}
+
+/** Of the readers of one value, this many are evaluated. */
+const maxReaders = 100;
+
+function limitEvaluations(looks: readonly Look[], at: Question['at']): readonly Look[] {
+  if (at !== 'readers') return looks;
+  const byValue = groupedBy(looks, ({ origin }) => keyOfLeaves(origin.leaves));
+  return [...byValue.values()].flatMap((alike) => alike.slice(0, maxReaders));
+}
+
+function createEvaluation(
+  opener: TaskOpener,
+  keys: Keys,
+  question: Question,
+): (look: Look) => Result | undefined {
+  const openInPlay = question.at === 'starts' ? opener.atStart : opener.atStep;
+  const templateOf = oncePerObject((whole: Node) => findTemplate(whole, keys, question));
+  return ({ step, host, isInHostvars, origin: { whole } }) => {
+    const openTask = (): Task => {
+      const task = step ? openInPlay(step, host) : opener.inInventory(host);
+      return isInHostvars === true
+        ? { ...task, scope: task.evaluator.scopeInHostvars(host.host.name, task.scope) }
+        : task;
+    };
+    if (whole === undefined) return evaluateUnset(openTask, keys, question);
+    const template = templateOf(whole);
+    return template && evaluateTemplate(openTask(), template, question);
+  };
+}
+
+/** Hosts that see the same in one place share an answer. */
+export function toAnswers(
+  looks: readonly Look[],
+  resultOf: (look: Look) => Result | undefined,
+): readonly Answer[] {
+  const numbers = new Map<unknown, number>();
+  const answers = new Map<string, Answer & { readonly hosts: string[] }>();
+  for (const look of looks) {
+    const { place, origin, uncertainty, reads = [], isUsed = true } = look;
+    const result = resultOf(look);
+    const ofResult = [result?.value, result?.obstacles[0]?.message, ...(result?.notes ?? [])];
+    const key = [place, origin, uncertainty, look.reads, ...ofResult]
+      .map((part) => memo(numbers, part, () => numbers.size))
+      .join();
+    const { hosts } = memo(answers, key, () => ({
+      ...origin,
+      hosts: [],
+      places: place ? [place] : [],
+      result,
+      possible: uncertainty.values,
+      gaps: uncertainty.gaps,
+      reads: place ? reads.map((read) => ({ ...read, place, result })) : [],
+      isUsed,
+    }));
+    if (hosts.at(-1) !== look.host.host.name) hosts.push(look.host.host.name);
+  }
+  return [...answers.values()];
+}

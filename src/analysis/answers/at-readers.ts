@@ -1,0 +1,105 @@
+/** The question `readers`: a variable at each step that reads it, in the plays that can apply to a host. */
+import { itemAt } from '../../base/data/arrays.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { findReaders, type Reader } from '../traces/find-readers.js';
+import { findMissingReaders } from '../traces/missing-roles.js';
+import { listInRole, listOutside, listWorkOutside, type Step } from '../traces/steps.js';
+import { findThroughAliases } from './aliases.js';
+import { keyOfLeaves, keyOfSpan } from './join-answers.js';
+import type { Look, Looker } from './look.js';
+import type { PossibleValue } from '../answer-model/model.js';
+
+/** Every play reads the settings of the connection. */
+export function isReadByAnsible(name: string): boolean {
+  return name.startsWith('ansible_');
+}
+
+/** A play without a reader gives a look at its start. That counts as used only if the user has named the playbook. */
+export function lookAtReaders(looker: Looker, host: ResolvedHost): readonly Look[] {
+  const { name, plays } = looker;
+  const hostName = host.host.name;
+  const lookAt = oncePerObject((step: Step) => itemAt(looker.lookAt(step, [host]), 0));
+  const isListed = plays.project.isNamed || isReadByAnsible(name);
+  return plays.listStarts(hostName).flatMap((start) => {
+    const { readers, through } = findThroughAliases(
+      name,
+      () => (isListed ? [] : itemAt(looker.view(start, [host]), 0).layers),
+      (read) => [
+        ...findReaders(start.run, hostName, read),
+        ...(read === name ? findMissingReaders(start.run, hostName, read) : []),
+      ],
+    );
+    return readers.length > 0 || isListed
+      ? lookInPlay(lookAt, start, { readers, through, isListed })
+      : { ...lookAt(start), isUsed: false };
+  });
+}
+
+interface PlayReaders {
+  readonly readers: readonly Reader[];
+  readonly through: string | undefined;
+  /** True if what the play sees outside its roles counts even without a reader. */
+  readonly isListed: boolean;
+}
+
+function lookInPlay(
+  lookAt: (step: Step) => Look,
+  start: Step,
+  { readers, through, isListed }: PlayReaders,
+): readonly Look[] {
+  const all = readers.flatMap((reader) =>
+    expand(lookAt(reader.step), reader.step).map((step) => ({ ...reader, step })),
+  );
+  const seen = all.map(({ step }) => lookAt(step).origin.leaves);
+  const shown = new Set(
+    seen.flat().flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))),
+  );
+  // The start of a play or role need not call a value possible that one of its readers certainly sees.
+  const isOpen = ({ span, value }: PossibleValue): boolean =>
+    ![span, ...(value?.kind === 'map' ? value.entries.map((entry) => entry.value) : [])].some(
+      (own) => shown.has(keyOfSpan(own)),
+    );
+  const lookBriefly = (step: Step): Look =>
+    step.task ? lookAt(step) : keepPossible(lookAt(step), isOpen);
+  const atStart = lookAt(start);
+  const isStartSeen = seen.some(
+    (leaves) => keyOfLeaves(leaves) === keyOfLeaves(atStart.origin.leaves),
+  );
+  // What `get` answers and warns of is shown where it holds, although no task visibly reads it there.
+  const isReadOutside = all.some(({ step }) => step.use === undefined && !step.isLoading);
+  const isStartListed = isListed && (!isReadOutside || atStart.uncertainty.values.length > 0);
+  return [
+    ...(isStartSeen ? [keepPossible(atStart, () => false)] : []),
+    ...(isStartListed ? expand(atStart, start).map(lookBriefly) : []),
+    ...all.map(({ step, spans, isAssumed = false }) => ({
+      ...lookBriefly(step),
+      reads: Array.from(groupedBy(spans, ({ source }) => source).values(), ([span]) => ({
+        span,
+        through,
+        isAssumed,
+      })),
+    })),
+  ];
+}
+
+/** The start of a play or role stands for many tasks. If they may differ, each shows what it sees. */
+function expand({ host: { host }, uncertainty }: Look, step: Step): readonly Step[] {
+  const values = step.task || step.isLoading ? [] : uncertainty.values;
+  const home = step.use?.role.path;
+  if (home === undefined)
+    return values.length > 0 && listWorkOutside(step.run, host.name).length > 0
+      ? listOutside(step.run, host.name)
+      : [step];
+  const steps = values.some(({ span }) => isWithin(home, span.source.path))
+    ? listInRole(step, host.name)
+    : [];
+  return steps.length > 0 ? steps : [step];
+}
+
+function keepPossible(look: Look, isKept: (value: PossibleValue) => boolean): Look {
+  const { values, gaps } = look.uncertainty;
+  return { ...look, uncertainty: { values: values.filter(isKept), gaps } };
+}

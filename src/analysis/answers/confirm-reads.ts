@@ -1,0 +1,67 @@
+/** For `lint`, which finds its candidates in the written files: the answers at the reads that a host does not certainly skip. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once } from '../../base/data/memo.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import type { Play } from '../playbooks/model.js';
+import { findReaders, maySee } from '../traces/find-readers.js';
+import { mayBeHidden } from '../traces/hidden-values.js';
+import { appliesTo, type Plays } from '../traces/open-plays.js';
+import type { Step } from '../traces/steps.js';
+import { viewVariable, viewVariables } from '../traces/view-variable.js';
+import { toAnswers } from './ask-variable.js';
+import { certain, createPlaceFinder, type Look } from './look.js';
+import type { Answer } from '../answer-model/model.js';
+import { createOriginFinder } from './origins.js';
+
+/** Each answer has one place, and the hosts that have the same certain winners there. */
+export type WinnersInPlay = (
+  key: string,
+  hosts: readonly ResolvedHost[],
+) => readonly Pick<Answer, 'places' | 'hosts' | 'winners'>[];
+
+/** `names` are the variables that will be asked about, as Ansible spells them. They share one view of each step. */
+export function askWinnersInPlay(
+  plays: Plays,
+  play: Play,
+  names: readonly string[],
+): WinnersInPlay {
+  const sharedView = once(() => viewVariables(plays, names));
+  const placeOf = createPlaceFinder(plays);
+  return (key, hosts) => {
+    const name = plays.nameInAnsible(key);
+    const view = mayBeHidden(name) ? viewVariable(plays, key).view : sharedView();
+    const findOrigin = createOriginFinder([key]);
+    const looks = listReadingHosts(plays, play, hosts, name).flatMap(([step, readers]) =>
+      view(step, readers).map(({ host, layers, playLayers, warnings }): Look => ({
+        host,
+        step,
+        place: placeOf(step, host.host.name),
+        origin: findOrigin(layers, { playLayers, warnings }),
+        uncertainty: certain,
+      })),
+    );
+    return toAnswers(looks, () => undefined);
+  };
+}
+
+/** Each step of the play that reads the variable, with the hosts that may get there. */
+function listReadingHosts(
+  plays: Plays,
+  play: Play,
+  hosts: readonly ResolvedHost[],
+  name: string,
+): readonly (readonly [Step, readonly ResolvedHost[]])[] {
+  const reads = plays.listPlanned(play).flatMap((planned) =>
+    hosts
+      .filter(({ host }) => appliesTo(planned, host.name) !== 'no')
+      .flatMap((host) =>
+        findReaders(planned.run(), host.host.name, name)
+          .filter((reader) => maySee(reader, host.host.name))
+          .map(({ step }) => ({ step, host })),
+      ),
+  );
+  return [...groupedBy(reads, ({ step }) => step)].map(([step, readsOfStep]) => [
+    step,
+    readsOfStep.map(({ host }) => host),
+  ]);
+}

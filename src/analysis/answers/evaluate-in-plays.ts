@@ -1,0 +1,64 @@
+/**
+ * The form of the question for many hosts and variables: evaluates a value or a condition in each play of a
+ * host, and gives what these agree on. Without named playbooks, it uses the values of the inventory.
+ * Loads late: only templates need it.
+ */
+import type { Span } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Expression } from '../../formats/jinja/expressions.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { evaluateValue, type EvaluatedValue } from '../templates/evaluate-value.js';
+import { hidingResults } from '../templates/hide-results.js';
+import type { Evaluation } from '../templates/template-inventory.js';
+import { listHaving, withTasks, type Task } from '../traces/with-tasks.js';
+import { agree, type Disagreement } from '../answer-model/agree.js';
+import type { Subject } from './ask-variable.js';
+
+export interface HostEvaluator {
+  readonly host: string;
+  /** `node` is the value at `path` in the variables of the host. */
+  readonly evaluate: (node: Node, path: readonly string[]) => Agreed;
+  /** One evaluation for each play, and whether any has read a variable with a template. */
+  readonly test: (
+    condition: Expression,
+    span: Span,
+  ) => { readonly evaluations: readonly Evaluation[]; readonly hasTemplate: boolean };
+}
+
+interface Evaluated {
+  readonly result: EvaluatedValue;
+}
+
+type Agreed = Evaluated | Disagreement<Evaluated> | undefined;
+
+/**
+ * `attempt` is called again whenever something that it needs has been decrypted. With `isPublished`, a result
+ * that has read a password is hidden, and there are no notes on what plays may do.
+ */
+export function evaluateInPlays<T>(
+  { inventory, shown, play }: Subject,
+  { isPublished }: { readonly isPublished: boolean },
+  attempt: (open: (host: ResolvedHost) => HostEvaluator) => T,
+): Promise<T> {
+  const toEvaluator = (host: string, tasks: readonly Task[]): HostEvaluator => ({
+    host,
+    evaluate: (node, path) =>
+      agree(
+        listHaving(tasks, path).map(({ evaluator, scope }) => ({
+          result: evaluateValue(isPublished ? hidingResults(evaluator) : evaluator, scope, {
+            node,
+            path,
+          }),
+        })),
+      ),
+    test: (condition, span) => ({
+      evaluations: tasks.map(({ evaluator, scope, play: own }) =>
+        evaluator.evaluateExpression(scope, condition, span, own === undefined),
+      ),
+      hasTemplate: tasks.some(({ scope }) => scope.frames.size > 0),
+    }),
+  });
+  return withTasks(inventory, shown, { ...play, skipsNotes: isPublished }, (listTasks) =>
+    attempt((host) => toEvaluator(host.host.name, listTasks(host))),
+  );
+}

@@ -1,0 +1,100 @@
+/**
+ * Evaluates any templates of a few hosts on request, with the values of the inventory or of the named plays.
+ * Loads late: only templates need it.
+ */
+import { listDistinct } from '../answer-model/agree.js';
+import type { Subject } from './ask-variable.js';
+import { listHaving, withTasks, type Task } from '../traces/with-tasks.js';
+import { containsTemplate, type Path } from '../templates/convert-value.js';
+import { evaluateValue, unknownAt, type EvaluatedValue } from '../templates/evaluate-value.js';
+import { listReads, type Read } from '../templates/reads.js';
+import type { TemplateScope } from '../templates/scopes.js';
+import type { Evaluation, Obstacle } from '../templates/template-inventory.js';
+import { memo } from '../../base/data/memo.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+
+/** Each function takes the value at a path in the variables of the host. */
+export interface HostTemplates {
+  /** The result as a whole, for comparing it. */
+  readonly evaluate: (node: Node, path: Path) => Evaluation;
+  /** The result with its unknown and secret parts marked, for showing it. */
+  readonly describe: (node: Node, path: Path) => EvaluatedValue;
+  /** What the templates read, at any depth. */
+  readonly listReads: (node: Node, path: Path) => readonly Read[];
+}
+
+/** `written` has the variables of each host of the subject. */
+export function openHostTemplates(
+  { inventory, shown, play }: Subject,
+  written: ReadonlyMap<ResolvedHost, ReadonlyMap<string, Node>>,
+): Promise<ReadonlyMap<ResolvedHost, HostTemplates>> {
+  return withTasks(inventory, shown, { ...play, skipsNotes: true }, (listTasks) => {
+    const opened = new Map<ResolvedHost, HostTemplates>();
+    for (const [host, variables] of written) {
+      const templates = toTemplates(listTasks(host));
+      // Only what is read before this function returns gets decrypted.
+      for (const [name, node] of variables) templates.describe(node, [name]);
+      opened.set(host, templates);
+    }
+    return opened;
+  });
+}
+
+const disagreement: Obstacle = { kind: 'run-time', message: 'the plays disagree about it' };
+
+const disputed: Evaluation = {
+  kind: 'unknown',
+  obstacle: disagreement,
+  isSecret: false,
+  readsHidden: false,
+  hasPassword: false,
+  notes: [],
+};
+
+function toTemplates(tasks: readonly Task[]): HostTemplates {
+  /** The task that stands for all. Undefined if they get different results. */
+  const chooseTask = (node: Node, path: Path): Task | undefined => {
+    if (tasks.length === 1) return tasks[0];
+    const [first, second] = listDistinct(
+      listHaving(tasks, path.map(String)).map((task) => ({
+        task,
+        written: node,
+        result: evaluateValue(task.evaluator, task.scope, { node, path }),
+      })),
+    );
+    return second === undefined ? first?.task : undefined;
+  };
+  return {
+    evaluate(node, path) {
+      const task = chooseTask(node, path);
+      return task ? task.evaluator.evaluate(task.scope, node, path) : disputed;
+    },
+    describe(node, path) {
+      const task = chooseTask(node, path);
+      return task
+        ? evaluateValue(task.evaluator, task.scope, { node, path })
+        : { value: unknownAt(node, disagreement.message), obstacles: [disagreement], notes: [] };
+    },
+    listReads(node, path) {
+      const task = chooseTask(node, path);
+      return task ? listAllReads(task, node, path) : [];
+    },
+  };
+}
+
+function listAllReads({ evaluator, scope }: Task, node: Node, path: Path): readonly Read[] {
+  const reads = [...listReads(evaluator, scope, { node, path })];
+  const followed = new Map<TemplateScope, Set<Node>>();
+  // Iterating over an array includes the items that are added meanwhile.
+  for (const read of reads) {
+    if (read.kind !== 'variable' || isSensitive(read.node) || !containsTemplate(read.node))
+      continue;
+    const nodes = memo(followed, read.scope, () => new Set<Node>());
+    if (nodes.has(read.node)) continue;
+    nodes.add(read.node);
+    for (const next of listReads(evaluator, read.scope, read)) reads.push(next);
+  }
+  return reads;
+}

@@ -1,0 +1,285 @@
+/** Where a file of a project is evaluated: in which steps of its plays, and for which hosts. */
+import { dirname, sep } from 'node:path';
+import type { Definition } from '../search/definitions.js';
+import type { Entry } from '../../formats/yaml/node.js';
+import type { Keys } from './origins.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import type { Play, Project } from '../playbooks/model.js';
+import { type Plays, appliesTo } from '../traces/open-plays.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { type Source, type Span } from '../../base/source/source.js';
+import { contentsOf } from '../playbooks/scopes.js';
+import { endOf, getsTo, startOf, type Step, type PlayRun } from '../traces/steps.js';
+import { findDirectUse, type FileUse } from '../file-users/loaded-places.js';
+import { isPlay, openFileUses } from '../file-users/file-users.js';
+import { layersOf } from '../../ansible/layers/host-layers.js';
+import { listCreated } from '../playbooks/run-time.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { viewAsPlay } from '../../ansible/layers/play-view.js';
+import { findReaders } from '../traces/find-readers.js';
+import { classifyPath, liesIn, findVarsParent } from '../../ansible/files/path-kind.js';
+
+/** A place in a file, or with only a `source` the whole file. */
+export interface FilePosition {
+  readonly source: Source;
+  readonly offset?: number;
+  /** Set if a variable is read or set there. */
+  readonly variable?: WrittenVariable;
+}
+
+export interface WrittenVariable {
+  /** The name in Ansible, and the keys up to the word at the position. */
+  readonly keys: Keys;
+  /** Where the name itself starts. */
+  readonly start: number;
+  /** Set if the variable is set here. */
+  readonly definition?: Definition;
+  /** Set if it is read from `hostvars`, which lacks the variables of plays: the host, or true if that is computed. */
+  readonly hostvars?: string | true | undefined;
+}
+
+/** `cut short` if steps were left out, and `none` if no play is known to run the file: the hosts then have only their inventory. */
+export type Completeness = 'whole' | 'cut short' | 'none';
+
+interface Places {
+  readonly plays: Plays;
+  /** All hosts with their variables files. */
+  readonly shown: ResolvedInventory;
+  /** `undefined` stands for the inventory without a play. The hosts are those of `shown`. */
+  readonly hostsByStep: ReadonlyMap<Step | undefined, readonly ResolvedHost[]>;
+  readonly reach: Completeness;
+}
+
+type StepLister = (run: PlayRun, host: string) => readonly Step[];
+
+/** Each step costs a view of its hosts. */
+const maxSteps = 200;
+
+/** A template outside a role is found only through the tasks that name it. */
+export function findUse(project: Project, path: string): FileUse | undefined {
+  const target = project.files.system.realPath(path);
+  // This is the usual case, and needs no walk of the project.
+  const inRoles = project.plays
+    .flatMap((play) => contentsOf(project, play).scopes)
+    .filter(({ use }) => use !== undefined && target.startsWith(use.role.path + sep));
+  const role = inRoles
+    .map(({ use }) => use?.role.path ?? '')
+    .sort((a, b) => b.length - a.length)[0];
+  if (
+    role !== undefined &&
+    liesIn(
+      { files: project.files, root: role },
+      target,
+      'defaults',
+      'vars',
+      'tasks',
+      'handlers',
+      'meta',
+      'templates',
+    )
+  )
+    return { users: [...new Set(inRoles.map(({ play }) => play))], kind: 'content', role };
+  const search = (): ReturnType<typeof openFileUses> => openFileUses(project, []);
+  return (
+    findDirectUse(project, target) ?? project.files.all.keep(project, 'file uses', search)(target)
+  );
+}
+
+/**
+ * At a variable, the steps that read it there, or if it is set there, all that read it. If there are
+ * none, and at an offset, the starts of the roles or plays that have the place. `usualDir` is the folder
+ * of the playbooks, unless the file lies beside another.
+ */
+export function findPlaces(
+  plays: Plays,
+  resolved: ResolvedInventory,
+  { source, variable, offset = variable?.start }: FilePosition,
+  usualDir: string | undefined,
+): Places {
+  const { inventory } = plays;
+  const playbookDir = findPlaybookDir(plays.project, source) ?? usualDir;
+  const shown = inventory.files.keep(
+    inventory,
+    `shown ${playbookDir ?? ''}`,
+    () => viewAsPlay(inventory, resolved, { playbookDir }).value,
+  );
+  const places: Collected = {
+    plays,
+    shown,
+    hostsByStep: new Map(),
+    reach: 'whole',
+  };
+  if (variable?.hostvars !== undefined) {
+    const { hostvars } = variable;
+    const named = shown.hosts.filter(({ host }) => hostvars === true || hostvars === host.name);
+    if (named.length > 0) places.hostsByStep.set(undefined, named);
+    return places;
+  }
+  if (isOfInventory(inventory, source, variable)) addOwners(places, source, variable);
+  if (places.hostsByStep.size === 0) addUsers(places, source, variable, offset);
+  return places;
+}
+
+interface Collected extends Places {
+  readonly hostsByStep: Map<Step | undefined, ResolvedHost[]>;
+  reach: Completeness;
+}
+
+function addSteps(
+  places: Collected,
+  among: readonly Play[],
+  listSteps: StepLister,
+  hosts = places.shown.hosts,
+): void {
+  const { plays, hostsByStep } = places;
+  for (const planned of among.flatMap((play) => plays.listPlanned(play)))
+    for (const host of hosts.filter((own) => appliesTo(planned, own.host.name) !== 'no'))
+      for (const step of listSteps(planned.run(), host.host.name))
+        if (hostsByStep.size < maxSteps || hostsByStep.has(step))
+          memo(hostsByStep, step, () => []).push(host);
+        else places.reach = 'cut short';
+}
+
+function isOfInventory(
+  inventory: OpenInventory,
+  source: Source,
+  variable?: WrittenVariable,
+): boolean {
+  return (
+    findVarsParent(inventory, source.path) !== undefined ||
+    inventory.sourceFiles.some(({ path }) => path === source.path) ||
+    (variable?.definition?.kind === 'file' && isLinkedAsVars(inventory, source))
+  );
+}
+
+function addOwners(places: Collected, source: Source, variable: WrittenVariable | undefined): void {
+  const { project } = places.plays;
+  const owners = listOwners(places.shown, source, variable, project);
+  if (owners.length > 0) places.hostsByStep.set(undefined, [...owners]);
+  // Any host may join a group while a play runs.
+  const mayJoin = owners.length === 0 && listCreated(project).length > 0;
+  if (variable && (variable.definition || mayJoin))
+    addSteps(places, project.plays, readerLister(source, variable), mayJoin ? undefined : owners);
+}
+
+function addUsers(
+  places: Collected,
+  source: Source,
+  variable: WrittenVariable | undefined,
+  offset: number | undefined,
+): void {
+  const { plays, shown, hostsByStep } = places;
+  const { project } = plays;
+  const use = findUse(project, source.path);
+  const own = listPlaysAt(use, source, offset);
+  const kind = variable?.definition?.kind;
+  const isLasting = /^(?:set_fact|register|add_host|include_vars)$/.test(kind ?? '');
+  if (variable) addSteps(places, isLasting ? project.plays : own, readerLister(source, variable));
+  const isEmpty = (): boolean => hostsByStep.size === 0;
+  const listStarts = startLister(use);
+  // What a task sets or loads is there only after it.
+  const file = classifyPath(project, source.path);
+  const isLate =
+    isLasting || (kind !== undefined && file.kind === 'vars' && !/^main\b/.test(file.inner));
+  if (isEmpty())
+    addSteps(places, own, (run, host) => [
+      ...listStarts(run, host),
+      ...(isLate ? [endOf(run)] : []),
+    ]);
+  if (
+    !isEmpty() ||
+    kind !== undefined ||
+    use?.kind === 'playbook' ||
+    findVarsParent(project, source.path) !== undefined
+  )
+    return;
+  // Plays may name a role of this name, while Ansible's settings for finding it are not in the project.
+  const isNamed = ({ host }: ResolvedHost): boolean =>
+    own.length === 0 || own.some((play) => plays.appliesTo(play, host.name) !== 'no');
+  hostsByStep.set(undefined, shown.hosts.filter(isNamed));
+  places.reach = 'none';
+}
+
+/** Whether a link in `group_vars` or `host_vars` leads to the file. */
+function isLinkedAsVars(inventory: OpenInventory, { path }: Source): boolean {
+  const { system } = inventory.files;
+  const target = system.realPath(path);
+  return [...inventory.varsFiles.keys()].some((own) => system.realPath(own) === target);
+}
+
+/** In a playbook, only the play at the offset counts, or those that it imports with `vars`. */
+export function listPlaysAt(
+  use: FileUse | undefined,
+  source: Source,
+  offset: number | undefined,
+): readonly Play[] {
+  const plays = use?.users.filter(isPlay) ?? [];
+  if (use?.kind !== 'playbook' || offset === undefined) return plays;
+  // What is being typed at the end of a play is not yet part of its node.
+  const isAround = (span: Span): boolean =>
+    span.source.text === source.text &&
+    span.start <= offset &&
+    !/\n {0,2}- /.test(source.text.slice(span.end - 1, offset));
+  return plays.filter(({ node, importVars }) => [node, ...importVars].some(isAround));
+}
+
+/** The variables folders beside a playbook count only for its plays. */
+function findPlaybookDir(project: Project, { path }: Source): string | undefined {
+  const parent = findVarsParent(project, path) ?? dirname(path);
+  return project.plays.some(({ folder }) => folder.path === parent) ? parent : undefined;
+}
+
+/** The hosts that get the map of variables which has the cursor. */
+function listOwners(
+  shown: ResolvedInventory,
+  source: Source,
+  variable: WrittenVariable | undefined,
+  project: Project,
+): readonly ResolvedHost[] {
+  const { system } = project.files;
+  const target = system.realPath(source.path);
+  const answers = new Map<object, boolean>();
+  const isHere = (span: Span): boolean => system.realPath(span.source.path) === target;
+  const hasCursor = ({ value }: Entry): boolean =>
+    isHere(value) &&
+    (variable === undefined ||
+      isInDefinition(variable, value) ||
+      (value.start <= variable.start && variable.start <= value.end));
+  const isWhole = findVarsParent(project, source.path) !== undefined;
+  return shown.hosts.filter((host) =>
+    layersOf(host, shown.inventory).some(({ vars }) =>
+      memo(answers, vars, () => (isWhole ? isHere(vars) : vars.entries.some(hasCursor))),
+    ),
+  );
+}
+
+function readerLister(
+  source: Source,
+  { keys: [name], start, definition }: WrittenVariable,
+): StepLister {
+  const isHere = (span: Span): boolean =>
+    definition !== undefined || (span.start <= start && start < span.end);
+  return (run, host) =>
+    findReaders(run, host, name, definition ? undefined : source)
+      .filter(({ spans }) => spans.some(isHere))
+      .map(({ step }) => step);
+}
+
+function startLister(use: FileUse | undefined): StepLister {
+  if (use?.role === undefined) return (run, host) => [startOf(run, host)];
+  const listAll = oncePerObject(({ steps }: PlayRun) =>
+    steps.filter((step) => step.kind === 'role' && step.use?.role.path === use.role),
+  );
+  return (run, host) => listAll(run).filter((step) => getsTo(step, host) !== 'no');
+}
+
+/** Whether a span in its file starts in a definition. That of an INI file ends with the name. */
+export function isInDefinition(
+  { start: name, definition }: Pick<WrittenVariable, 'start' | 'definition'>,
+  { source, start }: Span,
+): boolean {
+  if (definition === undefined || start < Math.min(name, definition.span.start)) return false;
+  return (
+    start <= definition.span.end || /^\s*=\s*$/.test(source.text.slice(definition.span.end, start))
+  );
+}

@@ -1,0 +1,97 @@
+/** The templates of the services of a typed inventory read variables too. They need no play, and see the values of the inventory. */
+import { dirname } from 'node:path';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { pathFrom } from '../../base/source/path-from.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
+import type { Service, Template } from '../../inventory/model/inventory.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { layersOf } from '../../ansible/layers/host-layers.js';
+import { readsIn, readsInTemplate } from '../playbooks/file-reads.js';
+import type { Play } from '../playbooks/model.js';
+import { mapAt, textAt } from '../playbooks/nodes.js';
+import { mayReadByName, readsByName } from '../playbooks/reads.js';
+import type { Plays } from '../traces/open-plays.js';
+import { findThroughAliases } from './aliases.js';
+import { lookInInventory, type Look } from './look.js';
+import type { Keys } from './origins.js';
+
+/** One look for each host and each of its services that reads the variable. `shown` has the variables files. */
+export function lookInServices(
+  plays: Plays,
+  shown: ResolvedInventory,
+  keys: Keys,
+): readonly Look[] {
+  if (plays.project.isNamed || shown.hosts.every(({ services }) => services.length === 0))
+    return [];
+  return lookInInventory(shown, keys).flatMap((look) =>
+    look.host.services.flatMap(({ service, tagService }): Look | [] => {
+      if (tagService.state !== 'present') return [];
+      const { readers, through } = findThroughAliases(
+        plays.nameInAnsible(keys[0]),
+        () => layersOf(look.host, shown.inventory),
+        (name) => listTemplates(service).flatMap((one) => findReads(plays, one, name)),
+      );
+      if (readers.length === 0) return [];
+      const firsts = [...groupedBy(readers, ({ source }) => source).values()];
+      return {
+        ...look,
+        place: { ...inEveryRun, play: playOf(plays, service, look.host.host.name) },
+        reads: firsts.map(([span]) => ({ span, through, isAssumed: false })),
+      };
+    }),
+  );
+}
+
+const inEveryRun = {
+  role: undefined,
+  playbook: '',
+  index: 0,
+  isCertain: true,
+  isAlwaysRun: true,
+  isHostless: false,
+} as const;
+
+/** The play that stands for the roles and task files of a service. One without any gets an empty play. */
+function playOf({ project, inventory }: Plays, service: Service, host: string): Play {
+  return (
+    project.plays.find((play) => play.service && play.name === service.name) ?? {
+      name: service.name,
+      node: mapAt(spanOf(service), []),
+      folder: project.openFolder(dirname(inventory.path)),
+      importVars: [],
+      service: { hosts: new Set([host]) },
+    }
+  );
+}
+
+function listTemplates({ components: { configs, processes } }: Service): readonly Template[] {
+  const ofUnits = processes.flatMap(({ unitFile, overrides }) =>
+    [unitFile ?? [], overrides].flat(),
+  );
+  return [...configs, ...ofUnits].flatMap(({ template, absent }) =>
+    template && !template.isLiteral && !absent ? template : [],
+  );
+}
+
+/** The reads in a template, and in those that it includes. */
+function findReads(
+  { project, inventory }: Plays,
+  template: Template,
+  name: string,
+): readonly Span[] {
+  const { file, inline } = template;
+  const included = findIncludedTemplates(inventory.files.system, template, {
+    inventoryFolder: dirname(inventory.path),
+    playbookFolder: inventory.readSettings(undefined).playbookFolder,
+  });
+  const paths = [
+    ...(file ? [pathFrom(file.span.source, file.value)] : []),
+    ...[...included.values()].flatMap(({ paths: tried }) => tried.slice(-1)),
+  ];
+  const inFiles = paths.flatMap((path) => project.files.readIf(path, mayReadByName(name)) ?? []);
+  return [
+    ...(inline ? [readsIn(textAt(inline.span, inline.value))] : []),
+    ...inFiles.map(readsInTemplate),
+  ].flatMap((reads) => readsByName(reads, name));
+}

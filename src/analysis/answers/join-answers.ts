@@ -1,0 +1,54 @@
+/** Joins the answers of one host in which the same places give the same value. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import type { Leaf } from '../../ansible/layers/fold.js';
+import { keyOfValue } from '../playbooks/nodes.js';
+import type { Answer, Place, PossibleValue } from '../answer-model/model.js';
+
+/** A joined answer has no `result`, since each of its reads has its own. */
+export function joinAnswers(answers: readonly Answer[]): readonly Answer[] {
+  return Array.from(groupedBy(answers, ({ leaves }) => keyOfLeaves(leaves)).values(), (alike) => {
+    const possible = alike.flatMap((one) => one.possible);
+    return {
+      ...alike[0],
+      places: withoutCovered(alike.flatMap(({ places }) => places)),
+      playLayers: [...new Set(alike.flatMap(({ playLayers }) => playLayers))],
+      possible: [...new Map(possible.map((value) => [keyOfPossible(value), value])).values()],
+      gaps: [...new Set(alike.flatMap(({ gaps }) => gaps))],
+      reads: alike.flatMap(({ reads }) => reads),
+      result: undefined,
+    };
+  });
+}
+
+/** A role is listed only if the rest of its play is not. */
+function withoutCovered(places: readonly Place[]): readonly Place[] {
+  const kept: Place[] = [];
+  for (const place of places) {
+    const covers = ({ play, role }: Place): boolean =>
+      play === place.play && (role === undefined || role.path === place.role?.path);
+    if (!kept.some(covers)) kept.push(place);
+  }
+  return kept;
+}
+
+/** Equal if the same places give the same value. A task in a loop gives several values from one place. */
+export const keyOfLeaves = oncePerObject((leaves: readonly Leaf[]) =>
+  [
+    keyOfWinners(leaves),
+    ...leaves.map(({ value }) => (value && 'value' in value ? String(value.value) : '')),
+  ].join('\n'),
+);
+
+export function keyOfWinners(leaves: readonly Leaf[]): string {
+  return leaves.flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))).join('\n');
+}
+
+export function keyOfSpan({ source, start }: Span): string {
+  return `${source.path}:${start}`;
+}
+
+function keyOfPossible({ span, value }: PossibleValue): string {
+  return `${keyOfSpan(span)} ${value ? keyOfValue(value) : ''}`;
+}

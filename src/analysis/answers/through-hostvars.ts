@@ -1,0 +1,33 @@
+/** The part of the question `readers` that looks at what other hosts, or the host itself, read through `hostvars`. */
+import { itemAt } from '../../base/data/arrays.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { isOwnName } from '../../ansible/layers/own-names.js';
+import { findHostvarsReaders } from '../traces/hostvars-readers.js';
+import { withLayers, type Plays } from '../traces/open-plays.js';
+import { fromOutside, listHostvarsLayers } from '../traces/values.js';
+import { createPlaceFinder, openLooker, type Look } from './look.js';
+import type { Keys } from './origins.js';
+
+/** Each look has the value without the variables of plays and roles. */
+export function lookThroughHostvars(plays: Plays, keys: Keys, host: ResolvedHost): readonly Look[] {
+  const name = plays.nameInAnsible(keys[0]);
+  if (isOwnName(name)) return [];
+  const { lookAt } = openLooker(plays, keys, (narrowed) =>
+    withLayers(narrowed, (step, hostName) => listHostvarsLayers(step, hostName, [name])),
+  );
+  const placeOf = createPlaceFinder(plays);
+  return findHostvarsReaders(plays, host.host.name, name).flatMap(
+    ({ step, runner, span, isCertain }): Look | [] => {
+      const look = itemAt(lookAt(fromOutside(step), [host]), 0);
+      // A missing value counts only for a certain read by a task. A role's variable may be read once a task has set it.
+      const isExact = isCertain && step.task !== undefined;
+      if (!isExact && look.origin.whole === undefined) return [];
+      return {
+        ...look,
+        place: placeOf(step, runner),
+        isInHostvars: true,
+        reads: [{ span, through: 'hostvars', isAssumed: false, mayMeanOtherHost: !isCertain }],
+      };
+    },
+  );
+}

@@ -1,0 +1,98 @@
+/**
+ * The variables that Ansible itself may read to run a task, such as `ansible_port` or `ansible_shell_executable`. Any plugin
+ * can bring more, so each name that starts with `ansible_` and that the project sets counts as an input of its tasks.
+ */
+import { oncePerObject } from '../../base/data/memo.js';
+import { nowhere } from '../../base/source/source.js';
+import { looksLikeRouteSocket } from '../../inventory/resolve/control-path.js';
+import { templateAt } from '../playbooks/nodes.js';
+import { keyOf, nodeOf, notSet } from '../playbooks/value.js';
+import { ansibleNamesIn, noHost } from '../plays/hosts.js';
+import { askView } from '../plays/membership.js';
+import { listGivenFacts } from '../plays/play-vars.js';
+import { listWrittenLayers, read as readVariable } from '../plays/read.js';
+import type { PlayRun, Step, Viewpoint } from '../plays/trace.js';
+import type { Stack } from '../plays/written-layers.js';
+import type { ArgumentReader } from '../host-files/arguments.js';
+import type { Argument } from '../host-files/model.js';
+
+/** Only templates read `ansible_managed`, and only the inventory reads `ansible_group_priority`. */
+export function isReadByAnsible(name: string): boolean {
+  return /^ansible_(?!(?:managed|group_priority)$)\w+$/.test(name);
+}
+
+/** With `skipsInherited`, only those that the step does not have from the start of its play. */
+export function readAnsibleVariables(
+  { step, host }: Viewpoint,
+  read: ArgumentReader['read'],
+  skipsInherited = false,
+): readonly (readonly [string, Argument])[] {
+  const names = skipsInherited
+    ? listChangedSinceStart(step)(host).split(' ').filter(Boolean)
+    : listNames({ step, host });
+  return names.flatMap((name) => {
+    const written = readVariable({ step, host }, name);
+    // The socket for a jump follows the route and the address, which are inputs themselves.
+    if (written === notSet || looksLikeRouteSocket(name, nodeOf(written))) return [];
+    // In a task, `ansible_facts` is a hole, whatever `set_fact` has put there.
+    const code = name === 'ansible_facts' ? `hostvars[inventory_hostname].${name}` : name;
+    const value = read(templateAt(nowhere, `{{ ${code} }}`), [name]);
+    return value ? [[name, value] as const] : [];
+  });
+}
+
+/** The start of a play stands for all its tasks, and may see what they set. This step sees none of that. */
+export const beforeTasks = oncePerObject((start: Step): Step => ({ ...start, until: start.time }));
+
+/** Hosts that differ only in their addresses get the same answer, and so share their calls. */
+const listChangedSinceStart = oncePerObject((step: Step) =>
+  step.run.interpreter.sharing.share((host) => {
+    const start = { step: beforeTasks(step.run.steps[0] ?? step), host };
+    const hasChanged = (name: string): boolean =>
+      keyOf(readVariable({ step, host }, name)) !== keyOf(readVariable(start, name));
+    return listNames({ step, host }).filter(hasChanged).join(' ');
+  }),
+);
+
+/** It may find too many names, such as those that a later task sets. A fact that `-e` gives stands for a gathered one. */
+function listNames(viewpoint: Viewpoint): readonly string[] {
+  const { step, host } = viewpoint;
+  const { below, above } = listWrittenLayers(step, host).possible;
+  const names = new Set([
+    ...askView(viewpoint, (view) => view.listAnsibleNames()).split(' '),
+    ...[...below, ...above].flatMap(({ vars }) => ansibleNamesIn(vars)),
+    ...listSetByTasks(step.run),
+  ]);
+  const facts = listGivenFacts(step);
+  return [...names].filter((name) => isReadByAnsible(name) && !facts.has(name)).sort();
+}
+
+/** The names that `set_fact`, `add_host` and `include_vars` may set in a playbook. A registered result is no setting. */
+const listSetByTasks = oncePerObject((run: PlayRun): readonly string[] => {
+  const { facts, added, loaded } = run.state;
+  const assigned = [facts, added].flatMap((log) =>
+    log.find(undefined).flatMap((write) => {
+      const names = log.namesOf(write);
+      const isAssignment = /^(?:set_fact|add_host)$/.test(write.step.task?.action ?? '');
+      return isAssignment && typeof names === 'object' ? names : [];
+    }),
+  );
+  const stacks = new Set(loaded.find(undefined).flatMap((write) => write.guesses(noHost)));
+  const included = [...stacks].flatMap((stack) => namesInStack(run, stack));
+  return [...new Set([...assigned, ...included])].filter(isReadByAnsible);
+});
+
+/** Files that are too many to parse are searched as text. */
+function namesInStack(
+  { interpreter: { project, keep } }: PlayRun,
+  stack: Stack,
+): readonly string[] {
+  const search = (path: string): readonly string[] =>
+    project.files.readIf(path, () => true)?.text.match(/\bansible_\w+(?=["']? *:)/g) ?? [];
+  return keep(
+    stack,
+    namesInStack,
+    () =>
+      stack.paths?.flatMap(search) ?? stack(undefined).flatMap(({ vars }) => ansibleNamesIn(vars)),
+  );
+}

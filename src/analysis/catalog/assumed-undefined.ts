@@ -1,0 +1,83 @@
+/**
+ * A name that nothing visible sets counts as undefined in `is defined` and `default`. That is only an assumption if the host
+ * also has a missing role or an unread file, which may set it. This file finds the tasks that rest on that assumption.
+ */
+import { oncePerObject } from '../../base/data/memo.js';
+import { listInputs } from '../../formats/jinja/template-files.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { textOf } from '../playbooks/fields.js';
+import { findLoop, isInclude } from '../playbooks/tasks.js';
+import { notSet, unknownValue } from '../playbooks/value.js';
+import { findDoubts, findEntryDoubts, type Overlay } from '../plays/conditions.js';
+import { findTaskDoubts, withAnyItem } from '../plays/loops.js';
+import { listChain } from '../plays/open-conditions.js';
+import { isUsersName } from '../plays/open-world.js';
+import { read, variablesAt, listPossibleLayers } from '../plays/read.js';
+import type { Step, TaskStep, Viewpoint } from '../plays/trace.js';
+import { hasUnread } from '../host-files/unread.js';
+import type { Catalog } from './catalog.js';
+import { listOpenInputs } from './compared-calls.js';
+import type { Call } from './model.js';
+
+/** Whether a host skips a task, or an include around it, only because of such a name. */
+export function isAssumedSkipped(catalog: Catalog, step: Step, host: string): boolean {
+  const gate = findGate(catalog, step, host);
+  return (
+    gate !== undefined && hasUnread(gate, host) && listUnsetNames(catalog, gate, host).length > 0
+  );
+}
+
+/** The last step on the way to a task that the host gets to: the task itself, or an include that the host skips. */
+export function findGate(catalog: Catalog, step: Step, host: string): TaskStep | undefined {
+  if (step.task === undefined || !catalog.hasHost(host)) return undefined;
+  const last = listChain(step).findLast((one) => findEntryDoubts(one, host) !== undefined);
+  return last?.task && (last === step || isInclude(last.task)) ? (last as TaskStep) : undefined;
+}
+
+/** The unset names that a skipped task reads in its conditions or its loop, if values for them could make it run. */
+export function listUnsetNames(catalog: Catalog, step: TaskStep, host: string): readonly string[] {
+  const { keep, sharing } = step.run.interpreter;
+  return keep(step, listUnsetNames, () =>
+    sharing.share((triedHost) => tryAnyValues(catalog, step, triedHost)),
+  )(host);
+}
+
+function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): readonly string[] {
+  const unset = new Set<string>();
+  const isUnset = (name: string): boolean =>
+    isUsersName(name) && read({ step, host }, name) === notSet;
+  const withAnyValue: Overlay = (name) => {
+    const names = isUnset(name) ? [name] : listTestedByFact({ step, host }, name).filter(isUnset);
+    for (const unsetName of names) unset.add(unsetName);
+    return names.length === 0 ? undefined : unknownValue('input', step.node);
+  };
+  if (findTaskDoubts(step, host) === undefined) {
+    const doubts = findDoubts(step, host, (name) => withAnyItem(step)(name) ?? withAnyValue(name));
+    return doubts === undefined ? [] : [...unset];
+  }
+  const [loop, entry] = [findLoop(step.task), callsOf(step)(host)[0]];
+  if (loop && entry?.kind === 'skipped' && entry.reason.kind === 'empty loop')
+    variablesAt({ step, host }).overlay(withAnyValue).compute(loop.value);
+  return [...unset];
+}
+
+/** Whether a call has read such a name, in an argument or in a template. */
+export function assumesUndefined(call: Call, host: string): boolean {
+  return readsUndefined(call) && hasUnread(call.step, host);
+}
+
+/** A name that is read without a guard is a hole, so nothing is assumed about it. */
+const readsUndefined = oncePerObject((call: Call): boolean => {
+  const names = new Set([...(call.unset ?? [])].filter(isUsersName));
+  if (names.size === 0) return false;
+  for (const { kind, name } of listInputs(listOpenInputs(call)))
+    if (kind === 'unset') names.delete(name);
+  return names.size > 0;
+});
+
+/** A fact keeps only the result of `enabled: "{{ token is defined }}"`, so this reads `token` from its text. */
+function listTestedByFact(viewpoint: Viewpoint, name: string): readonly string[] {
+  const fact = listPossibleLayers(viewpoint, name).findLast(({ kind }) => kind === 'set_fact');
+  const code = textOf(nodeAt(fact?.written, name)) ?? '';
+  return code.match(/(?<![\w.])\w+(?= is (?:not |un)?defined| ?\| ?d(?:efault)?\b)/g) ?? [];
+}

@@ -1,0 +1,45 @@
+/** The fault of a call that always reports a change, and notifies a handler which its play does not have. */
+import { oncePerObject } from '../../../base/data/memo.js';
+import { itemsOf, stringsIn } from '../../playbooks/fields.js';
+import { handlersOfPlay } from '../../playbooks/handlers.js';
+import type { Play, Project } from '../../playbooks/model.js';
+import { isTemplated } from '../../jinja/name-pattern.js';
+import { findKeyword } from '../../plays/conditions.js';
+import type { Step } from '../../traces/steps.js';
+import type { Call } from '../model.js';
+import { toFault, type Fault } from './model.js';
+
+const errorOnMissingHandler = {
+  type: 'boolean',
+  env: ['ANSIBLE_ERROR_ON_MISSING_HANDLER'],
+  ini: ['defaults.error_on_missing_handler'],
+} as const;
+
+export function findMissingHandler(call: Call): Fault | undefined {
+  const { step, notifies } = call;
+  if (notifies.length === 0 || step.isHandler || !alwaysChanges(call)) return undefined;
+  const { project } = step.run.interpreter;
+  if (project.files.all.config().get(errorOnMissingHandler)?.value === false) return undefined;
+  const name = stringsIn(itemsOf(findKeyword(step, 'notify'))).find(
+    (written) => written !== '' && !isTemplated(written) && !mayHaveHandler(step, written),
+  );
+  return name === undefined ? undefined : toFault({ kind: 'missing handler', name }, step.node);
+}
+
+/** Ansible looks for the handler only after a change. Most modules make none on a host that is up to date. */
+function alwaysChanges({ module, args, keywords }: Call): boolean {
+  return (
+    /^(?:command|shell|raw|script)$/.test(module) &&
+    !['creates', 'removes'].some((key) => args.has(key)) &&
+    !['changed_when', 'check_mode'].some((key) => keywords.has(key))
+  );
+}
+
+const handlersByPlay = oncePerObject((project: Project) =>
+  oncePerObject((play: Play) => handlersOfPlay(project, play)),
+);
+
+/** The handlers of all services share one play, so that of one service lacks the others. */
+function mayHaveHandler({ run, play }: Step, name: string): boolean {
+  return play.service !== undefined || handlersByPlay(run.interpreter.project)(play).mayHave(name);
+}

@@ -1,0 +1,19 @@
+/** The fault of a call that stands for a role or file which is not there. */
+import type { Gap } from '../../playbooks/project-files.js';
+import { listChain } from '../../plays/open-conditions.js';
+import type { Call } from '../model.js';
+import { mayIgnoreFailure } from './find-fault.js';
+import { toFault, type Fault } from './model.js';
+
+/** It is never certain, since a role may only not be installed, and a file may be kept out of Git. */
+export function findMissingPart(call: Call, gap: Gap): Fault | undefined {
+  if (gap.kind !== 'missing-role' && gap.kind !== 'missing-file') return undefined;
+  const { step, conditions } = call;
+  // Ansible loads `roles` and imports before it decides their conditions. Only an include can be skipped.
+  const isIncluded = listChain(step).some(({ task }) => task?.action.startsWith('include'));
+  return toFault({ kind: 'missing part', gap }, gap.span, {
+    isCertain: false,
+    isConditional: conditions.length > 0 && isIncluded,
+    isCaught: step.task?.action === 'include_vars' && mayIgnoreFailure(call),
+  });
+}

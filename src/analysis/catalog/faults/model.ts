@@ -1,0 +1,79 @@
+/**
+ * A fault is the reason why a call fails. The catalog gives each call at most one, and `tasks` and `diff` only read it.
+ * `README.md` in the folder above has a table of the kinds.
+ */
+import type { Span } from '../../../base/source/source.js';
+import type { Gap } from '../../playbooks/project-files.js';
+import type { WrongWord } from '../../vocabulary/model.js';
+
+/** What is wrong. No `message` quotes a value. */
+export type Cause =
+  /** Jinja fails on a loop, a condition, an argument or a template file. */
+  | { readonly kind: 'expression'; readonly message: string }
+  /** It reads a variable whose value Jinja cannot parse, such as `"{{ port }"`. `reader` is the expression that does. */
+  | { readonly kind: 'broken variable'; readonly reader: string }
+  /** Only a part that a run may not get to lacks a variable, such as a later condition or one of several sources. */
+  | { readonly kind: 'needed name' }
+  /** A condition gives this type, which ansible-core 2.19 and later refuse. */
+  | { readonly kind: 'no boolean'; readonly type: string }
+  | {
+      readonly kind: 'missing source';
+      readonly message: string;
+      readonly meant: string | undefined;
+      /** Set if Git ignores the source, which may then exist where Ansible runs. */
+      readonly ignoredName?: string;
+    }
+  /** The conditions of `assert` that are false, as they are written. */
+  | { readonly kind: 'false assertion'; readonly assertions: readonly string[] }
+  | { readonly kind: 'wrong word'; readonly word: WrongWord }
+  /** The task always reports a change, and its play has no handler of a name that it notifies. */
+  | { readonly kind: 'missing handler'; readonly name: string }
+  /** Ansible refuses the file or role that an include loads. */
+  | { readonly kind: 'refused include'; readonly message: string }
+  /** A role or file of tasks or variables is not there. It may only not be installed. */
+  | { readonly kind: 'missing part'; readonly gap: Gap };
+
+export type Fault = Cause & {
+  /** The task, or the place in its template file. */
+  readonly span: Span;
+  /** The condition, loop or keyword that fails, as it is written. An argument that fails has its code in a hole. */
+  readonly code: string | undefined;
+  /** The variables for whose lack it fails. */
+  readonly missingNames: readonly string[];
+  /** These, and the variables that other parts of the call lack. A run needs those too if it gets that far. */
+  readonly neededNames: readonly string[];
+  /** False if Ansible may get to it and not fail, as when a build creates the missing source. */
+  readonly isCertain: boolean;
+  /** True if only a run decides whether Ansible gets to it. */
+  readonly isConditional: boolean;
+  /** True if Ansible makes a result of it, which `failed_when` then judges. */
+  readonly givesResult: boolean;
+  /** True if `ignore_errors`, a `rescue` or `failed_when` may let the host go on. */
+  readonly isCaught: boolean;
+};
+
+/** Whether the call fails in every run. The host may still go on. */
+export function alwaysFails(fault: Fault | undefined): boolean {
+  return fault !== undefined && fault.isCertain && !fault.isConditional;
+}
+
+/** Whether every run ends here for the host. */
+export function endsRun(fault: Fault | undefined): boolean {
+  return alwaysFails(fault) && fault?.isCaught === false;
+}
+
+/** A certain fault that nothing catches, unless `more` says otherwise. */
+export function toFault(cause: Cause, span: Span, more: Partial<Omit<Fault, 'kind'>> = {}): Fault {
+  return {
+    ...cause,
+    span,
+    code: undefined,
+    missingNames: [],
+    neededNames: more.missingNames ?? [],
+    isCertain: true,
+    isConditional: false,
+    givesResult: false,
+    isCaught: false,
+    ...more,
+  };
+}

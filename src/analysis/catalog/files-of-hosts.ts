@@ -1,0 +1,206 @@
+/** The catalog as a list of the files that the plays and services write on each host. */
+import { distinctGaps, type Gap } from '../playbooks/project-files.js';
+import { hasWantedFile, type FileTest } from '../plays/list-steps.js';
+import {
+  openCatalog,
+  listRuns,
+  listStepsOf,
+  openUnknown,
+  listUnreadPlaybooks,
+  type CatalogQuestion,
+  type Catalog,
+} from './catalog.js';
+import type { Entry } from './model.js';
+import { basename } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
+import type { Project } from '../playbooks/model.js';
+import { listDistinctScopes, listTaskFiles } from '../playbooks/scope-files.js';
+import { findKeyword } from '../plays/conditions.js';
+import { otherHost } from '../plays/hosts.js';
+import type { TaskStep, Step } from '../plays/trace.js';
+import { appliesTo, type Plays } from '../traces/open-plays.js';
+import { listSteps, type PlannedPlay } from '../traces/steps.js';
+import type { TaskChoice } from '../host-files/choose-by-path.js';
+import { keepAttributes } from '../host-files/keep-attributes.js';
+import { liesBeside, type FileWrite, type HostFile } from '../host-files/model.js';
+import { writesFiles } from '../host-files/task-files.js';
+import { listAssignedServices, listComponents } from './services.js';
+import type { Source } from '../../base/source/source.js';
+import type { ByHost } from '../plays/by-host.js';
+
+export interface FileQuestion extends CatalogQuestion {
+  /** Without it, all hosts. */
+  readonly host?: string | undefined;
+
+  /** Without it, all tasks. */
+  readonly tasks?: TaskChoice | undefined;
+  /** For a caller that has evaluated some of the calls already. */
+  readonly within?: Within;
+}
+
+export interface Within {
+  readonly hasPlaybook: (path: string) => boolean;
+  /** The hosts whose files are needed. */
+  readonly hosts: ReadonlySet<string>;
+  /** Gives the entries of a step that `calls` lacks. It need not `evaluate` one that cannot write a needed file. */
+  readonly listOthers: (
+    step: TaskStep,
+    host: string,
+    evaluate: ByHost<readonly Entry[]>,
+  ) => readonly Entry[];
+  /** The calls that a host makes at a step. */
+  readonly calls: ReadonlyMap<Step, ReadonlyMap<string, readonly Entry[]>>;
+  /** The step in `calls` that has the components of the services. */
+  readonly componentStep: Step | undefined;
+}
+
+const allTasks: TaskChoice = { hasFile: () => true, hasStep: () => true };
+
+/** In the order in which they are first written. A second call with the same question renders nothing again. */
+export function listHostFiles(
+  plays: Plays,
+  question: FileQuestion,
+  ofServices = plays,
+): readonly HostFile[] {
+  const { host: only, tasks = allTasks, within } = question;
+  const catalog = openCatalog(plays, question);
+  const { add, list } = createCollector(catalog.interpreter.hosts.read().hosts, only);
+  const mayWrite = (one: PlannedPlay): boolean =>
+    within?.hasPlaybook(one.playbook) ??
+    (only === undefined || appliesTo(one, only) !== 'no' || mayDelegate(plays.project, one, only));
+  for (const one of catalog.planned.filter(mayWrite)) {
+    const steps = listSteps(
+      one.run().steps,
+      (source, step) =>
+        mayWriteFiles(source) && (within !== undefined || tasks.hasFile(source, step)),
+    );
+    for (const step of steps
+      .filter(writesFiles)
+      .filter((own) => within?.calls.has(own) === true || tasks.hasStep(own)))
+      for (const host of listRunners(step, only, within?.hosts))
+        for (const write of filesOf(
+          within?.calls.get(step)?.get(host) ??
+            within?.listOthers(step, host, catalog.callsOf(step)) ??
+            catalog.callsOf(step)(host),
+        ))
+          add(plays.project.isNamed ? '' : one.playbook, host, write);
+  }
+  for (const [host, entries] of listServiceCalls(openCatalog(ofServices, question), question))
+    for (const write of filesOf(entries)) add('', host, write);
+  return list();
+}
+
+function listServiceCalls(
+  catalog: Catalog,
+  { host: only, within }: FileQuestion,
+): readonly (readonly [string, readonly Entry[]])[] {
+  const evaluated = within?.componentStep && within.calls.get(within.componentStep);
+  return [...listAssignedServices(catalog, only)]
+    .filter(([host]) => within?.hosts.has(host) !== false)
+    .map(([host, services]) => [
+      host,
+      evaluated?.get(host) ?? services.flatMap((one) => listComponents(catalog, one, host)),
+    ]);
+}
+
+export function filesOf(entries: readonly Entry[]): readonly FileWrite[] {
+  return entries.flatMap((entry) => (entry.kind === 'call' ? entry.files : []));
+}
+
+/** The host that gets a file. A name of the controller that is not among the `hosts` of the inventory is `localhost`. */
+export function findReceiver(
+  hosts: ReadonlySet<string>,
+  runner: string,
+  { target = runner }: FileWrite,
+): string {
+  return controllerNames.has(target) && !hosts.has(target) ? 'localhost' : target;
+}
+
+function mayWriteFiles({ text }: Source): boolean {
+  return /template|copy/.test(text);
+}
+
+function createCollector(
+  hosts: ReadonlySet<string>,
+  only: string | undefined,
+): {
+  add: (playbook: string, runner: string, write: FileWrite) => void;
+  list: () => readonly HostFile[];
+} {
+  const files = new Map<string, HostFile & { writes: FileWrite[] }>();
+  const add = (playbook: string, runner: string, write: FileWrite): void => {
+    const { path } = write;
+    const host = findReceiver(hosts, runner, write);
+    if (only !== undefined && host !== only) return;
+    const file = memo(files, `${playbook}\n${host}\n${path}`, () => ({
+      host,
+      path,
+      playbook,
+      writes: [],
+    }));
+    const replaced = write.conditions.length === 0 ? file.writes : [];
+    const own = keepAttributes(
+      replaced.filter((earlier) => !liesBeside(earlier)),
+      write,
+    );
+    if (replaced.length > 0)
+      file.writes = replaced.filter((earlier) => mayLieBeside(earlier, write)).map(asBeside);
+    if (!file.writes.includes(own)) file.writes.push(own);
+  };
+  return { add, list: () => [...files.values()] };
+}
+
+export function isDelegated(step: Step): boolean {
+  return findKeyword(step, 'delegate_to') !== undefined;
+}
+
+function listRunners(
+  step: TaskStep,
+  only: string | undefined,
+  needed: ReadonlySet<string> | undefined,
+): readonly string[] {
+  const isOwn = !isDelegated(step) && only !== 'localhost';
+  const hosts =
+    only !== undefined && isOwn ? [only] : [...(step.scope.hosts ?? step.run.listHosts())];
+  return hosts.filter((host) => host !== otherHost && (!isOwn || needed?.has(host) !== false));
+}
+
+/** Whether the destination may be a folder, into which both files go under their own names. A config, and `content`, always write a file. */
+function mayLieBeside(earlier: FileWrite, later: FileWrite): boolean {
+  const names = [earlier, later].map(({ source = '', dest }) => (dest ? basename(source) : ''));
+  return names[0] !== names[1] && !names.includes('');
+}
+
+const asBeside = oncePerObject((write: FileWrite): FileWrite => {
+  const condition = { kind: 'folder', written: 'the destination is a folder', inputs: [] } as const;
+  return liesBeside(write) ? write : { ...write, conditions: [...write.conditions, condition] };
+});
+
+/** Whether a play may write a file on a host that it does not run on. */
+function mayDelegate(project: Project, { play }: PlannedPlay, host: string): boolean {
+  const delegates = (text: string): boolean =>
+    (controllerNames.has(host)
+      ? /delegate_to|local_action/
+      : /delegate_to: *(?![ "']*(?:localhost|127\.0\.0\.1))/
+    ).test(text) && /\b(?:template|copy)\b/.test(text);
+  return (
+    delegates(play.node.source.text) ||
+    listDistinctScopes(project, [play]).some((scope) =>
+      listTaskFiles(project, scope).some((path) => project.files.readIf(path, delegates)),
+    )
+  );
+}
+
+/** What could not be read in the plays of a host. With `tasks`, a file of tasks that cannot have one of these is not parsed. */
+export function listUnknownOf(catalog: Catalog, host: string, tasks?: TaskChoice): readonly Gap[] {
+  const ofPlays = listRuns(catalog, host).flatMap((run) => {
+    const mayWrite: FileTest = (source, step) =>
+      !tasks || (mayWriteFiles(source) && tasks.hasFile(source, step));
+    const steps = listStepsOf(run, host, mayWrite).filter(
+      (step) => step.postponed === undefined || hasWantedFile(step, mayWrite, true),
+    );
+    return steps.flatMap(openUnknown(steps, host));
+  });
+  return distinctGaps([...listUnreadPlaybooks(catalog), ...ofPlays].map(({ gap }) => gap));
+}

@@ -1,0 +1,357 @@
+/** What each stop of a run may read and write, as words. A change flows along these, and reaches nothing else. */
+import { oncePerObject } from '../../base/data/memo.js';
+import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import { stringsIn, mapsOf, textOf } from '../playbooks/fields.js';
+import type { Project } from '../playbooks/model.js';
+import { isTemplated } from '../jinja/name-pattern.js';
+import { mapAt, templateAt } from '../playbooks/nodes.js';
+import type { TextTest } from '../playbooks/project-files.js';
+import { listAssigned, listRegistered, isOptional, type Task } from '../playbooks/tasks.js';
+import { takesCommand } from '../playbooks/written-call.js';
+import { noHost } from '../plays/hosts.js';
+import { findMapLoop, readMapLoop } from '../plays/map-loops.js';
+import { listPossibleSources } from '../plays/possible-sources.js';
+import { listVarsFiles, listPlayVars } from '../plays/play-vars.js';
+import { hasFlag } from '../plays/conditions.js';
+import { countWrites } from '../plays/state.js';
+import type { Step, TaskStep } from '../plays/trace.js';
+import { listArriving } from '../plays/writes.js';
+import type { PlayLayer, Stack } from '../plays/written-layers.js';
+import { containsTemplate } from '../templates/convert-value.js';
+import { placeConfigs } from '../host-files/service-files.js';
+import { listNamedFiles, endOf } from '../traces/steps.js';
+import { locate } from '../playbooks/locate-files.js';
+import { placeOf } from '../plays/find-files.js';
+import { steers } from './calls.js';
+import type { Catalog } from './catalog.js';
+import { callOf } from './keywords.js';
+import { namesNoFile, isOwnAction, sourceKey, mayRender } from './named-files.js';
+import { listOptions } from './role-arguments.js';
+import { entryOf, type Stop } from './stops.js';
+import { checkTasks } from './unknown.js';
+import {
+  wordsIn,
+  playHosts,
+  wordsOfLookup,
+  unreadCode,
+  unknownTemplate,
+  folderWord,
+  wordOfPath,
+  anyVariable,
+  type Words,
+} from './words.js';
+import { basename } from 'node:path';
+import { nearFile, wordOfComputed } from './computed-files.js';
+
+/** Every stop reads it. Tasks that change the groups or end a play write it. */
+export const courseOfRun = 'the run';
+
+/** The keys of a play or block that hold its tasks, such as `pre_tasks` or `rescue`. */
+const inner = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers|roles)$/;
+
+/** The nodes that are written for a step itself, and around it. Of those with tasks, only the keywords count. */
+export function listWritten({ kind, node, scope, task }: Step): readonly Node[] {
+  return [
+    ...new Set([...scope.keywords, ...(task?.blocks ?? []), ...(kind === 'file' ? [] : [node])]),
+  ].map(withoutTasks);
+}
+
+/** Also drops the `vars`, `hosts` and `name` of a play. Its variables and hosts are compared on their own. */
+const withoutTasks = oncePerObject((node: Node): Node => {
+  if (node.kind !== 'map' || nodeAt(node, 'role') !== undefined) return node;
+  const isPlay = nodeAt(node, 'hosts') !== undefined;
+  return {
+    ...node,
+    entries: node.entries.filter(
+      ({ key }) => !inner.test(key) && !(isPlay && /^(?:vars|hosts|name)$/.test(key)),
+    ),
+  };
+});
+
+/** A string in a condition, whose templates may have quotes of their own. */
+const quoted = /(['"])(?:\{\{[^{}]*\}\}|\{(?!\{)|\\.|(?!\1)[^\\{])*\1/gs;
+
+/** False if all templates of a condition are in quotes and so give mere text, as in `'done' in '{{ result.stdout }}'`. */
+function computesCode(condition: Node): boolean {
+  return stringsIn([condition]).some((text) => isTemplated(text.replaceAll(quoted, '')));
+}
+
+const keywordReader = oncePerObject((project: Project) =>
+  oncePerObject((node: Node): Words => {
+    const { ofValue } = wordsIn(project);
+    if (node.kind !== 'map') return ofValue(node);
+    return node.entries.flatMap(({ key, value }) => {
+      if (key === 'name' && !containsTemplate(value)) return [];
+      const words = ofValue(
+        value,
+        // Keys such as `failed_when` and `ansible.builtin.assert` hold expressions without braces.
+        /(?:when|until|assert|debug)$/.test(key) ||
+          (key === 'register' && value.kind === 'map') ||
+          nodeAt(value, 'apply') !== undefined,
+      );
+      // The result of a template in a condition is evaluated once more, as in `changed_when: "{{ check }}"`.
+      const condition = /(?:when|until)$/.test(key) ? value : nodeAt(value, 'that');
+      if (condition && containsTemplate(condition) && computesCode(condition))
+        return [...words, anyVariable];
+      // With a key such as `run_once` or `ansible.builtin.pause`, only the first host of the play runs the task.
+      if (/(?:^|\.)(?:run_once|pause|add_host)$/.test(key)) return [...words, playHosts];
+      return key.startsWith('with_')
+        ? [...words, ...wordsOfLookup(key.slice('with_'.length), false)]
+        : words;
+    });
+  }),
+);
+
+/** Without what the steps around it read. Lists that many steps have are the same object. */
+export const listReads = oncePerObject((step: Step): readonly Words[] => {
+  const { kind, scope, use, task, run } = step;
+  const isRepeated = use && scope.conditions.some(({ reason }) => reason === 'repeated role');
+  return [
+    ...listWrittenWords(step),
+    ...(isRepeated ? [[`role ${use.role.name}`]] : []),
+    ...(kind === 'play'
+      ? [
+          [courseOfRun],
+          wordsIn(run.interpreter.project).ofValue(nodeAt(step.node, 'hosts') ?? step.node),
+        ]
+      : []),
+    ...(kind === 'file' && checkTasks(step).length > 0
+      ? [[...unreadCode, wordOfPath(step.path ?? '')]]
+      : []),
+    ...(task && !steers(step) ? [listSourceWords(step, task)] : []),
+  ];
+});
+
+/** What a stop reads beside its step. */
+export function listOwnReads(catalog: Catalog, { kind, step, missed }: Stop): Words {
+  const { project } = catalog.interpreter;
+  if (missed) {
+    const entry = entryOf(missed.gap, step);
+    return [
+      ...unreadCode,
+      wordOfPath(step.path ?? ''),
+      ...(entry ? keywordReader(project)(entry) : []),
+    ];
+  }
+  if (kind !== 'components') return listOptions(step).map(({ key }) => key);
+  const { ofTemplate, ofValue } = wordsIn(project);
+  const services = [...(catalog.plays.inventory.loaded?.inventory.services.values() ?? [])];
+  return services
+    .flatMap(({ name, components }) => placeConfigs(name, components))
+    .flatMap(({ source, config }) =>
+      source === undefined
+        ? ofValue(templateAt(config, config.template?.inline?.value ?? ''))
+        : ofTemplate(source),
+    );
+}
+
+/** The files that a task renders or copies, with what these read. */
+function listSourceWords(step: Step, task: Task): Words {
+  const { project, keep } = step.run.interpreter;
+  const { module, entries, freeForm } = callOf(task);
+  if (namesNoFile(module)) return [];
+  if (isOwnAction(step, module) || isTemplated(module)) return unknownTemplate;
+  const args = nodeAt(task.node, 'args');
+  const all = [...entries, ...entriesOf(args)];
+  const names = [
+    ...stringsIn(
+      all.filter(({ key }) => sourceKey.test(key) || module === 'script').map(({ value }) => value),
+    ),
+    ...stringsIn(
+      [
+        (module === 'script' || !takesCommand(module) ? freeForm : undefined) ?? [],
+        args?.kind === 'string' ? args : [],
+      ].flat(),
+    ),
+  ];
+  if (names.length === 0) return module === 'template' ? unknownTemplate : [];
+  const isCode = all.some(({ key }) => key.endsWith('_start_string'));
+  const ofPath = (path: string): Words => {
+    if (project.files.system.kindOf(path) !== 'file')
+      return [folderWord(basename(path)), ...(mayRender(module) ? unknownTemplate : [nearFile])];
+    return mayRender(module)
+      ? wordsIn(project).ofTemplate(path, isCode)
+      : [wordOfPath(project.files.system.realPath(path))];
+  };
+  if (names.some(isTemplated)) {
+    if (!mayRender(module)) return names.map((name) => wordOfComputed('near', name));
+    const paths =
+      module === 'template' && freeForm === undefined ? resolveSources(step) : undefined;
+    return paths?.flatMap(ofPath) ?? unknownTemplate;
+  }
+  const place = [
+    step.play.folder.path,
+    ...[step.use, ...step.parents].map((use) => use?.role.path),
+  ].join();
+  return keep(task, `words ${place}`, () =>
+    // Each word may name a file, as in `script: setup.sh --force`.
+    [...new Set(names.flatMap((name) => [name, ...name.split(/\s+/)]))]
+      .flatMap((name) =>
+        ['files', 'templates'].flatMap((folder) =>
+          name === '' ? [] : locate(placeOf(step), folder, name).paths,
+        ),
+      )
+      .filter((path) => project.files.admits(path))
+      .flatMap(ofPath),
+  );
+}
+
+/** The templates that a computed `src` names on any host. Undefined if it may name others. */
+function resolveSources(step: Step): readonly string[] | undefined {
+  return joinForHosts(step, (host) => {
+    const possible = listPossibleSources(step as TaskStep, host);
+    if (possible?.length) return possible;
+    const { paths, isOpen } = listNamedFiles(step, host);
+    return isOpen ? undefined : paths;
+  });
+}
+
+/** All names that a list has for any host that gets to a step. Undefined if it is undefined for one. */
+function joinForHosts(step: Step, list: (host: string) => Words | undefined): Words | undefined {
+  const { share, classify } = step.run.interpreter.sharing;
+  const lists = [...classify(share(list), () => listArriving(step)).keys()];
+  return lists.every((names) => names !== undefined) ? [...new Set(lists.flat())] : undefined;
+}
+
+/** For a `set_fact` that loops over a map: the keys that this may have, and the variables that are made from them. */
+const listLoopWords = oncePerObject((step: Step): Words | undefined => {
+  if (step.task === undefined || readMapLoop(step.task) === undefined) return undefined;
+  return joinForHosts(step, (host) => {
+    const loop = findMapLoop(step, host);
+    return loop && [...loop.keys].flat();
+  });
+});
+
+/** `not lookup('varnames', '^' + item.key + '$')`, without white space. It reads only the variable that a key names. */
+const guardOfKey =
+  /^notlookup\(["'](?:ansible\.builtin\.)?varnames["'],["']\^["'][+~]item\.key[+~]["']\$["']\)$/;
+
+/** What the text of a step and of the keywords around it reads. */
+function listWrittenWords(step: Step): readonly Words[] {
+  const read = keywordReader(step.run.interpreter.project);
+  const ofLoop = listLoopWords(step);
+  if (ofLoop === undefined) return listWritten(step).map(read);
+  const isGuard = ({ key, value }: Entry): boolean =>
+    key === 'when' && guardOfKey.test(textOf(value)?.replaceAll(/\s/g, '') ?? '');
+  const withoutGuard = (node: Node): Node =>
+    node.kind === 'map'
+      ? { ...node, entries: node.entries.filter((entry) => !isGuard(entry)) }
+      : node;
+  return [ofLoop, ...listWritten(step).map(withoutGuard).map(read)];
+}
+
+export interface Writes {
+  /** The variables that later steps see differently if this one differs. */
+  readonly variables: Words;
+  /** The same for the result of a task, and for what is no variable. */
+  readonly others: Words;
+  /** True if other hosts get them too. */
+  readonly isShared: boolean;
+}
+
+/** The names that `set_fact` sets. A step `isOpen` if it may set variables whose names are not listed anywhere. */
+function listFacts(step: Step): { readonly facts: Words; readonly isOpen: boolean } {
+  if (step.task?.action !== 'set_fact')
+    return { facts: [], isOpen: listStacks(step).some(({ paths }) => paths) };
+  const facts = listLoopWords(step) ?? listAssigned(step.task).map(({ key }) => key);
+  return { facts, isOpen: facts.length === 0 || facts.some(isTemplated) };
+}
+
+export const listWrites = oncePerObject((step: Step): Writes => {
+  const { task, use, kind, node } = step;
+  const action = task?.action ?? '';
+  const { facts, isOpen } = listFacts(step);
+  // `group_by` and `add_host` change the groups. `meta: end_host` ends a play for a host, and `meta: "{{ action }}"` may.
+  const steersRun =
+    isOpen ||
+    /^(?:group_by|add_host)$/.test(action) ||
+    (action === 'meta' && /end_|\{/.test(stringsIn([node]).join()));
+  const maps =
+    kind === 'play'
+      ? []
+      : [
+          ...listDefinitions(step),
+          ...(kind === 'role' ? [...mapsOf(nodeAt(node, 'vars')), ...mapsOf(use?.params)] : []),
+        ];
+  return {
+    variables: [...facts, ...maps.flatMap(({ entries }) => entries.map(({ key }) => key))],
+    others: [
+      listRegistered(task?.node).map(({ name }) => name),
+      steersRun ? courseOfRun : [],
+      use ? `role ${use.role.name}` : [],
+    ].flat(),
+    // `add_host` and `meta: end_play` affect other hosts, while `group_by` affects only its own.
+    isShared:
+      (steersRun && /^(?:add_host|meta)$/.test(action)) ||
+      hasFlag(step, 'run_once') ||
+      hasFlag(step, 'delegate_facts'),
+  };
+});
+
+/** The maps of variables that a play, a role or `include_vars` may load, for any host. */
+export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] => {
+  const { kind, run, scope } = step;
+  const { files } = run.interpreter.project;
+  const parse = (path: string, test?: TextTest): readonly MapNode[] =>
+    mapsOf(files.parseIf(path, test).root);
+  const toMaps = (layers: readonly PlayLayer[]): readonly MapNode[] =>
+    layers.flatMap(({ vars, holds = [], result }) => {
+      const held = holds.flatMap((path) => parse(path));
+      // If only a run chooses the file, the variable that holds it reads what any of them reads.
+      const holders = result
+        ? held.map((map) => mapAt(vars, [[vars.entries[0]?.key ?? '', map]]))
+        : [];
+      return [vars, ...held, ...holders];
+    });
+  if (kind === 'role')
+    return toMaps([...scope.role().defaults(undefined), ...scope.role().vars(undefined)]);
+  // Of very many candidates, only those with templates are worth parsing.
+  if (kind !== 'play')
+    return listStacks(step).flatMap(
+      (stack) =>
+        stack.paths?.flatMap((path) => parse(path, isTemplated)) ?? toMaps(stack(undefined)),
+    );
+  const hosts = nodeAt(step.node, 'vars_files') === undefined ? [] : [...run.listHosts()];
+  const ofFiles = new Set(
+    hosts.flatMap((host) =>
+      [step, endOf(run)].flatMap((one) => listVarsFiles({ step: one, host }, undefined)),
+    ),
+  );
+  return toMaps([...listPlayVars(run, undefined), ...ofFiles]);
+});
+
+/** The files of variables that a step may load. It `holds` those whose variables do not keep their names. */
+export function listLoadedPaths(step: Step): Readonly<Record<'all' | 'holds', readonly string[]>> {
+  const holds = listStacks(step).flatMap((stack) =>
+    stack.paths ? [] : stack(undefined).flatMap((layer) => layer.holds ?? []),
+  );
+  return {
+    holds,
+    all: [
+      ...holds,
+      ...listStacks(step).flatMap(({ paths = [] }) => paths),
+      ...listDefinitions(step).map(({ source }) => source.path),
+    ],
+  };
+}
+
+function listStacks(step: Step): readonly Stack[] {
+  if (step.task?.action !== 'include_vars') return [];
+  const writes = step.run.state.loaded.find(undefined);
+  const write = writes[countWrites(writes, step.time)];
+  return write?.step === step ? write.guesses(noHost) : [];
+}
+
+/** The task that has registered a name last, if every host that gets to the step has passed it. Many tasks register `result`. */
+export function findRegistering(step: Step, name: string): Step | undefined {
+  const writes = step.task ? step.run.state.facts.find([name]) : [];
+  const { step: last, isShared } = writes[countWrites(writes, step.time) - 1] ?? {};
+  const isBeside =
+    last !== undefined && last.scope === step.scope && !last.isHandler && !isOptional(last.node);
+  return isBeside &&
+    !isShared &&
+    listRegistered(last.node).some((registered) => registered.name === name)
+    ? last
+    : undefined;
+}

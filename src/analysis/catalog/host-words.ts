@@ -1,0 +1,129 @@
+/**
+ * Lists what a text may read of hosts, through `hostvars`, `groups` and the hosts of the play. Each such thing is a
+ * *word*: `groups.web` gives `group web`, and `hostvars[db].port` gives `hostvars port`. `words.ts` has all other
+ * words.
+ */
+import { checkSyntax, type TemplateForm } from '../../formats/jinja/template-files.js';
+import { findHostvarsReads, type HostvarsRead } from '../jinja/read-hostvars.js';
+
+export type Words = readonly string[];
+
+export const anyVariable = '*';
+export const anyGroup = 'group *';
+/** The word for the hosts of the play, or the first of them. */
+export const playHosts = 'play hosts';
+
+export function ofOtherHost(name: string): string {
+  return `hostvars ${name}`;
+}
+
+export function groupWord(name: string): string {
+  return `group ${name}`;
+}
+
+/** The words for a read of anything about other hosts. `hostvars` alone stands for which hosts and groups there are. */
+export const anyOfOtherHosts: Words = ['hostvars', ofOtherHost(anyVariable)];
+
+/** The word for a template that binds a name to the entry of a host, or binds `inventory_hostname`. */
+const boundHost = 'bound host';
+
+/** What a text reads through `hostvars`. `code` is its Jinja, which is only scanned if the text has no `form` or cannot be parsed. */
+export function wordsOfHostvars(code: string, text: string, form: TemplateForm | undefined): Words {
+  const mayBindForOthers =
+    code.includes('inventory_hostname') && /\b(?:include|import|extends)\b/.test(code);
+  if (!code.includes('hostvars') && !mayBindForOthers) return [];
+  const statements = form ? checkSyntax(text, form, new Map()).statements : [];
+  if (statements.length === 0) return scanHostvars(code);
+  const { reads, bindsHosts, seesOtherHosts } = findHostvarsReads(statements);
+  return [
+    ...reads.flatMap(wordsOfRead),
+    ...(bindsHosts ? [boundHost] : []),
+    ...(seesOtherHosts ? ['hostvars'] : []),
+  ];
+}
+
+function wordsOfRead({ name = anyVariable, isOfSameHost }: HostvarsRead): Words {
+  if (!isOfSameHost) return ['hostvars', ofOtherHost(name)];
+  // Each entry also has all groups.
+  return name === anyVariable || name === 'groups' ? ['hostvars', name] : [name];
+}
+
+/**
+ * Adds `anyOfOtherHosts` to the joint words of a template and the files that it includes, if one of them binds a name
+ * to a host. Another of these files may read anything through that name.
+ */
+export function withSharedHosts(words: Words): Words {
+  const isShared =
+    words.includes(boundHost) &&
+    ['include', 'import', 'extends'].some((word) => words.includes(word));
+  return isShared ? [...words, ...anyOfOtherHosts] : words;
+}
+
+/**
+ * Matches `hostvars[host].name`, `hostvars[host]['name']`, `hostvars[host].get('name')` and
+ * `map('extract', hostvars, 'name')`, and captures the name.
+ */
+const fixedRead =
+  /\bhostvars(?:\[(?:[^[\]]|\[[^[\]]{0,99}\]){1,99}\](?:\.(\w+)\b(?!\()|(?:\[|\.get\()["'](\w+)["'](?=[\],)]))|, *\[?["'](\w+)["'](?= *[\],)]))/g;
+
+/** Matches a chain such as `map('extract', hostvars) | selectattr('a', …) | map(attribute='b')`. */
+const extractedRead =
+  /\bhostvars\)(?:\s*\|\s*(?:select|reject)attr\(["'][\w.]+["'](?:,[^|()]{0,99})?\))*\s*\|\s*map\(attribute=["'][\w.]+["']/g;
+
+/**
+ * Matches `groups.web`, `groups['web']` and `groups.get('web')`, whose name it captures, and `groups[name]`. The
+ * argument in `dict(groups=names)` is no match, nor is the key in `user.groups`.
+ */
+const groupRead =
+  /(?<![\w'"]|\w(?<!vars(?:\.\w{1,64})?)\.)groups\b(?! *[:=][^=])(?:(?:\.get\( *|\[ *)["']([^"'\n]{1,200})["'] *[\]),]|\.(\w+)\b(?!\())?/g;
+
+/** What any text may read of other hosts, as through `hostvars[host]`, `groups.web` or `ansible_play_hosts`. It is not parsed. */
+export function wordsOfHosts(text: string): Words {
+  return [...scanHostvars(text), ...wordsOfGroups(text)];
+}
+
+/** What a text reads of another host: one variable or fact, or any of them. */
+export type ScannedRead =
+  | { readonly kind: 'name'; readonly name: string }
+  | { readonly kind: 'any name' };
+
+/**
+ * Finds the reads of `hostvars` with regular expressions, in a text that cannot be parsed as one template, such as a
+ * whole file of tasks.
+ */
+export function scanReadsOfHosts(code: string): readonly ScannedRead[] {
+  if (!code.includes('hostvars')) return [];
+  const chains = code.match(extractedRead) ?? [];
+  const rest = code
+    .replaceAll(extractedRead, '')
+    .replaceAll(fixedRead, (read) => read.slice('hostvars'.length));
+  const names = [
+    ...Array.from(code.matchAll(fixedRead), (match) => match.slice(1).join('')),
+    // The first word of each string, such as `db` in `map(attribute='db.port')`.
+    ...chains.flatMap((chain) => chain.match(/(?<=["'])\w+/g) ?? []),
+  ];
+  return [
+    ...names.map((name) => ({ kind: 'name' as const, name })),
+    // Any other use, such as `hostvars[host][name]`, may read every variable.
+    ...(/\bhostvars\b/.test(rest) ? [{ kind: 'any name' as const }] : []),
+  ];
+}
+
+function scanHostvars(code: string): Words {
+  if (!code.includes('hostvars')) return [];
+  const names = scanReadsOfHosts(code).map((read) =>
+    read.kind === 'name' ? read.name : anyVariable,
+  );
+  return [...names.map(ofOtherHost), 'hostvars'];
+}
+
+export function wordsOfGroups(code: string): Words {
+  if (!/groups|play_(?:hosts|batch)/.test(code)) return [];
+  return [
+    ...Array.from(code.matchAll(groupRead), ([, quoted, name = quoted]) =>
+      name === undefined ? anyGroup : groupWord(name),
+    ),
+    // `ansible_play_hosts_all` or `ansible_play_batch`, for example.
+    ...(/play_(?:hosts|batch)/.test(code) ? [playHosts] : []),
+  ];
+}

@@ -1,0 +1,63 @@
+/** Which files a `template` or `copy` may read, if its source was not found. */
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { mayNamePath } from '../jinja/name-pattern.js';
+import { walkProject } from '../playbooks/project-walk.js';
+import { listRegistered } from '../playbooks/tasks.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import { listGlobs } from '../plays/possible-sources.js';
+import { writesFiles } from '../host-files/task-files.js';
+import { segmentsOf } from '../host-files/arguments.js';
+import { nameOf } from '../host-files/contents.js';
+import type { Segment } from '../host-files/model.js';
+import { listProducers } from '../host-files/trace-writers.js';
+import { callOf } from './keywords.js';
+import { isOpaque } from './compared-calls.js';
+import type { Call } from './model.js';
+import { wordOfPath, wordsIn } from './words.js';
+import { listComputedWords } from './computed-files.js';
+
+/**
+ * Whether the unknown parts of a call may read the file at a real path. The answer is no only if the source is
+ * all that is unknown, and its known part rules the file out: `{{ build.path }}/app.tar` is never `motd.j2`.
+ */
+export function mayReadFile(call: Call, host: string, path: string): boolean {
+  const { step, args, files } = call;
+  const src = segmentsOf(args.get('src'));
+  const lacksSource = files.length > 0 && files.every(({ source }) => source === undefined);
+  if (!writesFiles(step) || src === undefined || !lacksSource) return true;
+  // A loop over `fileglob` is unknown too, but its patterns say what it finds.
+  const globs = listGlobs(step, host);
+  if (globs === undefined && isOpaque({ ...call, files: [] })) return true;
+  if (src[0] && isMadeByRun(src[0])) return false;
+  const { project, keep } = step.run.interpreter;
+  const names = globs ?? [nameOf(src, () => '{{ x }}')];
+  const fits = (other: string): boolean =>
+    names.some((name) =>
+      mayNamePath(name, other, (folder) => project.files.system.realPath(folder)),
+    );
+  // `copy` also takes a folder.
+  if (step.task.action === 'copy') return pathAndParents(path).some(fits);
+  if (fits(path)) return true;
+  // A template that fits may include the file.
+  const words = keep(step, `words of ${names.join()}`, () => {
+    const roles = [undefined, ...[step.use, ...step.parents].map((use) => use?.role.path)];
+    const templates = walkProject(project.files.all, project.root).files.filter(
+      (other) => fits(other) && roles.includes(classifyPath(project, other).role),
+    );
+    return new Set(templates.flatMap((template) => wordsIn(project).ofTemplate(template)));
+  });
+  return [wordOfPath(path), ...listComputedWords('near', path)].some((word) => words.has(word));
+}
+
+/** Whether a part is the path of what a task has downloaded or created, such as `{{ fetched.dest }}`. */
+function isMadeByRun(part: Segment): boolean {
+  if (part.kind !== 'hole') return false;
+  return listProducers(part.inputs).some(
+    ({ task, node }) =>
+      task !== undefined &&
+      ['fetch', 'get_url', 'tempfile'].includes(callOf(task).module) &&
+      listRegistered(node).some(({ name }) =>
+        [`${name}.dest`, `${name}.path`].includes(part.written),
+      ),
+  );
+}

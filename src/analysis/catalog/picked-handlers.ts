@@ -1,0 +1,195 @@
+/**
+ * Which handlers a notification reaches. Of several with one name, Ansible picks that of the last block,
+ * and within a block the first. Handlers that stand side by side in a list form one block.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { inputsOf, listInputs, type Segment } from '../../formats/jinja/template-files.js';
+import { stringsIn, itemsOf, textOf } from '../playbooks/fields.js';
+import { mayBe, isTemplated } from '../jinja/name-pattern.js';
+import { describeCachedRole } from '../playbooks/role-entries.js';
+import { resolveOne } from '../playbooks/resolve-name.js';
+import { noHost } from '../plays/hosts.js';
+import { variablesAt } from '../plays/read.js';
+import { listChain } from '../plays/open-conditions.js';
+import type { HandlerLoad, Step } from '../plays/trace.js';
+import { listLeaves } from '../host-files/arguments.js';
+import { nameOf } from '../host-files/contents.js';
+import type { Call, Entry } from './model.js';
+import { describeFault } from './faults/describe-fault.js';
+
+/** The handler that a step is, or that includes it. Undefined for a file or an import of handlers. */
+export function findHandler(step: Step): Step | undefined {
+  if (!step.isHandler) return undefined;
+  return listChain(step).find(
+    ({ isHandler, task }) =>
+      isHandler && task !== undefined && !/^(?:import_|include$)/.test(task.action),
+  );
+}
+
+/** The use of a role that a handler comes from. Undefined for the handlers of the play itself. */
+export function loadOf({ scope }: Step): HandlerLoad | undefined {
+  return scope.conditions[1]?.load;
+}
+
+export function writtenName({ node }: Step): string {
+  return textOf(nodeAt(node, 'name')) ?? '';
+}
+
+/** The name with the results of its templates, if they are known. Ansible evaluates it without a host. */
+export const resolveHandlerName = oncePerObject((step: Step): string => {
+  const written = writtenName(step);
+  if (!isTemplated(written)) return written;
+  const { text, reach } = resolveOne(variablesAt({ step, host: noHost }), written, step.node);
+  return reach === 'known' ? text : written;
+});
+
+export const listTopics = oncePerObject(({ scope, node }: Step) =>
+  [...scope.keywords, node].flatMap((owner) => stringsIn(itemsOf(nodeAt(owner, 'listen')))),
+);
+
+function toTemplate(text: string): string {
+  return text.replaceAll(/⟦[^⟧]*⟧/g, '{{ hole }}');
+}
+
+/** Whether a name or topic of the handler may be the notified one, which may start with `ROLE : `. */
+function fits({ use }: Step, name: string, notified: string): boolean {
+  const mayEqual = (wanted: string): boolean =>
+    mayBe(name, wanted) || mayBe(wanted, name) || (isTemplated(name) && isTemplated(wanted));
+  if (mayEqual(notified)) return true;
+  const [, role, rest] = /^(\S+) : (.*)$/s.exec(notified) ?? [];
+  if (use === undefined || role === undefined || rest === undefined) return false;
+  const shortName = (text: string): string => text.replace(/^.*[./]/, '');
+  return (isTemplated(role) || shortName(role) === shortName(use.role.name)) && mayEqual(rest);
+}
+
+/** Either name may have holes. */
+export function isNamed(handler: Step, name: string, notified: readonly string[]): boolean {
+  const names = [toTemplate(name), ...listTopics(handler)];
+  return notified.some((wanted) => names.some((text) => fits(handler, text, toTemplate(wanted))));
+}
+
+export interface HandlerFacts {
+  /** It may have holes. */
+  readonly nameOf: (handler: Step) => string;
+  /** Whether the play certainly has the handlers of this use of a role, once the task at this time has run. */
+  readonly isLoaded: (role: Step, time: number) => boolean;
+}
+
+/**
+ * Gives the handlers that a name may reach, Ansible's first choice first, each with whether no other may take its place. `time` is that of the
+ * notifying task: the oldest versions choose then, and the newer ones choose at the flush, among all that are loaded by then.
+ */
+export type Picker = (notified: string, time: number) => ReadonlyMap<Step, boolean>;
+
+/** `handlers` are those of one flush, in their order. */
+export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Picker {
+  const ranked = listBlocks(handlers)
+    .toReversed()
+    .flat()
+    .map((handler) => ({ handler, name: toTemplate(facts.nameOf(handler)) }));
+  return (notified, time) => {
+    const wanted = toTemplate(notified);
+    const picked = new Map<Step, boolean>();
+    const [names, listeners] = [new Set<string>(), new Set<string>()];
+    let winner: Step | undefined;
+    for (const { handler, name } of ranked) {
+      const load = loadOf(handler);
+      const isLeft = winner === undefined || (load?.isForOldCore && winner.node === handler.node);
+      if (isLeft && name !== '' && fits(handler, name, wanted)) {
+        picked.set(handler, !names.has(name) || isTemplated(name));
+        names.add(name);
+        const isThere =
+          load === undefined || (load.since < time && facts.isLoaded(load.role, time));
+        if (isThere && !isTemplated(name) && !isTemplated(wanted)) winner ??= handler;
+      }
+      // The oldest versions run every listener, and the newer ones only the first of each name.
+      if (!listTopics(handler).some((topic) => fits(handler, topic, wanted))) continue;
+      picked.set(handler, picked.get(handler) === true || !listeners.has(name));
+      if (name !== '' && !isTemplated(name)) listeners.add(name);
+    }
+    return picked;
+  };
+}
+
+function listBlocks(handlers: readonly Step[]): readonly (readonly Step[])[] {
+  const blocks: Step[][] = [];
+  let last: readonly unknown[] = [];
+  for (const handler of handlers) {
+    const outermost = listChain(handler).find(({ isHandler, task }) => isHandler && task);
+    const owners = [handler.scope.conditions[1], outermost?.task?.blocks[0]];
+    if (owners.some((owner, index) => owner !== last[index])) blocks.push([]);
+    blocks.at(-1)?.push(handler);
+    last = owners;
+  }
+  return blocks;
+}
+
+/**
+ * Maps the steps of a handler to those of the same handler in the last use of its role. Where both make the same calls,
+ * it does not matter which Ansible picks. A handler that may run for each use has no such counterpart.
+ */
+export function findCounterparts(steps: readonly Step[]): ReadonlyMap<Step, Step> {
+  const byHandler = groupedBy(steps, findHandler);
+  const keyOf = (handler: Step): string =>
+    listTopics(handler).length > 0 && handler.use ? describeCachedRole(handler.use) : '';
+  const named = [...byHandler.keys()].filter(
+    (handler) => loadOf(handler) !== undefined && writtenName(handler) !== '',
+  );
+  const counterparts = new Map<Step, Step>();
+  for (const uses of groupedBy(named, ({ node }) => node).values())
+    for (const alike of uses.length < 2 ? [] : groupedBy(uses, keyOf).values()) {
+      const last = byHandler.get(alike.at(-1) ?? alike[0]);
+      for (const handler of alike.slice(0, -1))
+        for (const [index, step] of byHandler.get(handler)?.entries() ?? []) {
+          const counterpart = last?.[index];
+          if (counterpart?.node === step.node) counterparts.set(step, counterpart);
+        }
+    }
+  return counterparts;
+}
+
+/** Whether the other entries have the same calls, under no further conditions. */
+export function isCoveredBy(entries: readonly Entry[], others: readonly Entry[]): boolean {
+  return (
+    entries.length === others.length &&
+    entries.every((call, index) => {
+      const other = others[index];
+      if (call.kind !== 'call' || other?.kind !== 'call') return false;
+      const conditions = new Set(call.conditions.map(({ written }) => written));
+      return (
+        describeValues(call) === describeValues(other) &&
+        describeKeywords(call) === describeKeywords(other) &&
+        other.conditions.every(({ written }) => conditions.has(written))
+      );
+    })
+  );
+}
+
+function describeLeaf(segments: readonly Segment[]): string {
+  const open = segments.filter(({ kind }) => kind !== 'text' && kind !== 'value');
+  return JSON.stringify([
+    segments.map((segment) => ('text' in segment ? segment.text : nameOf([segment]))).join(''),
+    listInputs(inputsOf(open)).map(({ name, text }) => [name, text]),
+  ]);
+}
+
+/** The name, arguments and files of a call as a text, which holds secrets. */
+export const describeValues = oncePerObject(({ name, args, files, fault }: Call): string =>
+  JSON.stringify([
+    fault && describeFault(fault),
+    [...(name ? [name] : []), ...args.values()].flatMap(listLeaves).map(describeLeaf),
+    files.map(({ content }) => ('segments' in content ? describeLeaf(content.segments) : '')),
+  ]),
+);
+
+const describeKeywords = oncePerObject(({ keywords }: Call): string =>
+  JSON.stringify(
+    Array.from(keywords, ([key, value]) => [
+      key,
+      value.kind === 'map' && [...value.entries.keys()],
+      listLeaves(value).map(describeLeaf),
+    ]),
+  ),
+);

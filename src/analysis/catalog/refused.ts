@@ -1,0 +1,86 @@
+/** What the installed Ansible refuses to load: a playbook before it starts, and an include when a host gets to it. */
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Playbook } from '../playbooks/model.js';
+import {
+  describeRefusal,
+  judgeRefusals,
+  type JudgedRefusal,
+} from '../playbooks/refusals/judge.js';
+import {
+  listFileRefusals,
+  listRoleRefusals,
+  loadPlaybook,
+} from '../playbooks/refusals/loaded-refusals.js';
+import type { Refusal } from '../playbooks/refusals/model.js';
+import { importsTasks, includesTasks } from '../playbooks/tasks.js';
+import { findEntryDoubts } from '../plays/conditions.js';
+import { placeOf } from '../plays/find-files.js';
+import { describeDoubts } from '../plays/open-conditions.js';
+import { listTags } from '../plays/tags.js';
+import type { Interpreter, Step } from '../plays/trace.js';
+import { madeUpCall } from './make-call.js';
+import type { Call } from './model.js';
+import { toFault } from './faults/model.js';
+
+export function findRefusalsOfPlaybook(
+  { project, controller }: Interpreter,
+  playbook: Playbook,
+): readonly JudgedRefusal[] {
+  return judgeRefusals(project, controller?.version, loadPlaybook(project, playbook).refusals);
+}
+
+/** Empty unless the step is the start of a file or role that an include loads. */
+export function findRefusalsOfInclude(step: Step): readonly JudgedRefusal[] {
+  const task = step.parent?.task;
+  const isIncluded =
+    step.kind === 'role'
+      ? step.use?.how === 'include_role'
+      : step.kind === 'file' && task !== undefined && includesTasks(task) && !importsTasks(task);
+  return isIncluded ? judgeIncluded(step) : [];
+}
+
+const judgeIncluded = oncePerObject((step: Step): readonly JudgedRefusal[] => {
+  const { run, play, use, path, scope, isHandler } = step;
+  const { project, controller, keep } = run.interpreter;
+  const list = (): readonly Refusal[] => {
+    if (path === undefined) return use ? listRoleRefusals(project, play, use) : [];
+    const form = isHandler ? 'tasks or handlers' : 'tasks';
+    const place = { ...placeOf(step), file: path };
+    return listFileRefusals(play, { place, search: scope.search, form });
+  };
+  const refusals =
+    path === undefined ? list() : keep(scope.search, `refusals ${isHandler} ${path}`, list);
+  return judgeRefusals(project, controller?.version, refusals);
+});
+
+/** Whether a step is inside a file or role that certainly cannot be included. */
+export const isInRefused: (step: Step) => boolean = oncePerObject(
+  ({ parent }: Step): boolean =>
+    parent !== undefined &&
+    (isInRefused(parent) || findRefusalsOfInclude(parent).some(({ isCertain }) => isCertain)),
+);
+
+/** The failure of an include, if the host may get to it. It ends the run, whatever `ignore_errors` and `rescue` say. */
+export function listRefusedCalls(step: Step, host: string): readonly Call[] {
+  const [refusal] = findRefusalsOfInclude(step);
+  const doubts = refusal && findEntryDoubts(step, host);
+  if (refusal === undefined || doubts === undefined) return [];
+  const module = step.kind === 'role' ? 'include_role' : 'include_tasks';
+  const role = step.use?.role.name;
+  const named = { step, span: refusal.span, role, name: undefined, module, tags: listTags(step) };
+  const conditions = [
+    ...describeDoubts({ step, host }, doubts).map(({ written, when, kind }) => ({
+      written,
+      kind: when ? ('when' as const) : kind,
+    })),
+    ...(refusal.isCertain ? [] : [{ written: 'the installed version refuses it' }]),
+  ];
+  const message = describeRefusal(refusal, step.kind === 'role' ? 'the role' : 'the file');
+  const isConditional = conditions.length > 0;
+  return [
+    madeUpCall(named, {
+      fault: toFault({ kind: 'refused include', message }, refusal.span, { isConditional }),
+      conditions: conditions.map((condition) => ({ ...condition, inputs: [] })),
+    }),
+  ];
+}

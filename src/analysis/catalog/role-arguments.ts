@@ -1,0 +1,120 @@
+/**
+ * What the check of a role's `argument_specs` depends on. It does not decide that a value is refused: it only leaves out
+ * the values that plainly fit, so that the check counts as the same if `port: 80` becomes `port: 81`.
+ */
+import { oncePerObject } from '../../base/data/memo.js';
+import { anything, decisive, type Inputs } from '../../formats/jinja/template-files.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
+import type { Entry, Node } from '../../formats/yaml/node.js';
+import { flagOf, itemsOf, textOf } from '../playbooks/fields.js';
+import type { RoleUse } from '../playbooks/model.js';
+import { keyOfValue, templateAt } from '../playbooks/nodes.js';
+import { listPart } from '../playbooks/roles.js';
+import { optionsOf } from '../playbooks/value.js';
+import type { Step, Viewpoint } from '../plays/trace.js';
+import { variablesAt } from '../plays/read.js';
+import type { Cause } from '../templates/causes.js';
+import { containsTemplate } from '../templates/convert-value.js';
+import type { Renderer } from '../host-files/contents.js';
+
+export function entryPointOf(use: RoleUse): string {
+  return textOf(nodeAt(use.args, 'tasks_from')) ?? 'main';
+}
+
+/** The specification that Ansible checks at a step, if that is the start of a role. */
+export const findSpec = oncePerObject(({ kind, use, run }: Step): Node | undefined => {
+  if (kind !== 'role' || use === undefined) return undefined;
+  if (flagOf(nodeAt(use.args, 'rolespec_validate')) === false) return undefined;
+  const { files } = run.interpreter.project;
+  return listPart(files, use.role, 'meta')
+    .filter((path) => /[/\\](?:argument_specs|main)\.ya?ml$/.test(path))
+    .map((path) => files.parseIf(path, (text) => text.includes('argument_specs')).root)
+    .map((root) => nodeAt(root, 'argument_specs', entryPointOf(use)))
+    .find(Boolean);
+});
+
+/** The options that are checked at a step. Each has the name of its variable. */
+export function listOptions(step: Step): readonly Entry[] {
+  return entriesOf(nodeAt(findSpec(step), 'options'));
+}
+
+/** The values that may not fit their options, and the parameters that are no options, which Ansible refuses. */
+export function traceArguments({ engine, scopes }: Renderer, viewpoint: Viewpoint): Inputs {
+  if (!engine.isCompared) return [];
+  const options = listOptions(viewpoint.step);
+  const variables = variablesAt(viewpoint);
+  const trace = ({ key, value: option }: Entry): Inputs => {
+    const template = templateAt(option, `{{ ${key} }}`);
+    const written = variables.read(key);
+    const isPlain = (node: Node | undefined): boolean => !node || !containsTemplate(node);
+    const value =
+      written.kind !== 'unknown' && optionsOf(written).every(isPlain)
+        ? written
+        : variables.compute(template);
+    const fits =
+      value.kind === 'unknown'
+        ? causesOfSetValues.has(value.cause) && takesAnyValue(option)
+        : optionsOf(value).every((node) => plainlyFits(node, option));
+    if (fits) return [];
+    const traced = engine.evaluate(() => scopes.traceValue(scopes.open(viewpoint), key, template));
+    return [decisive(key, key), traced ?? anything];
+  };
+  const strays = entriesOf(viewpoint.step.use?.params).filter(
+    ({ key }) => !options.some((option) => option.key === key),
+  );
+  return [options.map(trace), strays.map(({ key }) => decisive(key, key))];
+}
+
+/** A value that is unknown for one of these causes has no known fault, such as an undefined name. */
+const causesOfSetValues = new Set<Cause>([
+  'fact',
+  'run-time',
+  'result',
+  'encrypted',
+  'unsupported',
+]);
+
+function takesAnyValue(option: Node): boolean {
+  const type = textOf(nodeAt(option, 'type')) ?? 'str';
+  return (type === 'str' || type === 'raw') && nodeAt(option, 'choices') === undefined;
+}
+
+/** For each type of an option, the kinds of values that Ansible always accepts. */
+const kindsOfType = new Map<string, RegExp>([
+  ['str', /^(?:string|unsafe|vault|int|float|bool|list|map)$/],
+  ['raw', /^(?:string|unsafe|vault|int|float|bool|list|map)$/],
+  ['path', /^(?:string|unsafe)$/],
+  ['int', /^int$/],
+  ['float', /^(?:int|float)$/],
+  ['bool', /^bool$/],
+  ['list', /^list$/],
+  ['dict', /^map$/],
+]);
+
+/** The keys of an option that `plainlyFits` takes into account, or that restrict nothing. */
+const knownKey =
+  /^(?:type|required|choices|elements|options|default|description|version_added|no_log)$/;
+
+/** False also if we do not know. `typeKey` is `elements` for an item of a list. */
+function plainlyFits(value: Node | undefined, option: Node, typeKey = 'type'): boolean {
+  if (value === undefined) return flagOf(nodeAt(option, 'required')) !== true;
+  const type = textOf(nodeAt(option, typeKey)) ?? (typeKey === 'type' ? 'str' : 'raw');
+  if (kindsOfType.get(type)?.test(value.kind) !== true) return false;
+  if (!entriesOf(option).every(({ key }) => knownKey.test(key))) return false;
+  if (type === 'list' && typeKey === 'type')
+    return itemsOf(value).every((item) => plainlyFits(item, option, 'elements'));
+  const choices = nodeAt(option, 'choices');
+  // A number becomes text before it is looked up among the choices of a `str`.
+  const isChoice = (choice: Node): boolean =>
+    keyOfValue(choice) === keyOfValue(value) && (type !== 'str' || choice.kind === 'string');
+  if (choices !== undefined && !itemsOf(choices).some(isChoice)) return false;
+  const inner = nodeAt(option, 'options');
+  return (
+    inner === undefined ||
+    (value.kind === 'map' &&
+      value.entries.every(({ key }) => nodeAt(inner, key)) &&
+      entriesOf(inner).every((suboption) =>
+        plainlyFits(nodeAt(value, suboption.key), suboption.value),
+      ))
+  );
+}

@@ -1,0 +1,178 @@
+/** The entries of the services of a typed inventory: their task files, roles and components, in the order of a run. */
+import { oncePerObject } from '../../base/data/memo.js';
+import { decisive } from '../../formats/jinja/template-files.js';
+import type { Components, Name, Process } from '../../inventory/model/inventory.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { everything } from '../../inventory/resolve/select.js';
+import { keyOfValue } from '../playbooks/nodes.js';
+import { describeEntry } from '../playbooks/role-entries.js';
+import { listChain } from '../plays/open-conditions.js';
+import { allowsDuplicates } from '../plays/repeated-roles.js';
+import { findRefusal } from '../plays/tags.js';
+import { unknownFor } from '../templates/convert-value.js';
+import { textArgument } from '../host-files/arguments.js';
+import { openConfigWriter, placeConfigs } from '../host-files/service-files.js';
+import { findFailingFile } from './faults/failing-files.js';
+import { madeUpCall } from './make-call.js';
+import { listPlay, listRuns, type Catalog } from './catalog.js';
+import type { Call, Entry, PlayEntries } from './model.js';
+import { toHole } from '../host-files/model.js';
+import { listUnrendered } from './unknown.js';
+
+type Assigned = ResolvedHost['services'][number];
+
+export const writerOf = oncePerObject(({ plays, interpreter, access, engineOf }: Catalog) =>
+  openConfigWriter(plays.inventory, interpreter, access, engineOf),
+);
+
+/** The services of all hosts, or of one, in their order. */
+export function listAssignedServices(
+  { plays: { inventory } }: Catalog,
+  only?: string,
+): ReadonlyMap<string, readonly Assigned[]> {
+  if (inventory.loaded === undefined || inventory.loaded.inventory.services.size === 0)
+    return new Map();
+  const { hosts } = inventory.select(
+    only === undefined ? everything : { ...everything, hosts: [only] },
+  ).value;
+  return new Map(hosts.map(({ host, services }) => [host.name, services]));
+}
+
+export function listServicePlays(catalog: Catalog, host: string): readonly PlayEntries[] {
+  const { flags } = catalog.interpreter;
+  if (flags?.limit?.hosts.has(host) === false) return [];
+  const refusal = flags && findRefusal(flags, []);
+  const runs = listRuns(catalog, host).filter(({ play }) => play.service);
+  const ran = new Set<string>();
+  return (listAssignedServices(catalog, host).get(host) ?? []).map((assigned) => {
+    const { service } = assigned;
+    const run = runs.find(({ play }) => play.name === service.name);
+    const ofTasks = withoutRepeats(run ? listPlay(catalog, run, host).entries : [], ran);
+    const components = listComponents(catalog, assigned, host).flatMap((call): readonly Entry[] =>
+      refusal
+        ? [{ ...call, kind: 'skipped', reason: { kind: refusal } }]
+        : [call, ...listUnrendered(call)],
+    );
+    const rank = ({ step }: Entry): number => {
+      if (step?.isHandler === true) return 1;
+      const top = step && listChain(step)[1];
+      return top?.task && top.node.start === service.components.postTasks?.span.start ? 2 : 0;
+    };
+    const entries = [...ofTasks, ...components].sort((left, right) => rank(left) - rank(right));
+    return { playbook: '', name: service.name, span: service, start: undefined, entries };
+  });
+}
+
+/** All services are one play for Ansible, so a dependency that an earlier one has run is left out. */
+function withoutRepeats(entries: readonly Entry[], ran: Set<string>): readonly Entry[] {
+  const keyOf = ({ step }: Entry): string =>
+    step?.use?.how === 'dependency' && !step.isHandler && !allowsDuplicates(step, step.use)
+      ? describeEntry(step.use)
+      : '';
+  const kept = entries.filter((entry) => !ran.has(keyOf(entry)));
+  for (const entry of kept)
+    if (entry.kind === 'call' && entry.conditions.length === 0 && keyOf(entry) !== '')
+      ran.add(keyOf(entry));
+  return kept;
+}
+
+type Fields = Readonly<Record<string, string | undefined>>;
+
+/** The module of a component is its kind: `binary`, `config` or `process`. An absent service removes them in the opposite order. */
+export function listComponents(
+  catalog: Catalog,
+  { service, tagService: { state } }: Assigned,
+  host: string,
+): readonly Call[] {
+  const { step, write } = writerOf(catalog);
+  const { binaries, processes } = service.components;
+  const isPresent = state === 'present';
+  const toCall = (
+    module: string,
+    span: Name & Pick<Process, 'special'>,
+    fields: Fields,
+    more: Partial<Call> = {},
+  ): Call =>
+    madeUpCall(
+      { step, span, role: service.name, name: textArgument(span.name), module, tags: [] },
+      { args: toArguments(fields, span.special), ...more },
+    );
+  const configs = placeConfigs(service.name, service.components).map((placed) => {
+    const { config, path, source, notifies } = placed;
+    if (!isPresent || config.absent) return toCall('config', config, { path, state: 'absent' });
+    const files = catalog.question.isWanted?.(path, source) === false ? [] : [write(placed, host)];
+    const { mode, owner, group, validate, selinux } = config;
+    const fields = {
+      path,
+      mode,
+      owner: owner?.value,
+      group: group?.value,
+      validate: validate?.value,
+      selinux,
+    };
+    const fault = findFailingFile({ files, module: 'config', span: config });
+    return toCall('config', config, fields, { files, notifies, fault });
+  });
+  const kinds = [
+    binaries.map((one) =>
+      toCall('binary', one, {
+        name: one.package?.value,
+        version: one.version?.value,
+        type: one.type,
+        state,
+      }),
+    ),
+    configs,
+    inStartOrder(processes).map((one) => toCall('process', one, describeProcess(one, isPresent))),
+  ];
+  return (isPresent ? kinds : kinds.toReversed()).flat();
+}
+
+/** `special` has the fields whose values an upstream has yet to give. */
+function toArguments(fields: Fields, special: Process['special']): Call['args'] {
+  const args = new Map(
+    Object.entries(fields).flatMap(([key, text]) =>
+      text ? [[key, textArgument(text)] as const] : [],
+    ),
+  );
+  for (const [key, node] of special ?? []) {
+    const hole = toHole(key, unknownFor('upstream', 'it is not known yet'), [
+      decisive(key, keyOfValue(node)),
+    ]);
+    args.set(key, { kind: 'leaf', segments: [hole] });
+  }
+  return args;
+}
+
+function describeProcess(
+  { unit, state, enabled, shared, timeout, restartOn, reloadOn }: Process,
+  isPresent: boolean,
+): Fields {
+  const name = unit?.value;
+  if (!isPresent)
+    return shared ? { name, shared: 'true' } : { name, state: 'stopped', enabled: 'false' };
+  const [restarts, reloads] = [restartOn, reloadOn].map((list) =>
+    list.map((one) => one.name).join(),
+  );
+  return {
+    name,
+    state,
+    enabled: enabled?.toString(),
+    shared: shared && 'true',
+    timeout: timeout?.value,
+    restart_on: restarts,
+    reload_on: reloads,
+  };
+}
+
+function inStartOrder(processes: Components['processes']): readonly Process[] {
+  const byName = new Map(processes.map((process) => [process.name, process]));
+  const visit = (name: string): readonly Process[] => {
+    const process = byName.get(name);
+    byName.delete(name);
+    return process
+      ? [...process.after.flatMap((other) => visit(other.name.replace(/^process\./, ''))), process]
+      : [];
+  };
+  return processes.flatMap(({ name }) => visit(name));
+}

@@ -1,0 +1,88 @@
+/**
+ * The tasks that only a run can switch on, as `-e reset_cache=true` does for `when: reset_cache | default(false)`. No
+ * host runs them as the project stands, but an edit of one is still a change.
+ */
+import { findDefinitions } from '../search/definitions.js';
+import { findLoop } from '../playbooks/tasks.js';
+import { fromWhen, listChain } from '../plays/open-conditions.js';
+import type { Step, TaskStep } from '../plays/trace.js';
+import { openRenderer } from '../host-files/contents.js';
+import type { OpenCondition } from '../host-files/model.js';
+import { findGate, listUnsetNames } from './assumed-undefined.js';
+import { listCallsIfRun } from './calls.js';
+import type { Catalog } from './catalog.js';
+import type { Call } from './model.js';
+import { findHandler, isNamed, writtenName } from './picked-handlers.js';
+import { listWhens } from './refused-conditions.js';
+import { listNotified, type Stop } from './stops.js';
+
+export interface SwitchedOff {
+  /** The names that decide whether the task runs, and that nothing in the project sets. */
+  readonly names: readonly string[];
+  /** What the task would call. */
+  readonly calls: readonly Call[];
+}
+
+/** For a step at which the host calls nothing. Undefined if it has another reason for that. */
+export function findSwitchedOff(
+  catalog: Catalog,
+  step: Step,
+  host: string,
+): SwitchedOff | undefined {
+  const gate = findGate(catalog, step, host);
+  const names = (gate ? listUnsetNames(catalog, gate, host) : []).filter((name) =>
+    isSetNowhere(catalog, name),
+  );
+  if (names.length === 0 || step.task?.action.startsWith('import_') !== false) return undefined;
+  return { names, calls: listSkippedCalls(catalog, step, host) };
+}
+
+/** What a task that the host skips would call. */
+export function listSkippedCalls(catalog: Catalog, step: Step, host: string): readonly Call[] {
+  const { keep, sharing } = step.run.interpreter;
+  const list = (anyHost: string): readonly Call[] => {
+    const renderer = openRenderer(catalog.access, catalog.engineOf(step.run), step);
+    return listCallsIfRun(renderer, step as TaskStep, anyHost, listConditions(step));
+  };
+  return keep(step, listSkippedCalls, () => sharing.share(list))(host);
+}
+
+/** The names that only a run sets, and that switch on a task which notifies the handler of this step. */
+export function listSwitchesOfHandler(
+  catalog: Catalog,
+  step: Step,
+  stops: readonly Stop[],
+  host: string,
+): readonly string[] {
+  const handler = findHandler(step);
+  const names = stops.flatMap(({ step: other }) =>
+    handler && isNamed(handler, writtenName(handler), listNotified(other))
+      ? (findSwitchedOff(catalog, other, host)?.names ?? [])
+      : [],
+  );
+  return [...new Set(names)];
+}
+
+/** A file that no play loads does not count, since it is meant for `-e @FILE`. */
+function isSetNowhere({ interpreter, plays }: Catalog, name: string): boolean {
+  return interpreter.keep(plays, `is set nowhere ${name}`, () => {
+    const { definitions } = findDefinitions(plays.project, name, plays.inventory.sourceFiles);
+    return definitions.every(({ kind, isComputed }) => kind === 'file' || isComputed === true);
+  });
+}
+
+/** The `when` and the loop of a task and of the includes around it, as they are written. */
+function listConditions(step: Step): readonly OpenCondition[] {
+  const all = listChain(step).flatMap((outer): readonly OpenCondition[] => {
+    const loop = outer.task && findLoop(outer.task);
+    const whens = listWhens(outer).map((node): OpenCondition => ({
+      kind: 'when',
+      written: fromWhen(node, outer).written,
+      inputs: [],
+    }));
+    // The items of a list that is written out are in the calls.
+    if (loop?.value.kind !== 'string') return whens;
+    return [...whens, { kind: 'loop', written: `${loop.value.value} has items`, inputs: [] }];
+  });
+  return [...new Map(all.map((condition) => [condition.written, condition])).values()];
+}

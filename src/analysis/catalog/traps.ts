@@ -1,0 +1,271 @@
+/** The traps of one selection of tags and hosts, as data. As rules for all selections, they would be too noisy. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { readsOfTemplate } from '../../formats/jinja/read-variables.js';
+import { inputsOf, listInputs } from '../../formats/jinja/template-files.js';
+import { itemsOf, stringsIn } from '../playbooks/fields.js';
+import { findLoop, listRegistered } from '../playbooks/tasks.js';
+import { findEntryDoubts, hasFlag } from '../plays/conditions.js';
+import { noHost } from '../plays/hosts.js';
+import { listSteps, type FileTest } from '../plays/list-steps.js';
+import { listChain } from '../plays/open-conditions.js';
+import { findRefusal, isSelected, listTags, readTags } from '../plays/tags.js';
+import type { RunFlags, Step } from '../plays/trace.js';
+import { listArriving } from '../plays/writes.js';
+import { isFact } from '../templates/run-time-names.js';
+import { listLeaves, textOfArgument } from '../host-files/arguments.js';
+import type { Input } from '../host-files/model.js';
+import { listRuns, type Catalog } from './catalog.js';
+import { findGathering } from './implicit-calls.js';
+import type { Call, Entry, Named, PlayEntries } from './model.js';
+
+export type Trap =
+  | { readonly kind: 'unmatched tag'; readonly tag: string; readonly tags: readonly string[] }
+  /** The include is selected, and nothing in it is; or the other way round. */
+  | { readonly kind: 'empty include' | 'skipped include'; readonly span: Span }
+  | {
+      readonly kind: 'skipped setter';
+      readonly reader: Named;
+      readonly name: string;
+      readonly flag: string;
+      readonly how: string;
+      readonly span: Span;
+    }
+  | {
+      readonly kind: 'skipped gathering';
+      readonly reader: Named;
+      readonly name: string;
+      readonly flag: string;
+      readonly span: Span;
+    }
+  | { readonly kind: 'never'; readonly reader: Named; readonly tag: string }
+  | {
+      readonly kind: 'outside limit';
+      readonly reader: Named;
+      readonly name: string;
+      readonly host: string;
+    }
+  | { readonly kind: 'suppressed handlers' };
+
+export function listTraps(
+  catalog: Catalog,
+  host: string,
+  plays: readonly PlayEntries[],
+): readonly Trap[] {
+  const { flags } = catalog.interpreter;
+  if (flags === undefined) return [];
+  const hasTags = flags.skipTags.length > 0 || flags.tags.join() !== 'all';
+  const steps = hasTags
+    ? listRuns(catalog, host)
+        .flatMap((run) => listSteps(run.steps, () => true))
+        .filter(({ task, isHandler }) => task && !isHandler)
+    : [];
+  const entries = plays.flatMap((play) => play.entries);
+  const calls = entries.filter((entry) => entry.kind === 'call');
+  const hasHandlers = flags.skipTags.includes('always') && calls.some(({ step }) => step.isHandler);
+  return [
+    ...findUnmatched(flags, steps),
+    ...findIncludes(flags, steps, host),
+    ...(hasTags
+      ? [...findSkippedSetters(flags, steps, entries), ...findSkippedGathering(plays)]
+      : []),
+    ...calls.flatMap((call) => findNever(flags, call)),
+    ...calls.flatMap((call) => findOutsideLimit(catalog, call)),
+    ...(hasHandlers ? [{ kind: 'suppressed handlers' } as const] : []),
+  ];
+}
+
+function findUnmatched(
+  { tags: only, skipTags }: RunFlags,
+  steps: readonly Step[],
+): readonly Trap[] {
+  const tags = [...new Set(steps.flatMap(listTags))];
+  return [...new Set([...only, ...skipTags])]
+    .filter(
+      (tag) =>
+        steps.length > 0 &&
+        !/^(?:all|always|never|tagged|untagged)$/.test(tag) &&
+        !tags.includes(tag),
+    )
+    .map((tag) => ({ kind: 'unmatched tag', tag, tags }));
+}
+
+/** The tasks of an include do not inherit its tags, and its tasks cannot select it. */
+function findIncludes(flags: RunFlags, steps: readonly Step[], host: string): readonly Trap[] {
+  const isDynamic = ({ task }: Step): boolean =>
+    /^include_(?:tasks|role)$/.test(task?.action ?? '');
+  const isAskedFor = (step: Step): boolean =>
+    isSelected(step) === 'yes' && listTags(step).some((tag) => flags.tags.includes(tag));
+  const tasks = steps.filter(({ task }) => task?.action.startsWith('import_') === false);
+  return [...groupedBy(tasks, (step) => listChain(step).slice(0, -1).findLast(isDynamic))].flatMap(
+    ([include, inner]): Trap | [] => {
+      if (findEntryDoubts(include, host) === undefined) return [];
+      if (isAskedFor(include) && inner.every((step) => isSelected(step) === 'no'))
+        return { kind: 'empty include', span: include.node };
+      const isLeftOut =
+        isSelected(include) === 'no' && findRefusal(flags, listTags(include)) === '--tags';
+      return isLeftOut && inner.some(isAskedFor)
+        ? { kind: 'skipped include', span: include.node }
+        : [];
+    },
+  );
+}
+
+const inputsOfCall = oncePerObject(({ args, conditions, files }: Call): readonly Input[] =>
+  listInputs([
+    [...args.values()].flatMap(listLeaves).map(inputsOf),
+    conditions.map(({ inputs }) => inputs),
+    files.map(({ content }) => {
+      const own = 'segments' in content ? content : content.withHoles?.content;
+      return own && 'segments' in own ? inputsOf(own.segments) : [];
+    }),
+  ]),
+);
+
+/** The variables that a task names, and those that it has read through them. */
+function listNamesRead(entry: Exclude<Entry, { kind: 'unknown' }>): readonly string[] {
+  const { node, scope, task } = entry.step;
+  const conditions = [
+    ...scope.conditions.flatMap(({ when = [] }) => when),
+    ...itemsOf(nodeAt(node, 'when')),
+  ];
+  const loop = task && findLoop(task);
+  const templates = [
+    ...stringsIn(conditions).map((code) => `{{ ${code} }}`),
+    ...stringsIn(loop ? [loop.value] : []),
+  ];
+  const names = templates.flatMap(readsOfTemplate).map(({ name }) => name);
+  if (entry.kind === 'skipped') return /^(?:when|empty loop)$/.test(entry.reason.kind) ? names : [];
+  const written = task ? stringsIn([node]).flatMap(readsOfTemplate) : [];
+  return [
+    ...names,
+    ...[...written, ...inputsOfCall(entry)].map(({ name }) => name.replace(/\W[^]*/, '')),
+  ];
+}
+
+/** Names the first reader of each variable whose last setter the tags leave out. */
+function findSkippedSetters(
+  flags: RunFlags,
+  steps: readonly Step[],
+  entries: readonly Entry[],
+): readonly Trap[] {
+  const registers = groupedBy(
+    steps.flatMap((step) => listRegistered(step.node).map(({ name }) => ({ name, step }))),
+    ({ name }) => name,
+  );
+  const named = new Set<string>();
+  return entries.flatMap((reader) => {
+    if (reader.kind === 'unknown') return [];
+    const { time, run } = reader.step;
+    return [...new Set(listNamesRead(reader))].flatMap((name): Trap | [] => {
+      const loads = run.state.loaded
+        .find([name])
+        .filter(({ guesses }) =>
+          guesses(noHost).some((stack) => stack([name]).some(({ isUnread }) => !isUnread)),
+        );
+      const facts = run.state.facts
+        .find([name])
+        .filter(({ step }) => nodeAt(step.task?.args, name));
+      const results = (registers.get(name) ?? []).map(({ step }) => step);
+      const setter = [...results, ...[...facts, ...loads].map(({ step }) => step)]
+        .filter((step) => step.run.state === run.state && step.time < time)
+        .sort((left, right) => left.time - right.time)
+        .at(-1);
+      const skipped = setter && listChain(setter).find((step) => isSelected(step) === 'no');
+      if (name === '' || setter === undefined || skipped === undefined || named.has(name))
+        return [];
+      named.add(name);
+      const how = results.includes(setter) ? 'registers' : 'sets';
+      return {
+        kind: 'skipped setter',
+        reader,
+        name,
+        how,
+        flag: findRefusal(flags, listTags(skipped)) ?? '--tags',
+        span: setter.node,
+      };
+    });
+  });
+}
+
+/** Names the first reader of a fact in each run that has not gathered any yet. */
+function findSkippedGathering(plays: readonly PlayEntries[]): readonly Trap[] {
+  return [...groupedBy(plays, ({ start }) => start?.step.run.state).values()].flatMap(
+    (ofRun): Trap | [] => {
+      let skipped: { readonly flag: string; readonly span: Span } | undefined;
+      for (const { start, span, entries } of ofRun) {
+        const flag = start ? findGathering(start) : 'off';
+        if (flag === 'gathers') return [];
+        if (flag !== 'off') skipped ??= { flag, span };
+        for (const reader of entries.filter((entry) => entry.kind === 'call')) {
+          if (/^(?:setup|gather_facts)$/.test(reader.module)) return [];
+          const fact =
+            skipped &&
+            inputsOfCall(reader).find(({ kind, name }) => kind === 'unset' && isFact(name));
+          if (skipped && fact)
+            return { kind: 'skipped gathering', reader, name: fact.name, ...skipped };
+        }
+      }
+      return [];
+    },
+  );
+}
+
+/** A tag that is written beside `never`, or below it, is meant to select the task. One from further out is not. */
+function findNever(flags: RunFlags, reader: Call): readonly Trap[] {
+  const { step, tags } = reader;
+  if (!tags.includes('never') || step.isHandler || step.task === undefined) return [];
+  const lists = [...step.scope.keywords, step.node].map((owner) => readTags(step, owner));
+  const selects = (tag: string): boolean => tag === 'always' || flags.tags.includes(tag);
+  const isMeant = lists
+    .slice(lists.findLastIndex((list) => list.includes('never')))
+    .flat()
+    .some(selects);
+  const tag = tags.find(selects);
+  return isMeant || tag === undefined ? [] : [{ kind: 'never', reader, tag }];
+}
+
+function findOutsideLimit(catalog: Catalog, reader: Call): readonly Trap[] {
+  const limit = catalog.interpreter.flags?.limit;
+  if (limit === undefined) return [];
+  const { run, time } = reader.step;
+  const isOfRun = (name: string): boolean =>
+    isFact(name) || run.state.facts.find([name]).length > 0;
+  const mayBeGiven = (host: string): boolean => {
+    const byTarget = indexDelegatedFacts(catalog);
+    return [host, anyHost].some((target) =>
+      byTarget.get(target)?.some(({ step }) => step.run.state === run.state && step.time < time),
+    );
+  };
+  const missed = inputsOfCall(reader).find(
+    ({ kind, name, text }) =>
+      kind === 'unset' &&
+      text !== '' &&
+      !limit.hosts.has(text) &&
+      isOfRun(name) &&
+      !mayBeGiven(text),
+  );
+  return missed ? [{ kind: 'outside limit', reader, name: missed.name, host: missed.text }] : [];
+}
+
+/** The target of a delegation that only a run knows. */
+const anyHost = '';
+
+/** The calls with `delegate_facts`, which reach past the limit, by their target. */
+const indexDelegatedFacts = oncePerObject(({ planned, callsOf }: Catalog) => {
+  // The keyword is inherited, also by the tasks of other files.
+  const isWanted: FileTest = ({ text }, step) =>
+    text.includes('delegate_facts') || hasFlag(step, 'delegate_facts');
+  const calls = planned
+    .flatMap((one) => listSteps(one.run().steps, isWanted))
+    .filter((step) => step.task !== undefined && hasFlag(step, 'delegate_facts'))
+    .flatMap((step) => listArriving(step).flatMap((host) => callsOf(step)(host)))
+    .filter((entry) => entry.kind === 'call')
+    .filter(({ keywords }) => keywords.has('delegate_to'));
+  return groupedBy(
+    new Set(calls),
+    ({ keywords }) => textOfArgument(keywords.get('delegate_to')) ?? anyHost,
+  );
+});

@@ -1,0 +1,189 @@
+/** What could not be read, as entries at the steps that need it. An encrypted file of variables is no entry: it is assumed to override nothing. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { anything } from '../../formats/jinja/template-files.js';
+import { itemsOf, textOf } from '../playbooks/fields.js';
+import { isEncrypted, noteWrongKind, type Gap } from '../playbooks/project-files.js';
+import { findRoleFiles } from '../playbooks/roles.js';
+import { findLoop } from '../playbooks/tasks.js';
+import { notSet, unknownValue } from '../playbooks/value.js';
+import { findEntryDoubts } from '../plays/conditions.js';
+import { listIterations, type Pass } from '../plays/loops.js';
+import { askView } from '../plays/membership.js';
+import { listVarsFiles } from '../plays/play-vars.js';
+import { countWrites } from '../plays/state.js';
+import type { PlayLayer } from '../plays/written-layers.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { variablesAt } from '../plays/read.js';
+import type { GapWrite, PlayRun, Step, TaskStep } from '../plays/trace.js';
+import { nameOf } from '../host-files/contents.js';
+import type { Call, Unknown } from './model.js';
+import { isAbsentOption } from './optional-includes.js';
+import { liesIn } from '../../ansible/files/path-kind.js';
+
+export function toUnknown(gap: Gap, step: Step | undefined): Unknown {
+  return { kind: 'unknown', gap, step, span: gap.span, role: step?.use?.role.name };
+}
+
+export function unknownAtStep(step: Step, kind: Gap['kind'], message: string): Unknown {
+  return toUnknown({ kind, name: message, span: step.node, message }, step);
+}
+
+/** A loop with more items than we follow. Without `passes`, those of the interpreter count, which has a lower limit. */
+export function listLongLoop(
+  step: TaskStep,
+  host: string,
+  passes: readonly Pick<Pass<unknown>, 'limit'>[] | undefined,
+): readonly Unknown[] {
+  if (findLoop(step.task) === undefined) return [];
+  const limit = (passes ?? listIterations(step, variablesAt({ step, host })))[0]?.limit;
+  if (limit === undefined) return [];
+  return [unknownAtStep(step, 'limit', `a loop has more than ${limit} items, which is the limit`)];
+}
+
+/** The services have entries of their own. */
+export function isOurs(name: string | undefined): boolean {
+  return name?.startsWith('inventory_script.core') === true;
+}
+
+/** The templates of a call that were not rendered, and its sources that were not found. */
+export function listUnrendered({ step, span, files }: Call): readonly Unknown[] {
+  return files.flatMap(({ content, path }): Unknown | [] => {
+    const note = (kind: Gap['kind'], reason: string): Unknown =>
+      toUnknown(
+        { kind, name: path, span, message: `the content of \`${path}\` is unknown: ${reason}` },
+        step,
+      );
+    if (content.kind === 'missing') return note('missing-file', content.message);
+    if (!('segments' in content))
+      return content.isLimited === true ? note('limit', content.message) : [];
+    if (content.kind === 'not rendered') return note('templated', nameOf(content.segments, String));
+    const [hole] = content.kind === 'copy' ? content.segments : [];
+    return hole?.kind === 'hole' && hole.inputs.includes(anything)
+      ? note('invalid', `\`${hole.written}\` is not read, since ${hole.unknown.reason}`)
+      : [];
+  });
+}
+
+/** The roles and files that the interpreter has missed at a step, or just before it. */
+export function listMissed(step: Step, host: string): readonly Unknown[] {
+  const { steps, interpreter } = step.run;
+  const isInTrace = steps[step.time - (steps[0]?.time ?? 0)] === step;
+  const writes = isInTrace
+    ? (interpreter.keep(step.run, listMissed, () => indexGaps(step.run)).get(step.time) ?? [])
+    : [];
+  return writes.flatMap((write) =>
+    write.isMetBy(host) && mayRun(write, host) ? toUnknown(write.gap, write.step) : [],
+  );
+}
+
+/** When a role is loaded, the interpreter also notes its broken files of tasks. These are entries only where they run. */
+export function indexGaps({
+  gaps,
+  interpreter,
+}: PlayRun): ReadonlyMap<number, readonly GapWrite[]> {
+  const isEarly = ({ step, gap }: GapWrite): boolean =>
+    (step.kind === 'role' || step.kind === 'play') &&
+    /^(?:invalid|encrypted)$/.test(gap.kind) &&
+    !liesIn(interpreter.project, gap.span.source.path, 'meta');
+  return groupedBy(
+    gaps.filter((write) => !isEarly(write) && !isOurs(write.gap.name)),
+    ({ time, step }) => time ?? step.time,
+  );
+}
+
+/** A missing role may set the variables of its own condition, so only a condition on set variables rules it out. */
+export function mayRun({ gap, step }: GapWrite, host: string): boolean {
+  if (step.hasEnded?.(host) === 'yes' || isAbsentOption(gap, step, host)) return false;
+  const own =
+    gap.isRole === true && 'kind' in gap.span ? itemsOf(nodeAt(gap.span as Node, 'when')) : [];
+  const variables = variablesAt({ step, host });
+  const cautious = variables.overlay((name) =>
+    variables.read(name) === notSet ? unknownValue('input', gap.span) : undefined,
+  );
+  return (
+    step.task?.action.startsWith('include') === true ||
+    ![...step.scope.conditions.flatMap(({ when = [] }) => when), ...own].some(
+      (node) => cautious.decide(node) === 'no',
+    )
+  );
+}
+
+/** The files that Ansible would refuse at a step, or that we cannot find. The interpreter parses a file only if it needs it. */
+export function listBroken(step: Step, host: string): readonly Unknown[] {
+  const isLoading = step.kind !== 'task' || step.task?.action === 'include_vars';
+  if (!isLoading || step.kind === 'end' || findEntryDoubts(step, host) === undefined) return [];
+  const gaps =
+    step.kind === 'file'
+      ? checkTasks(step)
+      : [
+          ...listVarsGaps(step, host).filter(
+            (gap) => gap.kind !== 'encrypted' && !isAbsentOption(gap, step, host),
+          ),
+          ...checkEntryPoint(step),
+        ];
+  return gaps.map((gap) => toUnknown(gap, step));
+}
+
+export function checkTasks({ run, path = '', postponed }: Step): readonly Gap[] {
+  const { files } = run.interpreter.project;
+  if (isEncrypted(files, path) || files.readIf(path, () => true) === undefined) return [];
+  const { root, gap } = files.parseIf(path);
+  if (root === undefined) return gap && postponed ? [gap] : [];
+  const isList =
+    root.kind === 'null' ||
+    (root.kind === 'list' && root.items.every(({ kind }) => kind === 'map'));
+  return isList ? [] : [noteWrongKind(files, root, 'a list of tasks')];
+}
+
+/** The gap of a role that lacks the file which `tasks_from` names. */
+export function checkEntryPoint({ run, use, kind, node }: Step): readonly Gap[] {
+  const { files } = run.interpreter.project;
+  const from = kind === 'role' ? textOf(nodeAt(use?.args, 'tasks_from')) : undefined;
+  if (
+    use === undefined ||
+    from === undefined ||
+    findRoleFiles(files, use.role, 'tasks', use.args).length > 0
+  )
+    return [];
+  return [
+    files.note(
+      'missing-file',
+      from,
+      node,
+      `the role \`${use.role.name}\` has no task file \`${from}\``,
+    ),
+  ];
+}
+
+/** The files of variables that a play, a role or `include_vars` loads, and that were not read. */
+export function listVarsGaps(step: Step, host: string): readonly Gap[] {
+  const {
+    state,
+    interpreter: {
+      project: { files },
+    },
+  } = step.run;
+  const gapsOf = (layers: readonly PlayLayer[]): readonly Gap[] =>
+    layers.flatMap(({ gap }) => gap ?? []);
+  if (step.kind === 'role')
+    return gapsOf([...step.scope.role().defaults(undefined), ...step.scope.role().vars(undefined)]);
+  if (step.kind === 'play') {
+    const paths = askView({ step, host }, (view) => view.listUnread())
+      .split('\n')
+      .filter(Boolean);
+    const ofInventory = paths.flatMap((path) => {
+      const { root, gap } = files.parseIf(path);
+      return (
+        gap ?? (root && root.kind !== 'map' ? noteWrongKind(files, root, 'a map of variables') : [])
+      );
+    });
+    return [...ofInventory, ...gapsOf(listVarsFiles({ step, host }, undefined))];
+  }
+  if (step.task?.action !== 'include_vars') return [];
+  return [state.loaded.find(undefined), state.unread].flatMap((writes) => {
+    const write = writes[countWrites(writes, step.time)];
+    const stacks = write?.step === step ? write.effects(host).map(({ change }) => change) : [];
+    return stacks.flatMap((stack) => (stack.giveUp ? [] : gapsOf(stack(undefined))));
+  });
+}

@@ -1,0 +1,293 @@
+/**
+ * What a text may read, found without evaluating it. A word is the name of a variable, or one of the kinds below.
+ * There may be too many words, but never too few.
+ */
+import { basename } from 'node:path';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject, once, memo } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { findSecretStore, type TemplateForm } from '../../formats/jinja/template-files.js';
+import { stringsIn } from '../playbooks/fields.js';
+import type { Project } from '../playbooks/model.js';
+import { isTemplated } from '../jinja/name-pattern.js';
+import { walkProject } from '../playbooks/project-walk.js';
+import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
+import {
+  anyFile,
+  nearFile,
+  readJoinedPath,
+  splitPaths,
+  wordOfComputed,
+  type Distance,
+} from './computed-files.js';
+import {
+  anyGroup,
+  anyOfOtherHosts,
+  anyVariable,
+  ofOtherHost,
+  withSharedHosts,
+  wordsOfGroups,
+  wordsOfHostvars,
+  type Words,
+} from './host-words.js';
+
+export {
+  anyGroup,
+  anyVariable,
+  groupWord,
+  ofOtherHost,
+  playHosts,
+  wordsOfHosts,
+  type Words,
+} from './host-words.js';
+
+/** Any variable too, but read by a lookup that we never evaluate. */
+export const anyByLookup = 'lookup *';
+/** A file with a computed name, below a folder in which Ansible does not search by itself. */
+export function folderWord(name: string): string {
+  return `folder ${name}`;
+}
+
+/** Anything beside a slash may be a folder, as in `cp certs/live .`, and so may a single word such as `conf.d`. */
+function wordsOfFolders(text: string): Words {
+  if (/^[\w.-]+$/.test(text)) return [folderWord(text)];
+  return (text.includes('/') ? (text.match(/[\w./-]+/g) ?? []) : []).flatMap((path) =>
+    path.includes('/') ? path.split('/').map(folderWord) : [],
+  );
+}
+
+/** `path` is a real path. */
+export function wordOfPath(path: string): string {
+  return `file ${path}`;
+}
+
+function listPaths(words: Words): readonly string[] {
+  const prefix = wordOfPath('');
+  return words.flatMap((word) => (word.startsWith(prefix) ? word.slice(prefix.length) : []));
+}
+
+/** What code that cannot be read may read. Other hosts are left out, and the output says so. */
+export const unreadCode: Words = [anyVariable, nearFile];
+
+/** What a template may read that is found only while it is evaluated. */
+export const unknownTemplate: Words = [...unreadCode, ofOtherHost(anyVariable), anyGroup];
+
+export interface WordReader {
+  /** Of the templates in a value, and of the files that it names. With `isCode`, its strings need no delimiters. */
+  readonly ofValue: (node: Node, isCode?: boolean) => Words;
+  /** Of a template file, with those that it includes. */
+  readonly ofTemplate: (path: string, isCode?: boolean) => Words;
+  /** The files that a template may include, import or extend, directly or not. */
+  readonly listIncluded: (path: string) => readonly string[];
+}
+
+export const wordsIn = oncePerObject((project: Project): WordReader => {
+  const { files } = project;
+  const listNamed = createFileSearch(project);
+  const templates = new Map<string, Words>();
+  const ofTemplate: WordReader['ofTemplate'] = (path, isCode = false) =>
+    memo(templates, `${isCode} ${path}`, () => readTemplate(project, listNamed, path, isCode));
+  const ofNamed = (path: string): Words =>
+    !liesIn(project, path, 'templates', 'files', 'plugins', 'other') ||
+    !files.readIf(path, isTemplated)
+      ? [wordOfPath(files.system.realPath(path))]
+      : ofTemplate(path);
+  const ofText = (text: string, isCode: boolean, from: string): Words => {
+    const code = isCode ? text : codeIn(text);
+
+    return [
+      ...(code === ''
+        ? []
+        : wordsOfCode(
+            code,
+            wordsOfHostvars(code, text, formOf(text, isCode)),
+            (name) => listNamed(basename(name), from).length > 0,
+          )),
+      ...(text.includes('.')
+        ? listNamed(text, from).flatMap(
+            code.includes('template') ? (path) => ofTemplate(path) : ofNamed,
+          )
+        : []),
+      ...wordsOfComputedNames(text),
+      ...wordsOfFolders(text),
+    ];
+  };
+  const reader = (isCode: boolean): ((node: Node) => Words) =>
+    oncePerObject((node: Node) => {
+      const texts = stringsIn([node], true);
+      const words = texts.flatMap((text) =>
+        withSharedHosts(ofText(text, isCode, node.source.path)),
+      );
+      // With this name in `vars` or as `loop_var`, `hostvars[inventory_hostname]` may be any host.
+      const setsHost = !isCode && node.kind === 'map' && texts.includes('inventory_hostname');
+      return [...new Set(setsHost ? [...words, ...anyOfOtherHosts] : words)];
+    });
+  const [ofValue, ofCode] = [reader(false), reader(true)];
+  return {
+    ofTemplate,
+    ofValue: (node, isCode) => (isCode ? ofCode : ofValue)(node),
+    listIncluded: (path) => (files.readIf(path, hasInclude) ? listPaths(ofTemplate(path)) : []),
+  };
+});
+
+/** The words of a template file and of those that it names. */
+function readTemplate(
+  { files }: Project,
+  listNamed: FileSearch,
+  start: string,
+  isCode: boolean,
+): Words {
+  const [paths, words] = [new Set([start]), new Set<string>()];
+  // Iterating over a set includes the items that are added meanwhile.
+  for (const path of paths) {
+    words.add(wordOfPath(files.system.realPath(path)));
+    const text = files.readIf(path, (content) => !isVaultText(content))?.text;
+    const code =
+      text !== undefined && !isCode && !text.startsWith('#jinja2:') ? codeIn(text) : text;
+    for (const word of code === undefined
+      ? unreadCode
+      : wordsOfCode(
+          code,
+          wordsOfHostvars(code, text ?? '', isCode ? undefined : 'file'),
+          (name) => !files.isInstalled(path) && listNamed(basename(name), path).length > 0,
+        ))
+      words.add(word);
+    for (const other of code && readsFiles.test(code) ? listNamed(code, path) : [])
+      paths.add(other);
+  }
+  return withSharedHosts([...words]);
+}
+
+type FileSearch = (text: string, from: string) => readonly string[];
+
+/**
+ * Returns a function that gives the files whose names are in a text of the file `from`. If the role of that file
+ * has one, the files of other roles are not meant, unless the text has a way there.
+ */
+function createFileSearch({ files, root }: Project): FileSearch {
+  const roleOf = (path: string): string => classifyPath({ files, root }, path).role ?? '';
+  const byName = once(() =>
+    groupedBy(walkProject(files.all, root).files, (path) => basename(path)),
+  );
+  const byRole = oncePerObject((paths: readonly string[]) => groupedBy(paths, roleOf));
+  return (text, from) =>
+    // The words that may name a file, such as `app@.service` in `units/app@.service`.
+    [...new Set(text.match(/[\w.@+-]+/g))].flatMap((word) => {
+      const all = (word.includes('.') ? byName().get(word) : undefined) ?? [];
+      const own =
+        all.length < 2 || roleOf(from) === '' || leavesRole.test(text)
+          ? undefined
+          : byRole(all).get(roleOf(from));
+      return own ? [...own, ...(byRole(all).get('') ?? [])] : all;
+    });
+}
+
+/** Drops the text around the tags of a template: `port={{ port }};` gives `{{ port }`. */
+function codeIn(text: string): string {
+  const start = text.search(/\{[{%]/);
+  const parts = start < 0 ? [] : text.slice(start).split(/(?=\{[{%])/);
+  return parts
+    .map(
+      (part) => part.slice(0, Math.max(part.lastIndexOf('}}'), part.lastIndexOf('%}')) + 1) || part,
+    )
+    .join('\n');
+}
+
+/** How a string in YAML is parsed. Undefined for a condition that has `hostvars` beside a template, since both are code. */
+function formOf(text: string, isCode: boolean): TemplateForm | undefined {
+  if (!isCode) return 'value';
+  if (!isTemplated(text)) return 'expression';
+  return codeIn(text).split('hostvars').length === text.split('hostvars').length
+    ? 'value'
+    : undefined;
+}
+
+/** A path that may lead to another role, such as `../common/a.j2` or `roles/db/a.j2`, but not `../templates/a.j2`. */
+const leavesRole = /\.\.\/(?!templates\b|files\b)|\broles\//;
+
+/** One path, such as `../roles/{{ name }}/templates/site.j2`. It can only mean the files of that name. */
+const endsWithTemplate = /^(?:[^\s{]|\{\{[^{}]*\}\})*\/[\w.-]+\.j2$/;
+
+/** A computed name of a file, such as `site-{{ stage }}.conf` or `{{ role_path }}/motd`. */
+const computedName =
+  /(?:^|\s)[\w.-]*\{\{[^{}]*\}\}[\w./-]*\.[a-z]|role_path|playbook_dir|inventory_dir/;
+
+function wordsOfComputedNames(text: string): Words {
+  const list = (distance: Distance, sign: RegExp): Words =>
+    (sign.test(text) ? splitPaths(text) : []).flatMap((path) =>
+      sign.test(path) ? wordOfComputed(distance, path) : [],
+    );
+  const far = list('far', leavesRole);
+  return [
+    ...list('near', computedName),
+    ...(far.length > 0 && endsWithTemplate.test(text) ? [] : far),
+  ];
+}
+
+/** Code that may read a file, such as `lookup('file', path)` or `{% include name %}`. */
+const readsFiles = /\b(?:lookup|query|q|include|import|from|extends)\b/;
+
+/**
+ * `lookup('file', 'motd.txt')` captures the plugin and its term, `query('file', path)` only the plugin, and `q(plugin)`
+ * neither.
+ */
+const lookup =
+  /\b(?:lookup|query|q)\s*\(\s*(?:["']([\w.]+)["']\s*,\s*(?:["']([^"'{\n]{1,200})["']\s*[,)])?)?/g;
+
+/**
+ * `{% include 'head.j2' %}` or `{% from 'macros.j2' import row %}`, which capture the file, or `{% include name %}`,
+ * which does not.
+ */
+const include =
+  /\{%[-+]?\s*(?:include|import|from|extends)\b\s*(?:["']([^"'\n]{1,200})["']\s*(?:-?%|as\b|import\b|ignore\b|with))?/g;
+
+function hasInclude(text: string): boolean {
+  return text.search(include) >= 0;
+}
+
+/** `isFound` says whether the words of a named file are added by the caller. */
+function wordsOfCode(code: string, ofHostvars: Words, isFound: (name: string) => boolean): Words {
+  const isFixed = (name: string | undefined): boolean => name !== undefined && isFound(name);
+  return [
+    // Each name that follows no dot: `db` and `int` in `db.port | int`.
+    ...[...new Set(code.match(/(?<![\w.])[A-Za-z_]\w*/g))].filter((name) => name !== 'hostvars'),
+    ...ofHostvars,
+    ...wordsOfGroups(code),
+    ...(readsFiles.test(code)
+      ? [...wordsOfFolders(code), ...(leavesRole.test(code) ? [anyFile] : [])]
+      : []),
+    // The map of all variables, as in `vars[name]`, but not `item.vars` or `'vars/main.yml'`.
+    ...(/(?<![\w.'"/])vars\b(?![/'"])/.test(code) ? [anyVariable] : []),
+    ...[...code.matchAll(lookup)].flatMap(({ 0: start, 1: plugin = '', 2: term, index }) => {
+      if (plugin.endsWith('vars') && term) return [];
+      const isComputedFile = /(?:^|\.)file$/.test(plugin) && term === undefined;
+      const path = isComputedFile ? readJoinedPath(code.slice(index + start.length)) : undefined;
+      return path ? wordOfComputed('near', path) : wordsOfLookup(plugin, isFixed(term));
+    }),
+    ...[...code.matchAll(include)].flatMap(([, name]) => (isFixed(name) ? [] : unknownTemplate)),
+  ];
+}
+
+/** The lookups that count as reading only their arguments, such as `env`, `random_choice` or `indexed_items`. */
+const ofNothing =
+  /^(?:env|url|dig|password|config|random_\w+|sequence|list|(?:indexed_)?items|dict|nested|cartesian|together|flattened|subelements)$/;
+
+/** `isFixed` says that it names one file of the project. A lookup that we do not know may read any variable. */
+export function wordsOfLookup(plugin: string, isFixed: boolean): Words {
+  const store = findSecretStore(plugin);
+  if (store) return [...store.variables, ...(store.readsFiles ? [nearFile] : [])];
+  // `ansible.builtin.file` becomes `file`.
+  const name = plugin.replace(/^.*\./, '');
+  if (name === 'inventory_hostnames') return [anyGroup];
+  if (name === 'template') return isFixed ? [] : unknownTemplate;
+  if (name === 'vars' || name === 'varnames') return [anyVariable];
+  // The lookups that may read a file of the project, such as `fileglob` or `pipe`.
+  if (/^(?:file\w*|first_found|ini|csvfile|unvault|pipe|lines)$/.test(name))
+    return isFixed ? [] : [nearFile];
+  // The lookups of these vendors take their options from arguments, files and the environment.
+  if (/^(?:kubernetes\.core|amazon\.aws|azure\.azcollection)\./.test(plugin)) return [nearFile];
+  // A computed name may be that of a lookup which we evaluate.
+  if (name === '') return unreadCode;
+  return ofNothing.test(name) ? [] : [anyByLookup, nearFile];
+}

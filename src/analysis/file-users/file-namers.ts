@@ -1,0 +1,312 @@
+/**
+ * Finds the files that name a path: as the `src` of a task, in a lookup, in the `include` of a template,
+ * or in the value of a variable. A templated name counts if it could name it.
+ */
+import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import type { Source } from '../../base/source/source.js';
+import type { Files } from '../../ansible/files/files.js';
+import {
+  inRole,
+  listNamesInTemplate,
+  listNamesInYaml,
+  searchedFolders,
+  type FileName,
+} from './file-names.js';
+import { fitsPattern, hasFixedText, wildcard } from '../jinja/name-pattern.js';
+import { maxLength, openProjectFiles } from '../playbooks/project-files.js';
+import { walkProject } from '../playbooks/project-walk.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
+import {
+  classifyPath,
+  liesIn,
+  findVarsParent,
+  type ProjectPlace,
+} from '../../ansible/files/path-kind.js';
+
+/** Where the relative names in a file start. */
+export interface Origins {
+  readonly role: string | undefined;
+  /** The roles that depend on that role or call it, also through others. */
+  readonly outerRoles: readonly string[];
+  /** The folders of playbooks and inventories. */
+  readonly folders: readonly string[];
+}
+
+export interface Namer extends Pick<FileName, 'range'> {
+  readonly file: string;
+  /** True if the name can lead to a file that is copied or rendered, whose layout matters too. */
+  readonly readsText: boolean;
+  /** True for a mere word that fits only a folder above the file, or fits through a template. */
+  readonly isVague: boolean;
+  /** True if the name ends in that of the file. */
+  readonly isByName: boolean;
+  /** True for a mere word in an unknown folder, such as `{{ output }}/compose.yaml`, which may mean any file of that name. */
+  readonly isNamesake: boolean;
+  /** True for the source of a task or lookup that has a computed part, such as `keys/{{ item }}.pub`. */
+  readonly isComputed: boolean;
+}
+
+type OriginFinder = (file: string) => Origins;
+
+export type NamerSearch = (path: string, originsOf: OriginFinder) => readonly Namer[];
+
+interface Written extends FileName {
+  readonly file: string;
+}
+
+/** Whether a file is one in which names are searched. */
+function mayNameFiles(place: ProjectPlace, path: string): boolean {
+  return (
+    /\.(?:ya?ml|j2|jinja2?)$/.test(path) ||
+    liesIn(place, path, 'templates', 'group_vars', 'host_vars')
+  );
+}
+
+/** The files of a project in which names are searched. */
+export function listReaders(all: Files, root: string): readonly string[] {
+  return all.keep(listReaders, root, () => {
+    const files = openProjectFiles(all, [root]);
+    const walk = walkProject(all, root);
+    const inVarsFolders = walk.varsParents
+      .flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
+      .flatMap((folder) => (files.admits(folder) ? files.listFiles(folder) : []));
+    return [...walk.files, ...inVarsFolders].filter(
+      (path) => mayNameFiles({ files: all, root }, path) && files.admits(path),
+    );
+  });
+}
+
+const includesTemplate = /\{%[-+]?\s*(?:include|import|from|extends)\b/;
+
+/** A template can have any name, and finds the files that it includes below its own folder. */
+export function listTemplatesAround(all: Files, root: string, folder: string): readonly string[] {
+  const listIn = (parent: string): readonly string[] =>
+    (all.system.listFolder(parent) ?? [])
+      .map((name) => join(parent, name))
+      .filter((path) => {
+        if (mayNameFiles({ files: all, root }, path) || all.system.realPath(path) !== path)
+          return false;
+        const source = all.system.kindOf(path) === 'file' ? all.read(path, maxLength) : undefined;
+        return source?.ok === true && includesTemplate.test(source.value.text);
+      });
+  return pathAndParents(folder)
+    .filter((parent) => isWithin(root, parent))
+    .flatMap((parent) => all.keep(listTemplatesAround, parent, () => listIn(parent)));
+}
+
+export function listNames(place: ProjectPlace, source: Source): readonly FileName[] {
+  const { path, text } = source;
+  const isTemplate =
+    /\.(?:j2|jinja2?)$/.test(path) ||
+    liesIn(place, path, 'templates') ||
+    (!/\.(?:ya?ml|json)$/.test(path) && includesTemplate.test(text));
+  return (isTemplate ? listNamesInTemplate : listNamesInYaml)(source);
+}
+
+interface NameIndex {
+  /** These two have the names by their last part. */
+  readonly literal: ReadonlyMap<string, readonly Written[]>;
+  readonly templated: ReadonlyMap<string, readonly Written[]>;
+  /** The names that start with `../`. */
+  readonly climbing: ReadonlySet<string>;
+}
+
+function indexNames(all: Files, root: string, readers: readonly string[]): NameIndex {
+  const [literal, templated] = [new Map<string, Written[]>(), new Map<string, Written[]>()];
+  const specific = new Map<string, boolean>();
+  const climbing = new Set<string>();
+  for (const file of readers) {
+    const source = all.read(file, maxLength);
+    if (!source.ok) continue;
+    // Most words recur in many files, and a large project has hundreds of thousands.
+    for (const { path, folders, range } of listNames({ files: all, root }, source.value)) {
+      if (path.startsWith('../')) climbing.add(path);
+      if (folders === undefined && !memo(specific, path, isSpecific)) continue;
+      const last = lastPartOf(path, folders);
+      const index = last.includes(wildcard) ? templated : literal;
+      memo(index, last, () => []).push({ path, folders, range, file });
+    }
+  }
+  return { literal, templated, climbing };
+}
+
+/** `root` is the folder of the project. */
+export function indexNamers(all: Files, root: string, readers: readonly string[]): NamerSearch {
+  const { literal, templated, climbing } = indexNames(all, root, readers);
+  const candidates = new Map<string, readonly Written[]>();
+  const listCandidates = (name: string): readonly Written[] => [
+    ...(literal.get(name) ?? []),
+    ...[...templated].flatMap(([last, own]) =>
+      fitsPattern(last.split(wildcard), name) ? own : [],
+    ),
+  ];
+  const isWord = (place: string): boolean =>
+    literal.get(basename(place))?.some(({ folders }) => folders === undefined) === true;
+  // `{{ folder }}/{{ file }}` can be a path whose folder and file are both the values of variables.
+  const isPutTogether = ({ path, folders }: Written, place: string): boolean =>
+    folders !== undefined &&
+    path === `${wildcard}/${wildcard}` &&
+    dirname(place) !== root &&
+    !classifyPath({ files: all, root }, place).isInRoles &&
+    findVarsParent({ files: all, root }, place) === undefined &&
+    [place, dirname(place)].every(isWord);
+  const compiled = oncePerObject((originsOf: OriginFinder) =>
+    oncePerObject((name: Written) => {
+      const origins = originsOf(name.file);
+      const folder = findCopiedFolder(all, name, origins);
+      return folder === undefined ? compile(name, root, origins) : [fitting(folder)];
+    }),
+  );
+  return (path, originsOf) => {
+    const testsOf = compiled(originsOf);
+    const ways = [...climbing].filter((word) => mayClimbTo(word, path));
+    const leadsOut = (name: Written): boolean =>
+      fillIn(name, ways).some((filled) =>
+        compile(filled, root, originsOf(name.file)).some((fits) => fits(path)),
+      );
+    const places = pathAndParents(path).filter((place) => place.startsWith(root + sep));
+    // `{{ folder }}/{{ name }}` renders no file of tasks, just because some value leads to the folder of its role.
+    const isFarFetched = (name: Written): boolean =>
+      basename(name.path) === wildcard &&
+      liesIn({ files: all, root }, path, 'tasks', 'handlers', 'meta') &&
+      ![name.path, ...ways].some((way) => /\/(?:tasks|handlers|meta)\b/.test(way)) &&
+      !testsOf(name).some((fits) => places.some(fits));
+    return places
+      .flatMap((place) =>
+        memo(candidates, basename(place), listCandidates).filter(
+          (name) =>
+            name.file !== path &&
+            (place === path || mayNameFolder(name)) &&
+            (testsOf(name).some((fits) => fits(place)) ||
+              (place === path && (isPutTogether(name, place) || leadsOut(name)))),
+        ),
+      )
+      .filter((name) => !(readsText(name) && isFarFetched(name)))
+      .map((name) => toNamer(name, path));
+  };
+}
+
+function readsText({ folders }: Written): boolean {
+  return folders?.includes('templates') === true && !folders.includes('vars');
+}
+
+function toNamer(written: Written, path: string): Namer {
+  const { file, range, folders, path: name } = written;
+  return {
+    file,
+    range,
+    isVague: folders === undefined && basename(name) !== basename(path),
+    isByName: basename(name) === basename(path),
+    isNamesake: folders === undefined && dirname(name) === wildcard,
+    isComputed: folders !== undefined && name.includes(wildcard),
+    readsText: readsText(written),
+  };
+}
+
+/** Whether a value such as `../other/ann` can take a computed name out of its folder, and to this path. */
+export function mayClimbTo(value: string, path: string): boolean {
+  const rest = /^(?:\.\.\/)+(\w.*)/.exec(value)?.[1];
+  return rest !== undefined && path.includes(`/${rest}`);
+}
+
+/** Puts values such as `../other/ann` into each computed part of a source such as `keys/{{ item }}.pub`. */
+function fillIn(name: Written, values: readonly string[]): readonly Written[] {
+  const { path, folders } = name;
+  if (folders === undefined || values.length === 0) return [];
+  return [...path.matchAll(new RegExp(`(?<=/)${wildcard}`, 'g'))].flatMap(({ index }) =>
+    values.map((value) => ({
+      ...name,
+      path: path.slice(0, index) + value + path.slice(index + 1),
+    })),
+  );
+}
+
+/** The name of the file or folder that a path leads to. `src: ./` is the whole of `files/`. */
+function lastPartOf(path: string, folders: FileName['folders']): string {
+  const last = path.includes('/') ? basename(path) : path;
+  return last === '.' && folders?.includes('files') === true ? 'files' : last;
+}
+
+/** Whether a path has fixed text apart from its extension. */
+export function isSpecific(path: string): boolean {
+  return hasFixedText(path.replace(/(?:\.\w+)+$/, '').split(wildcard));
+}
+
+/** Words such as `docs` or `{{ home }}/scripts` mostly mean something else than a folder of the project. */
+export function mayNameFolder({ path, folders }: FileName): boolean {
+  return folders !== undefined || (path.includes('/') && !path.startsWith(wildcard));
+}
+
+type PathTest = (place: string) => boolean;
+
+function fitting(pattern: string): PathTest {
+  const parts = pattern.split(wildcard);
+  return (place) => fitsPattern(parts, place);
+}
+
+/**
+ * The folder in `files/` that a source such as `scripts/` names. Ansible looks there first, so it means no other folder
+ * of that name.
+ */
+function findCopiedFolder(
+  { system }: Files,
+  { path, folders, file }: Written,
+  { role }: Origins,
+): string | undefined {
+  if (folders?.includes('files') !== true || !/^\w[\w./-]*$/.test(path)) return undefined;
+  const folder = resolve(role ?? dirname(file), 'files', path);
+  return system.kindOf(folder) === 'folder' ? folder : undefined;
+}
+
+/** The paths to which a name can lead. */
+function compile(name: Written, root: string, origins: Origins): readonly PathTest[] {
+  const { file, folders = searchedFolders } = name;
+  const path = name.path.replace(/(?<=.)\/$/, '');
+  if (isAbsolute(path)) return [(place) => path === place || endsAlike(path, root, place)];
+  if (path.startsWith(inRole)) return [fitting(join(origins.role ?? dirname(file), path.slice(1)))];
+  const isOpen = path.startsWith(wildcard) && !isSpecific(path);
+  if (path.startsWith(`${wildcard}/`) && !isOpen) return [belowAnyFolder(path)];
+  const parents = [...new Set([origins.role ?? [], origins.folders, dirname(file)].flat())];
+  const inSubfolders = parents.flatMap((parent) =>
+    folders.map((folder) => fitting(resolve(parent, folder, isOpen ? basename(path) : path))),
+  );
+  // Beside a playbook, `{{ name }}` would be every file and folder of the project.
+  if (!hasFixedText(path.split(wildcard))) return inSubfolders;
+  const staysFlat = path.replace(/^(?:\.\.?\/)+/, '').startsWith(wildcard);
+  const beside = parents.map((parent): PathTest => {
+    const pattern = resolve(parent, path);
+    const [fits, depth] = [fitting(pattern), pattern.split(sep).length];
+    return (place) => fits(place) && (!staysFlat || place.split(sep).length === depth);
+  });
+  const inOuterRoles = origins.outerRoles.map((role) => inOuterRole(name, root, role));
+  return [...inSubfolders, ...beside, ...inOuterRoles];
+}
+
+/** Folders such as `templates` are left out: they count for the plays of their own role, which are fewer. */
+function inOuterRole(name: Written, root: string, role: string): PathTest {
+  const tests = compile(name, root, { role, outerRoles: [], folders: [] });
+  const isInPart = (place: string): boolean =>
+    partOfRole.test(relativePath(role, place).split('/')[0] ?? '');
+  return (place) => tests.some((fits) => fits(place)) && !isInPart(place);
+}
+
+const partOfRole = /^(?:files|templates|vars|defaults|tasks|handlers)$/;
+
+/** The project may be at another place where it runs. */
+function endsAlike(path: string, root: string, place: string): boolean {
+  const depth = place.slice(root.length + 1).split(sep).length;
+  const tail = path.split('/').slice(-depth);
+  return depth > 1 && isSpecific(tail[0] ?? '') && fitting(join(root, ...tail))(place);
+}
+
+/** `{{ settings }}/nginx/{{ name }}` does not mean the role `nginx`, but `{{ roles }}/nginx/files` does. */
+function belowAnyFolder(path: string): PathTest {
+  const [, first = '', second = ''] = path.replaceAll('../', '').split('/');
+  const fits = fitting(path.replaceAll('../', '').replaceAll('/', sep));
+  if (partOfRole.test(second)) return fits;
+  return (place) =>
+    fits(place.replace(`${sep}roles${sep}${first}`, `${sep}roles${sep}${wildcard}`));
+}

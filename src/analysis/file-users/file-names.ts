@@ -1,0 +1,198 @@
+/**
+ * The words of a file that can be the name of another file. They are found in its text, so they are
+ * known for a file with errors too. It may find too many, but never too few.
+ */
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { wildcard } from '../jinja/name-pattern.js';
+
+export interface FileName {
+  /** A path with wildcards. `inRole` stands for `role_path`, and a dot for the other known folders. */
+  readonly path: string;
+  /** The subfolders in which Ansible looks. Undefined for a mere word, which a variable may pass on. */
+  readonly folders: readonly string[] | undefined;
+  /** The item of the file's list that has it, such as a play. */
+  readonly range?: Pick<Span, 'start' | 'end'> | undefined;
+}
+
+export const inRole = '\x01';
+
+const content = ['files', 'templates'];
+export const searchedFolders: readonly string[] = [...content, 'vars', 'tasks'];
+
+/** The keys whose value is the name of a file, without the name of their collection. */
+const foldersByKey: ReadonlyMap<string, readonly string[]> = new Map([
+  ...'src script template with_file with_fileglob with_filetree with_template with_ini with_csvfile'
+    .split(' ')
+    .map((key) => [key, content] as const),
+  ...['include', 'include_tasks', 'import_tasks'].map((key) => [key, ['tasks']] as const),
+  ['include_vars', ['vars']],
+  ['load_vars', ['vars']],
+  ['vars_files', ['vars']],
+  ['import_playbook', []],
+  ['with_first_found', searchedFolders],
+]);
+
+export const listNamesInYaml = oncePerObject(({ text }: Source): readonly FileName[] => {
+  let end = 0;
+  return text.split(/^(?=-\s)/m).flatMap((part) => {
+    const range = { start: end, end: (end += part.length) };
+    const names = listInYaml(part.replaceAll(/^[ \t]*#.*/gm, ''));
+    // An alias can repeat the text in another item.
+    return /\s&[\w-]/.test(part)
+      ? names
+      : names.map(({ path, folders }) => ({ path, folders, range }));
+  });
+});
+
+function listInYaml(code: string): readonly FileName[] {
+  const names = [...listInLookups(code)];
+  const words = new Set<string>();
+  const hasOnlyWrittenLoops =
+    /\b(?:loop|with_\w+):/.test(code) &&
+    !/\b(?:loop|with_\w+):\s*(?:- *)?["'>|+-]*\s*\{\{/.test(code);
+  const masked = code.replaceAll(expression, (whole) => {
+    for (const [, word = ''] of whole.matchAll(/["']([\w@+-]*[./][\w@+./-]+)["']/g))
+      words.add(word);
+    return /^\{\{ *item[\w.]* *\}\}$/.test(whole) && hasOnlyWrittenLoops ? item : mask(whole);
+  });
+  let block: { readonly column: number; readonly folders: readonly string[] } | undefined;
+  const operand = /\b(?:include_|import_|load_vars)/.test(code) ? ['vars', 'tasks'] : undefined;
+  // In `"a\n{{ b }}"`, no name starts with the `n`.
+  const lines = masked.replaceAll(/\\[nrt]/g, '  ').split(/[\r\n]/);
+  for (const line of lines) {
+    const column = line.search(/[^\s-]/);
+    if (column < 0) continue;
+    if (block !== undefined && column <= block.column) block = undefined;
+    let [key, folders] = ['', block?.folders];
+    // `matchAll` would copy the pattern for each line.
+    for (let match; (match = wordOrKey.exec(line)) !== null;) {
+      const { 1: word = '', 2: sign, index } = match;
+      if (sign !== undefined) {
+        key = word.slice(word.lastIndexOf('.') + 1);
+        folders = findFolders(key, operand) ?? block?.folders;
+        if (folders && opensBlock(key, line.slice(index + word.length, index + maxLine)))
+          block ??= { column: index, folders };
+      } else if (word === item) continue;
+      else if (folders !== undefined) names.push({ path: toPath(word), folders });
+      else if (mayBeLocal(key, word, line)) words.add(toPath(word) + (isFolderKey(key) ? '/' : ''));
+    }
+  }
+  const phrases = lines.flatMap(listPhrases);
+  return [...names, ...[...words, ...phrases].map((path) => ({ path, folders: undefined }))];
+}
+
+/** The other words of a template are text for the host. */
+export const listNamesInTemplate = oncePerObject(({ text }: Source): readonly FileName[] => [
+  ...listInLookups(text),
+  ...[...text.matchAll(/\{%[-+]?\s*(?:include|import|from|extends)\b([^%]{1,400})/g)].flatMap(
+    ([, code = '']) =>
+      listArguments(code.replace(/\s(?:as|import|ignore|with|without)\s[^]*/, '')).map((path) => ({
+        path,
+        folders: ['templates'],
+      })),
+  ),
+]);
+
+const expression = /\{\{[^]{0,1000}?\}\}|\{%[^]{0,1000}?%\}/g;
+/** Stands for the item of a loop whose items are written down, and are therefore words of the file. */
+const item = '\x02';
+const anyWildcard = new RegExp(`[*?${item}]`, 'g');
+const wordOrKey = new RegExp(
+  String.raw`([\p{L}\w@+./*?${wildcard}${inRole}${item}-]+)(["']? *:(?=\s|$)|=)?`,
+  'gu',
+);
+
+/** Keeps the work on a long line linear. */
+const maxLine = 500;
+
+const scalar = /"([^"]+)"|'([^']+)'|(?<=: |- |\[|, )(?!\S+:\s)([^\s"'{[&!][^,"'\]}#:]*)/g;
+
+/** The values with a space or a parenthesis that look like the name of a file, as in `src: my file.conf`. */
+function listPhrases(line: string): readonly string[] {
+  if (line.length > maxLine || !/\.\w|src/.test(line)) return [];
+  return [...line.matchAll(scalar)].flatMap(({ 1: double, 2: single, 3: plain = '', index }) => {
+    const text = double ?? single ?? plain.trim();
+    const isName = /\.\w{1,10}$/.test(text) || /\bsrc[:=] *$/.test(line.slice(0, index));
+    return isName && /[ (),&']/.test(text) && !text.includes('=') ? toPath(text) : [];
+  });
+}
+
+function findFolders(key: string, ofOperand: FileName['folders']): FileName['folders'] {
+  return key === 'file' || key === 'dir' ? ofOperand : foldersByKey.get(key);
+}
+
+function mask(code: string): string {
+  if (/^[{ ]*role_path[ }]*$/.test(code)) return inRole;
+  return /^[{ ]*(?:playbook|inventory)_dir[ }]*$/.test(code) ? '.' : wildcard;
+}
+
+function toPath(word: string): string {
+  return word.replace(anyWildcard, wildcard);
+}
+
+/** The arguments of a module are not all names, but the items of a loop and a folded text are. */
+function opensBlock(key: string, rest: string): boolean {
+  return /^(?:with_|vars_files$|src$)/.test(key)
+    ? /: *(?:[>|].?)?\s*$/.test(rest)
+    : /: *[>|]/.test(rest);
+}
+
+/** Descriptions, conditions and the paths on a host name no file of the project. */
+function mayBeLocal(key: string, word: string, line: string): boolean {
+  if (/^(?:dest|creates|removes|hosts|tags|when|notify|listen|register|role)$/.test(key))
+    return false;
+  if (key === 'path') return !word.startsWith(wildcard);
+  return (
+    line.length > maxLine ||
+    !/^(?:name|\w*msg|description)$/.test(key) ||
+    /: *\S+\s*(?:$|[,}])|=/.test(line)
+  );
+}
+
+function isFolderKey(key: string): boolean {
+  return /(?:dir|directory|folder|path|root|src|source)s?$/.test(key);
+}
+
+const lookup = /\b(?:lookup|query|q) *\(\s*["'](?:\w+\.\w+\.)?(\w+)["']\s*,/g;
+const readsFiles =
+  /^(?:file|fileglob|filetree|template|first_found|ini|csvfile|unvault|password|sops)$/;
+
+function listInLookups(text: string): readonly FileName[] {
+  return [...text.matchAll(lookup)].flatMap(({ 0: start, 1: plugin = '', index }) => {
+    const code = text.slice(index + start.length, index + start.length + 1000);
+    const readsContent = plugin === 'first_found' ? searchedFolders : content;
+    const folders = readsFiles.test(plugin) ? readsContent : undefined;
+    return listArguments(code)
+      .flatMap((path) => [path, ...path.split(/[\s=]+/)])
+      .map((path) => ({ path, folders }));
+  });
+}
+
+function unquote(literal: string): string {
+  return toPath(
+    literal
+      .slice(1, -1)
+      .replaceAll(expression, mask)
+      .replaceAll(/%[sd]|\{\d*\}/g, '*'),
+  );
+}
+
+/** The expressions up to the closing parenthesis: `playbook_dir ~ '/a/' ~ name` is `./a/*`. */
+function listArguments(code: string): readonly string[] {
+  const [paths, inner]: [string[], string[]] = [[''], []];
+  let [depth, isFilter] = [0, false];
+  for (const [token] of code.matchAll(/'[^']*'|"[^"]*"|\w+ *=(?!=)|[\w.]+|[(),:|~+]/g)) {
+    if (token === '(') depth++;
+    else if (token === ')' && depth-- === 0) break;
+    const isText = /^["']/.test(token);
+    const text = isText ? unquote(token) : mask(token);
+    if (depth > 0 || token === ')') {
+      if (isText) inner.push(text);
+      if (token === '(' && !isFilter) paths.push(`${paths.pop() ?? ''}${wildcard}`);
+    } else if (/^(?:[,:]|if|else|\w+ *=)$/.test(token)) paths.push('');
+    else if (isText || (/^\w/.test(token) && !isFilter)) paths.push(`${paths.pop() ?? ''}${text}`);
+    if (depth === 0) isFilter = token === '|' || (isFilter && /^\w/.test(token));
+  }
+  return [...paths, ...inner].filter((path) => path !== '');
+}

@@ -1,0 +1,277 @@
+/** The files and folders that Ansible loads for the plays of a project, and for whom. */
+import { basename, dirname, join } from 'node:path';
+import { pushAll } from '../../base/data/arrays.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { VarsKind } from '../../inventory/resolve/layer.js';
+import { listCollections } from '../playbooks/collections.js';
+import { listNamedFiles } from '../playbooks/loaded-files.js';
+import { hasRoleFiles, listRoleFolders } from '../playbooks/locations.js';
+import type { Play, PlaybookFolder, Project, RoleUse } from '../playbooks/model.js';
+import { fitsPattern, toPattern, wildcard } from '../jinja/name-pattern.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { walkProject } from '../playbooks/project-walk.js';
+import { listRequirements, readRequired } from '../playbooks/requirements.js';
+import { listNamesakes } from '../playbooks/tracked-roles.js';
+import { contentsOf, linksOf } from '../playbooks/scopes.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import type { Namer } from './file-namers.js';
+
+/** A play, the hosts that have the variables of a group or host, or all hosts. */
+export type FileUser = Play | { readonly kind: VarsKind; readonly owner: string } | 'all';
+
+export interface FileUse {
+  readonly users: readonly FileUser[];
+  /** What it is to Ansible. The layout of `content` matters too, such as that of a template. */
+  readonly kind: 'playbook' | 'tasks' | 'variables' | 'settings' | 'content';
+  /** The folder of the role that has it. */
+  readonly role: string | undefined;
+  /** Set if only computed names lead to it, so that its users may all pick other files. */
+  readonly computedNamers?: readonly Namer[] | undefined;
+}
+
+type Place = Omit<FileUse, 'users'> & { readonly users: Set<FileUser> };
+
+/** `path` is a real path. The files that tasks, templates and variables name are not found here. */
+export function findDirectUse(project: Project, path: string): FileUse | undefined {
+  const { files } = project;
+  const { places } = listPlaces(project);
+  const around = pathAndParents(path).flatMap((place) => [
+    ...(places.get(place) ?? []),
+    ...listOpenUses(project, place),
+  ]);
+  // A link or submodule stands for all that is in it.
+  const inside =
+    files.system.kindOf(path) === 'folder'
+      ? [...places].flatMap(([place, own]) => (isWithin(path, place) ? own : []))
+      : [];
+  const all = [...around, ...inside];
+  const users = [...new Set(all.flatMap((place) => [...place.users]))];
+  const owner = findOwner(project, path);
+  if (owner !== undefined) return { users: [owner, ...users], kind: 'variables', role: undefined };
+  const [first] = all;
+  if (first === undefined) return isUnreadPlaybook(project, path) ? unreadPlaybook : undefined;
+  // A name such as `{{ os }}-{{ release }}.yml` fits `galaxy-requirements.yml`, but does not mean it.
+  if (around.some(({ kind }) => kind === 'settings') && readRequired(files, path).size > 0)
+    return { users, kind: 'settings', role: undefined };
+  const isContent = inside.length > 0 || all.some(({ kind }) => kind === 'content');
+  const role = all.find((place) => place.role !== undefined)?.role;
+  return { users, kind: isContent ? 'content' : first.kind, role };
+}
+
+/** If `part` is a folder such as `tasks`, the plays whose unknown roles may be the folder around it. */
+function listOpenUses(project: Project, part: string): readonly Place[] {
+  const { openRoles } = listPlaces(project);
+  const [kind, role] = [findKindOfPart(basename(part)), dirname(part)];
+  if (kind === undefined || openRoles.size === 0) return [];
+  const isRole = hasRoleFiles(project.files.system, role);
+  const plays = pathAndParents(dirname(role)).flatMap((parent) =>
+    (openRoles.get(parent) ?? []).flatMap(({ play, isHome }) =>
+      (parent === dirname(role) ? isHome || isRole : isHome && isRole) ? play : [],
+    ),
+  );
+  const users = new Set(plays.filter((play) => mayUseRole(project, play, basename(role))));
+  return users.size === 0 ? [] : [{ users, kind, role }];
+}
+
+/** A home has nothing but roles, also in its subfolders. */
+function listRoleParents(
+  { files: { system } }: Project,
+  folder: PlaybookFolder,
+): readonly (readonly [path: string, isHome: boolean])[] {
+  const ofCollections = listCollections(system, folder).map(({ path }) => join(path, 'roles'));
+  return [
+    ...[...listRoleFolders(system, folder), ...ofCollections].map((path) => [path, true] as const),
+    ...[folder.path, folder.config.start].map((path) => [path, false] as const),
+  ];
+}
+
+/** The playbooks, and the files of tasks and variables. In a role, other files than YAML and JSON are left out. */
+export function listLoadedPaths(project: Project): readonly string[] {
+  const { files } = project;
+  return [...listPlaces(project).places].flatMap(([path, own]) => {
+    if (own.every(({ kind }) => kind === 'content' || kind === 'settings')) return [];
+    if (files.system.kindOf(path) !== 'folder') return path;
+    return files.listFiles(path).filter((file) => variablesName.test(basename(file)));
+  });
+}
+
+const variablesName = /^[^.]+$|\.(?:ya?ml|json)$/;
+
+const unreadPlaybook: FileUse = { users: ['all'], kind: 'playbook', role: undefined };
+
+/** Also one whose imports all lead nowhere. */
+function isUnreadPlaybook({ gaps, files }: Project, path: string): boolean {
+  return gaps.some(({ span: { source } }) => files.system.realPath(source.path) === path);
+}
+
+function findOwner(
+  { plays, inventoryFolders, files, root }: Project,
+  path: string,
+): FileUser | undefined {
+  const { kind, home: parent = '', inner } = classifyPath({ files, root }, path);
+  const [entry = ''] = inner.split(/[/\\]/);
+  const isRead =
+    (kind === 'group_vars' || kind === 'host_vars') &&
+    (basename(path) === entry || variablesName.test(basename(path))) &&
+    (inventoryFolders.some((folder) => files.system.realPath(folder) === parent) ||
+      plays.some(({ folder }) => folder.path === parent));
+  return isRead ? { kind, owner: entry.replace(/\.(?:ya?ml|json)$/, '') } : undefined;
+}
+
+const pluginFolder = /^(?:library|module_utils|plugins|\w+_plugins)$/;
+
+function findKindOfPart(name: string): FileUse['kind'] | undefined {
+  if (/^(?:tasks|handlers|meta)$/.test(name)) return 'tasks';
+  if (/^(?:defaults|vars)$/.test(name)) return 'variables';
+  return /^(?:templates|files)$/.test(name) || pluginFolder.test(name) ? 'content' : undefined;
+}
+
+/** What Ansible loads for the plays, by real path, and the folders of which they may use any role. */
+const listPlaces = oncePerObject((project: Project) => {
+  const { files } = project;
+  const places = new Map<string, Place[]>();
+  const openRoles = new Map<string, { readonly play: Play; readonly isHome: boolean }[]>();
+  const add: Add = (path, kind, users, role) => {
+    const own = memo(places, files.system.realPath(path), () => []);
+    const place = own.find((other) => other.kind === kind) ?? { users: new Set(), kind, role };
+    if (!own.includes(place)) own.push(place);
+    for (const user of users) place.users.add(user);
+  };
+  const playsOfRoles = new Map<string, Set<Play>>();
+  for (const { path, plays } of project.playbooks) add(path, 'playbook', plays);
+  for (const play of project.plays) {
+    for (const { source } of play.service ? [] : [play.node, ...play.importVars])
+      add(source.path, 'playbook', [play]);
+    const { scopes, gaps } = contentsOf(project, play);
+    for (const { use, taskFiles } of scopes) {
+      for (const path of taskFiles) add(path, 'tasks', [play]);
+      if (use !== undefined) memo(playsOfRoles, use.role.path, () => new Set()).add(play);
+    }
+    for (const path of followNamesakes(project, play))
+      memo(playsOfRoles, path, () => new Set()).add(play);
+    if (gaps.some(hidesRoles))
+      for (const [parent, isHome] of listRoleParents(project, play.folder))
+        memo(openRoles, files.system.realPath(parent), () => []).push({ play, isHome });
+    for (const { name } of gaps.filter(({ kind }) => kind === 'missing-role'))
+      for (const parent of listRoleFolders(files.system, play.folder))
+        add(join(parent, name), 'content', [play], join(parent, name));
+  }
+  for (const [role, plays] of playsOfRoles)
+    for (const name of files.listNames(role)) {
+      const kind = findKindOfPart(name);
+      // The plugins of a role stay loaded for the rest of a run.
+      const users = pluginFolder.test(name) ? listFellows(project, plays) : plays;
+      if (kind !== undefined) add(join(role, name), kind, users, role);
+    }
+  for (const { paths, plays } of listNamedFiles(project))
+    for (const path of paths) add(path, 'variables', plays);
+  addSurroundings(project, add);
+  return { places, openRoles };
+});
+
+/** The machine that deploys may find a missing role in any folder of that name. Returns these, and the roles that they use. */
+function followNamesakes(project: Project, play: Play): ReadonlySet<string> {
+  const toUses = (gap: Gap): readonly RoleUse[] =>
+    listNamesakes(project.files, gap, play.folder).map((role) => ({
+      role,
+      how: 'roles',
+      node: play.node,
+      params: undefined,
+      vars: [],
+      args: undefined,
+    }));
+  const paths = new Set<string>();
+  const uses = contentsOf(project, play).gaps.flatMap(toUses);
+  for (const use of uses) {
+    if (paths.has(use.role.path)) continue;
+    paths.add(use.role.path);
+    const { entries, calls, gaps } = linksOf(project, play, use);
+    pushAll(uses, [...entries, ...calls.map((call) => call.use), ...gaps.flatMap(toUses)]);
+  }
+  return paths;
+}
+
+type Add = (path: string, kind: Place['kind'], users: Iterable<FileUser>, role?: string) => void;
+
+/** The settings and plugins with which Ansible runs. */
+function addSurroundings(project: Project, add: Add): void {
+  for (const folder of new Set(project.plays.map((play) => play.folder))) {
+    const plays = listFellows(
+      project,
+      new Set(project.plays.filter((play) => play.folder === folder)),
+    );
+    for (const path of listPluginFolders(project, folder)) add(path, 'content', plays);
+    for (const path of listRequirements(project.files, folder)) add(path, 'settings', plays);
+    if (folder.config.file) add(folder.config.file.path, 'settings', plays);
+  }
+  // A playbook that only imports others has plugins too.
+  for (const { path, plays } of project.playbooks)
+    for (const plugins of listPluginsBeside(project, dirname(path))) add(plugins, 'content', plays);
+  for (const folder of project.inventoryFolders.map(project.openFolder)) {
+    for (const path of listPluginFolders(project, folder))
+      if (/(?:vars|inventory)(?:_plugins)?$/.test(path)) add(path, 'content', ['all']);
+    if (folder.config.file) add(folder.config.file.path, 'settings', ['all']);
+  }
+}
+
+function mayUseRole(project: Project, play: Play, role: string): boolean {
+  return contentsOf(project, play)
+    .gaps.filter(hidesRoles)
+    .some(({ kind, name }) => {
+      // A dot may end the name of a collection, or be part of that of the role.
+      const last = toPattern(name).join(wildcard).replace(/^.*\//s, '');
+      const names = [last, last.replace(/^.*\./s, '')];
+      return kind !== 'templated' || names.some((own) => fitsPattern(own.split(wildcard), role));
+    });
+}
+
+function hidesRoles({ kind, isRole }: Gap): boolean {
+  return kind === 'limit' || kind === 'encrypted' || (kind === 'templated' && isRole === true);
+}
+
+/** The plays, and those that run in a playbook with one of them. */
+function listFellows({ playbooks }: Project, plays: ReadonlySet<Play>): readonly Play[] {
+  const together = playbooks.filter((playbook) => playbook.plays.some((play) => plays.has(play)));
+  return [...new Set([...plays, ...together.flatMap((playbook) => playbook.plays)])];
+}
+
+const pluginSettings = [
+  'library',
+  'module_utils',
+  ...'action become cache callback cliconf connection filter httpapi inventory lookup netconf shell strategy terminal test vars'
+    .split(' ')
+    .map((kind) => `${kind}_plugins`),
+];
+
+function listPluginsBeside({ files }: Project, folder: string): readonly string[] {
+  return files
+    .listNames(folder)
+    .flatMap((name) => (pluginSettings.includes(name) ? join(folder, name) : []));
+}
+
+/** Those beside the playbook, of the settings, and of the collections in the project. */
+function listPluginFolders(project: Project, folder: PlaybookFolder): readonly string[] {
+  const { files, root } = project;
+  const { path, config } = folder;
+  const configured = pluginSettings.flatMap(
+    (name) => config.get({ type: 'pathspec', env: [], ini: [`defaults.${name}`] })?.value ?? [],
+  );
+  const inSearchPath = listCollections(files.system, folder).map((collection) => collection.path);
+  const ofCollections = files.all.keep(listPluginFolders, root, () =>
+    walkProject(files.all, root).files.flatMap((file) => {
+      const [installed] =
+        /^.*[/\\]ansible_collections(?:[/\\][^/\\]+){2}(?=[/\\])/.exec(file) ?? [];
+      return installed ?? (basename(file) === 'galaxy.yml' ? dirname(file) : []);
+    }),
+  );
+  return [
+    ...configured,
+    ...listPluginsBeside(project, path),
+    ...[...new Set([...ofCollections, ...inSearchPath])].flatMap((home) => [
+      join(home, 'plugins'),
+      join(home, 'meta', 'runtime.yml'),
+    ]),
+  ];
+}

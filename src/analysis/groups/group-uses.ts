@@ -1,0 +1,148 @@
+/** Who names a group, in the inventory and in the whole project, whether or not a play reaches the place. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { positionAt } from '../../base/source/position.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { indexTagsByGroup, listNamesOfGroup } from '../../inventory/model/tag-groups.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { findKind, looksLikePlaybook } from '../../ansible/files/file-kind.js';
+import { isTemplateFile } from '../../ansible/files/path-kind.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { listGroupReads, type Expression } from '../playbooks/computed-groups.js';
+import { mapsOf } from '../playbooks/fields.js';
+import type { Project } from '../playbooks/model.js';
+import { fitsPattern } from '../jinja/name-pattern.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { listCreatedNames, mayCreate } from '../playbooks/run-time.js';
+import { readTasks, taskSections } from '../playbooks/tasks.js';
+import { indexNames } from '../search/name-index.js';
+import { findReads } from '../names/reads.js';
+import { findUses } from '../search/uses.js';
+import { listInInventory, listVarsFiles } from './in-inventory.js';
+import type { GroupUse, GroupUseKind } from './model.js';
+import { openTracer, type Tracer } from './trace-name.js';
+import { isLoopKey, listStepsTo, openValueFinder } from './variable-values.js';
+
+/** What could not be read, and may name any group. Once this is asked, the project knows its encrypted files. */
+export function listGroupGaps(project: Project, { sourceFiles }: OpenInventory): readonly Gap[] {
+  return findUses(project, 'groups', sourceFiles).gaps;
+}
+
+/** The inventory need not have the group. A line is listed once for each kind. */
+export function findGroupUses(
+  project: Project,
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  group: string,
+): readonly GroupUse[] {
+  const groupNames = listNamesOfGroup(group, resolved.inventory);
+  const tag = indexTagsByGroup(resolved.inventory).get(group)?.name ?? group;
+  const names = [...new Set([...groupNames, tag])];
+  const trace = openTracer(names, openValueFinder(project, inventory));
+  return distinct(project, [
+    ...listInInventory(inventory, resolved, names),
+    ...listVarsFiles(project, inventory, groupNames),
+    ...listInPlays(project).flatMap(({ kind, name }) => follow(trace, kind, name, name)),
+    ...listInCode(project, inventory.sourceFiles, names, trace),
+  ]);
+}
+
+/** The uses that one name gives: its own place, and the variables that hold the name of the group for it. */
+function follow(
+  trace: Tracer,
+  kind: GroupUseKind,
+  name: Expression | Node,
+  span: Span,
+): readonly GroupUse[] {
+  return trace(name).flatMap((finding): readonly GroupUse[] => {
+    if (finding === 'open') return [{ kind, span, how: 'computed' }];
+    const how = finding.isWildcard ? 'wildcard' : 'name';
+    if (finding.variable === undefined) return [{ kind, span: finding.span, how }];
+    return [
+      { kind, span, how: 'variable' },
+      { kind: 'variable', span: finding.span, how, name: finding.variable },
+    ];
+  });
+}
+
+const mayHavePlays = (text: string): boolean => mayCreate(text) || looksLikePlaybook(text);
+
+/** The values of `hosts`, and the groups of `group_by` and `add_host`. The playbooks of tests count too. */
+function listInPlays(project: Project): readonly { kind: GroupUseKind; name: Node }[] {
+  const { files } = project;
+  const paths = new Set([
+    ...project.plays.map(({ node }) => node.source.path),
+    ...indexNames(project).paths,
+  ]);
+  return [...paths].flatMap((path) => {
+    const { root } = isTemplateFile(project, path) ? {} : files.parseIf(path, mayHavePlays);
+    if (root?.kind !== 'list') return [];
+    const plays = mapsOf(root).filter((item) => nodeAt(item, 'hosts') !== undefined);
+    const lists = plays.flatMap((play) => taskSections.flatMap((key) => nodeAt(play, key) ?? []));
+    const creating = (plays.length > 0 ? lists : [root])
+      .flatMap(readTasks)
+      .filter(({ action }) => mayCreate(action));
+    return [
+      ...plays
+        .flatMap((play) => nodeAt(play, 'hosts') ?? [])
+        .map((name) => ({ kind: 'play' as const, name })),
+      ...creating.flatMap((task) => {
+        const kind: GroupUseKind = task.action === 'group_by' ? 'group_by' : 'add_host';
+        return listCreatedNames(task, 'group').map((name) => ({ kind, name }));
+      }),
+    ];
+  });
+}
+
+function listInCode(
+  project: Project,
+  sources: readonly Source[],
+  names: readonly string[],
+  trace: Tracer,
+): readonly GroupUse[] {
+  const traced = listGroupReads(project, sources).flatMap(
+    ({ pattern, span, name }): readonly GroupUse[] => {
+      if (name !== undefined) return follow(trace, classify(project, span), name, span);
+      const fits = names.some((groupName) => fitsPattern(pattern, groupName));
+      return fits ? [{ kind: classify(project, span), span, how: 'computed' }] : [];
+    },
+  );
+  // Only the parser knows other delimiters, and the templates in the terms of a lookup.
+  const parsed = findReads(project, 'groups', sources)
+    .flatMap(({ keys }) => keys.slice(0, 1))
+    .filter(({ key }) => names.includes(key))
+    .map(({ span }): GroupUse => ({ kind: classify(project, span), span, how: 'name' }));
+  return [...traced, ...parsed];
+}
+
+/** What a place with Jinja in it is for. */
+function classify(project: Project, span: Span): GroupUseKind {
+  const fileKind = findKind(span.source);
+  if (fileKind === 'other' && isTemplateFile(project, span.source.path)) return 'template';
+  const keys = listStepsTo(project, span).map(({ key }) => key);
+  if (fileKind === 'typed' ? keys[0] === 'ansible' : fileKind === 'dynamic') return 'constructed';
+  if (typeof keys[0] !== 'number' && keys[0] !== 'dependencies') return 'value';
+  if (keys[1] === 'hosts') return 'play';
+  for (const key of keys.map((step) => shortPluginName(String(step)))) {
+    if (key === 'vars') break;
+    if (key === 'delegate_to' || key === 'group_by' || key === 'add_host') return key;
+    if (isLoopKey(key)) return 'loop';
+    if (/^(?:(?:changed_|failed_|break_)?when|until|that)$/.test(key)) return 'condition';
+  }
+  return 'value';
+}
+
+const byCertainty: readonly GroupUse['how'][] = ['name', 'wildcard', 'variable', 'computed'];
+
+/** Keeps the most certain use of each kind in a line. A file with several names counts once. */
+function distinct({ files: { system } }: Project, uses: readonly GroupUse[]): readonly GroupUse[] {
+  const byLine = groupedBy(uses, ({ kind, name, span: { source, start } }) => {
+    const file = kind === 'vars_file' ? source.path : system.realPath(source.path);
+    return [kind, kind === 'variable' ? '' : name, positionAt(source, start).line, file].join(' ');
+  });
+  return [...byLine.values()].flatMap((alike) =>
+    alike.toSorted((a, b) => byCertainty.indexOf(a.how) - byCertainty.indexOf(b.how)).slice(0, 1),
+  );
+}

@@ -1,0 +1,129 @@
+/** Where an inventory defines a group and ties it to others, and the variables files of the group. */
+import { basename, dirname, join } from 'node:path';
+import type { Source, Span } from '../../base/source/source.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
+import { readWrittenTerms } from '../../inventory/hosts/patterns/written-terms.js';
+import type { Inventory } from '../../inventory/model/inventory.js';
+import { serviceGroup } from '../../inventory/model/safe-name.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { fileStart } from '../../ansible/ask/log-diagnostics.js';
+import { Outline } from '../../ansible/ask/outline/outline.js';
+import { scanSource } from '../../ansible/ask/outline/scan-source.js';
+import { findKind } from '../../ansible/files/file-kind.js';
+import { listOrdinaryFiles, type OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
+import { itemsOf, textOf } from '../playbooks/fields.js';
+import type { Project } from '../playbooks/model.js';
+import type { GroupUse, GroupUseKind } from './model.js';
+
+function use(kind: GroupUseKind, span: Span, name?: string): GroupUse {
+  return { kind, span, how: 'name', name };
+}
+
+/** `names` are the names of one group, and that of its tag. */
+export function listInInventory(
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  names: readonly string[],
+): readonly GroupUse[] {
+  const sources = listOrdinaryFiles(inventory);
+  const groups = new Set(inventory.listGroups().map(({ name }) => name));
+  const plugins = sources.filter((source) => findKind(source) === 'dynamic');
+  const scanned = sources.flatMap((source) =>
+    plugins.includes(source) ? [] : (scanSource(source) ?? []),
+  );
+  const outline = new Outline(scanned, groups, false);
+  return [
+    ...(inventory.loaded ? listInTyped(inventory.loaded.inventory, names) : []),
+    ...names.flatMap((name) => listInOutline(outline, name)),
+    ...plugins.flatMap((source) => listInPlugin(inventory, source, names)),
+    ...listInKeyedGroups(resolved, names),
+  ];
+}
+
+function listInTyped(
+  { tags, services, ansible }: Inventory,
+  names: readonly string[],
+): readonly GroupUse[] {
+  const isNamed = ({ name }: { readonly name: string }): boolean => names.includes(name);
+  const inTags = [...tags.values()].flatMap((tag) => {
+    const terms = (tag.patterns ?? []).flatMap(({ texts }) => texts).flatMap(readWrittenTerms);
+    const entries = isNamed(tag) ? [tag, ...(tag.amended?.by ?? [])] : [];
+    return [
+      ...entries.map((entry) => use('definition', entry)),
+      ...(isNamed(tag) ? tag.includes : []).map((parent) => use('parent', parent, parent.name)),
+      ...tag.includes.filter(isNamed).map((span) => use('child', span, tag.name)),
+      // A wildcard of `match` is compared only with the names of hosts.
+      ...terms
+        .filter(({ value }) => names.includes(value))
+        .map(({ span }) => use('match', span, tag.name)),
+    ];
+  });
+  const defining = [
+    ...[...services.values()].filter(({ name }) => names.includes(serviceGroup(name))),
+    ...ansible.groups.filter(isNamed),
+  ];
+  return [...inTags, ...defining.map((span) => use('definition', span))];
+}
+
+function listInKeyedGroups(
+  { inventory }: ResolvedInventory,
+  names: readonly string[],
+): readonly GroupUse[] {
+  return inventory.ansible.keyedGroups.flatMap(({ parentGroup }) =>
+    parentGroup && names.includes(parentGroup.value) ? use('constructed', parentGroup.span) : [],
+  );
+}
+
+function listInOutline(outline: Outline, name: string): readonly GroupUse[] {
+  return outline.of({ kind: 'group', name }).mentions.flatMap(({ role, item, group = 'all' }) => {
+    if (role === 'definition' || role === 'member')
+      return group === 'all' ? use('definition', item) : use('parent', item, group);
+    const children = role === 'children' ? item.children : [];
+    // In YAML, only the key above the sections has the name.
+    const isHeading = item.form === 'ini' && item.end > item.start;
+    return [
+      ...(isHeading ? [use('definition', item)] : []),
+      ...children.map((child) => use('child', child, child.key)),
+    ];
+  });
+}
+
+/** The configuration of a plugin such as `constructed`. Its expressions are read like those of plays. */
+function listInPlugin(
+  { files }: OpenInventory,
+  source: Source,
+  names: readonly string[],
+): readonly GroupUse[] {
+  const parsed = files.parse(source);
+  if (!parsed.ok) return [];
+  const defining = entriesOf(nodeAt(parsed.value, 'groups')).filter(({ key }) =>
+    names.includes(key),
+  );
+  const parents = itemsOf(nodeAt(parsed.value, 'keyed_groups'))
+    .flatMap((item) => nodeAt(item, 'parent_group') ?? [])
+    .filter((parent) => names.includes(textOf(parent) ?? ''));
+  return [
+    ...defining.map((key) => use('definition', key)),
+    ...parents.map((parent) => use('constructed', parent)),
+  ];
+}
+
+/** The files in `group_vars` beside the inventory, and beside each playbook. */
+export function listVarsFiles(
+  project: Project,
+  inventory: OpenInventory,
+  names: readonly string[],
+): readonly GroupUse[] {
+  const { system } = project.files;
+  const folders = new Set([undefined, ...project.plays.map(({ folder }) => folder.path)]);
+  const paths = [...folders]
+    .flatMap((folder) => openPlayFolders(system, inventory.readSettings(folder)).all)
+    .filter(({ kind }) => kind === 'group_vars')
+    .flatMap((folder) => names.flatMap((name) => folder.findFiles(name)));
+  // A link has a name of its own to change, so only the links among folders are resolved.
+  const distinct = new Map(
+    paths.map((path) => [join(system.realPath(dirname(path)), basename(path)), path]),
+  );
+  return [...distinct.values()].map((path) => use('vars_file', fileStart(system, path)));
+}

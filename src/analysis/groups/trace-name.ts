@@ -1,0 +1,177 @@
+/**
+ * Follows a computed name back to the values that it may have, to see whether one of them is a certain group:
+ *
+ *     services: {api: {group: web}}                  # holds the name
+ *     loop: "{{ services | dict2items }}"
+ *     when: item.value.group in group_names          # gets it
+ *
+ * It needs no hosts, so every definition of a variable counts, whichever would win. A secret is never compared, since
+ * the answer would reveal it.
+ */
+import { memo } from '../../base/data/memo.js';
+import { isRedacted } from '../../base/secrecy/secrecy.js';
+import type { Span } from '../../base/source/source.js';
+import { wordSpan } from '../../base/source/word-span.js';
+import type { JinjaToken, ValueKeys } from '../../formats/jinja/scan-jinja.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { splitExpressions, type Expression } from '../playbooks/computed-groups.js';
+import { textOf } from '../playbooks/fields.js';
+import {
+  fitsPattern,
+  hasFixedText,
+  isTemplated,
+  replaceTemplates,
+  wildcard,
+} from '../jinja/name-pattern.js';
+import { listBindings } from './local-bindings.js';
+import { listNameSources } from './name-sources.js';
+import { matchTerms, splitTerms } from './terms.js';
+import type { ValueFinder } from './variable-values.js';
+
+/** A place at which the name is written, or a wildcard that fits it. */
+export interface Origin {
+  readonly span: Span;
+  readonly isWildcard: boolean;
+  /** The variable that holds it. Undefined if it is written in the traced value itself. */
+  readonly variable?: string | undefined;
+}
+
+/** `open` stands for a value that only a run knows, and that may be the name. */
+export type Finding = Origin | 'open';
+
+export type Tracer = (name: Expression | Node) => readonly Finding[];
+
+interface Search {
+  readonly names: readonly string[];
+  readonly findValues: ValueFinder;
+  /** What each value or local name has given for some keys. It is empty while that is being traced, which ends cycles. */
+  readonly traced: Map<object, Map<string, readonly Finding[]>>;
+  /** The number of values that are being traced. */
+  depth: number;
+}
+
+/** A variable that refers to a part of itself would add keys without end. */
+const maxKeys = 8;
+/** A longer chain of variables, and a longer expression, may give any name. This bounds the stack. */
+const maxDepth = 100;
+const maxTokens = 500;
+
+/** `names` are the names of one group. */
+export function openTracer(names: readonly string[], findValues: ValueFinder): Tracer {
+  const search: Search = { names, findValues, traced: new Map(), depth: 0 };
+  return (name) =>
+    name.kind === 'expression' ? traceExpression(search, name, []) : traceValue(search, name, []);
+}
+
+function traceValue(search: Search, value: Node, keys: ValueKeys): readonly Finding[] {
+  return isRedacted(value)
+    ? ['open']
+    : traceOnce(search, value, keys, () => traceParts(search, value, keys));
+}
+
+function traceOnce(
+  search: Search,
+  subject: object,
+  keys: ValueKeys,
+  trace: () => readonly Finding[],
+): readonly Finding[] {
+  if (keys.length > maxKeys || search.depth > maxDepth) return ['open'];
+  const byKeys = memo(search.traced, subject, () => new Map<string, readonly Finding[]>());
+  const id = JSON.stringify(keys);
+  return memo(byKeys, id, () => {
+    byKeys.set(id, []);
+    search.depth++;
+    const findings = distinct(trace());
+    search.depth--;
+    return findings;
+  });
+}
+
+function distinct(findings: readonly Finding[]): readonly Finding[] {
+  const idOf = (finding: Finding): string =>
+    finding === 'open' ? finding : `${finding.span.start} ${finding.span.source.path}`;
+  return [...new Map(findings.map((finding) => [idOf(finding), finding])).values()];
+}
+
+/** A list stands for each of its items. `key` and `value` of a map are those that `dict2items` and `with_dict` give. */
+function traceParts(search: Search, value: Node, keys: ValueKeys): readonly Finding[] {
+  const [key, ...rest] = keys;
+  if (value.kind === 'list')
+    return value.items.flatMap((item) => traceValue(search, item, key === null ? rest : keys));
+  if (value.kind !== 'map') return traceText(search, value, keys);
+  const named = value.entries.filter((entry) => entry.key === key);
+  if (named.length === 0 && (key === undefined || key === 'key'))
+    return value.entries
+      .filter((entry) => search.names.includes(entry.key))
+      .map((span) => ({ span, isWildcard: false }));
+  const entries = named.length === 0 && (key === null || key === 'value') ? value.entries : named;
+  return entries.flatMap((entry) => traceValue(search, entry.value, rest));
+}
+
+/** A text may be a pattern of hosts, or several names with commas, so each of its terms counts. */
+function traceText(search: Search, node: Node, keys: ValueKeys): readonly Finding[] {
+  const value = textOf(node);
+  if (value === undefined) return [];
+  const code = { value, span: node };
+  const wantsText = keys.every((key) => key === null);
+  if (!isTemplated(value)) return wantsText ? matchTerms(code, search.names) : [];
+  const terms = splitTerms(replaceTemplates(value, () => wildcard));
+  const partlyFixed = terms.map((term) => term.split(wildcard)).filter(hasFixedText);
+  const inText = partlyFixed.flatMap((pattern): readonly Finding[] => {
+    if (!wantsText || !search.names.some((name) => fitsPattern(pattern, name))) return [];
+    return [pattern.length > 1 ? 'open' : { span: node, isWildcard: false }];
+  });
+  if (partlyFixed.length === terms.length) return inText;
+  if (value.includes('{%')) return [...inText, 'open'];
+  const all = splitExpressions(value, 'template');
+  return [
+    ...inText,
+    ...all.flatMap((tokens) =>
+      traceExpression(search, { kind: 'expression', tokens, code, all }, keys),
+    ),
+  ];
+}
+
+function traceExpression(
+  search: Search,
+  expression: Expression,
+  keys: ValueKeys,
+): readonly Finding[] {
+  const { code } = expression;
+  if (expression.tokens.length > maxTokens) return ['open'];
+  return listNameSources(expression.tokens, keys).flatMap((source): readonly Finding[] => {
+    if (source.kind === 'computed')
+      return search.names.some((name) => fitsPattern(source.pattern, name)) ? ['open'] : [];
+    const span = wordSpan(code, source.token);
+    if (source.kind === 'string')
+      return matchTerms({ value: source.text, span }, search.names).map((origin) => ({
+        ...origin,
+        span,
+      }));
+    const variable = source.name;
+    // The members of a group are hosts.
+    if (variable === 'groups') return source.keys.length > 0 ? [] : ['open'];
+    const findings =
+      source.token.kind === 'local'
+        ? traceLocal(search, expression, source.token, source.keys)
+        : search
+            .findValues(variable, span)
+            .flatMap((value) => (value ? traceValue(search, value, source.keys) : 'open'));
+    return findings.map((finding) => (finding === 'open' ? finding : { variable, ...finding }));
+  });
+}
+
+function traceLocal(
+  search: Search,
+  expression: Expression,
+  local: JinjaToken,
+  keys: ValueKeys,
+): readonly Finding[] {
+  return traceOnce(search, local, keys, () => {
+    const bindings = listBindings(expression.all, local);
+    if (bindings.length === 0) return ['open'];
+    return bindings.flatMap(({ tokens, part }) =>
+      traceExpression(search, { ...expression, tokens }, [...part, ...keys]),
+    );
+  });
+}

@@ -1,0 +1,102 @@
+/** The values that a variable may have at a place, as they are written. It needs no hosts and no plays. */
+import { memo } from '../../base/data/memo.js';
+import { textAt, type Span } from '../../base/source/source.js';
+import type { Item } from '../../formats/inventory-text/item.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { pathAt, type PathStep } from '../../formats/yaml/path-at.js';
+import type { Inventory } from '../../inventory/model/inventory.js';
+import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';
+import { listOrdinaryFiles, type OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { mapsOf, textOf } from '../playbooks/fields.js';
+import type { Project } from '../playbooks/model.js';
+import { unquote } from '../playbooks/split-arguments.js';
+import { findDefinitions, type Definition } from '../search/definitions.js';
+import { listEntrances } from '../names/read-surroundings.js';
+
+/** An undefined item stands for a value that is not written down, such as a fact or one of `-e`. */
+export type ValueFinder = (variable: string, place: Span) => readonly (Node | undefined)[];
+
+export function openValueFinder(project: Project, inventory: OpenInventory): ValueFinder {
+  const typed = inventory.loaded ? listTypedMaps(inventory.loaded.inventory) : [];
+  const ordinary = listOrdinaryFiles(inventory);
+  const isUsable = ({ kind, span }: Definition): boolean =>
+    kind === 'inventory' ? ordinary.includes(span.source) : kind !== 'file';
+  const byVariable = new Map<string, readonly { span: Span; value: Node | undefined }[]>();
+  const listWritten = (variable: string) =>
+    memo(byVariable, variable, () => [
+      ...typed
+        .flatMap((map) => nodeAt(map, variable) ?? [])
+        .map((value) => ({ span: value, value })),
+      ...findDefinitions(project, variable, ordinary)
+        .definitions.filter(isUsable)
+        .map((definition) => ({ span: definition.span, value: readValue(project, definition) })),
+    ]);
+  const roleOf = ({ source }: Span): string | undefined => classifyPath(project, source.path).role;
+  return (variable, place) => {
+    const around = findAround(project, variable, place);
+    if (around !== undefined) return [around];
+    const loops = variable === 'item' ? listOuterLoops(project, place) : [];
+    if (loops.length > 0) return loops;
+    // Many roles use names such as `service`, so a role that sets one does not get it from another role.
+    const all = listWritten(variable);
+    const role = roleOf(place);
+    const isOwn = role !== undefined && all.some(({ span }) => roleOf(span) === role);
+    const near = isOwn ? all.filter(({ span }) => (roleOf(span) ?? role) === role) : all;
+    return near.length === 0 ? [undefined] : near.map(({ value }) => value);
+  };
+}
+
+/** The keys that lead to a place in a YAML file. Empty for any other file. */
+export function listStepsTo(project: Project, { source, start }: Span): readonly PathStep[] {
+  const parsed = isTemplateFile(project, source.path) ? undefined : project.files.all.parse(source);
+  return parsed?.ok === true ? pathAt(parsed.value, start) : [];
+}
+
+export function isLoopKey(key: string | number): boolean {
+  return /^(?:loop|with_\w+(?:\.\w+)*)$/.test(String(key));
+}
+
+/** The loop or the `vars` of the task, block or play that has the place. */
+function findAround(project: Project, variable: string, place: Span): Node | undefined {
+  const { root } = isTemplateFile(project, place.source.path)
+    ? {}
+    : project.files.parseIf(place.source.path);
+  if (root?.kind !== 'list') return undefined;
+  return pathAt(root, place.start)
+    .flatMap(({ key, node }) => (typeof key === 'number' && node.kind === 'map' ? node : []))
+    .map((task) => findLoopOf(task, variable) ?? nodeAt(task, 'vars', variable))
+    .findLast((value) => value !== undefined);
+}
+
+/** The loops of the tasks that render or include the file of a place. */
+function listOuterLoops(project: Project, { source }: Span): readonly (Node | undefined)[] {
+  return listEntrances(project, source.path)
+    .flat()
+    .map((task) => (task.kind === 'map' ? findLoopOf(task, 'item') : undefined));
+}
+
+function findLoopOf(task: MapNode, variable: string): Node | undefined {
+  const item = textOf(nodeAt(task, 'loop_control', 'loop_var')) ?? 'item';
+  return item === variable ? task.entries.find(({ key }) => isLoopKey(key))?.value : undefined;
+}
+
+function readValue(project: Project, { kind, name, span, value }: Definition): Node | undefined {
+  if (kind === 'loop_var') return findAround(project, name, span);
+  if (kind !== 'inventory') return value;
+  if ('kind' in span) return span as Node;
+  const { source, valueStart: start, valueEnd: end } = span as Item;
+  return {
+    kind: 'string',
+    source,
+    start,
+    end,
+    value: unquote(textAt({ source, start, end }).trim()),
+  };
+}
+
+function listTypedMaps({ vars, defaults, tags, hosts }: Inventory): readonly MapNode[] {
+  const ofTags = [...tags.values()].flatMap((tag) => [tag.vars, tag.defaults]);
+  const ofHosts = hosts.map(({ definition }) => definition.vars);
+  return [...new Set([...vars, ...defaults, ...ofTags, ...ofHosts])].flatMap(mapsOf);
+}

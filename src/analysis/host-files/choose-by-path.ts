@@ -1,0 +1,49 @@
+/** Picks from their text the tasks that may write a file. Nothing is evaluated. */
+import { wildcard, replaceTemplates } from '../jinja/name-pattern.js';
+import type { FileTest } from '../plays/list-steps.js';
+import type { Step } from '../plays/trace.js';
+import { textAt } from '../../base/source/source.js';
+import { memo } from '../../base/data/memo.js';
+import { textOf } from '../playbooks/fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+
+export interface TaskChoice {
+  readonly hasFile: FileTest;
+  readonly hasStep: (step: Step) => boolean;
+}
+
+/** The tasks whose destination or source may be one of these paths, or end with it. */
+export function chooseByPath(paths: readonly string[]): TaskChoice {
+  const fits = ([, key, quoted, single, plain = '']: RegExpMatchArray): boolean => {
+    const value = quoted ?? single ?? plain;
+    const fixed = value.slice(value.lastIndexOf(wildcard) + 1);
+    // A source may be found in several folders, and may go into a folder on the host.
+    const end = key === 'src' || /\/[./]/.test(fixed) ? fixed.replace(/^.*\//, '') : fixed;
+    if (/^[|>*&!]/.test(value) || (key === 'src' && !end.includes('.'))) return true;
+    return paths.some((path) => path.endsWith(end) || end.endsWith(path));
+  };
+  const mayName = (text: string): boolean =>
+    !text.includes('dest') ||
+    text.includes('<<') ||
+    [...replaceTemplates(text, () => wildcard).matchAll(argument)].some(fits);
+  return {
+    hasFile: ({ text }) => mayName(text),
+    hasStep: ({ node }) => mayName(textAt(node)),
+  };
+}
+
+/** Like `chooseByPath`, for whole destinations. It also leaves out `dest: /home/{{ item }}` if no path starts with `/home`. */
+export function chooseByDestination(paths: readonly string[]): TaskChoice['hasStep'] {
+  const { hasStep } = chooseByPath(paths);
+  const answers = new Map<Step['node'], boolean>();
+  return (step) =>
+    memo(answers, step.node, () => {
+      const dest = textOf(nodeAt(step.task?.args, 'dest')) ?? '';
+      const start = dest.includes('..') ? '' : (/^(?:\/\w[\w.-]*)+/.exec(dest)?.[0] ?? '');
+      return paths.some((path) => path.startsWith(start)) && hasStep(step);
+    });
+}
+
+/** A plain value with spaces counts as empty, unless more arguments follow it. */
+const argument =
+  /\b(dest|src)["']?[ \t]*[:=][ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|([^\s,}"']*)(?=[,}"']|[ \t]*(?:$|#|\w+=))|)/gm;

@@ -1,0 +1,221 @@
+/** The content of one file: a template that is rendered, a file that is copied, or an argument of a task. */
+import { relativePath } from '../../base/source/relative-path.js';
+import { nowhere, type Span } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import {
+  anything,
+  decisive,
+  type FileFailure,
+  type NamedText,
+  type TemplateOptions,
+} from '../../formats/jinja/template-files.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { lineOf } from '../playbooks/model.js';
+import { templateAt } from '../playbooks/nodes.js';
+import { keyOfFact } from '../templates/fact-keys.js';
+import { isInjectedFact } from '../templates/run-time-names.js';
+import type { TemplateScope } from '../templates/scopes.js';
+import { isGoAt, isInCode, withoutQuotedWords } from '../templates/syntax-errors.js';
+import { nameCulprit } from './name-culprit.js';
+import { givenName, type Engine } from './engine.js';
+import {
+  inBrackets,
+  notRendered,
+  toHole,
+  holdsSecret,
+  type Content,
+  type Inputs,
+  type Segment,
+} from './model.js';
+import type { Step } from '../plays/trace.js';
+import { createScopes, type Scopes } from './scopes.js';
+import { finderAt, openSources, searchAt, type Access, type Sources } from '../plays/sources.js';
+
+/** What is needed to render for one host. */
+export interface Renderer {
+  readonly access: Access;
+  readonly engine: Engine;
+  readonly scopes: Scopes;
+  readonly sources: Sources;
+}
+
+export function renderTemplateAt(
+  renderer: Renderer,
+  scope: TemplateScope,
+  path: string,
+  options?: TemplateOptions,
+): Content {
+  const content = renderer.sources.read(path);
+  if (content.unknown) return copyFile(renderer, path, [anything]);
+  renderer.sources.enter(path);
+  return renderTemplate(renderer, scope, { name: path, text: content.text, options });
+}
+
+export function renderTemplate(renderer: Renderer, scope: TemplateScope, file: NamedText): Content {
+  const { engine } = renderer;
+  return toContent(renderer, scope, file.text, () =>
+    engine.render(scope, file, engine.isOldCore ? 'old template' : 'template'),
+  );
+}
+
+/** `more` are the inputs of a file that cannot be read, beside its bytes. */
+export function copyFile({ sources, access }: Renderer, path: string, more: Inputs = []): Content {
+  const { inputs, ...content } = sources.read(path);
+  const written = relativePath(access.root, path);
+  const segment: Segment = content.unknown
+    ? toHole(written, content.unknown, [...inputs, ...more])
+    : { kind: 'value', text: content.text, value: content.text, written, inputs };
+  return { kind: 'copy', segments: [segment] };
+}
+
+/** A map or a list becomes JSON. */
+export function renderArgument(
+  renderer: Renderer,
+  scope: TemplateScope,
+  key: string,
+  node: Node,
+): Content {
+  const { engine } = renderer;
+  if (node.kind === 'string' && !isSensitive(node))
+    return toContent(renderer, scope, node.value, () =>
+      engine.render(scope, { name: '', text: node.value }, 'argument'),
+    );
+  const file = { name: '', text: `{{ ${givenName} }}` };
+  return toContent(renderer, scope, file.text, () => {
+    const result = engine.render(scope, file, 'argument', engine.convert(node, [key], scope));
+    return 'kind' in result
+      ? result
+      : result.map((part) => ('written' in part ? { ...part, written: key } : part));
+  });
+}
+
+/** One line, with holes and secrets in brackets. */
+export function nameOf(segments: readonly Segment[], mark = inBrackets): string {
+  const isSecret = (segment: Segment): boolean =>
+    segment.kind === 'value' && holdsSecret(segment.inputs);
+  return segments
+    .map((segment) => {
+      if (segment.kind === 'open') return mark(segment.branches[0]?.written ?? '');
+      return segment.kind === 'text' || (segment.kind === 'value' && !isSecret(segment))
+        ? segment.text
+        : mark(segment.written);
+    })
+    .join('');
+}
+
+function toContent(
+  renderer: Renderer,
+  scope: TemplateScope,
+  text: string,
+  render: () => readonly Segment[] | FileFailure,
+): Content {
+  const { engine } = renderer;
+  const { result, notes } = engine.observe(render);
+  if (!('kind' in result)) return { kind: 'text', segments: result, notes: [...notes.keys()] };
+  const span = spanOf(renderer, result);
+  const inputs = traceWords(renderer, scope, [text, result.place?.text ?? ''].join());
+  if (result.kind === 'unsupported') {
+    const reason = result.isSafeToShow ? result.message : 'a construct is not supported';
+    return notRendered(span ? `${lineOf(span)}: ${reason}` : reason, inputs);
+  }
+  const lacksName = result.kind === 'undefined' || result.missingName !== undefined;
+  const lenient = lacksName ? engine.leniently(() => engine.observe(render)) : undefined;
+  const failure = {
+    kind: 'fails',
+    message: describeFailure(renderer, result),
+    span,
+    inputs,
+    missingNames: keepWrittenNames(
+      renderer,
+      [...(lenient?.excused ?? [])],
+      text + (result.place?.text ?? ''),
+    ),
+    isLimited: result.kind === 'limit',
+  } as const;
+  if (result.kind !== 'undefined' || lenient === undefined || 'kind' in lenient.result)
+    return failure;
+  const content = {
+    kind: 'text',
+    segments: lenient.result,
+    notes: [...lenient.notes.keys()],
+  } as const;
+  return { ...failure, withHoles: { names: lenient.excused, content } };
+}
+
+/** A template that is not rendered may change with its text, and with any variable that it names. */
+export function traceWords({ scopes }: Renderer, scope: TemplateScope, text: string): Inputs {
+  const words = [...new Set(text.match(/(?<![\w.])[A-Za-z_]\w*/g))].filter((word) =>
+    scope.variables.get(word),
+  );
+  const inputs = words.map((word) =>
+    scopes.traceValue(scope, word, templateAt(nowhere, `{{ ${word} }}`)),
+  );
+  return [decisive('the template', text), inputs];
+}
+
+/** Keeps the names that the code or a variable spells out. Any other may be computed from a secret. */
+export function keepWrittenNames(
+  { engine }: Renderer,
+  names: readonly string[],
+  code: string,
+): readonly string[] {
+  return names.filter((name) => code.includes(name) || engine.isWritten(name));
+}
+
+/** Names the expression that fails, and what is wrong with it. It quotes no value. */
+export function describeFailure({ engine }: Renderer, failure: FileFailure): string {
+  const { kind, message, isSafeToShow, subject, place, problem, missingName } = failure;
+  if (kind === 'limit') return 'it exceeds the limits on the work and size of templates';
+  if (kind === 'syntax') {
+    const { text = '', offset = 0 } = place ?? {};
+    if (isGoAt(text, offset)) return 'syntax error: this looks like a Go template, not Jinja';
+    return `syntax error: ${isInCode(text, offset) ? message : withoutQuotedWords(message)}`;
+  }
+  const key = /has no attribute '([\w-]+)'$/.exec(message)?.[1];
+  if (isSafeToShow && subject === undefined) {
+    const needsNoCode = kind === 'unsupported' || (key ?? missingName) !== undefined;
+    return needsNoCode ? message : nameCulprit(engine, failure) + (problem ?? message);
+  }
+  const missing = kind === 'undefined' ? describeMissing(engine, failure, key) : undefined;
+  return missing ?? nameCulprit(engine, failure) + (problem ?? problemsByKind[kind]);
+}
+
+/** Names the variable or key that is not defined, if code spells it out. Any other name may be computed from a secret. */
+function describeMissing(
+  engine: Engine,
+  { subject, place }: FileFailure,
+  key: string | undefined,
+): string | undefined {
+  const isWritten = (name: string | undefined): name is string =>
+    name !== undefined && (place?.text.includes(name) === true || engine.isWritten(name));
+  if (!isWritten(subject)) return isWritten(key) ? `a value lacks the key \`${key}\`` : undefined;
+  return !engine.controller.injectsFacts && isInjectedFact(subject)
+    ? `\`${subject}\` is not defined, because \`inject_facts_as_vars\` is off; write \`ansible_facts.${keyOfFact(subject)}\``
+    : `\`${subject}\` is not defined; if a run gives it, add -e ${subject}=VALUE`;
+}
+
+/** What is said if the engine has no words that are free of values. */
+const problemsByKind = {
+  type: 'a value has the wrong type',
+  value: 'a value is not valid',
+  undefined: 'a variable or key is not defined',
+  recursion: 'a template refers to itself',
+  unsupported: 'a construct is not supported',
+} as const;
+
+function spanOf({ access }: Renderer, { place }: FileFailure): Span | undefined {
+  const source = place?.name
+    ? access.files.readIf(place.name, (text) => text.endsWith(place.text))
+    : undefined;
+  if (source === undefined || place === undefined) return undefined;
+  const start = source.text.length - place.text.length + place.offset;
+  return { source, start, end: start };
+}
+
+export function openRenderer(access: Access, engine: Engine, step: Step): Renderer {
+  const sources = openSources(access, searchAt(step), engine.note);
+  const scopes = createScopes(engine, (other) =>
+    other === step ? () => sources : finderAt(other, access),
+  );
+  return { access, engine, scopes, sources };
+}

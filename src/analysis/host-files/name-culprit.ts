@@ -1,0 +1,75 @@
+/**
+ * Names the expression that fails, for the start of a reason. Reasons are published, so this quotes no code
+ * from the value of a secret, and leaves out each string that might be one.
+ */
+import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
+import { findSecretsInString } from '../../base/secrecy/written-secrets.js';
+import { balance, type FileFailure } from '../../formats/jinja/template-files.js';
+import { givenName, type Engine } from './engine.js';
+
+const maxLength = 70;
+
+/** Such as "in `port + 1` of `url`, ". Empty if the expression is not known. */
+export function nameCulprit(engine: Engine, { culprit, place }: FileFailure): string {
+  if (culprit === undefined) return '';
+  const { text, start, end } = culprit;
+  const code = text.slice(start, end);
+  if (code === givenName) return '';
+  const owner = engine.findOwner(text);
+  const isOwn = place?.text === text;
+  // Even the name of a variable may be computed from a secret.
+  const isNamed =
+    owner !== undefined &&
+    !isOwn &&
+    (engine.isWritten(owner.name) || place?.text.includes(owner.name) === true);
+  if (owner?.isSecret === true)
+    return isNamed ? `in the template of \`${owner.name}\`, ` : 'in the template of a secret, ';
+  return `in \`${showFailingCode(code)}\`${isNamed ? ` of \`${owner.name}\`` : ''}, `;
+}
+
+const stringLiteral = /'(?:[^'\\]|\\.)*'?|"(?:[^"\\]|\\.)*"?/gs;
+
+/** One short line, in which `'…'` stands for a string that is left out. */
+export function showFailingCode(code: string): string {
+  const words = code.replaceAll(stringLiteral, ' ').match(/[a-z_]\w*/gi) ?? [];
+  const namesSecret = words.some(isSecretName) || hasSecretKey(code);
+  const shown = balance(
+    code.replaceAll(stringLiteral, (literal, offset: number) => {
+      const before = code.slice(Math.max(0, offset - 30), offset);
+      const after = code.slice(offset + literal.length, offset + literal.length + 30);
+      return isHarmless(literal.slice(1, -1), { before, after, namesSecret }) ? literal : "'…'";
+    }),
+  );
+  // The operation that fails is mostly the last one.
+  return shown.length > maxLength ? `${shown.slice(0, 25)}…${shown.slice(26 - maxLength)}` : shown;
+}
+
+function isSecretName(word: string): boolean {
+  return isPlainSecret(word, { kind: 'string', value: 'string-1' });
+}
+
+/** Whether the code reads a key such as `db['password']`. */
+function hasSecretKey(code: string): boolean {
+  return [...code.matchAll(/\[\s*['"]([\w-]+)['"]/g)].some(([, key = '']) => isSecretName(key));
+}
+
+/** The code on both sides of a string, and whether any of the code names a secret. */
+interface Neighbours {
+  readonly before: string;
+  readonly after: string;
+  readonly namesSecret: boolean;
+}
+
+/** What comes before a string that names a key, an attribute or a plugin. */
+const beforeName =
+  /(?:[\w\])]\[|\b(?:map|select|reject|selectattr|rejectattr|lookup|query|q)\(|\battribute=)\s*$/;
+
+/** A separator is harmless, and so is a word that names something. A word that is compared or tiny is, unless it may stand for a secret. */
+function isHarmless(text: string, { before, after, namesSecret }: Neighbours): boolean {
+  if (/^\W{0,2}$/.test(text)) return true;
+  if (!/^[\w.-]{1,24}$/.test(text) || findSecretsInString(text).length > 0) return false;
+  if (beforeName.test(before) && !/\b(?:in|if|else|and|or)\[\s*$/.test(before)) return true;
+  const isCompared =
+    /^\s*(?:(?:not\s+)?in\b|[<>])/.test(after) || /(?:[<>]=?|\bversion\()\s*$/.test(before);
+  return !namesSecret && (text.length <= 2 || isCompared);
+}

@@ -1,0 +1,123 @@
+/** The items of a loop as values with holes. Each stays lazy, so that one secret does not hide a list. */
+import { once } from '../../base/data/memo.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { dictOf, list, type Raw, type Value } from '../../formats/jinja/expressions.js';
+import { isRedacted } from '../../base/secrecy/secrecy.js';
+import {
+  anyPlainFile,
+  anything,
+  decisive,
+  inputsOf,
+  type FileFailure,
+  type Inputs,
+} from '../../formats/jinja/template-files.js';
+import { textOf } from '../playbooks/fields.js';
+import { findLoop, listLoopVariables } from '../playbooks/tasks.js';
+import { listPasses, type Pass } from '../plays/loops.js';
+import { variablesAt } from '../plays/read.js';
+import type { Viewpoint, TaskStep } from '../plays/trace.js';
+import { deferred, unknownFor } from '../templates/convert-value.js';
+import type { TemplateScope } from '../templates/scopes.js';
+import { givenName, type Engine } from './engine.js';
+
+export interface LoopReader {
+  readonly engine: Engine;
+  readonly scopes: {
+    readonly open: (viewpoint: Viewpoint) => TemplateScope;
+    readonly traceValue: (scope: TemplateScope, name: string, node: Node) => Inputs;
+  };
+}
+
+export interface Items {
+  readonly passes: readonly Pass<Raw>[];
+  /** What the passes with a doubt depend on. */
+  readonly inputs: Inputs;
+  readonly failure?: FileFailure | undefined;
+  /** The template of a loop that fails. */
+  readonly failingCode?: string | undefined;
+}
+
+export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: string): Items {
+  const loop = findLoop(step.task);
+  if (loop === undefined) return { passes: [{ index: 0, locals: new Map() }], inputs: [] };
+  const scope = scopes.open({ step, host, ignoresKeywords: true });
+  const withInputs = (raw: Raw, inputs: Inputs): Raw =>
+    deferred(() => {
+      engine.note(inputs);
+      // The engine resolves a placeholder that a placeholder returns.
+      return raw as Value;
+    });
+  let trace = once(() => scopes.traceValue(scope, 'the loop', loop.value));
+  let unknown = unknownFor('run-time', 'only a run knows the items of the loop');
+  let failure: FileFailure | undefined;
+  const passes = listPasses<Raw>(step, variablesAt({ step, host }), loop, {
+    listItems(plugin) {
+      const result = engine.listItems(
+        scope,
+        plugin,
+        engine.convert(loop.value, listLoopVariables(step.task).slice(0, 1), scope),
+      );
+      if ('kind' in result) failure = result.kind === 'unsupported' ? undefined : result;
+      else if (result.unknown === undefined)
+        return result.value.map(({ raw, mayBeList }) => ({
+          item: withInputs(raw, result.inputs),
+          mayBeList,
+        }));
+      else {
+        unknown = result.unknown;
+        trace = () => [
+          result.inputs,
+          listHiddenInputs(plugin?.replace('community.general.', '') ?? 'list'),
+          decisive('', plugin?.replace('items', 'list') ?? 'list'),
+        ];
+      }
+      return undefined;
+    },
+    maxItems: 2000,
+    anyItem: () => withInputs(unknown, trace()),
+    scalar: (value) => value,
+    list,
+    map: dictOf,
+  });
+  const failingCode = failure && !isRedacted(loop.value) ? textOf(loop.value) : undefined;
+  // As a place, the loop's own template is not taken for that of the loop variable.
+  if (failure && failingCode !== undefined)
+    failure = { ...failure, place: failure.place ?? { name: '', text: failingCode, offset: 0 } };
+  const doubtful = passes.filter(({ doubt }) => doubt);
+  const traced =
+    doubtful.length === passes.length ? undefined : traceItems(engine, scope, doubtful);
+  return { passes, failure, failingCode, inputs: traced ?? (doubtful.length > 0 ? trace() : []) };
+}
+
+/**
+ * What the passes depend on that stand for an unknown item each. In `with_items: [git, "{{ found }}"]`, an edit of `git`
+ * does not change the second pass. Undefined if only the whole loop can tell.
+ */
+function traceItems(
+  engine: Engine,
+  scope: TemplateScope,
+  passes: readonly Pass<Raw>[],
+): Inputs | undefined {
+  const inputs: Inputs[] = [];
+  for (const { doubt, locals } of passes) {
+    if (doubt !== 'any') return undefined;
+    const [item] = locals.values();
+    const result = engine.leniently(() =>
+      engine.render(scope, { name: '', text: `{{ ${givenName} }}` }, 'argument', item),
+    );
+    if ('kind' in result) return undefined;
+    inputs.push(inputsOf(result));
+  }
+  return inputs;
+}
+
+/** What the lookup behind `with_PLUGIN` may read beside its terms. */
+function listHiddenInputs(plugin: string): Inputs {
+  if (
+    /^(?:items|list|dict|nested|subelements|flattened|together|sequence|indexed_items)$/.test(
+      plugin,
+    )
+  )
+    return [];
+  return [plugin === 'file' || plugin === 'fileglob' ? anyPlainFile : anything];
+}

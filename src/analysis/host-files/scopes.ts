@@ -1,0 +1,235 @@
+/** What the templates of a task can read on a host: its variables, those of other hosts, and the groups. */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { rawOfNode } from '../../inventory/expr/convert.js';
+import { stopAt, type Raw } from '../../formats/jinja/expressions.js';
+import { decisive } from '../../formats/jinja/template-files.js';
+import { textOf } from '../playbooks/fields.js';
+import { keyOf, nodeOf, knownValue, notSet, type Value } from '../playbooks/value.js';
+import { readMagicOfHost, readOfHost } from '../plays/hostvars.js';
+import { hasKeywordVariables } from '../plays/keyword-variables.js';
+import { membersAt } from '../plays/membership.js';
+import { listGivenFacts } from '../plays/play-vars.js';
+import { readMagic } from '../plays/ranks.js';
+import { read, readDefault, readFromKeyword } from '../plays/read.js';
+import { outsideRoles } from '../plays/sources.js';
+import type { Step, Viewpoint } from '../plays/trace.js';
+import { deferred, unknownFor } from '../templates/convert-value.js';
+import { namesPlayHosts } from '../templates/magic-variables.js';
+import { isCommonFact, isInjectedFact } from '../templates/run-time-names.js';
+import type { TemplateScope } from '../templates/scopes.js';
+import type { HostVariables, OtherVariables } from '../templates/template-inventory.js';
+import type { Engine } from './engine.js';
+import type { Inputs } from './model.js';
+import type { Tracer } from './trace-writers.js';
+import { createTracer } from './undecided.js';
+import { listUnread } from './unread.js';
+
+/** Use them within one computation for one host, since they remember what they have read. */
+export interface Scopes extends Tracer {
+  /** `locals` beat all variables. */
+  readonly open: (viewpoint: Viewpoint, locals?: ReadonlyMap<string, Raw>) => TemplateScope;
+  /** The names that a step has read so far, and that nothing sets. */
+  readonly unsetAt: (step: Step) => Set<string>;
+  /** Whether a template of the step has read `hostvars` so far, on any host. */
+  readonly hasReadHostvars: (step: Step) => boolean;
+}
+
+/** `finderOf` gives the files that the lookups of a step read. */
+export function createScopes(engine: Engine, finderOf: Context['finderOf']): Scopes {
+  const plain = new Map<Step, Map<string, TemplateScope>>();
+  const ofItems = new Map<Step, Map<string, Lookups>>();
+  const open: Scopes['open'] = (viewpoint, locals) => {
+    const { step, host } = viewpoint;
+    if (locals === undefined && !(viewpoint.ignoresKeywords && hasKeywordVariables(step)))
+      return memo(
+        memo(plain, step, () => new Map()),
+        host,
+        () => openTask(context, viewpoint, new Map(), openLookups(viewpoint)),
+      );
+    const lookups = memo(
+      memo(ofItems, step, () => new Map<string, Lookups>()),
+      host,
+      () => openLookups(viewpoint),
+    );
+    return openTask(context, viewpoint, locals ?? new Map(), lookups);
+  };
+  const unset = new Map<Step, Set<string>>();
+  const unsetAt: Scopes['unsetAt'] = (step) => memo(unset, step, () => new Set());
+  const hasReadHostvars = (step: Step): boolean => hostvarsOf(engine).has(step);
+  const context: Context = {
+    engine,
+    finderOf,
+    scopes: { ...createTracer(engine, open), open, unsetAt, hasReadHostvars },
+  };
+  return context.scopes;
+}
+
+interface Context {
+  readonly finderOf: (step: Step) => HostVariables['openFinder'];
+  readonly engine: Engine;
+  readonly scopes: Scopes;
+}
+
+/** The values as they are written. They do not depend on an item, so all items of a loop share them. */
+interface Lookups {
+  readonly valueOf: (name: string) => Value;
+  readonly magicOf: (name: string) => Value | undefined;
+}
+
+function openLookups(viewpoint: Viewpoint): Lookups {
+  const values = new Map<string, Value>();
+  const magic = new Map<string, Value | undefined>();
+  return {
+    valueOf: (name) => memo(values, name, () => read(viewpoint, name)),
+    magicOf: (name) => memo(magic, name, () => readMagic(viewpoint, name)),
+  };
+}
+
+function openTask(
+  context: Context,
+  viewpoint: Viewpoint,
+  locals: ReadonlyMap<string, Raw>,
+  { valueOf, magicOf }: Lookups,
+): TemplateScope {
+  const { engine, scopes } = context;
+  const raws = new Map<string, Raw | undefined>();
+  const findRaw = (name: string): Raw | undefined => {
+    const magic = findMagic(engine, viewpoint, name, magicOf(name));
+    if (magic !== undefined) return magic;
+    const value = valueOf(name);
+    if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
+
+    return value.node === undefined ? findDefault(engine, viewpoint, name) : undefined;
+  };
+  const { step } = viewpoint;
+  const scope: TemplateScope = engine.openScope('', {
+    members: membersAt(step),
+    openOthers: () => memo(hostvarsOf(engine), step, () => openHostvars(context, step, scope)),
+    get: (name) => nodeOf(valueOf(name)),
+    facts: listGivenFacts(viewpoint.step),
+    lacks: (name) => magicOf(name) === notSet,
+    replacesMagic: (name) => magicOf(name) === undefined,
+    openFinder: context.finderOf(viewpoint.step),
+    getRaw(name) {
+      if (isOfMembers(name)) return locals.get(name);
+      const raw = locals.has(name) ? locals.get(name) : memo(raws, name, findRaw);
+      if (raw !== undefined || nodeOf(valueOf(name)) !== undefined) return raw;
+      scopes.unsetAt(viewpoint.step).add(name);
+      noteMissedFact(engine, name);
+      // A file that was not read is not taken to set a fact such as `ansible_os_family`.
+      engine.noteUnset({ kind: 'unset', name, text: '' }, () =>
+        isCommonFact(name) ? [] : listUnread(viewpoint, name, true),
+      );
+      return undefined;
+    },
+  });
+  return scope;
+}
+
+/** The input that tells the hole of `ansible_os_family` from that of `ansible_facts.os_family`, if `inject_facts_as_vars` is off. */
+export const missedFact = decisive('what it gets for a fact', 'a fact that is no variable');
+
+function noteMissedFact(engine: Engine, name: string): void {
+  if (!engine.controller.injectsFacts && isInjectedFact(name)) engine.note(missedFact);
+}
+
+/** The evaluator answers for these itself. */
+function isOfMembers(name: string): boolean {
+  return name === 'groups' || name === 'hostvars';
+}
+
+/** The names of hosts, groups and folders are no secrets, and so no inputs. */
+function findMagic(
+  engine: Engine,
+  { step, host }: Viewpoint,
+  name: string,
+  value: Value | undefined,
+): Raw | undefined {
+  const { hosts, sharing } = step.run.interpreter;
+  const listGroups = (): readonly string[] =>
+    name === 'group_names' && engine.isCompared
+      ? [sharing.ask((one) => hosts.listGroups(one).join(), host)]
+      : [];
+  const node = value && nodeOf(value);
+  if (value?.kind === 'known') return node && rawOfNode(node);
+  const reason =
+    name === 'group_names' ? 'a play may add the host to groups' : 'only a run sets it';
+  return (
+    value &&
+    holeOf(engine, reason, [
+      decisive(name, name + (value.kind === 'unknown' ? listGroups().join() : keyOf(value))),
+    ])
+  );
+}
+
+function holeOf(engine: Engine, reason: string, inputs: Inputs): Raw {
+  return deferred(() => {
+    engine.note(inputs);
+    return stopAt(unknownFor('run-time', reason));
+  });
+}
+
+const managed = { type: 'string', env: [], ini: ['defaults.ansible_managed'] } as const;
+
+/** What Ansible gives a name that nothing sets. */
+function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | undefined {
+  const { step } = viewpoint;
+  const { project } = step.run.interpreter;
+  const ofKeyword = readFromKeyword(viewpoint, name);
+  if (ofKeyword !== undefined)
+    return textOf(nodeOf(ofKeyword)) ?? unknownFor('run-time', 'only a run sets it');
+  if (name === 'ansible_host')
+    return textOf(readDefault(viewpoint, name)) ?? unknownFor('run-time', 'only a run sets it');
+  if (name === 'ansible_managed') {
+    const text = project.files.all.config().get(managed)?.value ?? 'Ansible managed';
+    return /[{%]/.test(text)
+      ? holeOf(engine, 'it has the time or place of the run', [decisive(name, text)])
+      : text;
+  }
+  if (!namesPlayHosts(name)) return undefined;
+  return holeOf(engine, 'only a run knows the hosts of the play', [
+    decisive(name, [name, ...step.run.listHosts()].join()),
+  ]);
+}
+
+/** All hosts that run a step see the same in `hostvars`. */
+const hostvarsOf = oncePerObject((_engine: Engine) => new Map<Step, OtherVariables>());
+
+/** A host in `hostvars` has the variables of the inventory, and those that tasks have set. */
+function openHostvars(
+  { engine, scopes, finderOf }: Context,
+  step: Step,
+  reader: TemplateScope,
+): OtherVariables {
+  const members = membersAt(step);
+  const variablesOf = (host: string): HostVariables => {
+    const viewpoint = { step, host };
+    const findRaw = (name: string): Raw | undefined => {
+      const magic = findMagic(engine, viewpoint, name, readMagicOfHost(step, host, name));
+      if (magic !== undefined) return magic;
+      const fact = listGivenFacts(step).get(name);
+      const value = fact ? knownValue(fact) : readOfHost({ step }, host, name);
+      if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
+      const scope = engine.scopeInHostvars(host, reader);
+      return value.node && engine.convert(value.node, ['hostvars', host, name], scope);
+    };
+    const raws = new Map<string, Raw | undefined>();
+    return {
+      members,
+      get: () => undefined,
+      lacks: (name) => readMagicOfHost(step, host, name) === notSet,
+      openFinder: finderOf(outsideRoles(step)),
+      getRaw(name) {
+        if (name === 'groups') return undefined;
+        const raw = memo(raws, name, findRaw);
+        if (raw === undefined) noteMissedFact(engine, name);
+        if (raw === undefined)
+          engine.noteUnset({ kind: 'unset', name, text: host }, () =>
+            listUnread(viewpoint, name, false),
+          );
+        return raw;
+      },
+    };
+  };
+  return { members, variablesOf };
+}

@@ -1,0 +1,306 @@
+/** The formula of a variable that only a run decides: the values and tasks that may set it, in order, each with its conditions. */
+import { basename } from 'node:path';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { mapsOf, textOf } from '../playbooks/fields.js';
+import { textAt, templateAt, keyOfValue } from '../playbooks/nodes.js';
+import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
+import { dictOf, type Raw } from '../../formats/jinja/expressions.js';
+import {
+  listInputs,
+  decisive,
+  formula,
+  anything,
+  type Inputs,
+  type Input,
+} from '../../formats/jinja/template-files.js';
+import { isTemplated, mayBe } from '../jinja/name-pattern.js';
+import { resolveOne } from '../playbooks/resolve-name.js';
+import { findLoop, listRegistered } from '../playbooks/tasks.js';
+import type { Value } from '../playbooks/value.js';
+import { listComputingTasks, mayBeComputed } from '../plays/computed-names.js';
+import { findSearch } from '../plays/find-files.js';
+import { listWritesOf } from '../plays/hostvars.js';
+import { isWork } from '../plays/list-steps.js';
+import { findTaskDoubts, listLoopNames } from '../plays/loops.js';
+import { findMapLoop, type MapLoop } from '../plays/map-loops.js';
+import { askView } from '../plays/membership.js';
+import { describeDoubts, listChain } from '../plays/open-conditions.js';
+import { listLayers, variablesAt } from '../plays/read.js';
+import { findKeyword } from '../plays/conditions.js';
+import { readCall, findModule } from '../playbooks/written-call.js';
+import { visitChanges } from '../plays/state.js';
+import type { Step, Viewpoint, Write, TaskStep, PlayRun } from '../plays/trace.js';
+import { findFirstHosts } from '../plays/writes.js';
+import type { PlayLayer, Stack } from '../plays/written-layers.js';
+import { unknownFor } from '../templates/convert-value.js';
+import type { TemplateScope } from '../templates/scopes.js';
+
+export interface Tracer {
+  /** A value that the interpreter does not know whole. Without a recipe, it is one hole. */
+  readonly readUndecided: (viewpoint: Viewpoint, name: string, value: Value) => Raw;
+  /** A value as it is written, and all that its templates read. */
+  readonly traceValue: (scope: TemplateScope, name: string, node: Node) => Inputs;
+  /** The same for a task, with its conditions. Names and spelling do not count, nor the other facts beside `fact`. */
+  readonly traceTask: (viewpoint: Viewpoint, fact?: string) => Inputs;
+  /** True or false, or else what each open operand of `and` depends on. */
+  readonly decide: (scope: TemplateScope, condition: Node) => boolean | Inputs;
+  /** The same with the variables of a step, such as an include around the task. */
+  readonly decideAt: (viewpoint: Viewpoint, condition: Node) => boolean | Inputs;
+}
+
+export interface Tools extends Tracer {
+  readonly open: (viewpoint: Viewpoint, locals?: ReadonlyMap<string, Raw>) => TemplateScope;
+}
+
+const producers = new WeakMap<Input, Step>();
+
+/** The tasks whose registered results some inputs have read. */
+export function listProducers(inputs: Inputs): readonly Step[] {
+  return listInputs(inputs).flatMap((input) => producers.get(input) ?? []);
+}
+
+/** The keywords that can change what a task gives. */
+const keywords = ['delegate_to', 'become', 'become_user', 'environment', 'run_once', 'args'];
+
+export function traceTask(tools: Tools, viewpoint: Viewpoint, fact: string | undefined): Inputs {
+  const { step } = viewpoint;
+  if (step.task === undefined) return [];
+  const mapLoop = findMapLoop(step, viewpoint.host);
+  if (fact !== undefined && mapLoop?.keys.has(fact) === true)
+    return traceKey(tools, viewpoint, mapLoop, fact);
+  const { node, action } = step.task;
+  const { module, entries, freeForm } = readCall(node, findModule(node));
+  const assignment = action === 'set_fact' ? findAssignment(viewpoint, entries, fact) : undefined;
+  const args = assignment
+    ? [{ ...assignment, key: '' }]
+    : entries.map((one) => (/^(?:cmd|file)$/.test(one.key) ? { ...one, key: '' } : one));
+  const loop = findLoop(step.task);
+  const code = textOf(listRegistered(node).find(({ name }) => name === fact)?.expression);
+  const parts = [
+    { key: '', value: freeForm },
+    ...args.toSorted((left, right) => byCodePoint(left.key, right.key)),
+    { key: loop?.key.replace('with_items', 'loop') ?? '', value: loop?.value },
+    ...(isWork(step) ? keywords : []).map((key) => ({ key, value: findKeyword(step, key) })),
+  ];
+  const start = decisive('', `${module.replace(/^.*\./, '')} ${countEarlierRepeats(step)}`);
+  if (isWork(step)) producers.set(start, step);
+  return [
+    start,
+    ...parts.map(({ key, value }) =>
+      value
+        ? [
+            decisive('', key),
+            traceSearch(tools, viewpoint, value) ??
+              tools.traceValue(
+                tools.open(viewpoint),
+                assignment?.key ?? '',
+                isWork(step) ? spelled(value, key) : value,
+              ),
+          ]
+        : [],
+    ),
+    code === undefined
+      ? []
+      : tools.traceValue(tools.open(viewpoint), fact ?? '', templateAt(node, `{{ ${code} }}`)),
+    ...traceConditions(tools, viewpoint),
+  ];
+}
+
+/** If `lookup('first_found', …)` chooses the file of an include, it depends only on its terms and on the files that fit them. */
+function traceSearch(tools: Tools, viewpoint: Viewpoint, written: Node): Inputs | undefined {
+  const { step } = viewpoint;
+  if (step.task?.action.startsWith('include_') !== true) return undefined;
+  const search = findSearch(step, variablesAt(viewpoint), textOf(written) ?? '');
+  if (search === undefined) return undefined;
+  return [
+    search.terms.map((term) => tools.traceValue(tools.open(viewpoint), '', term)),
+    search.paths.map((path) => decisive('', basename(path))),
+  ];
+}
+
+/** A fact that a loop makes from one key of a map depends on what chooses the map, but not on its other keys. */
+function traceKey(tools: Tools, viewpoint: Viewpoint, loop: MapLoop, fact: string): Inputs {
+  const key = loop.keys.get(fact) ?? '';
+  const item = dictOf([
+    ['key', key],
+    ['value', unknownFor('run-time', 'only a run decides its value')],
+  ]);
+  const ofItem = tools.open(viewpoint, new Map([[loop.itemName, item]]));
+  const decideAt: Tracer['decideAt'] = (reader, condition) =>
+    reader.step === viewpoint.step
+      ? tools.decide(ofItem, condition)
+      : tools.decideAt(reader, condition);
+  return [
+    traceWrites(tools, viewpoint, loop.holder),
+    ...loop.maps.map((map) => {
+      const file = basename(map.source.path);
+      const value = findEntry(map, key)?.value;
+      return [
+        decisive('', file),
+        value ? tools.traceValue(tools.open(viewpoint), `${key} in ${file}`, value) : [],
+      ];
+    }),
+    tools.traceValue(ofItem, fact, loop.assignment.value),
+    ...traceConditions({ ...tools, decideAt }, viewpoint),
+  ];
+}
+
+/** The argument of `set_fact` that sets a name, which it may compute. */
+function findAssignment(
+  viewpoint: Viewpoint,
+  entries: readonly Entry[],
+  fact: string | undefined,
+): Entry | undefined {
+  const nameOf = (entry: Entry): string =>
+    isTemplated(entry.key) ? resolveOne(variablesAt(viewpoint), entry.key, entry).text : entry.key;
+  const entry = entries.find((candidate) => nameOf(candidate) === fact);
+  return entry && { ...entry, key: fact ?? '' };
+}
+
+/** How many tasks before it in its file register the same call, as `stat` does before and after a change. */
+export function countEarlierRepeats(step: Step): number {
+  return indexRepeats(step.run).get(step) ?? 0;
+}
+
+const indexRepeats = oncePerObject(({ steps }: PlayRun): ReadonlyMap<Step, number> => {
+  const files = groupedBy(steps, ({ task, parent }) => nodeAt(task?.node, 'register') && parent);
+  const textOfCall = ({ task }: Step): string => {
+    const own = task && findModule(task.node);
+    return own ? own.key.replace(/^.*\./, '') + keyOfValue(own.value) : '';
+  };
+  const repeats = [...files.values()].flatMap((inFile) => [
+    ...groupedBy(inFile, textOfCall).values(),
+  ]);
+  return new Map(repeats.flatMap((alike) => alike.map((step, index) => [step, index] as const)));
+});
+
+/** To a module, `yes` and `true` are the same argument, and so are `80` and `"80"`. */
+function spelled(node: Node, key: string): Node {
+  if (key === 'mode' && node.kind === 'int')
+    return textAt(node, node.value.toString(8).padStart(4, '0'));
+  if (isSensitive(node) || !/^(?:bool|int|string)$/.test(node.kind) || !('value' in node))
+    return node;
+  const text = spellingOf(String(node.value));
+  return text === node.value ? node : textAt(node, text);
+}
+
+/** The text of a scalar as an argument in the form `key=value`. */
+export function spellingOf(text: string): string {
+  if (/^(?:yes|true|on)$/i.test(text)) return 'true';
+  return /^(?:no|false|off)$/i.test(text) ? 'false' : text;
+}
+
+/** Whether a task runs for a host. The answer is kept, since each later task that reads what it sets asks again. */
+const doubtsOf = oncePerObject((step: Step) =>
+  step.run.interpreter.sharing.share((host) => findTaskDoubts(step as TaskStep, host)),
+);
+
+/** Also those of the includes around it. */
+function traceConditions(tools: Tools, viewpoint: Viewpoint): Inputs {
+  const { step, host } = viewpoint;
+  const doubts = doubtsOf(step)(host);
+  if (doubts === undefined) return [decisive('', 'skipped')];
+  return describeDoubts(viewpoint, doubts).flatMap(({ written, when, include }): Inputs => {
+    if (when === undefined)
+      return [decisive('', written), include ? tools.traceTask({ step: include, host }) : []];
+    const verdict = tools.decideAt({ step: when.step, host }, when.node);
+    return verdict === true ? [] : verdict || [decisive('', 'skipped')];
+  });
+}
+
+/** Of the hosts that may run a task for all, this many are followed. */
+const maxRunners = 4;
+
+export function traceVariable(tools: Tools, viewpoint: Viewpoint, name: string): Inputs {
+  const { step, host } = viewpoint;
+  const { below, above } = listLayers(step, host, [name]).possible;
+  const layers = [...below, ...askView(viewpoint, (view) => view.listLayers(name)), ...above];
+  const winner = layers.findLastIndex(
+    ({ condition, hidesLower, vars, combines }) =>
+      vars.entries.length > 0 &&
+      (hidesLower === true || (condition === undefined && combines !== 'merge')),
+  );
+  const loops = listChain(step)
+    .slice(0, -1)
+    .filter(({ task }) => task && listLoopNames(task).includes(name));
+  return [
+    ...layers.slice(Math.max(winner, 0)).map((layer) => traceLayer(tools, viewpoint, name, layer)),
+    ...traceWrites(tools, viewpoint, name),
+    ...loops.map((loop) => tools.traceTask({ step: loop, host })),
+    layers.length === 0 && mayBeComputed(step, name)
+      ? [anything, listComputingTasks(step).map((node) => decisive('', keyOfValue(node)))]
+      : [],
+  ];
+}
+
+/** The earliest write comes first. If each reads the one before it, as when a loop builds a list, that one is then traced already. */
+function traceWrites(tools: Tools, viewpoint: Viewpoint, name: string): Inputs {
+  const { step, host } = viewpoint;
+  return listWrites(viewpoint, name)
+    .toReversed()
+    .map(({ step: writer, isShared }) => {
+      if (!isShared) return tools.traceTask({ step: writer, host }, name);
+      return step.run.interpreter.sharing.apart(() => {
+        const { hosts } = findFirstHosts(writer);
+        const traces = hosts
+          .slice(0, maxRunners)
+          .map((one) => tools.traceTask({ step: writer, host: one }, name));
+        return [traces, hosts.length > maxRunners ? anything : []];
+      });
+    });
+}
+
+function traceLayer(tools: Tools, viewpoint: Viewpoint, name: string, layer: PlayLayer): Inputs {
+  const { kind, vars, condition, holds = [], isUnread } = layer;
+  if (kind === 'set_fact' || kind === 'register' || isUnread === true) return [];
+  const { files } = viewpoint.step.run.interpreter.project;
+  const own = findEntry(vars, name)?.value;
+  const prompts =
+    kind === 'vars_prompt'
+      ? mapsOf(nodeAt(viewpoint.step.play.node, kind)).filter(({ start }) => start === vars.start)
+      : [];
+  const settings = prompts.flatMap(({ entries }) =>
+    entries.flatMap(({ key, value }) => (key === 'prompt' ? [] : value)),
+  );
+  const nodes = [
+    own ?? [],
+    settings,
+    holds.flatMap((path) => files.parseIf(path).root ?? []),
+  ].flat();
+  // A fact chooses among groups, or among files such as `Debian.yml`, by their names.
+  const isChosen = condition !== undefined && /^(?:include_vars|vars_files|host)$/.test(kind);
+  return [
+    own === undefined || own.kind === 'unknown' ? decisive('', name) : [],
+    ...nodes.map((node) => {
+      const file = basename(node.source.path);
+      const label = isChosen ? `${name} in ${file}` : name;
+      const traced = tools.traceValue(tools.open(viewpoint), label, node);
+      // Beside a formula, the written text decides nothing. It only names what has changed.
+      const labelled = [decisive(label, keyOfValue(node)), traced, formula('', [traced])];
+      const chosen = (kind === 'host' ? layer.name : undefined) ?? file.replace(/\.ya?ml$/, '');
+      return isChosen ? [decisive('', chosen), labelled] : traced;
+    }),
+  ];
+}
+
+/** The tasks that may have set a variable, the latest first, back to one that certainly has. */
+function listWrites(viewpoint: Viewpoint, name: string): readonly Write<unknown>[] {
+  const { facts } = viewpoint.step.run.state;
+  const writes: (Write<unknown> & { isCertain: boolean })[] = [];
+  for (const write of listWritesOf(viewpoint.step, name).toReversed()) {
+    visitChanges([write], viewpoint, (change, isCertain) => {
+      const sets =
+        typeof change === 'function'
+          ? (change as Stack)([name]).some(({ isUnread }) => !isUnread)
+          : (change as PlayLayer).vars.entries.some(({ key }) => mayBe(key, name));
+      if (sets) writes.push({ ...write, isCertain });
+      return sets;
+    });
+    if (writes.at(-1)?.isCertain === true && facts.namesOf(write as Write<never>)) break;
+  }
+  return writes;
+}

@@ -1,0 +1,147 @@
+/** What may set a name that nothing visible sets: a file that was not read, a missing role, or an earlier run. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Input } from '../../formats/jinja/template-files.js';
+import { flagOf } from '../playbooks/fields.js';
+import { listOwnPlugins } from '../playbooks/own-plugins.js';
+import { findModule } from '../playbooks/written-call.js';
+import { listSteps } from '../plays/list-steps.js';
+import { listGapsUpTo } from '../plays/state.js';
+import type { PlayRun, Step, Viewpoint } from '../plays/trace.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import type { Project } from '../playbooks/model.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
+import { listAssigned } from '../playbooks/tasks.js';
+import { askView } from '../plays/membership.js';
+import { listLayers } from '../plays/read.js';
+import type { Inputs } from './model.js';
+
+const unseen: Input = { kind: 'unread', name: '', text: '' };
+
+export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean): Inputs {
+  const { step } = viewpoint;
+  const isAllSeen = step.run.interpreter.hosts.isComplete && !mayBeSetUnseen(step, name);
+  return [...listUnreadFiles(viewpoint, isTask), ...(isAllSeen ? [] : [unseen])];
+}
+
+/** The missing roles and unread files of a host, which may set any name. */
+export function listUnreadFiles(viewpoint: Viewpoint, isTask: boolean): Inputs {
+  const { step, host } = viewpoint;
+  const { project } = step.run.interpreter;
+  const { files } = project;
+  const ofPlays = [...listMetGaps(step.run, host), ...(isTask ? listUnreadLayers(viewpoint) : [])];
+  const describe = (path: string): Inputs[number] => {
+    const source = files.admits(path) ? files.all.read(path) : undefined;
+    return {
+      kind: 'unread',
+      name: relativePath(project.root, files.system.realPath(path)),
+      text: source?.ok ? source.value.text : '',
+    };
+  };
+  return [
+    ...askView(viewpoint, (view) => view.listUnread())
+      .split('\n')
+      .filter(Boolean)
+      .map(describe),
+    ...ofPlays.map(({ kind, span }) =>
+      kind === 'encrypted' ? describe(span.source.path) : unseen,
+    ),
+  ];
+}
+
+/** What a host's plays could not read so far. All steps of a run share the answer, until a postponed file adds a gap. */
+function listMetGaps(run: PlayRun, host: string): readonly Gap[] {
+  const { keep, sharing } = run.interpreter;
+  const { runs } = run.state;
+  let count = 0;
+  for (let index = 0; index <= run.index; index++) count += runs[index]?.gaps.length ?? 0;
+  return keep(run.gaps, count, () =>
+    sharing.share((asked) =>
+      keepDistinct(
+        listGapsUpTo(run)
+          .filter(({ isMetBy }) => isMetBy(asked))
+          .map(({ gap }) => gap),
+      ),
+    ),
+  )(host);
+}
+
+/** The encrypted files, and one gap for all others. A play may have hundreds, and each undefined name keeps the list. */
+function keepDistinct(gaps: readonly Gap[]): readonly Gap[] {
+  const firstOther = gaps.find(({ kind }) => kind !== 'encrypted');
+  return gaps.filter((gap) => gap.kind === 'encrypted' || gap === firstOther);
+}
+
+export function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
+  const { below, above } = listLayers(step, host, [noName]).possible;
+  return [...below, ...above].flatMap(({ gap }) => gap ?? []);
+}
+
+/** No variable has it, so only the layers that cannot be read may set it. */
+const noName = '\0';
+
+/** Whether a run may have the name from elsewhere: from a module or plugin, from a cache, or from a playbook that imports this one. */
+function mayBeSetUnseen({ run, time }: Step, name: string): boolean {
+  const { project, flags, keep } = run.interpreter;
+  const isWholeRun = project.isNamed && flags !== undefined;
+  const setters = listSetters(project).get(name) ?? [];
+  if (setters.some(({ task }) => !isWholeRun || flagOf(nodeAt(task.args, 'cacheable')) === true))
+    return true;
+  const own = listOwnPlugins(project);
+  const returnsFacts = ({ task }: Step): boolean => {
+    const module = (task && findModule(task.node)?.key.split('.').at(-1)) ?? '';
+    const builtIn = factOfModule.get(task?.action === 'include_vars' ? task.action : module);
+    if (builtIn !== undefined) return builtIn === name;
+    return /_(?:facts|vars)$/.test(module) || own.modules.has(module) || own.actions.has(module);
+  };
+  const findFirst = (one: PlayRun): number =>
+    keep(
+      one,
+      `returns ${name}`,
+      () => listSteps(one.steps, () => true).find(returnsFacts)?.time ?? Infinity,
+    );
+  return (
+    own.hasVarsPlugin ||
+    run.state.runs.some((one) => one.index <= run.index && findFirst(one) <= time)
+  );
+}
+
+/** These modules set no other variable without `ansible_` in its name, or none that we do not follow. */
+const factOfModule: ReadonlyMap<string, string> = new Map([
+  ['package_facts', 'packages'],
+  ['service_facts', 'services'],
+  ['gather_facts', ''],
+  ['include_vars', ''],
+]);
+
+/** The `set_fact` tasks of the project, by the names that they set. */
+const listSetters = oncePerObject((project: Project) => {
+  const tasks = listDistinctScopes(project).flatMap((scope) =>
+    listTasks(project, scope, (text) => text.includes('set_fact')),
+  );
+  const setters = tasks.flatMap((task) =>
+    task.action === 'set_fact' ? listAssigned(task).map(({ key }) => ({ key, task })) : [],
+  );
+  return groupedBy(setters, ({ key }) => key);
+});
+
+/** The paths of the encrypted files of variables that a host has loaded at a step. */
+export function listVaultsAt(viewpoint: Viewpoint): readonly string[] {
+  const { files } = viewpoint.step.run.interpreter.project;
+  const ofInventory = askView(viewpoint, (view) => view.listUnread()).split('\n');
+  return [
+    ...ofInventory,
+    ...listUnreadLayers(viewpoint).map(({ span }) => span.source.path),
+  ].filter((path) => path !== '' && files.readIf(path, isVaultText));
+}
+
+/** Whether a host has a missing role or an unread file at a step. */
+export function hasUnread(step: Step, host: string): boolean {
+  const { keep, sharing } = step.run.interpreter;
+  return keep(step, hasUnread, () =>
+    sharing.share((member) => listUnreadFiles({ step, host: member }, true).length > 0),
+  )(host);
+}

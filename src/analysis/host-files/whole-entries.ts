@@ -1,0 +1,124 @@
+/**
+ * A template that reads one key of an entry of `hostvars` evaluates only that variable. If Ansible has to keep the whole
+ * entry, it evaluates all variables of that host. This file finds such entries in a value, and the undefined names in them.
+ * It may find too few: only the variables that the inventory gives a host are looked at, and only so many for each task.
+ */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Raw, Value } from '../../formats/jinja/expressions.js';
+import { nodeOf } from '../playbooks/value.js';
+import { readOfHost } from '../plays/hostvars.js';
+import { askView } from '../plays/membership.js';
+import type { Step } from '../plays/trace.js';
+import {
+  listTemplates,
+  openContainer,
+  templateOf,
+  type FoundTemplate,
+} from '../templates/convert-value.js';
+import { hostsOfEntries } from '../templates/scopes.js';
+import { describeFailure, keepWrittenNames, type Renderer } from './contents.js';
+import { createEngine, givenExpression, type Engine } from './engine.js';
+import { createScopes } from './scopes.js';
+
+/** A variable of a host whose template needs something undefined. */
+export interface BrokenEntry {
+  readonly template: FoundTemplate;
+  /** Says which variable of which host it is, and what it lacks. It quotes no value. */
+  readonly message: string;
+  /** The undefined names. Empty if the template lacks a key, or a name that no template spells out. */
+  readonly missingNames: readonly string[];
+}
+
+/** The most templates that are evaluated for one task, on all its hosts together. */
+const maxTemplates = 10_000;
+
+/** An entry that lies deeper in a list or map is not found. */
+const maxDepth = 12;
+
+/** Whether a value is `hostvars` itself, or the entry of a host in it. */
+export function isWholeEntry(value: Value): boolean {
+  if (typeof value !== 'object' || value?.kind !== 'dict') return false;
+  return hostsOfEntries.has(value) || value.listKnownValues !== undefined;
+}
+
+/** The whole entries in a value. `open` evaluates a placeholder. A template inside the value counts only if it names `hostvars`. */
+export function listWholeEntries(raw: Raw, open: (raw: Raw) => Value, depth = 0): readonly Value[] {
+  if (typeof raw !== 'object' || raw === null || raw.kind === 'unknown' || depth > maxDepth)
+    return [];
+  const text = templateOf(raw);
+  if (text !== '' && !text.includes('hostvars')) return [];
+  const value = raw.kind === 'template' ? open(raw) : raw;
+  if (isWholeEntry(value)) return [value];
+  const parts = openContainer(value)?.parts ?? [];
+  return parts.flatMap(([, part]) => listWholeEntries(part, open, depth + 1));
+}
+
+/** The broken variables in one result of `listWholeEntries`. All hosts that run the step share the answer. */
+export function listBrokenIn(renderer: Renderer, step: Step, entry: Value): readonly BrokenEntry[] {
+  if (typeof entry !== 'object' || entry?.kind !== 'dict') return [];
+  const search = searchesOf(renderer.engine)(step);
+  return memo(search.results, entry, () => {
+    const host = hostsOfEntries.get(entry);
+    if (host !== undefined)
+      return step.run.interpreter.sharing.apart(() => listBrokenOf(renderer, search, step, host));
+    // One host is enough to name, and the others would only use up the limit.
+    for (const ofHost of entry.listKnownValues?.() ?? []) {
+      const broken = listBrokenIn(renderer, step, ofHost as Value);
+      if (broken.length > 0) return broken;
+    }
+    return [];
+  });
+}
+
+/** The state of the search for the broken variables of one step. */
+interface Search {
+  /**
+   * A separate engine, so that the search does not use up the limits of the templates that tasks do read. It opens no
+   * secret.
+   */
+  readonly engine: Engine;
+  readonly results: Map<Value, readonly BrokenEntry[]>;
+  templatesLeft: number;
+}
+
+const searchesOf = oncePerObject(({ controller }: Engine) => {
+  let engine: Engine | undefined;
+  return oncePerObject((step: Step): Search => ({
+    engine: (engine ??= createEngine(step.run.interpreter, { controller })),
+    results: new Map(),
+    templatesLeft: maxTemplates,
+  }));
+});
+
+function listBrokenOf(
+  renderer: Renderer,
+  search: Search,
+  step: Step,
+  host: string,
+): readonly BrokenEntry[] {
+  if (search.templatesLeft <= 0) return [];
+  const { engine } = search;
+  const viewpoint = { step, host };
+  const templates = askView(viewpoint, (view) => view.listTemplatedNames()).flatMap((name) => {
+    const node = nodeOf(readOfHost({ step }, host, name));
+    return node ? listTemplates(node, ['hostvars', host, name]) : [];
+  });
+  const reader = createScopes(engine, () => undefined).open(viewpoint);
+  const scope = engine.scopeInHostvars(host, reader);
+  const broken = templates.slice(0, search.templatesLeft).flatMap((template) => {
+    const result = engine.evaluate(() =>
+      engine.capture(scope, givenExpression, engine.convert(template.node, template.path, scope)),
+    );
+    if (result === undefined || !('kind' in result) || result.kind !== 'undefined') return [];
+    const withEngine = { ...renderer, engine };
+    const names = result.subject === undefined ? [] : [result.subject];
+    const variable = `\`${String(template.path[2])}\` of \`${host}\``;
+    return {
+      template,
+      message: `a whole entry of \`hostvars\` is evaluated, and in ${variable}, ${describeFailure(withEngine, result)}`,
+      missingNames: keepWrittenNames(withEngine, names, ''),
+    };
+  });
+  search.templatesLeft -= templates.length;
+  return broken;
+}

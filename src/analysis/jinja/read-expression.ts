@@ -1,0 +1,162 @@
+/**
+ * Finds the reads in one expression. The walk hands a guard down from the node that offers it, such as `default`, for as
+ * long as Ansible hands an undefined value up: through keys, filters, tests and calls, but not through operators.
+ */
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import { partsOf, stringOf } from '../../formats/jinja/expressions.js';
+import type { JinjaNode } from '../../formats/jinja/template-files.js';
+import { findLookup, listLookedUp, listPaths, readAccess, type Access } from './read-access.js';
+import {
+  findTested,
+  holds,
+  isDefaultFilter,
+  isDefinedTest,
+  nest,
+  type Nested,
+} from './read-conditions.js';
+import { optionalBy, unguarded, type Guard } from './read-model.js';
+
+/** What is known at a place in a text. */
+export interface ReadScope {
+  /** The names that the template has bound. */
+  readonly bound: Nested | undefined;
+  /** The paths that the conditions around the place have tested. */
+  readonly tested: Nested | undefined;
+  /** True if the text may be evaluated without this place. */
+  readonly isInBranch: boolean;
+  /** Gets each access, with a guard for each of its constant steps, and the expression that it is. */
+  readonly report: (
+    access: Access,
+    guards: readonly Guard[],
+    node: JinjaNode,
+    scope: ReadScope,
+  ) => void;
+  /** Gets each string among the terms of a lookup, since Ansible renders the templates in them. */
+  readonly visitTerm: (term: JinjaNode, scope: ReadScope) => void;
+}
+
+type Call = JinjaNode & { readonly type: 'call' };
+type Plugin = JinjaNode & { readonly type: 'filter' | 'test' };
+
+const jinjaFunctions: ReadonlySet<string> = new Set(
+  'range dict lipsum cycler joiner namespace self lookup query q now undef'.split(' '),
+);
+
+/** The scope of a branch whose condition has tested these paths. */
+export function afterTests(scope: ReadScope, paths: readonly string[]): ReadScope {
+  return { ...scope, isInBranch: true, tested: nest(scope.tested, paths) };
+}
+
+export function visitExpression(node: JinjaNode, scope: ReadScope, guard = unguarded): void {
+  const access = readAccess(node);
+  if (access !== undefined)
+    visitAccess(access, node, scope, node.type === 'compare' ? unguarded : guard);
+  else if (node.type === 'filter' || node.type === 'test') visitPlugin(node, scope, guard);
+  else if (node.type === 'call') visitCall(node, scope, guard);
+  else if (node.type === 'logic') {
+    const { ifTrue, ifFalse } = findTested(node.left);
+    visitExpression(node.left, scope);
+    const inRight = afterTests(scope, node.operator === 'and' ? ifTrue : ifFalse);
+    visitExpression(node.right, inRight, guard);
+  } else if (node.type === 'conditional') {
+    visitExpression(node.test, scope);
+    visitBranches(node.test, [node.then, node.otherwise], scope, guard);
+  } else
+    for (const part of partsOf(node))
+      visitExpression(part, scope, guardCoversPart(node, part, guard) ? guard : unguarded);
+}
+
+/**
+ * Whether the guard of a node also covers one of its parts. A list with an undefined item is defined itself, so only a
+ * filter that looks at the items, such as `select('defined')`, guards them.
+ */
+function guardCoversPart(node: JinjaNode, part: JinjaNode, guard: Guard): boolean {
+  if ('object' in node) return part === node.object;
+  if (guard.kind !== 'optional' || guard.by !== 'select') return false;
+  return isLiteralCollection(node) || isLiteralCollection(part) || part.type === 'binary';
+}
+
+function isLiteralCollection({ type }: JinjaNode): boolean {
+  return type === 'list' || type === 'tuple' || type === 'dict';
+}
+
+function visitBranches(
+  test: JinjaNode,
+  [then, ...others]: readonly (JinjaNode | undefined)[],
+  scope: ReadScope,
+  guard: Guard,
+): void {
+  const { ifTrue, ifFalse } = findTested(test);
+  if (then) visitExpression(then, afterTests(scope, ifTrue), guard);
+  for (const other of others) if (other) visitExpression(other, afterTests(scope, ifFalse), guard);
+}
+
+function visitAccess(access: Access, node: JinjaNode, scope: ReadScope, guard: Guard): void {
+  const { root, steps, operands, fallbacks } = access;
+  const isJinjaFunction = jinjaFunctions.has(root) && steps[0]?.node.type === 'name';
+  if (!isJinjaFunction && !holds(scope.bound, root)) {
+    const guards = listPaths(access).map((path, index) => {
+      const allowedBy = steps[index]?.allowedBy;
+      if (allowedBy !== undefined) return optionalBy(allowedBy);
+      const isDirect = guard.kind === 'optional' && guard.by !== 'fallback';
+      return !isDirect && holds(scope.tested, path) ? optionalBy('condition') : guard;
+    });
+    scope.report(access, guards, node, scope);
+  }
+  for (const operand of operands) visitExpression(operand, scope);
+  for (const fallback of fallbacks) visitFallback(fallback, scope, guard);
+}
+
+function visitFallback(node: JinjaNode, scope: ReadScope, outer: Guard): void {
+  const guard = outer.kind === 'none' ? optionalBy('fallback') : outer;
+  visitExpression(node, { ...scope, isInBranch: true }, guard);
+}
+
+/**
+ * Visits a call. The name before `(` is no read: it is a function, a macro or a method, and never a variable or key.
+ */
+function visitCall(node: Call, scope: ReadScope, guard: Guard): void {
+  const lookedUp = listLookedUp(node);
+  for (const access of lookedUp) visitAccess(access, node, scope, guard);
+  if (lookedUp.length > 0) return;
+  const { callee, args } = node;
+  if (findLookup(node) !== undefined)
+    for (const term of args.positional) if (term.type === 'constant') scope.visitTerm(term, scope);
+  if (callee.type !== 'name')
+    visitExpression(callee.type === 'attribute' ? callee.object : callee, scope, guard);
+  for (const argument of partsOf(node).slice(1)) visitExpression(argument, scope, guard);
+}
+
+function visitPlugin(node: Plugin, scope: ReadScope, guard: Guard): void {
+  const parameters = partsOf(node).slice(1);
+  visitExpression(node.value, scope, findOfferedGuard(node) ?? guard);
+  if (node.type === 'filter' && shortPluginName(node.name) === 'ternary') {
+    visitBranches(node.value, parameters, scope, guard);
+    return;
+  }
+  const isDefault = node.type === 'filter' && isDefaultFilter(node.name);
+  for (const parameter of parameters)
+    if (isDefault) visitFallback(parameter, scope, guard);
+    else visitExpression(parameter, scope, guard);
+}
+
+/** The guard that a filter or test gives the value before it. */
+function findOfferedGuard({ type, name, args }: Plugin): Guard | undefined {
+  if (type === 'test') return isDefinedTest(name) ? optionalBy('test') : undefined;
+  if (isDefaultFilter(name)) return optionalBy('default');
+  const [first = '', second = ''] = args.positional.map(stringOf);
+  switch (shortPluginName(name)) {
+    case 'mandatory':
+      return { kind: 'asked', by: 'mandatory' };
+    case 'select':
+    case 'reject':
+      return isDefinedTest(first) ? optionalBy('select') : undefined;
+    case 'selectattr':
+    case 'rejectattr':
+      return isDefinedTest(second) ? optionalBy('select') : undefined;
+    case 'map':
+      return isDefaultFilter(first) ? optionalBy('select') : undefined;
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,114 @@
+/**
+ * Finds the reads in the statements of a template, with Jinja's scopes. A name counts as bound from the first place that
+ * may bind it, so `{% if a %}{% set b = 1 %}{% endif %}{{ b }}` does not read `b`, and `{% set b = b + 1 %}` does.
+ */
+import { walkStatements, type JinjaStatement } from '../../formats/jinja/template-files.js';
+import { findTested } from './read-conditions.js';
+import { afterTests, visitExpression, type ReadScope } from './read-expression.js';
+import { optionalBy, unguarded } from './read-model.js';
+
+type StatementOf<Type> = Extract<JinjaStatement, { type: Type }>;
+
+interface BodyScope extends ReadScope {
+  /** The innermost words of `bound`, to which `set` adds. */
+  readonly locals: Set<string>;
+  /** All names that the template binds. A macro or block runs later than it is written, and may see any of them. */
+  readonly everBound: ReadonlySet<string>;
+}
+
+export function visitTemplate(statements: readonly JinjaStatement[], scope: ReadScope): void {
+  const everBound = listBoundNames(statements);
+  visitBody(statements, enter({ ...scope, everBound, locals: new Set() }, []));
+}
+
+/** The names that `set`, `for`, `with`, `import`, macros and their parameters bind, anywhere in a template. */
+export function listBoundNames(statements: readonly JinjaStatement[]): ReadonlySet<string> {
+  const names = new Set<string>();
+  walkStatements(statements, (statement) => {
+    for (const name of [...listAssigned(statement), ...listParameters(statement)]) names.add(name);
+  });
+  return names;
+}
+
+/** The names that a statement binds for those after it. */
+function listAssigned(outer: JinjaStatement): readonly string[] {
+  if (outer.type === 'set') return outer.targets.names;
+  if (outer.type === 'set block') return [outer.name];
+  if (outer.type !== 'of file') return [];
+  const { statement } = outer;
+  if (statement.type === 'import') return statement.names.map(({ alias }) => alias);
+  return statement.type === 'macro' ? [statement.name] : [];
+}
+
+/** The names that a statement binds for its body. */
+function listParameters(outer: JinjaStatement): readonly string[] {
+  if (outer.type === 'for') return [...outer.targets.names, 'loop'];
+  if (outer.type !== 'of file' || !('parameters' in outer.statement)) return [];
+  const { type, parameters } = outer.statement;
+  const implicit = type === 'macro' || type === 'call' ? ['varargs', 'kwargs', 'caller'] : [];
+  return [...parameters.map(({ name }) => name), ...implicit];
+}
+
+function enter(scope: BodyScope, names: readonly string[]): BodyScope {
+  const locals = new Set(names);
+  return { ...scope, locals, bound: { words: locals, outer: scope.bound } };
+}
+
+function visitBody(statements: readonly JinjaStatement[], scope: BodyScope): void {
+  for (const statement of statements) {
+    if (statement.type === 'output' || statement.type === 'set')
+      visitExpression(statement.value, scope);
+    else if (statement.type === 'set block') visitBody(statement.body, enter(scope, []));
+    else if (statement.type === 'if') visitIf(statement, scope);
+    else if (statement.type === 'for') visitFor(statement, scope);
+    else if (statement.type === 'of file') visitFileStatement(statement, scope);
+    for (const name of listAssigned(statement)) scope.locals.add(name);
+  }
+}
+
+function visitIf({ branches }: StatementOf<'if'>, outer: BodyScope): void {
+  let scope = outer;
+  for (const { test, body } of branches) {
+    if (test) visitExpression(test, scope);
+    const { ifTrue = [], ifFalse = [] } = test ? findTested(test) : {};
+    visitBody(body, { ...scope, ...afterTests(scope, ifTrue) });
+    scope = { ...scope, ...afterTests(scope, ifFalse) };
+  }
+}
+
+/**
+ * Visits a loop. Its iterable counts as a condition too: the body of `{% for port in ports | default([]) %}` runs only
+ * if `ports` is set.
+ */
+function visitFor(statement: StatementOf<'for'>, scope: BodyScope): void {
+  const { targets, iterable, condition, body, otherwise = [] } = statement;
+  const ofItem = condition ? findTested(condition).ifTrue : [];
+  const isSelected =
+    iterable.type === 'list' && targets.names.some((name) => ofItem.includes(name));
+  visitExpression(iterable, scope, isSelected ? optionalBy('select') : unguarded);
+  const inBranch = { ...scope, isInBranch: true };
+  const inLoop = enter(inBranch, listParameters(statement));
+  if (condition) visitExpression(condition, inLoop);
+  const tested = [...findTested(iterable).ifTrue, ...ofItem];
+  visitBody(body, { ...inLoop, ...afterTests(inLoop, tested) });
+  visitBody(otherwise, enter(inBranch, []));
+}
+
+function visitFileStatement(outer: StatementOf<'of file'>, scope: BodyScope): void {
+  const { statement } = outer;
+  if ('file' in statement) visitExpression(statement.file, scope);
+  else if (statement.type === 'set attribute') visitExpression(statement.value, scope);
+  else {
+    const runsLater = statement.type === 'macro' || statement.type === 'block';
+    const bound = runsLater ? { words: scope.everBound, outer: scope.bound } : scope.bound;
+    const isInBranch = scope.isInBranch || statement.type !== 'with';
+    const inBody = enter({ ...scope, bound, isInBranch }, listParameters(outer));
+    for (const { fallback } of statement.parameters) {
+      if (fallback === undefined) continue;
+      if (statement.type === 'with') visitExpression(fallback, scope);
+      else visitExpression(fallback, inBody, optionalBy('fallback'));
+    }
+    if ('call' in statement) visitExpression(statement.call, scope);
+    visitBody(statement.body, inBody);
+  }
+}

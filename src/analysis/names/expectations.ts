@@ -1,0 +1,123 @@
+/**
+ * Finds the signs that a project leaves a name without a visible definition on purpose, so that reading it is no
+ * mistake.
+ */
+import { basename } from 'node:path';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { collectFromNodes } from '../../formats/yaml/walk.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import { itemsOf } from '../playbooks/fields.js';
+import { mayBeIgnored } from '../playbooks/ignore-files.js';
+import type { Project } from '../playbooks/model.js';
+import { findLoop, type Task } from '../playbooks/tasks.js';
+import { callOf } from '../catalog/keywords.js';
+import { isPlay } from '../file-users/file-users.js';
+import { listMentions, textAfter, textBefore } from '../search/mentions.js';
+import { listSteps, type PlayRun } from '../traces/steps.js';
+import { expectsUnset, findReads, listReadsOfCondition, type NameRead } from './reads.js';
+import { isEvaluated, isTemplate, listUsers, type NameScope } from './scope.js';
+
+export interface Expectation {
+  /**
+   * - `guarded`: a read works without the name.
+   * - `asked`: `mandatory` or an assertion fails on purpose without it.
+   * - `documented`: a document, comment, script, plugin or example gives it a value.
+   * - `other environment`: the `group_vars` or `host_vars` of another environment do.
+   */
+  readonly kind: 'guarded' | 'asked' | 'documented' | 'other environment';
+  readonly span: Span;
+}
+
+/** Lists the signs for a name, wherever they are in the project. Passing the name with `-e` is left to `isPassed`. */
+export function listExpectations(scope: NameScope, name: string): readonly Expectation[] {
+  const { project, sources } = scope;
+  return [
+    ...findReads(project, name, sources)
+      .filter(({ guard }) => expectsUnset(guard))
+      .map(({ guard, span }): Expectation => ({
+        kind: guard.kind === 'asked' ? 'asked' : 'guarded',
+        span,
+      })),
+    ...listMentions(project, name).flatMap((span) => {
+      const kind = classifyAssignment(scope, span);
+      return kind === undefined ? [] : { kind, span };
+    }),
+  ];
+}
+
+/**
+ * Says which sign a mention is. Undefined unless it gives the name a value in a place that no play of this environment
+ * evaluates.
+ */
+function classifyAssignment(scope: NameScope, mention: Span): Expectation['kind'] | undefined {
+  const { project } = scope;
+  const { path } = mention.source;
+  const { kind, role } = classifyPath(project, path);
+  const after = textAfter(mention);
+  if (kind === 'plugins' && /^["']/.test(after)) return 'documented';
+  if (!/^["'`]?(?::| *=(?!=))/.test(after)) return undefined;
+  if (basename(path).startsWith('argument_specs.')) return 'documented';
+  if (isTemplate(project, path) || kind === 'files') return undefined;
+  if (/(?:^|\n)[ \t]*#[# \t-]*$/.test(textBefore(mention))) return 'documented';
+  if (isEvaluated(scope, path) || /^(?:tasks|handlers|meta)$/.test(kind)) return undefined;
+  if (kind === 'group_vars' || kind === 'host_vars')
+    return /sample|example|dist/.test(basename(path)) ? 'documented' : 'other environment';
+  return role === undefined ? 'documented' : undefined;
+}
+
+/** Whether an assertion takes the name for granted, as `that: port > 1` does, and `that: port is defined` does not. */
+export function isAssumedByAssertion({ files }: Project, { guard, span }: NameRead): boolean {
+  if (guard.kind !== 'asked' || guard.by !== 'assert') return false;
+  const { root } = files.parseIf(span.source.path);
+  return collectFromNodes(root ? [root] : [], (node, entry) =>
+    entry?.key === 'that' ? itemsOf(node) : [],
+  )
+    .flat()
+    .filter((condition) => encloses(condition, span))
+    .flatMap(listReadsOfCondition)
+    .some((read) => read.span.start === span.start && read.guard.kind === 'none');
+}
+
+/**
+ * Whether a play, or an earlier one of its playbook, asks the run for a name with `assert`, `mandatory` or
+ * `is defined`. A prompt defines its name, which is then never missing. A project that keeps its vault out of Git
+ * expects the names that start with `vault_`.
+ */
+export function asksFor(scope: NameScope, run: PlayRun, name: string): boolean {
+  const { keep, project } = run.interpreter;
+  return keep(run, `asks for ${name}`, () => {
+    const folders = [project.root, ...project.inventoryFolders];
+    if (name.startsWith('vault_') && mayBeIgnored(project, folders, 'group_vars/all/vault.yml'))
+      return true;
+    const reads = keep(asksFor, name, () => findReads(project, name, scope.sources));
+    const runs = run.state.runs.filter(({ index }) => index <= run.index);
+    const assertions = runs.flatMap(listAssertions);
+    if (reads.some((read) => assertions.some((task) => isChecked(task, read)))) return true;
+    const plays = new Set(runs.map(({ play }) => play));
+    return reads
+      .filter(
+        ({ guard }) => guard.kind !== 'none' && (guard.by === 'mandatory' || guard.by === 'test'),
+      )
+      .some(({ span }) => listUsers(scope, span).some((user) => !isPlay(user) || plays.has(user)));
+  });
+}
+
+const listAssertions = oncePerObject(({ steps }: PlayRun): readonly Task[] =>
+  listSteps(steps, ({ text }) => text.includes('assert')).flatMap(({ task }) =>
+    task && callOf(task).module === 'assert' ? task : [],
+  ),
+);
+
+/**
+ * Whether an assertion checks a read. It checks the names in its conditions and in its loop, but not those in its
+ * messages.
+ */
+function isChecked(assertion: Task, { guard, span }: NameRead): boolean {
+  const checked = guard.kind === 'none' ? findLoop(assertion)?.value : assertion.node;
+  return checked !== undefined && encloses(checked, span);
+}
+
+function encloses(outer: Span, { source, start }: Span): boolean {
+  return outer.source.path === source.path && outer.start <= start && start < outer.end;
+}

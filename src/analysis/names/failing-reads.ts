@@ -1,0 +1,153 @@
+/**
+ * Says whether a play with hosts fails on a read of a missing key, such as `groups['web']`. The read may stand in a task,
+ * in a template file, or in the value of a variable that these read, also through other variables. The places of reads
+ * only pick the steps. Each of these is then evaluated, so a value that loses and a branch that is off do not count.
+ */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { itemsOf } from '../playbooks/fields.js';
+import type { Project } from '../playbooks/model.js';
+import { listPatternParts } from '../playbooks/named-targets.js';
+import { otherHost } from '../plays/hosts.js';
+import { listSteps } from '../plays/list-steps.js';
+import type { PlayRun, Step } from '../plays/trace.js';
+import { findDefinitions } from '../search/definitions.js';
+import { expectsUnset, findReads } from './reads.js';
+import { listNamedFiles } from '../traces/steps.js';
+import { isListed, type Catalog } from '../catalog/catalog.js';
+import { listLackedNames } from './lacked-names.js';
+
+/** A step that fails for lack of a key, and the first host on which it does. */
+export interface FailingStep {
+  readonly step: Step;
+  readonly host: string;
+}
+
+/** The most hosts for which a step is evaluated. Only hosts that run it and differ in what it reads count. */
+const maxHosts = 20;
+
+/** The longest chain of variables through which a read is followed. */
+const maxDepth = 20;
+
+/** Returns a function that finds a step which fails on the read of `key` at a place. `inventory` has the files of the inventory. */
+export function openFailingReads(
+  catalog: Catalog,
+  inventory: readonly Source[],
+): (place: Span, key: string) => FailingStep | undefined {
+  const { project } = catalog.plays;
+  const definitionsAround = indexBySpan(
+    project,
+    findDefinitions(project, undefined, inventory).definitions,
+  );
+  const stepsAround = indexBySpan(project, listEvaluatedParts(catalog));
+  const findHosts = oncePerObject((step: Step) => findLackingHosts(catalog, step));
+  const findAt = (place: Span, key: string, depth: number): FailingStep | undefined => {
+    for (const { step } of stepsAround(place)) {
+      const host = findHosts(step).get(key);
+      if (host !== undefined) return { step, host };
+    }
+    for (const { name } of depth < maxDepth ? definitionsAround(place) : []) {
+      const failing = findAtReaders(name, key, depth + 1);
+      if (failing !== undefined) return failing;
+    }
+    return undefined;
+  };
+  const followed = new Map<string, FailingStep | undefined>();
+  const findAtReaders = (name: string, key: string, depth: number): FailingStep | undefined => {
+    const question = `${name} ${key}`;
+    if (followed.has(question)) return followed.get(question);
+    // Variables may read each other in a circle.
+    followed.set(question, undefined);
+    for (const { span, guard } of findReads(project, name, inventory)) {
+      const failing = expectsUnset(guard) ? undefined : findAt(span, key, depth);
+      if (failing !== undefined) return followed.set(question, failing).get(question);
+    }
+    return undefined;
+  };
+  return (place, key) => findAt(place, key, 0);
+}
+
+/**
+ * The number of characters in one piece of a file. The index goes by pieces, so that a search does not go through all
+ * items of the file.
+ */
+const pieceLength = 2000;
+
+/** Returns a function that lists the items whose span contains a place. */
+function indexBySpan<Item extends { readonly span: Span }>(
+  { files }: Project,
+  items: readonly Item[],
+): (place: Span) => readonly Item[] {
+  const pieces = new Map<string, Item[]>();
+  const pieceOf = (offset: number): number => Math.floor(offset / pieceLength);
+  const pathOf = oncePerObject(({ path }: Source) => files.system.realPath(path));
+  for (const item of items) {
+    const { source, start, end } = item.span;
+    for (let piece = pieceOf(start); piece <= pieceOf(end); piece++)
+      memo(pieces, `${piece} ${pathOf(source)}`, () => []).push(item);
+  }
+  return ({ source, start }) =>
+    (pieces.get(`${pieceOf(start)} ${pathOf(source)}`) ?? []).filter(
+      ({ span }) => span.start <= start && start < span.end,
+    );
+}
+
+/** Text that a step evaluates: its task, an inherited condition, its template file, or the `hosts` of a play. */
+interface EvaluatedPart {
+  readonly step: Step;
+  readonly span: Span;
+}
+
+/**
+ * Lists the texts that the plays evaluate. Of a play without hosts, only `hosts` is listed, which Ansible evaluates in
+ * any case.
+ */
+function listEvaluatedParts({ planned }: Catalog): readonly EvaluatedPart[] {
+  const tasks = planned
+    .map((play) => play.run())
+    .filter((run) => listHosts(run).length > 0)
+    .flatMap((run) => listSteps(run.steps, () => true))
+    .filter((step) => step.task !== undefined && isListed(step));
+  return [...planned.map((play) => play.open()), ...tasks].flatMap((step) =>
+    listEvaluatedSpans(step).map((span) => ({ step, span })),
+  );
+}
+
+function listEvaluatedSpans(step: Step): readonly Span[] {
+  if (step.task === undefined) return itemsOf(nodeAt(step.node, 'hosts'));
+  const { files } = step.run.interpreter.project;
+  const inherited = step.scope.conditions.flatMap(({ when = [] }) => when);
+  const hosts = step.task.action === 'template' ? listHosts(step.run).slice(0, maxHosts) : [];
+  const templates = [...new Set(hosts.flatMap((host) => listNamedFiles(step, host).paths))]
+    .flatMap((path) => files.readIf(path, () => true) ?? [])
+    .map((source) => ({ source, start: 0, end: source.text.length }));
+  return [step.node, ...inherited, ...templates];
+}
+
+/**
+ * The hosts of a play that the inventory has. If it has none and the play names `localhost`, `otherHost` stands for the
+ * implicit `localhost`.
+ */
+const listHosts = oncePerObject((run: PlayRun): readonly string[] => {
+  const isLocal = listPatternParts(run.play).some(({ value }) => controllerNames.has(value));
+  const hosts = [...run.listHosts()].filter((host) => host !== otherHost);
+  return isLocal && hosts.length === 0 ? [otherHost] : hosts;
+});
+
+/** Maps each name or key that a step lacks to the first host that lacks it. */
+function findLackingHosts(catalog: Catalog, step: Step): ReadonlyMap<string, string> {
+  const lackedBy = catalog.interpreter.sharing.share((host) =>
+    listLackedNames(catalog, step, host),
+  );
+  const results = new Set<ReadonlySet<string>>();
+  const hosts = new Map<string, string>();
+  for (const host of step.task ? listHosts(step.run) : [otherHost]) {
+    const lacked = lackedBy(host);
+    if (lacked === undefined || results.has(lacked)) continue;
+    for (const name of lacked) memo(hosts, name, () => host);
+    if (results.add(lacked).size >= maxHosts) break;
+  }
+  return hosts;
+}

@@ -1,0 +1,104 @@
+/**
+ * Evaluates a step on a host only to learn which names and keys it needs and lacks. Unlike a call, it goes on after the
+ * first of them. What the host skips, what `default` covers and what a false `if` encloses is not needed.
+ */
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { itemsOf } from '../playbooks/fields.js';
+import { findLoop } from '../playbooks/tasks.js';
+import { findTaskDoubts } from '../plays/loops.js';
+import { describeDoubts, type Doubt } from '../plays/open-conditions.js';
+import type { Step, TaskStep } from '../plays/trace.js';
+import { parseWhen } from '../templates/decide-condition.js';
+import type { TemplateScope } from '../templates/scopes.js';
+import { openArguments } from '../host-files/arguments.js';
+import { openRenderer, type Renderer } from '../host-files/contents.js';
+import { readItems } from '../host-files/read-items.js';
+import { listNamedFiles } from '../traces/steps.js';
+import type { Catalog } from '../catalog/catalog.js';
+
+/** The most items of a loop that are evaluated. Later ones hardly ever need another name. */
+const maxPasses = 10;
+
+const laterConditions = ['changed_when', 'failed_when', 'until'];
+
+/**
+ * The keys of a task that are not read like its arguments. Ansible evaluates them as conditions, only on demand, or
+ * without failing.
+ */
+const otherKeys: ReadonlySet<string> = new Set(['name', 'vars', 'when', ...laterConditions]);
+
+/**
+ * Lists the names and keys that a step needs and a host lacks. Undefined if the host skips the task. For the start of a
+ * play, only its `hosts` is evaluated.
+ */
+export function listLackedNames(
+  { access, engineOf }: Catalog,
+  step: Step,
+  host: string,
+): ReadonlySet<string> | undefined {
+  const doubts = step.task ? findTaskDoubts(step as TaskStep, host) : [];
+  if (doubts === undefined) return undefined;
+  const engine = engineOf(step.run);
+  const renderer = openRenderer(access, engine, step);
+  const evaluate = (): void => {
+    if (step.task === undefined)
+      readAll(renderer, renderer.scopes.open({ step, host }), itemsOf(nodeAt(step.node, 'hosts')));
+    else evaluateTask(renderer, step as TaskStep, host, describeDoubts({ step, host }, doubts));
+  };
+  return engine.evaluate(() => engine.leniently(() => engine.observe(evaluate)))?.excused;
+}
+
+function evaluateTask(
+  renderer: Renderer,
+  step: TaskStep,
+  host: string,
+  doubts: readonly Doubt[],
+): void {
+  const { scopes } = renderer;
+  const loop = findLoop(step.task);
+  const values = step.task.node.entries
+    .filter((entry) => entry !== loop && !otherKeys.has(entry.key))
+    .map(({ value }) => value);
+  for (const { locals } of readItems(renderer, step, host).passes.slice(0, maxPasses)) {
+    const scope = scopes.open({ step, host }, locals);
+    const isFalse = ({ when }: Doubt): boolean => {
+      if (when === undefined) return false;
+      const ofCondition = when.step === step ? scope : scopes.open({ step: when.step, host });
+      return decide(renderer, ofCondition, when.node) === false;
+    };
+    if (doubts.some(isFalse)) continue;
+    readAll(renderer, scope, values);
+    for (const key of laterConditions)
+      for (const condition of itemsOf(nodeAt(step.node, key))) decide(renderer, scope, condition);
+    // If the task names several templates, all are rendered, since it is not known which belongs to this item.
+    const paths = step.task.action === 'template' ? listNamedFiles(step, host).paths : [];
+    for (const path of paths) renderFile(renderer, scope, path);
+  }
+}
+
+/** Returns whether a condition holds, or undefined if only a run decides it. */
+function decide(
+  { engine, scopes }: Renderer,
+  scope: TemplateScope,
+  condition: Node,
+): boolean | undefined {
+  const holds = scopes.decide(scope, condition);
+  if (typeof holds === 'boolean') return holds;
+  // `scopes.decide` does not record which names the condition lacks, so it is evaluated once more.
+  const expression = parseWhen(condition);
+  if (expression !== undefined) engine.capture(scope, expression);
+  return undefined;
+}
+
+function readAll(renderer: Renderer, scope: TemplateScope, values: readonly Node[]): void {
+  const { read } = openArguments(renderer, scope);
+  for (const value of values) read(value, ['']);
+}
+
+function renderFile({ engine, sources }: Renderer, scope: TemplateScope, path: string): void {
+  const content = sources.read(path);
+  if (content.unknown) return;
+  sources.enter(path);
+  engine.render(scope, { name: path, text: content.text }, 'template');
+}

@@ -1,0 +1,192 @@
+/**
+ * Finds how Ansible renders a file that is neither a playbook nor has tasks or variables: which tasks, lookups and
+ * templates name it, and with which delimiters. A file that tasks only copy is not rendered at all.
+ */
+import { stringOf } from '../../formats/jinja/expressions.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import { collectFromNodes } from '../../formats/yaml/walk.js';
+import {
+  isTemplateOption,
+  walkExpressions,
+  type TemplateOptions,
+} from '../../formats/jinja/template-files.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import { mapsOf, textOf } from '../playbooks/fields.js';
+import { listSpellings, locate, type Place } from '../playbooks/locate-files.js';
+import type { Project, TaskScope } from '../playbooks/model.js';
+import { isTemplated } from '../jinja/name-pattern.js';
+import { keyOfFiles, listTasks, type PlacedTask } from '../playbooks/scope-files.js';
+import { contentsOf } from '../playbooks/scopes.js';
+import { containsTemplate } from '../templates/convert-value.js';
+import { findLookup } from '../jinja/read-access.js';
+import { listBoundNames } from '../jinja/read-statements.js';
+import { codeOfFile, parseCode, type JinjaCode } from '../jinja/read-text.js';
+
+export interface Rendering {
+  /** The task that leads to the file, perhaps through other templates. */
+  readonly task: MapNode;
+  readonly options: TemplateOptions;
+  /** The names that the templates on the way bind, and the `template_vars` of a lookup. */
+  readonly bound: readonly ReadonlySet<string>[];
+}
+
+/** One place where a task, a lookup or a template names a file. */
+interface Naming {
+  /** How the file is rendered. Undefined if it is copied. */
+  readonly rendering: Rendering | undefined;
+  /** True if the name has a template, so that it may mean another file. */
+  readonly isGuess: boolean;
+}
+
+type NamingIndex = Map<string, Naming[]>;
+
+/**
+ * Lists the ways in which a file is rendered. Empty for a file that is only copied, and undefined if no task is known
+ * to name it.
+ */
+export function findRenderings(project: Project, path: string): readonly Rendering[] | undefined {
+  const { system } = project.files;
+  const { kind, role } = classifyPath(project, path);
+  const realPath = system.realPath(path);
+  // The tasks of its own role nearly always name a file, so the rest of the project is seldom parsed.
+  const homes = role === undefined ? [undefined] : [system.realPath(role), undefined];
+  for (const home of homes) {
+    const index = memo(indexesOf(project), home, () => indexNamings(project, home));
+    // A copy of `{{ folder }}/{{ name }}` fits most of a project, but means only what lies in `files`.
+    const listAt = (place: string): readonly Naming[] =>
+      (index.get(place) ?? []).filter(
+        ({ rendering, isGuess }) => rendering !== undefined || !isGuess || kind === 'files',
+      );
+    const certain = listAt(realPath).filter(({ isGuess }) => !isGuess);
+    const namings = certain.length > 0 ? certain : pathAndParents(realPath).flatMap(listAt);
+    if (namings.length > 0) return namings.flatMap(({ rendering }) => rendering ?? []);
+  }
+  return undefined;
+}
+
+/** Maps the real path of each role to its scopes. Those of plays have the empty path. */
+export const indexScopes = oncePerObject((project: Project) =>
+  groupedBy(
+    project.plays.flatMap((play) => contentsOf(project, play).scopes),
+    ({ use }) => (use ? project.files.system.realPath(use.role.path) : ''),
+  ),
+);
+
+const indexesOf = oncePerObject((_project: Project) => new Map<string | undefined, NamingIndex>());
+
+const mayNameFile = (text: string): boolean => /template|copy|["'.]file["']/.test(text);
+
+/** Maps the real path of each file to the places that name it, in the tasks of one role or of the whole project. */
+function indexNamings(project: Project, role: string | undefined): NamingIndex {
+  const index: NamingIndex = new Map();
+  const byRole = indexScopes(project);
+  const scopes = role === undefined ? [...byRole.values()].flat() : (byRole.get(role) ?? []);
+  for (const alike of groupedBy(scopes, keyOfFiles).values()) {
+    const inherited = new Map(
+      alike.map(findInheritedDefaults).map((defaults) => [defaults?.start, defaults] as const),
+    );
+    for (const task of listTasks(project, alike[0], mayNameFile)) {
+      for (const defaults of inherited.values()) addTask(index, task, defaults);
+      addLookups(index, task);
+    }
+  }
+  return index;
+}
+
+function findInheritedDefaults({ play, parents, use }: TaskScope): Node | undefined {
+  const entries = [...parents, ...(use ? [use] : [])];
+  return findTemplateDefaults([
+    play.node,
+    ...entries.flatMap(({ node, args }) => [node, ...mapsOf(nodeAt(args, 'apply'))]),
+  ]);
+}
+
+/** The arguments that `module_defaults` gives `template`. The last of the owners that has some wins. */
+function findTemplateDefaults(owners: readonly Node[]): Node | undefined {
+  return owners
+    .flatMap((owner) => mapsOf(nodeAt(owner, 'module_defaults')))
+    .flatMap(({ entries }) => entries)
+    .findLast(({ key }) => shortPluginName(key) === 'template')?.value;
+}
+
+function addTask(index: NamingIndex, task: PlacedTask, inherited: Node | undefined): void {
+  const src = textOf(nodeAt(task.args, 'src'));
+  if (src === undefined || (task.action !== 'template' && task.action !== 'copy')) return;
+  const defaults = findTemplateDefaults([...task.blocks, task.node]) ?? inherited;
+  const options = readDelimiters([...mapsOf(defaults), task.args].flatMap((map) => map.entries));
+  const rendering = task.action === 'copy' ? undefined : { task: task.node, options, bound: [] };
+  for (const name of listSpellings(src, task))
+    addName(index, task.place, name.replaceAll('*', '{{ _ }}'), rendering);
+}
+
+/** The delimiters among the arguments of `template`. One that only a run knows is undefined. */
+export function readDelimiters(args: readonly Entry[]): TemplateOptions {
+  return new Map(
+    args
+      .filter(({ key }) => isTemplateOption(key) && key.endsWith('_string'))
+      .map(({ key, value }) => [key, containsTemplate(value) ? undefined : textOf(value)]),
+  );
+}
+
+function addLookups(index: NamingIndex, { node, place }: PlacedTask): void {
+  const codes = collectFromNodes([node], (span): JinjaCode | undefined =>
+    span.kind === 'string' && /(?:template|file)["']/.test(span.value)
+      ? { value: span.value, span, form: 'value' }
+      : undefined,
+  );
+  for (const code of codes) addNamedFiles(index, place, code, { task: node, bound: [] });
+}
+
+/** Adds the files that a text includes, imports, extends or looks up. */
+function addNamedFiles(
+  index: NamingIndex,
+  place: Place,
+  code: JinjaCode,
+  outer: Omit<Rendering, 'options'>,
+): void {
+  const { statements, named } = parseCode(code);
+  const given = new Set(listBoundNames(statements));
+  walkExpressions(statements, (node) => {
+    if (node.type !== 'call') return;
+    const copied = findLookup(node) === 'file' ? stringOf(node.args.positional[1]) : undefined;
+    if (copied !== undefined) addName(index, place, copied, undefined);
+    const vars = node.args.named.find(({ name }) => name === 'template_vars')?.value;
+    if (vars?.type === 'dict') for (const { key } of vars.pairs) given.add(stringOf(key) ?? '');
+    if (vars?.type === 'call') for (const { name } of vars.args.named) given.add(name);
+  });
+  const rendering = { task: outer.task, bound: [...outer.bound, given] };
+  for (const { name, options } of named)
+    addName(index, { ...place, file: code.span.source.path }, name, { ...rendering, options });
+}
+
+function addName(
+  index: NamingIndex,
+  place: Place,
+  name: string,
+  rendering: Rendering | undefined,
+): void {
+  const { files } = place.project;
+  for (const path of locate(place, rendering ? 'templates' : 'files', name).paths) {
+    if (rendering && files.system.kindOf(path) !== 'file') continue;
+    const namings = memo(index, files.system.realPath(path), () => []);
+    const isFollowed = namings.some((naming) => naming.rendering?.task === rendering?.task);
+    namings.push({ rendering, isGuess: isTemplated(name) });
+    if (rendering === undefined || isFollowed) continue;
+    const source = files.readIf(path, mayNameTemplate);
+    if (source) addNamedFiles(index, place, codeOfFile(source, rendering.options), rendering);
+  }
+}
+
+function mayNameTemplate(text: string): boolean {
+  return (
+    /(?:template|file)["']\s*,|\b(?:include|import|extends|from)\s*["'[(]|%[-+]?\s*(?:include|import|extends|from)\b/.test(
+      text,
+    ) && !isVaultText(text)
+  );
+}

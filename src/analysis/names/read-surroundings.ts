@@ -1,0 +1,89 @@
+/**
+ * Says whether a `when` outside a file has tested a name on every way into it: that of the task which renders or
+ * includes the file, of the blocks around that task, of the entry of its role, or of the import of its playbook.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import { locateForTask } from '../playbooks/locate-files.js';
+import type { Project } from '../playbooks/model.js';
+import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
+import { includesTasks, nameOfFile } from '../playbooks/tasks.js';
+import { holds } from '../jinja/read-conditions.js';
+import { findRenderings, indexScopes } from './read-renderings.js';
+import { readTaskFile } from './read-yaml.js';
+
+/** Whether every way into a file has a `when` that tests `tested`, which is a name or a path such as `groups.web`. */
+export function isTestedAround(project: Project, file: string, tested: string): boolean {
+  const answers = memo(answersOf(project), tested, () => new Map<string, boolean>());
+  return memo(answers, file, () => {
+    // Files may include each other in a circle.
+    answers.set(file, false);
+    const entrances = listEntrances(project, file);
+    return entrances.length > 0 && entrances.every((nodes) => nodes.some(isTestedAt));
+  });
+
+  function isTestedAt({ source: { path }, start }: Node): boolean {
+    const { root } = project.files.parseIf(path);
+    const inFile = root && readTaskFile(root).testedAt.get(start);
+    return holds(inFile, tested) || isTestedAround(project, path, tested);
+  }
+}
+
+const answersOf = oncePerObject((_project: Project) => new Map<string, Map<string, boolean>>());
+
+/** The ways into a file, each with the tasks or entries whose conditions apply. */
+export function listEntrances(project: Project, file: string): readonly (readonly Node[])[] {
+  const { system } = project.files;
+  const path = system.realPath(file);
+  const imports = indexImports(project).get(path);
+  if (imports !== undefined) return imports.map(({ nodes }) => nodes);
+  const { kind, role, inner } = classifyPath(project, file);
+  if (kind === 'handlers' || kind === 'group_vars' || kind === 'host_vars') return [];
+  const isMain = kind === 'meta' || (kind === 'tasks' && inner.startsWith('main.'));
+  const tasks = isMain ? [] : listNamingTasks(project, file);
+  if (tasks.length > 0 || role === undefined) return tasks.map((task) => [task]);
+  return (indexScopes(project).get(system.realPath(role)) ?? []).map(({ use }) =>
+    use ? [use.node] : [],
+  );
+}
+
+function listNamingTasks(project: Project, file: string): readonly Node[] {
+  const includes = indexIncludes(project).get(project.files.system.realPath(file));
+  if (includes !== undefined) return includes.map(({ task }) => task);
+  return (findRenderings(project, file) ?? []).map(({ task }) => task);
+}
+
+const indexIncludes = oncePerObject((project: Project) =>
+  groupedBy(
+    listDistinctScopes(project)
+      .flatMap((scope) => listTasks(project, scope, (text) => /include|import_tasks/.test(text)))
+      .filter(includesTasks)
+      .flatMap((task) =>
+        locateForTask(task.place, 'tasks', nameOfFile(task), task).paths.map((path) => ({
+          path,
+          task: task.node,
+        })),
+      ),
+    ({ path }) => project.files.system.realPath(path),
+  ),
+);
+
+/**
+ * Maps the real path of each playbook to its plays, each with the imports that lead to it. An imported playbook counts
+ * only through its imports, although it could be run alone.
+ */
+const indexImports = oncePerObject(({ playbooks, files }: Project) => {
+  const imported = new Set(
+    playbooks.flatMap(({ path, paths }) => paths.filter((to) => to !== path)),
+  );
+  return groupedBy(
+    playbooks
+      .filter(({ path }) => !imported.has(path))
+      .flatMap(({ plays, imports }) =>
+        plays.map((play, index) => ({ play, nodes: imports[index] ?? [] })),
+      ),
+    ({ play }) => files.system.realPath(play.node.source.path),
+  );
+});

@@ -1,0 +1,206 @@
+/**
+ * The reads in the YAML of plays, tasks and variables. Only a task has conditions without braces, so a key `when` in
+ * the value of a variable is text. The `when` of a task or block guards all that is written in it.
+ */
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { pushAll } from '../../base/data/arrays.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { walkNodes } from '../../formats/yaml/walk.js';
+import { computesNames } from '../playbooks/file-reads.js';
+import { itemsOf, mapsOf, textOf } from '../playbooks/fields.js';
+import { taskSections } from '../playbooks/tasks.js';
+import { findModule, readCall } from '../playbooks/written-call.js';
+import { findTested, holds, nest, type Nested } from '../jinja/read-conditions.js';
+import { optionalBy, type Guard, type NameRead } from '../jinja/read-model.js';
+import { listReadsOfText, parseCode, type JinjaCode } from '../jinja/read-text.js';
+
+export interface YamlReads {
+  readonly reads: readonly NameRead[];
+  /** Maps the offset of each task and entry of a role to what its `when` and those of its blocks have tested. */
+  readonly testedAt: ReadonlyMap<number, Nested | undefined>;
+}
+
+interface Collector extends YamlReads {
+  readonly reads: NameRead[];
+  readonly testedAt: Map<number, Nested | undefined>;
+  /** The lists and maps that were visited. One with several aliases counts once. */
+  readonly walked: Set<Node>;
+}
+
+const taskLists: ReadonlySet<string> = new Set([
+  ...taskSections,
+  ...['block', 'rescue', 'always', 'roles', 'dependencies'],
+]);
+
+const laterConditions: ReadonlySet<string> = new Set(['changed_when', 'failed_when', 'until']);
+
+const asserted: Guard = { kind: 'asked', by: 'assert' };
+
+/** The reads in the strings of a value, or of a file of variables. */
+export const listReadsOfValue = oncePerObject((value: Node): readonly NameRead[] => {
+  const collector = createCollector();
+  visitValue(collector, value, undefined);
+  return collector.reads;
+});
+
+/** The reads in a list of plays or tasks, or in the `meta/main.yml` of a role. */
+export const readTaskFile = oncePerObject((root: Node): YamlReads => {
+  const collector = createCollector();
+  visitTasks(collector, root, undefined);
+  return { reads: collector.reads, testedAt: collector.testedAt };
+});
+
+/** The reads in a condition or another expression without braces. */
+export function listReadsOfCondition(condition: Node): readonly NameRead[] {
+  const collector = createCollector();
+  visitConditions(collector, condition, undefined);
+  return collector.reads;
+}
+
+function createCollector(): Collector {
+  return { reads: [], testedAt: new Map(), walked: new Set() };
+}
+
+function visitValue({ reads, walked }: Collector, root: Node, tested: Nested | undefined): void {
+  walkNodes(
+    root,
+    (node, entry) => {
+      if (entry && holdsTemplate(entry.key))
+        pushAll(reads, listReadsOfText({ value: entry.key, span: entry, form: 'value' }, tested));
+      if (node.kind === 'string' && holdsTemplate(node.value))
+        pushAll(reads, listReadsOfText({ value: node.value, span: node, form: 'value' }, tested));
+    },
+    walked,
+  );
+}
+
+function visitTasks(collector: Collector, tasks: Node, tested: Nested | undefined): void {
+  for (const task of itemsOf(tasks)) {
+    if (collector.walked.has(task)) continue;
+    if (task.kind === 'map') visitTask(collector, task, tested);
+    else visitValue(collector, task, tested);
+  }
+}
+
+/** A play, a block and the entry of a role are read like a task. */
+function visitTask(collector: Collector, task: MapNode, outer: Nested | undefined): void {
+  collector.walked.add(task);
+  const tested = visitConditions(collector, nodeAt(task, 'when'), outer);
+  collector.testedAt.set(task.start, tested);
+  visitCall(collector, task, tested);
+  for (const { key, value } of task.entries) {
+    if (key === 'when') continue;
+    if (taskLists.has(key)) visitTasks(collector, value, tested);
+    else if (laterConditions.has(key)) visitConditions(collector, value, tested);
+    else visitValue(collector, value, tested);
+  }
+  visitConditions(collector, nodeAt(task, 'loop_control', 'break_when'), tested);
+  for (const { entries } of mapsOf(nodeAt(task, 'register')))
+    for (const { value } of entries) visitConditions(collector, value, tested);
+}
+
+/**
+ * Collects the reads in some conditions, and returns what is tested once all of them hold. Each condition guards the
+ * later ones, since Ansible stops at the first that is false.
+ */
+function visitConditions(
+  { reads }: Pick<Collector, 'reads'>,
+  conditions: Node | undefined,
+  outer: Nested | undefined,
+  line?: Node,
+): Nested | undefined {
+  let tested = outer;
+  for (const condition of itemsOf(conditions)) {
+    if (condition.kind !== 'string') continue;
+    const codes = splitCondition(condition, line);
+    for (const code of codes) pushAll(reads, listReadsOfText(code, tested));
+    const outputs = codes.flatMap((code) => parseCode(code).statements);
+    tested = nest(
+      tested,
+      outputs.flatMap((output) =>
+        output.type === 'output' ? findTested(output.value).ifTrue : [],
+      ),
+    );
+  }
+  return tested;
+}
+
+/**
+ * Returns the pieces of Jinja in a condition. Before 2.19, Ansible first renders the templates in a condition, and then
+ * evaluates the result. So `{{ a }} > b` is read twice: as a template, and as the expression `1111111 > b`, in which
+ * digits keep the offsets. `line` is the string of `key=value` that has the condition.
+ */
+function splitCondition(condition: Node & { kind: 'string' }, line?: Node): readonly JinjaCode[] {
+  const text = condition.value;
+  const value = textOf(line) ?? text;
+  const offset = value.lastIndexOf(text);
+  const code = offset < 0 ? { value: text, span: condition } : { value, span: line ?? condition };
+  const partOf = (part: string): Required<JinjaCode>['part'] => ({
+    text: part,
+    offset: Math.max(offset, 0),
+  });
+  if (!holdsTemplate(text)) return [{ ...code, form: 'expression', part: partOf(text) }];
+  const masked = text.replaceAll(/(?<!\w)\w*\{[{%][^]{0,1000}?[}%]\}\w*/g, (template) =>
+    '1'.repeat(template.length),
+  );
+  return [
+    { ...code, form: 'value', part: partOf(text) },
+    { ...code, form: 'expression', part: partOf(masked) },
+  ];
+}
+
+/** Visits the arguments that are expressions: `var` of `debug`, and `that` of `assert`. */
+function visitCall(collector: Collector, task: MapNode, tested: Nested | undefined): void {
+  const given = findModule(task)?.value ?? nodeAt(task, 'action') ?? nodeAt(task, 'local_action');
+  const { module, entries } = readCall(task, findModule(task));
+  if (module !== 'debug' && module !== 'assert') return;
+  const key = module === 'debug' ? 'var' : 'that';
+  const written = entries.find((entry) => entry.key === key)?.value;
+  const line = written && given?.kind === 'string' ? given : undefined;
+  const conditions = written ?? nodeAt(task, 'args', key);
+  const reads: NameRead[] = [];
+  if (module === 'debug') {
+    visitConditions({ reads }, conditions, tested, line);
+    // The expression is shown, and not tested.
+    for (const read of reads)
+      collector.reads.push(read.purpose === 'truth' ? { ...read, purpose: 'value' } : read);
+    return;
+  }
+  const required = visitConditions({ reads }, conditions, undefined, line);
+  for (const read of reads) collector.reads.push(asAsserted(read, required, tested));
+  const isComputed = (text = ''): boolean => holdsTemplate(text) || computesNames.test(text);
+  if (itemsOf(conditions).some((condition) => isComputed(textOf(condition))))
+    pushAll(collector.reads, listLoopedNames(task));
+}
+
+/**
+ * Marks a read in an assertion as asked for, if the assertion fails without the name. `x is undefined or x > 1` does
+ * not.
+ */
+function asAsserted(
+  read: NameRead,
+  required: Nested | undefined,
+  tested: Nested | undefined,
+): NameRead {
+  const { name, guard } = read;
+  if (holds(tested, name)) return { ...read, guard: optionalBy('condition') };
+  const isByDefault = guard.kind === 'optional' && guard.by === 'default';
+  const isAsked = guard.kind === 'none' || (!isByDefault && holds(required, name));
+  return isAsked ? { ...read, guard: asserted } : read;
+}
+
+/** The names in the loop of an assertion such as `that: vars[item] is defined`. Each counts as asked for. */
+function listLoopedNames(task: MapNode): readonly NameRead[] {
+  const reads: NameRead[] = [];
+  for (const { key, value } of task.entries) {
+    if (key !== 'loop' && !key.startsWith('with_')) continue;
+    walkNodes(value, (node) => {
+      if (node.kind !== 'string') return;
+      const code: JinjaCode = { value: node.value, span: node, form: 'expression' };
+      for (const read of listReadsOfText(code)) reads.push({ ...read, guard: asserted });
+    });
+  }
+  return reads;
+}

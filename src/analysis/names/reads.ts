@@ -1,0 +1,166 @@
+/**
+ * Where a project reads a variable, and with which guard. All answers come from the syntax tree; the index of words only
+ * picks the files to parse. `read-model.ts` has the type `NameRead`, and `README.md` worked examples.
+ *
+ * - `findReads` gives the reads of a name in the project, with the guards of the tasks and roles around each file.
+ * - `listReadsOfFile` gives the reads of all names in a file, with the guards that the file itself has.
+ * - `listReadsOfValue`, `listReadsOfCondition` and `listReadsOfText` do so for a piece of YAML or Jinja.
+ *
+ * Jinja's own words, the names that a template binds, copied files and text that cannot be parsed have no reads.
+ * Whether a play reaches a read is not decided here.
+ */
+import { mayHaveName } from '../playbooks/word-search.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Source } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { findKind } from '../../ansible/files/file-kind.js';
+import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';
+import { listInventoryExpressions } from '../playbooks/file-reads.js';
+import type { Project } from '../playbooks/model.js';
+import { mayRead } from '../playbooks/reads.js';
+import { findDirectUse } from '../file-users/loaded-places.js';
+import { indexNames } from '../search/name-index.js';
+import { expectsUnset, optionalBy, type Guard, type NameRead } from '../jinja/read-model.js';
+import { findRenderings, type Rendering } from './read-renderings.js';
+import { isTestedAround } from './read-surroundings.js';
+import { codeOfFile, listReadsOfText, noOptions } from '../jinja/read-text.js';
+import { listReadsOfCondition, listReadsOfValue, readTaskFile } from './read-yaml.js';
+
+export { expectsUnset, listReadsOfCondition, listReadsOfText, listReadsOfValue };
+export type { Guard, KeyRead, NameRead } from '../jinja/read-model.js';
+
+/**
+ * Lists the reads of a name, in the order of the files. `inventory` has the files of the inventory, which count also
+ * outside the project.
+ */
+export function findReads(
+  project: Project,
+  name: string,
+  inventory: readonly Source[] = [],
+): readonly NameRead[] {
+  const { files } = project;
+  const hasName = (path: string): boolean => {
+    const source = files.readIf(path, () => true);
+    return source !== undefined && mayRead(source, name);
+  };
+  const ofInventory = new Set(inventory.map(({ path }) => files.system.realPath(path)));
+  const inFiles = indexNames(project)
+    .list(name, passesNothing)
+    .filter((path) => !ofInventory.has(files.system.realPath(path)) && hasName(path))
+    .map((path) => listReadsOfFile(project, path));
+  const inInventory = inventory
+    .filter((source) => mayHaveName(source, name))
+    .map((source) => readInventory(project, source));
+  const reads = [...inInventory, ...inFiles].flatMap((all) => groupByName(all).get(name) ?? []);
+  // A `when` that tests the name is an optional read itself, so without such a read there is no outer guard. The
+  // exception is `'web' in group_names`, which guards `groups.web`.
+  const mayBeTested =
+    name === 'groups' ||
+    reads.some((read) => [read, ...read.keys].some(({ guard }) => guard.kind === 'optional'));
+  return mayBeTested ? reads.map((read) => withOuterGuards(project, read)) : reads;
+}
+
+/** Lists the reads of all names in a file. A place that aliases or several tasks lead to is listed once. */
+export function listReadsOfFile(project: Project, path: string): readonly NameRead[] {
+  return memo(readsByPath(project), path, () => {
+    const source = project.files.readIf(path, (text) => !isVaultText(text));
+    return source === undefined ? [] : distinct(readFile(project, source));
+  });
+}
+
+const passesNothing = (): boolean => false;
+
+const readsByPath = oncePerObject((_project: Project) => new Map<string, readonly NameRead[]>());
+
+const groupByName = oncePerObject((reads: readonly NameRead[]) =>
+  groupedBy(reads, ({ name }) => name),
+);
+
+/**
+ * Keeps the first read of a name at each place, and sorts the reads by place. The first is the one that counts, since
+ * the `that` of an assertion is visited before its task.
+ */
+function distinct(reads: readonly NameRead[]): readonly NameRead[] {
+  const byPlace = new Map<string, NameRead>();
+  for (const read of reads) memo(byPlace, `${read.span.start} ${read.name}`, () => read);
+  return [...byPlace.values()].sort((a, b) => a.span.start - b.span.start);
+}
+
+function readFile(project: Project, source: Source): readonly NameRead[] {
+  const { path } = source;
+  const { kind } = classifyPath(project, path);
+  const use = findDirectUse(project, project.files.system.realPath(path))?.kind;
+  const isYaml = !isTemplateFile(project, path);
+  if (isYaml && (use === 'playbook' || use === 'tasks' || use === 'variables'))
+    return readYaml(project, source);
+  if (kind === 'plugins' && path.endsWith('.py')) return [];
+  const renderings = findRenderings(project, path);
+  if (renderings !== undefined) return readRendered(source, renderings);
+  if (path.endsWith('.j2') || kind === 'templates') return readWithUsualDelimiters(source);
+  return isYaml && kind !== 'files' ? readYaml(project, source) : [];
+}
+
+function readYaml(project: Project, source: Source): readonly NameRead[] {
+  if (['typed', 'dynamic'].includes(findKind(source))) return readInventory(project, source);
+  const { root } = project.files.parseIf(source.path);
+  if (root === undefined) return [];
+  const hasTasks = root.kind === 'list' || classifyPath(project, source.path).kind === 'meta';
+  return hasTasks ? readTaskFile(root).reads : listReadsOfValue(root);
+}
+
+const readWithUsualDelimiters = oncePerObject((source: Source) =>
+  listReadsOfText(codeOfFile(source, noOptions)),
+);
+
+function readRendered(source: Source, renderings: readonly Rendering[]): readonly NameRead[] {
+  const byDelimiters = groupedBy(renderings, ({ options }) => [...options].join('\n'));
+  return [...byDelimiters.values()].flatMap((alike) => {
+    const [{ options }] = alike;
+    const reads =
+      options.size === 0
+        ? readWithUsualDelimiters(source)
+        : listReadsOfText(codeOfFile(source, options));
+    const isBound = (name: string): boolean =>
+      alike.some(({ bound }) => bound.some((names) => names.has(name)));
+    return reads.filter(({ name, through }) => through === 'hostvars' || !isBound(name));
+  });
+}
+
+function readInventory({ files }: Project, source: Source): readonly NameRead[] {
+  const root = ['typed', 'dynamic', 'other'].includes(findKind(source))
+    ? files.all.texts.parseTyped(source).value.root
+    : undefined;
+  return root?.kind === 'map' ? readYamlInventory(root) : readLines(source);
+}
+
+const readYamlInventory = oncePerObject((root: Node) =>
+  distinct([
+    ...listReadsOfValue(root),
+    ...listInventoryExpressions(root).flatMap(listReadsOfCondition),
+  ]),
+);
+
+/**
+ * The reads in an INI inventory. Each line is parsed alone, so that one with foreign braces does not hide the others.
+ */
+const readLines = oncePerObject((source: Source) =>
+  [...source.text.matchAll(/^(?![ \t]*[#;]).*\{[{%].*/gm)].flatMap(({ 0: value, index: start }) =>
+    listReadsOfText({ value, span: { source, start, end: start + value.length }, form: 'value' }),
+  ),
+);
+
+function withOuterGuards(project: Project, read: NameRead): NameRead {
+  const file = read.span.source.path;
+  const guardOf = (guard: Guard, tested: string): Guard =>
+    guard.kind !== 'optional' && isTestedAround(project, file, tested)
+      ? optionalBy('condition')
+      : guard;
+  let path = read.name;
+  return {
+    ...read,
+    guard: guardOf(read.guard, path),
+    keys: read.keys.map((key) => ({ ...key, guard: guardOf(key.guard, (path += `.${key.key}`)) })),
+  };
+}

@@ -1,0 +1,94 @@
+/** Finds the visible definitions of a name, and the reads of it that they do not reach. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { FileUse } from '../vars-use/file-use.js';
+import type { Playbook, Project } from '../playbooks/model.js';
+import { findDefinitions, type Definition } from '../search/definitions.js';
+import { isPlay, type FileUser } from '../file-users/file-users.js';
+import { findReads, type NameRead } from './reads.js';
+import { isEvaluated, isInUse, listUsers, type NameScope } from './scope.js';
+
+/** All definitions of a name, also those of other environments and of roles that no play uses. */
+export function listDefinitions(
+  { project, sources }: NameScope,
+  name: string,
+): readonly Definition[] {
+  return findDefinitions(project, name, sources).definitions;
+}
+
+/** The definitions of a name that the inventory or a play loads. */
+export function listSetters(scope: NameScope, name: string): readonly Definition[] {
+  return listDefinitions(scope, name).filter(({ span }) => isInUse(scope, span.source.path));
+}
+
+/**
+ * The evaluated reads of a name that no definition reaches on any host. A definition anywhere in a playbook counts for
+ * all its plays. A file that several playbooks use has no such read if one of them defines the name.
+ */
+export function listUnsetReads(scope: NameScope, name: string): readonly NameRead[] {
+  const { project, sources } = scope;
+  const setters = listSetters(scope, name).flatMap(({ span }) => listUsers(scope, span));
+  if (!setters.every(isPlay)) return [];
+  const definingPlaybooks = new Set(setters.flatMap((play) => listPlaybooks(project, play)));
+  // A value of the inventory is evaluated in whichever play reads it.
+  const isSetFor = (user: FileUser): boolean =>
+    isPlay(user) && user.service === undefined
+      ? listPlaybooks(project, user).some((playbook) => definingPlaybooks.has(playbook))
+      : setters.length > 0;
+  return findReads(project, name, sources).filter(
+    ({ through, span }) =>
+      through === 'name' &&
+      isEvaluated(scope, span.source.path) &&
+      !listUsers(scope, span).some(isSetFor),
+  );
+}
+
+export function listPlaybooks(project: Project, user: FileUser): readonly Playbook[] {
+  return (indexPlaybooks(project).get(user) ?? []).map(({ playbook }) => playbook);
+}
+
+const indexPlaybooks = oncePerObject(({ playbooks }: Project) =>
+  groupedBy(
+    playbooks.flatMap((playbook) => playbook.plays.map((play) => ({ play, playbook }))),
+    ({ play }): FileUser => play,
+  ),
+);
+
+/** The definitions of a name, sorted by how they can reach a host whose layers in the inventory lack it. */
+export interface SettersByOrigin {
+  /** The definitions in a play, a role, a file for `-e`, or a group that tasks may fill. Any host may get these. */
+  readonly ofRun: readonly Definition[];
+  /** The definitions in this inventory. A host gets them only if they are in its layers. */
+  readonly ofInventory: readonly Definition[];
+  readonly ofOtherEnvironments: readonly Definition[];
+}
+
+/**
+ * Sorts definitions by their origin. `homes` are the real paths of the inventory's sources, and of its `group_vars` and
+ * `host_vars`.
+ */
+export function sortSetters(
+  definitions: readonly Definition[],
+  use: FileUse,
+  homes: readonly string[],
+): SettersByOrigin {
+  const { system } = use.project.files;
+  const findOrigin = ({
+    kind,
+    owner = '',
+    span: { source },
+  }: Definition): keyof SettersByOrigin => {
+    if (kind !== 'inventory' && kind !== 'group_vars' && kind !== 'host_vars') return 'ofRun';
+    if (use.findReader(source.path)?.span !== undefined) return 'ofRun';
+    if (!homes.some((home) => isWithin(home, system.realPath(source.path))))
+      return 'ofOtherEnvironments';
+    return kind === 'group_vars' && use.findCreator(kind, owner) ? 'ofRun' : 'ofInventory';
+  };
+  const byOrigin = groupedBy(definitions, findOrigin);
+  return {
+    ofRun: byOrigin.get('ofRun') ?? [],
+    ofInventory: byOrigin.get('ofInventory') ?? [],
+    ofOtherEnvironments: byOrigin.get('ofOtherEnvironments') ?? [],
+  };
+}

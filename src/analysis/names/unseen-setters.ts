@@ -1,0 +1,267 @@
+/**
+ * Finds what may set a name without a visible definition, such as a vault or a missing role. Each rule decides which of
+ * these keep it from reporting.
+ */
+import { basename, join } from 'node:path';
+import { once, oncePerObject } from '../../base/data/memo.js';
+import { classifySpelledName } from '../../base/secrecy/secret-names.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Span } from '../../base/source/source.js';
+import type { Layer, VarsKind } from '../../inventory/resolve/layer.js';
+import type { FileUse } from '../vars-use/file-use.js';
+import { findKind } from '../../ansible/files/file-kind.js';
+import { listRoles } from '../playbooks/all-files.js';
+import { listNamedFiles, type FileReference } from '../playbooks/loaded-files.js';
+import type { Play, Project } from '../playbooks/model.js';
+import { isEncrypted, type Gap } from '../playbooks/project-files.js';
+import { isRequirements } from '../playbooks/requirements.js';
+import { contentsOf } from '../playbooks/scopes.js';
+import { findExtraValue } from '../../ansible/vars-files/extra-vars.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
+import { findDefinitions, type Definition } from '../search/definitions.js';
+import { isPlay } from '../file-users/file-users.js';
+import { listMentions } from '../search/mentions.js';
+import type { Plays } from '../traces/open-plays.js';
+import { listMissing } from '../search/project-gaps.js';
+import { isEvaluated, isInUse, isTemplate, listUsers, type NameScope } from './scope.js';
+import { listPlaybooks } from './setters.js';
+
+export interface UnseenSetter {
+  /** A `secret store` is any place outside Git, for a name that looks like a secret. */
+  readonly kind: 'vault' | 'missing role' | 'missing file' | 'unknown inventory' | 'secret store';
+  /** True if something points to this name, so that it is probably set there. */
+  readonly isLikely: boolean;
+}
+
+export interface UnseenQuestion {
+  readonly name: string;
+  readonly read: Span;
+  /** False if the hosts are unknown, or a source of the inventory was not read. */
+  readonly isInventoryRead: boolean;
+}
+
+/**
+ * Lists what may set a name unseen, each kind at most once. `-e` is not listed, since it may set any name. `isPassed`
+ * says whether the project uses it for this one.
+ */
+export function listUnseenSetters(
+  scope: NameScope,
+  { name, read, isInventoryRead }: UnseenQuestion,
+): readonly UnseenSetter[] {
+  const { project } = scope;
+  const gaps = new Set(listGapsInUse(scope, name).map(({ kind }) => kind));
+  const isSecret = classifySpelledName(name) !== undefined || name.includes('vault');
+  const isOfRole = compareWithMissingRoles(project, name) === 'same word';
+  const isInAbsentFile = loadsAbsentVariables(scope, read);
+  const candidates: readonly (readonly [boolean, UnseenSetter])[] = [
+    [gaps.has('encrypted'), { kind: 'vault', isLikely: isSecret }],
+    [gaps.has('missing-role') || isOfRole, { kind: 'missing role', isLikely: isOfRole }],
+    [
+      gaps.has('missing-file') || gaps.has('templated') || isInAbsentFile,
+      { kind: 'missing file', isLikely: isInAbsentFile },
+    ],
+    [!isInventoryRead, { kind: 'unknown inventory', isLikely: !hasVarsFiles(project) }],
+    [isSecret, { kind: 'secret store', isLikely: true }],
+  ];
+  return candidates.flatMap(([exists, setter]) => (exists ? setter : []));
+}
+
+/** What the inventory or a play loads and could not be read, if it may set the name. */
+export function listGapsInUse(scope: NameScope, name: string): readonly Gap[] {
+  const { gaps } = findDefinitions(scope.project, name, scope.sources);
+  return gaps.filter(({ span }) => isInUse(scope, span.source.path));
+}
+
+/** Whether a project has files in `group_vars` or `host_vars`. Without any, its users bring their own variables. */
+const hasVarsFiles = oncePerObject(({ files, inventoryFolders, plays }: Project): boolean =>
+  [...new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)])]
+    .flatMap((folder) => varsKinds.flatMap((kind) => files.listFiles(join(folder, kind))))
+    .some((path) => /^[^.]+$|\.(?:ya?ml|json)$/.test(basename(path))),
+);
+
+/** The entries of `vars_files` and `include_vars` that lead to no file of the project, under any of their names. */
+const listAbsentVariables = oncePerObject((project: Project): readonly FileReference[] => {
+  const named = listNamedFiles(project);
+  const served = new Set(
+    named.flatMap(({ paths, span }) =>
+      paths.some((path) => project.files.admits(path)) ? span : [],
+    ),
+  );
+  return named.filter(({ span }) => !served.has(span));
+});
+
+/** Whether a play that reaches a place loads variables which are kept out of Git. No commit shows a new name in those. */
+function loadsAbsentVariables(scope: NameScope, read: Span): boolean {
+  return isLoadedAt(scope, read, listAbsentVariables(scope.project));
+}
+
+/** Whether `include_vars` loads a file that could not be read, in a playbook that reaches a place. It beats most other values. */
+export function includesUnreadFile(scope: NameScope, place: Span): boolean {
+  const { project } = scope;
+  const absent = new Set(listAbsentVariables(project).map(({ span }) => span));
+  const isLocked = (path: string): boolean =>
+    project.files.parseIf(path, isVaultText).gap?.kind === 'encrypted';
+  const includes = listNamedFiles(project)
+    .filter(
+      ({ how, span, paths }) =>
+        how === 'include_vars' && (absent.has(span) || paths.some(isLocked)),
+    )
+    .map(({ plays }) => ({
+      plays: plays
+        .flatMap((play) => listPlaybooks(project, play))
+        .flatMap((playbook) => playbook.plays),
+    }));
+  return isLoadedAt(scope, place, includes);
+}
+
+/** Whether a play that evaluates a read loads one of the files. Any play may evaluate a read in the inventory. */
+function isLoadedAt(
+  scope: NameScope,
+  read: Span,
+  files: readonly Pick<FileReference, 'plays'>[],
+): boolean {
+  if (files.length === 0) return false;
+  const users = new Set(listUsers(scope, read));
+  const isOfInventory = ![...users].every(isPlay);
+  return isOfInventory || files.some(({ plays }) => plays.some((play) => users.has(play)));
+}
+
+/** The names of the roles and files that plays ask for, and that the project lacks. */
+export function listAbsentParts(project: Project): ReadonlySet<string> {
+  return new Set([
+    ...listMissing(project).map(({ name }) => name),
+    ...listAbsentVariables(project).map(({ text }) => text),
+  ]);
+}
+
+const listWordsOfMissingRoles = oncePerObject(
+  (project: Project): ReadonlySet<string> =>
+    new Set(
+      listRoles(project).missing.flatMap((role) => role.toLowerCase().match(/[a-z\d]+/g) ?? []),
+    ),
+);
+
+const minRelatedLength = 4;
+
+/**
+ * Compares the first word of a name with the words in the names of the missing roles. It is the same word in
+ * `ntp_servers` and `acme.ansible-role-ntp`, and a related one in `rabbitmq_port` and `rabbitmqserver`.
+ */
+export function compareWithMissingRoles(
+  project: Project,
+  name: string,
+): 'same word' | 'related word' | undefined {
+  const words = listWordsOfMissingRoles(project);
+  const prefix = name.toLowerCase().split('_').find(Boolean) ?? '';
+  if (words.has(prefix)) return 'same word';
+  const isRelated = (word: string): boolean =>
+    Math.min(word.length, prefix.length) >= minRelatedLength &&
+    (word.startsWith(prefix) || prefix.startsWith(word));
+  return [...words].some(isRelated) ? 'related word' : undefined;
+}
+
+/** Matches from `-e` or `extra-vars` to the end of a text, in one line or in lines that end with a backslash. */
+const afterFlag = /(?:(?<![\w-])-e|extra[-_]vars)(?:.|\\\r?\n)*$/;
+const isAssigned = /^(?:=|\\?["']?:)/;
+const maxCommandLength = 300;
+
+/** Whether the command has the variable in `-e`, or the project passes it somewhere, as in `-e "stage=test release=$1"`. */
+export function isPassed(project: Project, name: string): boolean {
+  if (findExtraValue(project.files.all, name) !== undefined) return true;
+  return listMentions(project, name).some(
+    ({ source: { text }, start, end }) =>
+      isAssigned.test(text.slice(end, end + 3)) &&
+      afterFlag.test(text.slice(Math.max(0, start - maxCommandLength), start)),
+  );
+}
+
+const inventoryCode = /[/\\](?:(?:inventory|vars)_plugins|plugins[/\\](?:inventory|vars))[/\\]/;
+
+/** Whether a file or submodule may set any name, or decides what else does, as the requirements do. */
+export function hidesSetters(scope: NameScope, path: string): boolean {
+  const { files, root } = scope.project;
+  const source = files.readIf(path, () => true);
+  return (
+    // Git shows a submodule as a changed folder.
+    files.system.kindOf(path) === 'folder' ||
+    isEncrypted(files, path) ||
+    (source === undefined && files.parseIf(path).gap?.kind === 'encrypted') ||
+    isBroken(scope, path) ||
+    isRequirements(files, root, path) ||
+    inventoryCode.test(path) ||
+    (source !== undefined && findKind(source) === 'dynamic')
+  );
+}
+
+/** Whether a play loads a file of YAML that cannot be parsed. That is a fault of its own. */
+function isBroken(scope: NameScope, path: string): boolean {
+  const { project } = scope;
+  if (!/\.ya?ml$/.test(path) || isTemplate(project, path) || !isEvaluated(scope, path))
+    return false;
+  return project.files.parseIf(path).gap?.kind === 'invalid';
+}
+
+const listIncompletePlays = oncePerObject((project: Project): readonly Play[] => {
+  const missing = new Set(listMissing(project));
+  return project.plays.filter((play) =>
+    contentsOf(project, play).gaps.some((gap) => missing.has(gap)),
+  );
+});
+
+/** Whether a play of a host has a role or a file of tasks that could not be read. */
+export function meetsMissingCode(plays: Plays, host: string): boolean {
+  return listIncompletePlays(plays.project).some((play) => plays.appliesTo(play, host) !== 'no');
+}
+
+interface LayeredHost {
+  readonly name: string;
+  readonly layers: readonly Layer[];
+}
+
+/** Returns a function that says whether a plugin, file or role that was not read may set any name for a host. */
+export function hiddenValueTester(use: FileUse, plays: Plays): (host: LayeredHost) => boolean {
+  const { project } = use;
+  const isReadable = (path: string): boolean =>
+    project.files.admits(path) &&
+    project.files.readIf(path, (text) => !isVaultText(text)) !== undefined;
+  const hidesForAll = once(
+    () =>
+      use.hasVarsPlugins() ||
+      project.gaps.length > 0 ||
+      listNamedFiles(project).some(({ paths }) => paths.length === 0 || !paths.every(isReadable)),
+  );
+  return oncePerObject(
+    ({ name, layers }: LayeredHost) =>
+      layers.some(({ isUnread }) => isUnread) || hidesForAll() || meetsMissingCode(plays, name),
+  );
+}
+
+/** A source of the inventory that was not read. */
+export interface UnreadSource {
+  /** The name of the source in messages, such as "`aws_ec2.yml`". */
+  readonly label: string;
+  /** Whether it may provide this host or group, or add hosts to the group. */
+  mayProvide(kind: VarsKind, name: string): boolean;
+  /** Whether it may set this variable itself. */
+  mayName(variable: string): boolean;
+  /** False if it puts no group into another. */
+  readonly mayNest: boolean;
+  /** False if it only adds hosts. */
+  readonly mayChangeKnownHosts: boolean;
+}
+
+/** The first unread source that may give the hosts a name: in their own variables, or through a group with one of `definitions`. */
+export function findSettingSource(
+  sources: readonly UnreadSource[],
+  hosts: readonly LayeredHost[],
+  definitions: readonly Definition[],
+): UnreadSource | undefined {
+  return sources.find(
+    (source) =>
+      source.mayChangeKnownHosts &&
+      (hosts.some(({ name }) => source.mayProvide('host_vars', name)) ||
+        definitions.some(
+          ({ kind, owner = '' }) => kind === 'inventory' || source.mayProvide('group_vars', owner),
+        )),
+  );
+}

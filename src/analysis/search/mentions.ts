@@ -1,0 +1,61 @@
+/** What the text of a project says about a name. Documents, comments, scripts and the jobs of CI count too. */
+import { join } from 'node:path';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { listProjectFiles } from '../playbooks/all-files.js';
+import type { Project } from '../playbooks/model.js';
+import { isTemplated } from '../jinja/name-pattern.js';
+import { wordSearcher, findWord } from '../playbooks/word-search.js';
+import { indexNames } from './name-index.js';
+
+function readAll({ files }: Project, paths: readonly string[]): readonly Source[] {
+  const targets = new Set(paths.map((path) => files.system.realPath(path)));
+  return [...targets].flatMap((path) => files.readIf(path, () => true) ?? []);
+}
+
+/** The files that the index of names leaves out. */
+const openOthers = oncePerObject((project: Project) => {
+  const { files, root } = project;
+  const indexed = new Set(indexNames(project).paths);
+  const sources = readAll(project, [
+    ...listProjectFiles(project).filter((path) => !indexed.has(path)),
+    ...files.listFiles(join(root, '.github')),
+    ...['.gitlab-ci.yml', '.travis.yml', '.circleci/config.yml'].map((name) => join(root, name)),
+  ]);
+  const key = sources.map(({ path }) => path).join('\n');
+  return files.all.keep(wordSearcher, key, () => ({
+    sources,
+    ...wordSearcher(sources.map(({ text }) => text)),
+  }));
+});
+
+const isNever = (): boolean => false;
+
+const assigns = /^(?:=|\\?["']?:)/;
+
+const isShellScript = oncePerObject(
+  ({ text }: Source) => /^#!.*sh\b/.test(text) && !isTemplated(text),
+);
+
+/** Every place that has the name as a whole word. A shell script counts only where it gives the name a value. */
+export function listMentions(project: Project, name: string): readonly Span[] {
+  const { sources, search } = openOthers(project);
+  return [
+    ...readAll(project, indexNames(project).list(name, isNever)),
+    ...search(name).flatMap((index) => sources[index] ?? []),
+  ].flatMap((source) =>
+    findWord(source, name)
+      .map((start) => ({ source, start, end: start + name.length }))
+      .filter((span) => !isShellScript(source) || assigns.test(textAfter(span))),
+  );
+}
+
+const maxContext = 200;
+
+export function textBefore({ source, start }: Span): string {
+  return source.text.slice(Math.max(0, start - maxContext), start);
+}
+
+export function textAfter({ source, end }: Span): string {
+  return source.text.slice(end, end + maxContext);
+}

@@ -1,0 +1,148 @@
+/**
+ * Where a variable is read in the whole project, whichever plays and hosts reach the place. It may find
+ * too many possible uses, but none is missing unless the answer has a gap.
+ * Keys and strings with the name count as possible reads only if nothing reads it by name.
+ */
+import { mayHaveName } from '../playbooks/word-search.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { positionAt } from '../../base/source/position.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { findKind } from '../../ansible/files/file-kind.js';
+import {
+  computesNames,
+  readsIn,
+  readsInInventory,
+  readsInPython,
+  readsInTemplate,
+  type Reads,
+  type Use,
+} from '../playbooks/file-reads.js';
+import type { Project } from '../playbooks/model.js';
+import { fitsPattern } from '../jinja/name-pattern.js';
+import { distinctGaps, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
+import { mayRead } from '../playbooks/reads.js';
+import { callsLookup } from '../jinja/lookup-reads.js';
+import { indexNames } from './name-index.js';
+import { listMissing, mayHoldVariables } from './project-gaps.js';
+import { isTemplateFile } from '../../ansible/files/path-kind.js';
+
+export type { Use };
+
+export interface Uses {
+  /** In the order of the files. */
+  readonly uses: readonly Use[];
+  /** What could not be read, and may use the variable. */
+  readonly gaps: readonly Gap[];
+}
+
+/** `inventory` has the files of the inventory, which count also if they are outside the project. */
+export function findUses(project: Project, name: string, inventory: readonly Source[] = []): Uses {
+  const inFiles = [...searchFiles(project, name, inventory, mayReadOpenly)];
+  return {
+    uses: inFiles.flatMap(({ uses }) => uses),
+    gaps: distinctGaps([...listMissing(project), ...inFiles.flatMap(({ gaps }) => gaps)]),
+  };
+}
+
+/** The uses in the files that have the name, which include all certain ones. Parses no other file. */
+export function findWrittenUses(
+  project: Project,
+  name: string,
+  inventory: readonly Source[] = [],
+): readonly Use[] {
+  return [...searchFiles(project, name, inventory, computesNothing)].flatMap(({ uses }) => uses);
+}
+
+/** Whether a use has the name, or a part of it. Files are parsed only up to the first. */
+export function isUsed(project: Project, name: string, inventory: readonly Source[] = []): boolean {
+  for (const { uses } of searchFiles(project, name, inventory)) if (uses.length > 0) return true;
+  return false;
+}
+
+export function isCertain({ how }: Use): boolean {
+  return how === 'name' || how === 'hostvars';
+}
+
+/** The line in which a use starts, without its line break. */
+export function lineAround({ source, start }: Span): Span {
+  const end = source.text.indexOf('\n', start);
+  return {
+    source,
+    start: source.text.lastIndexOf('\n', start) + 1,
+    end: end < 0 ? source.text.length : end - Number(source.text[end - 1] === '\r'),
+  };
+}
+
+const mayComputeNames = (text: string): boolean => computesNames.test(text);
+const mayReadOpenly = (text: string): boolean => mayComputeNames(text) || callsLookup.test(text);
+const computesNothing = (): boolean => false;
+
+const computing = oncePerObject((_test: typeof mayComputeNames) => new WeakMap<Source, boolean>());
+
+function* searchFiles(
+  project: Project,
+  name: string,
+  inventory: readonly Source[],
+  mayCompute = mayComputeNames,
+): Generator<Uses> {
+  const { files } = project;
+  const own = new Set(inventory.map(({ path }) => files.system.realPath(path)));
+  const find = (reads: Reads): readonly Use[] =>
+    mayCompute === mayReadOpenly ? findWithOpenReads(reads, name) : reads.find(name);
+  const computes = (source: Source): boolean =>
+    memo(computing(mayCompute), source, () => mayCompute(source.text));
+  for (const source of inventory)
+    if (mayHaveName(source, name) || computes(source))
+      yield { uses: find(readInventory(files, source)), gaps: [] };
+  for (const path of indexNames(project).list(name, mayCompute)) {
+    if (own.has(files.system.realPath(path))) continue;
+    const source = files.readIf(path, (text) => !isVaultText(text));
+    if (source === undefined) {
+      const { gap } = mayHoldVariables(project, path) ? files.parseIf(path) : {};
+      if (gap !== undefined) yield { uses: [], gaps: [gap] };
+    } else if (computes(source) || mayRead(source, name)) {
+      const { reads, gap } = readFile(project, source);
+      yield { uses: find(reads), gaps: gap && mayRead(source, name) ? [gap] : [] };
+    }
+  }
+}
+
+/** What the lookup `template` reads is found in its file. A line that is listed already is not listed again. */
+function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
+  const uses = reads.find(name);
+  const open = reads.open.filter(
+    ({ pattern, through }) => through !== 'file' && fitsPattern(pattern, name),
+  );
+  if (open.length === 0) return uses;
+  const lineOf = ({ span }: Pick<Use, 'span'>): number => positionAt(span.source, span.start).line;
+  const listed = new Set(uses.map(lineOf));
+  const added = new Map(open.map((read) => [lineOf(read), read.span]));
+  return [
+    ...uses,
+    ...[...added].flatMap(([line, span]) =>
+      listed.has(line) ? [] : { how: 'computed' as const, span },
+    ),
+  ];
+}
+
+/** A file that is not valid YAML is scanned as a template, which misses its conditions. */
+function readFile(project: Project, source: Source): { reads: Reads; gap?: Gap | undefined } {
+  const [{ files }, { path }] = [project, source];
+  if (path.endsWith('.py')) return { reads: readsInPython(source) };
+  if (isTemplateFile(project, path) || !/\.ya?ml/.test(path))
+    return { reads: readsInTemplate(source) };
+  if (['typed', 'dynamic'].includes(findKind(source)))
+    return { reads: readInventory(files, source) };
+  const { root, gap } = files.parseIf(path);
+  return root === undefined
+    ? { reads: readsInTemplate(source), gap: mayHoldVariables(project, path) ? gap : undefined }
+    : { reads: readsIn(root) };
+}
+
+function readInventory({ all }: ProjectFiles, source: Source): Reads {
+  const root = ['typed', 'dynamic', 'other'].includes(findKind(source))
+    ? all.texts.parseTyped(source).value.root
+    : undefined;
+  return root?.kind === 'map' ? readsInInventory(root) : readsInTemplate(source);
+}

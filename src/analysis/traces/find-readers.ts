@@ -1,0 +1,200 @@
+/**
+ * The steps of a play that read a variable for a host. A template belongs to the task that renders it. What
+ * no task is known to read, such as the `vars/` of a role, belongs to the start of its role or play.
+ */
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { itemsOf, textOf } from '../playbooks/fields.js';
+import { readsIn, type OpenRead } from '../playbooks/file-reads.js';
+import { hasFixedText } from '../jinja/name-pattern.js';
+import { templateAt } from '../playbooks/nodes.js';
+import {
+  hasComputedName,
+  listReadsInFiles,
+  mayReadByName,
+  readsByName,
+  readsInFile,
+} from '../playbooks/reads.js';
+import { keyOfFiles } from '../playbooks/scope-files.js';
+import { findLoop } from '../playbooks/tasks.js';
+import { nodeOf } from '../playbooks/value.js';
+import {
+  getsTo,
+  listNamedFiles,
+  listRounds,
+  listSteps,
+  startOf,
+  type PlayRun,
+  type Step,
+} from './steps.js';
+import type { TaskStep } from '../plays/trace.js';
+import { findDoubts } from '../plays/conditions.js';
+import { findTaskDoubts } from '../plays/loops.js';
+
+export interface Reader {
+  readonly step: Step;
+  /** In the order of the text. */
+  readonly spans: readonly Span[];
+  /** True if the step is that of a role which is not installed, and is only given the variable. */
+  readonly isAssumed?: boolean;
+}
+
+/** A step that reads the variable for all its hosts in `spans`, and may read it elsewhere for some. */
+interface Candidate extends Reader {
+  readonly inFiles: readonly Span[];
+}
+
+/** In the order of the run. With `only`, just the reads in that file. */
+export function findReaders(
+  run: PlayRun,
+  host: string,
+  name: string,
+  only?: Source,
+): readonly Reader[] {
+  const { project, keep } = run.interpreter;
+  const { system } = project.files;
+  const isWanted = ({ source }: Span): boolean =>
+    only === undefined || system.realPath(source.path) === system.realPath(only.path);
+  const candidates = keep(run, `readers ${name} ${only?.path ?? ''}`, () =>
+    listCandidates(run, name, only),
+  ).filter(({ step }) => getsTo(step, host) !== 'no');
+  const inTemplates = candidates.map(({ step, inFiles }) =>
+    step.task?.action === 'template' && inFiles.length > 0
+      ? listNamedFiles(step, host).paths.flatMap((path) => readsInFile(project, path, name))
+      : [],
+  );
+  const rendered = new Set(inTemplates.flat().map(({ source }) => source));
+  return candidates.flatMap(({ step, spans: own, inFiles }, index) => {
+    const others = step.task
+      ? (inTemplates[index] ?? [])
+      : inFiles.filter(({ source }) => !rendered.has(source));
+    const spans = [...own, ...listComputedReads(step, host, name), ...others].filter(isWanted);
+    if (spans.length === 0) return [];
+    return { step: step === run.steps[0] ? startOf(run, host) : step, spans };
+  });
+}
+
+/** False if the host certainly skips a reader. A `when` is read even if it is false, unless an inherited one is false first. */
+export function maySee({ step, spans }: Reader, host: string): boolean {
+  if (step.isLoading || step.kind === 'play') return true;
+  const isRead = (when: Node | undefined): boolean =>
+    when !== undefined && spans.some((span) => isInside(span, when));
+  if (step.task?.blocks.some((block) => isRead(nodeAt(block, 'when')))) return true;
+  const isOwnCondition = step.task === undefined || isRead(nodeAt(step.node, 'when'));
+  const doubts = isOwnCondition
+    ? findDoubts({ ...step, task: undefined }, host)
+    : findTaskDoubts(step as TaskStep, host);
+  return doubts !== undefined;
+}
+
+function isInside({ source, start }: Span, outer: Span): boolean {
+  return outer.source === source && outer.start <= start && start < outer.end;
+}
+
+function listCandidates(
+  run: PlayRun,
+  name: string,
+  only: Source | undefined,
+): readonly Candidate[] {
+  const { project, keep } = run.interpreter;
+  const byFiles = keep(project, `reads ${name} ${only?.path ?? ''}`, () => ({}));
+  const listInFiles = (step: Step): readonly Span[] =>
+    keep(byFiles, keyOfFiles(step), () => listReadsInFiles(project, step, name, only));
+  const test = only ? (text: string) => text === only.text : mayReadByName(name);
+  const mayRead = (source: Source): boolean => keep(byFiles, source, () => test(source.text));
+  const steps = listSteps(
+    run.steps,
+    (source, step) =>
+      mayRead(source) || (listInFiles(step).length > 0 && source.text.includes('template')),
+  );
+  let last: Step | undefined;
+  return steps.flatMap((step): readonly Candidate[] => {
+    const { kind, task, node } = step;
+    if (kind === 'file' || kind === 'end') return [];
+    if (only === undefined && last !== undefined && seesTheSame(step, last)) return [];
+    const inFiles = task === undefined || task.action === 'template' ? listInFiles(step) : [];
+    const isRead = kind === 'play' || (task !== undefined && mayRead(node.source));
+    const spans = isRead ? listOwn(step, name) : [];
+    if (spans.length > 0) last = step;
+    const isOpen = isRead && task !== undefined && listOpen(node).length > 0;
+    return spans.length + inFiles.length > 0 || isOpen
+      ? splitLoading({ step, spans, inFiles })
+      : [];
+  });
+}
+
+/** In a file that writes nothing, the first reader stands for the next ones that have no variables of their own. */
+function seesTheSame(step: Step, earlier: Step): boolean {
+  const isPlain = ({ task }: Step): boolean =>
+    task?.action === '' && task.vars.length === 0 && findLoop(task) === undefined;
+  return (
+    step.time === earlier.time &&
+    step.parent === earlier.parent &&
+    step.scope === earlier.scope &&
+    isPlain(step) &&
+    isPlain(earlier)
+  );
+}
+
+function splitLoading(candidate: Candidate): readonly Candidate[] {
+  const { step, spans } = candidate;
+  const early = spans.length === 0 ? [] : listLoaded(step);
+  const isEarly = (span: Span): boolean => early.some((one) => isInside(span, one));
+  if (!spans.some(isEarly)) return [candidate];
+  return [
+    { step: { ...step, isLoading: true }, spans: spans.filter(isEarly), inFiles: [] },
+    { ...candidate, spans: spans.filter((span) => !isEarly(span)) },
+  ];
+}
+
+/** What Ansible evaluates while it loads a play, without a host. */
+export function listLoaded({ node, task }: Pick<Step, 'node' | 'task'>): readonly Node[] {
+  const listNames = (owner: Node): readonly Node[] =>
+    owner.kind === 'map'
+      ? ['role', 'name', 'file', 'tasks_from'].flatMap((key) => nodeAt(owner, key) ?? [])
+      : [owner];
+  if (task === undefined)
+    return [
+      ...['hosts', 'serial'].flatMap((key) => nodeAt(node, key) ?? []),
+      ...itemsOf(nodeAt(node, 'roles')).flatMap(listNames),
+    ];
+  return task.node.entries.flatMap(({ key, value }) =>
+    /\bimport_(?:tasks|role)$/.test(key) ? listNames(value) : [],
+  );
+}
+
+const lists = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers)$/;
+
+/** The reads in a task and its blocks, or in what a play has beside its tasks. */
+function listOwn({ node, task, play }: Step, name: string): readonly Span[] {
+  const nodes = task
+    ? [...task.blocks.map(withoutTasks), node]
+    : [withoutTasks(node), ...play.importVars];
+  return nodes
+    .filter(({ source }) => source.text.includes(name) || hasComputedName(source))
+    .flatMap((own) => readsByName(readsIn(own), name));
+}
+
+const withoutTasks = oncePerObject((node: Node): Node =>
+  node.kind === 'map'
+    ? { ...node, entries: node.entries.filter(({ key }) => !lists.test(key)) }
+    : node,
+);
+
+/** Reads such as `lookup('vars', item)`. A name with fixed text counts for every variable that fits it, and needs no host. */
+function listOpen(node: Node): readonly OpenRead[] {
+  return hasComputedName(node.source)
+    ? readsIn(node).open.filter(({ code, pattern }) => code !== undefined && !hasFixedText(pattern))
+    : [];
+}
+
+/** A name that only a run decides is no read, or the task would read every variable. */
+function listComputedReads(step: Step, host: string, name: string): readonly Span[] {
+  const open = step.task === undefined || step.isLoading ? [] : listOpen(step.node);
+  const rounds = open.length === 0 ? [] : listRounds(step, host);
+  const hasName = ({ span, code = '' }: OpenRead): boolean =>
+    rounds.some(({ evaluate }) => textOf(nodeOf(evaluate(templateAt(span, code)))) === name);
+  return open.filter(hasName).map(({ span }) => span);
+}

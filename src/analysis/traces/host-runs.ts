@@ -1,0 +1,56 @@
+/** The plays and roles that a host runs, as far as the readable files of the project say. */
+import type { Span } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Verdict } from '../playbooks/value.js';
+import { findDoubts, toVerdict, withKeywords } from '../plays/conditions.js';
+import { findTaskDoubts } from '../plays/loops.js';
+import type { GapWrite, PlayRun, TaskStep } from '../plays/trace.js';
+import type { HostRun, HostRuns } from '../answer-model/model.js';
+import { listApplying, type Plays } from './open-plays.js';
+
+/** A role counts if any playbook runs it, also if it is not installed. A service is no play, but its roles count. */
+export function listHostRuns(opened: Plays, host: string): HostRuns {
+  const plays = new Map<string, HostRun>();
+  const roles = new Map<string, HostRun>();
+  const addRole = (name: string, span: Span, verdict: Verdict): void => {
+    keepSurest(roles, name, { name, span }, verdict);
+  };
+  for (const planned of listApplying(opened.takeVisible().planned, host)) {
+    const run = planned.run();
+    const { name, node, service } = run.play;
+    // Environments often share a playbook through links.
+    const key = `${opened.project.files.system.realPath(node.source.path)}:${node.start}`;
+    if (service === undefined) keepSurest(plays, key, { name, span: node }, judgePlay(run, host));
+    for (const step of run.steps)
+      if (step.kind === 'role' && step.use && roles.get(step.use.role.name)?.isCertain !== true)
+        addRole(step.use.role.name, step.node, toVerdict(findDoubts(step, host)));
+    for (const missed of run.gaps)
+      if (missed.gap.kind === 'missing-role')
+        addRole(missed.gap.name, missed.gap.span, judgeMissingRole(missed, host));
+  }
+  return { plays, roles };
+}
+
+function keepSurest(
+  runs: Map<string, HostRun>,
+  key: string,
+  { name, span }: Omit<HostRun, 'isCertain'>,
+  verdict: Verdict,
+): void {
+  const earlier = runs.get(key);
+  if (verdict === 'no' || earlier?.isCertain === true) return;
+  if (earlier === undefined || verdict === 'yes')
+    runs.set(key, { name, span, isCertain: verdict === 'yes' });
+}
+
+/** The start of a play has the conditions of the imports that lead to it. */
+function judgePlay({ steps: [start] }: PlayRun, host: string): Verdict {
+  return start === undefined ? 'may' : toVerdict(findDoubts(start, host));
+}
+
+/** A missing role has no step of its own, so the `when` of its entry or task is judged here. */
+function judgeMissingRole({ gap, step, time = step.time }: GapWrite, host: string): Verdict {
+  if (step.task !== undefined) return toVerdict(findTaskDoubts(step as TaskStep, host));
+  const scope = 'entries' in gap.span ? withKeywords(step.scope, gap.span as Node) : step.scope;
+  return toVerdict(findDoubts({ ...step, scope, time }, host));
+}

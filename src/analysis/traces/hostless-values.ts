@@ -1,0 +1,26 @@
+/** The values that Ansible evaluates without a host, in all plays: `hosts`, `serial`, and the names of roles and imports. */
+import type { Node } from '../../formats/yaml/node.js';
+import type { Play, Project } from '../playbooks/model.js';
+import { textAt } from '../playbooks/nodes.js';
+import { listDistinctScopes, listTasks, listVarsFiles } from '../playbooks/scope-files.js';
+import { listLoaded } from './find-readers.js';
+
+const importsByTemplate = (text: string): boolean =>
+  /import_(?:tasks|role)\b[^]{0,200}?\{\{/.test(text);
+
+export function listHostless(project: Project): readonly Node[] {
+  // An encrypted file of the play may set any name.
+  const isReadable = (play: Play): boolean =>
+    listVarsFiles(project, play).every((path) => project.files.parseIf(path).gap === undefined);
+  const plays = project.plays.filter((play) => play.service === undefined && isReadable(play));
+  const tasks = listDistinctScopes(project, plays).flatMap((scope) =>
+    listTasks(project, scope, importsByTemplate),
+  );
+  return [
+    ...project.gaps.flatMap(({ kind, name, span }) =>
+      kind === 'templated' ? textAt(span, name) : [],
+    ),
+    ...plays.flatMap(({ node }) => listLoaded({ node, task: undefined })),
+    ...tasks.flatMap((task) => listLoaded({ node: task.node, task })),
+  ];
+}

@@ -1,0 +1,150 @@
+/**
+ * The steps that read a variable of one host through `hostvars`, in any play and for any host that runs it.
+ * A file is parsed, and a play is run, only if its text has such a read.
+ */
+import { join } from 'node:path';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { walkNodes } from '../../formats/yaml/walk.js';
+import { listDocuments } from '../../ansible/layers/open-inventory.js';
+import { textOf } from '../playbooks/fields.js';
+import { readsIn } from '../playbooks/file-reads.js';
+import type { Play } from '../playbooks/model.js';
+import { templateAt } from '../playbooks/nodes.js';
+import { listFilesOfScope, readsByName } from '../playbooks/reads.js';
+import { listDistinctScopes } from '../playbooks/scope-files.js';
+import { negate, lowest, nodeOf, verdictOf, type Verdict } from '../playbooks/value.js';
+import { containsTemplate } from '../templates/convert-value.js';
+import { findReaders, maySee, type Reader } from './find-readers.js';
+import { describeHostvarsRead, hasHostvarsRead, toHostTest } from './hostvars-reads.js';
+import type { Plays } from './open-plays.js';
+import { listRounds, type PlayRun, type Step } from './steps.js';
+import { readValue } from './values.js';
+
+export interface HostvarsReader {
+  readonly step: Step;
+  /** The host that runs the step. */
+  readonly runner: string;
+  /** The word `hostvars`. */
+  readonly span: Span;
+  /** False if only a run decides whose variable is read. */
+  readonly isCertain: boolean;
+}
+
+interface Search {
+  readonly plays: Plays;
+  readonly host: string;
+  readonly name: string;
+  /** The variables of the inventory whose templates read the name through `hostvars`. */
+  readonly aliases: ReadonlySet<string>;
+}
+
+/** Each place once for each run of a play. */
+export function findHostvarsReaders(
+  plays: Plays,
+  host: string,
+  name: string,
+): readonly HostvarsReader[] {
+  const search: Search = { plays, host, name, aliases: listAliases(plays, name) };
+  return plays.listPlanned().flatMap((planned) => {
+    const sources = listSources(search, planned.play);
+    return sources.length === 0 ? [] : findInRun(search, planned.run(), sources);
+  });
+}
+
+const maxAliases = 20;
+
+function listAliases({ project, inventory }: Plays, name: string): ReadonlySet<string> {
+  const { files, inventoryFolders, plays } = project;
+  const folders = new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)]);
+  const roots = [...folders]
+    .flatMap((folder) => ['group_vars', 'host_vars'].map((kind) => join(folder, kind)))
+    .flatMap((folder) => files.listFiles(folder))
+    .map((path) => files.parseIf(path, (text) => hasHostvarsRead(text, name)).root);
+  const aliases = new Set<string>();
+  for (const root of [...roots, ...listDocuments(inventory).map((document) => document.root)])
+    if (root !== undefined && hasHostvarsRead(root.source.text, name))
+      walkNodes(root, (node, entry) => {
+        if (entry === undefined || aliases.size >= maxAliases || !containsTemplate(node)) return;
+        const spans = readsByName(readsIn(node), 'hostvars');
+        if (spans.some((span) => describeHostvarsRead(span, name))) aliases.add(entry.key);
+      });
+  return aliases;
+}
+
+/** The files of a play that may have such a read, or read an alias. */
+function listSources({ plays: { project }, name, aliases }: Search, play: Play): readonly Source[] {
+  const paths = listDistinctScopes(project, [play]).flatMap((scope) =>
+    listFilesOfScope(project, scope),
+  );
+  const test = (text: string): boolean =>
+    hasHostvarsRead(text, name) || [...aliases].some((alias) => text.includes(alias));
+  return [...new Set([play.node.source.path, ...paths])].flatMap(
+    (path) => project.files.readIf(path, test) ?? [],
+  );
+}
+
+/** Tries the host in question first, and the other hosts of the play until one certainly reads it. */
+function findInRun(
+  search: Search,
+  run: PlayRun,
+  sources: readonly Source[],
+): readonly HostvarsReader[] {
+  const byPlace = new Map<string, HostvarsReader>();
+  const judge = createJudge(search, run);
+  const hosts = run.listHosts();
+  for (const runner of new Set([...(hosts.has(search.host) ? [search.host] : []), ...hosts])) {
+    for (const { step, spans } of listCandidates(search, run, runner, sources))
+      for (const span of spans) {
+        const key = `${span.source.path}:${span.start}`;
+        const verdict = byPlace.get(key)?.isCertain === true ? 'no' : judge(step, span, runner);
+        if (verdict === 'yes' || (verdict === 'may' && !byPlace.has(key)))
+          byPlace.set(key, { step, runner, span, isCertain: verdict === 'yes' });
+      }
+    if (byPlace.size > 0 && [...byPlace.values()].every(({ isCertain }) => isCertain)) break;
+  }
+  return [...byPlace.values()];
+}
+
+/** The steps of a host with the word `hostvars`, in their own text or in the value of an alias. */
+function listCandidates(
+  { aliases }: Search,
+  run: PlayRun,
+  runner: string,
+  sources: readonly Source[],
+): readonly Reader[] {
+  const listReaders = (name: string): readonly Reader[] =>
+    sources
+      .filter(({ text }) => text.includes(name))
+      .flatMap((source) => findReaders(run, runner, name, source))
+      .filter((reader) => !reader.step.isLoading && maySee(reader, runner));
+  const throughAliases = [...aliases].flatMap((alias) =>
+    listReaders(alias).map(({ step }) => {
+      const value = nodeOf(readValue(step, runner, alias));
+      return { step, spans: value ? readsByName(readsIn(value), 'hostvars') : [] };
+    }),
+  );
+  return [...listReaders('hostvars'), ...throughAliases];
+}
+
+/** Returns a function that says whether a place reads the variable of the host in question. Runners share its work. */
+function createJudge(
+  { host, name }: Search,
+  { interpreter: { sharing } }: PlayRun,
+): (step: Step, span: Span, runner: string) => Verdict {
+  const readAt = oncePerObject((span: Span) => describeHostvarsRead(span, name));
+  const judgeAt = oncePerObject((step: Step) =>
+    oncePerObject((span: Span) =>
+      sharing.share((runner): Verdict => {
+        const read = readAt(span);
+        if (read?.hostCode === undefined) return read ? 'may' : 'no';
+        const test = templateAt(span, toHostTest(read.hostCode, read.loops, host));
+        const verdicts = listRounds(step, runner).map(({ evaluate }) =>
+          verdictOf(textOf(nodeOf(evaluate(test)))?.includes('yes')),
+        );
+        return negate(verdicts.map(negate).reduce(lowest, 'yes'));
+      }),
+    ),
+  );
+  return (step, span, runner) => judgeAt(step)(span)(runner);
+}

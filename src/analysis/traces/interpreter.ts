@@ -1,0 +1,64 @@
+/** Sets up the interpreter of plays for a project. */
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import type { Project } from '../playbooks/model.js';
+import { createTemplateRunner } from '../playbooks/variables.js';
+import { createSharing } from '../plays/by-host.js';
+import { openNoHosts, type Hosts } from '../plays/hosts.js';
+import type { Interpreter } from '../plays/trace.js';
+import { openWrittenLayers } from '../plays/written-layers.js';
+import { readController } from '../templates/controller.js';
+import type { ParsedTemplates } from '../templates/parse-template.js';
+import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
+import { mergesMaps } from '../../inventory/vars-files/folder-settings.js';
+
+export interface InterpreterOptions extends Partial<Pick<Interpreter, 'takesVisible' | 'flags'>> {
+  readonly hosts: Hosts;
+  readonly settings?: PlaySettings;
+  /** False to compute everything for each host. The answers are the same. */
+  readonly isShared?: boolean | undefined;
+}
+
+/** A template is parsed once for both sides of a comparison, and for all edits. */
+const parsedTemplates = oncePerObject((_texts: object): ParsedTemplates => ({
+  trees: new Map(),
+  paths: new Map(),
+}));
+
+export function openInterpreter(
+  project: Project,
+  { hosts, settings, isShared, flags, takesVisible = false }: InterpreterOptions,
+): Interpreter {
+  const { files } = project;
+  const merges = settings?.mergesMaps ?? mergesMaps(files.all.config());
+  const kept = new Map<object, Map<unknown, unknown>>();
+  const controller =
+    takesVisible && settings ? readController(files.all.machine, settings) : undefined;
+  const version = controller?.version;
+  const installed = /^2\.1[0-4]\./.test(version ?? '') ? 'up to 2.14' : 'from 2.15';
+  return {
+    project,
+    hosts,
+    takesVisible,
+    controller,
+    flags,
+    layers: openWrittenLayers(files, merges ? 'merge' : 'replace', version ? installed : undefined),
+    templates: createTemplateRunner(
+      settings && once(() => controller ?? readController(files.all.system, settings)),
+      parsedTemplates(files.all.texts),
+      takesVisible,
+    ),
+    sharing: createSharing(isShared),
+    keep<T>(owner: object, key: unknown, compute: () => T): T {
+      let own = kept.get(owner);
+      if (own === undefined) kept.set(owner, (own = new Map()));
+      return memo(own, key, compute) as T;
+    },
+  };
+}
+
+/** Its plays run for one host, of which nothing is known. */
+export function openWithoutInventory(project: Project): Interpreter {
+  return project.files.all.keep(project, 'interpreter', () =>
+    openInterpreter(project, { hosts: openNoHosts() }),
+  );
+}

@@ -1,0 +1,233 @@
+/**
+ * Joins an inventory with the plays of its project. This is where commands, rules and the editor ask
+ * about plays. The variables of plays, roles and tasks become more layers of a host, which
+ * `layers/play-view.ts` folds with the others.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Keyring } from '../../formats/vault/keyring.js';
+import { variableName } from '../../inventory/model/safe-name.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import type { PlayRequest } from '../../ansible/layers/play-view.js';
+import type { Play, Project } from '../playbooks/model.js';
+import { openProject, type ProjectRequest } from '../playbooks/project.js';
+import type { Created } from '../playbooks/run-time.js';
+import { listServices } from '../playbooks/service-plays.js';
+import type { Verdict } from '../playbooks/value.js';
+import { indexByHost } from '../plays/candidates.js';
+import { openFolderViews } from '../plays/host-views.js';
+import { openHosts, otherHost } from '../plays/hosts.js';
+import type { Join } from '../plays/joins.js';
+import { planProject } from '../plays/run-playbooks.js';
+import type { Interpreter, RunFlags } from '../plays/trace.js';
+import { openInterpreter } from './interpreter.js';
+import { startOf, type PlannedPlay, type Step } from './steps.js';
+import { findMembership, listLayers, type ScopeLayers } from './values.js';
+
+export interface Plays {
+  readonly project: Project;
+  readonly inventory: OpenInventory;
+  /** Whether a map with its keys in another order is another value, as it is for a template. */
+  readonly countsKeyOrder?: boolean;
+  /** For the questions in this folder. */
+  interpreter(): Interpreter;
+  /** A typed inventory may spell a variable differently. */
+  nameInAnsible(key: string): string;
+  /** The groups of a host in the inventory, without `all`. */
+  listGroups(host: string): readonly string[];
+  /** Each place of a play in a playbook, or of all plays. Ask again after anything was decrypted. */
+  listPlanned(play?: Play): readonly PlannedPlay[];
+  /** The plays in the order of their runs, if nothing but what is visible sets variables. Files on hosts come from these. */
+  takeVisible(flags?: RunFlags): Pick<Runs, 'interpreter' | 'planned'>;
+  /** For each run of a play that may apply to the host, the step that stands for its tasks outside roles. */
+  listStarts(host: string): readonly Step[];
+  /** It only may apply if that depends on the playbook that is run. */
+  appliesTo(play: Play, host: string): Verdict;
+  /** The task that may have added the host to a group, up to the end of the play. */
+  mayJoin(play: Play, host: string, group: string): Created | undefined;
+  /** Hosts and steps with the same layers get the same object. */
+  listLayers(step: Step, host: string): ScopeLayers;
+  /** The hosts as a step sees them. `request` replaces parts of what the play says. */
+  view(
+    step: Step,
+    hosts: readonly ResolvedHost[],
+    request?: PlayRequest,
+  ): Outcome<ResolvedInventory>;
+  /** Computes something, and again if that met encrypted files which can be decrypted. */
+  withDecrypted<T>(openKeyring: () => Keyring, compute: () => T | Promise<T>): Promise<T>;
+}
+
+/** The project of an inventory, with its services as plays. */
+export function openProjectOf(
+  inventory: OpenInventory,
+  request: Omit<ProjectRequest, 'inventories'> = {},
+): Project {
+  const { files, sourceFiles } = inventory;
+  return files.keep(inventory, `project ${JSON.stringify(request)}`, () =>
+    openProject(files, {
+      inventories: inventory.readSettings(undefined).inventoryFolders,
+      inventoryFiles: sourceFiles.map(({ path }) => path),
+      services: listServices(inventory),
+      ...request,
+    }),
+  );
+}
+
+const opened = oncePerObject((_project: Project) =>
+  oncePerObject((_inventory: OpenInventory) => new WeakMap<ResolvedInventory, Plays>()),
+);
+
+/** `resolved` has the hosts that will be asked about. Views of the same hosts share their plays. */
+export function openPlays(
+  project: Project,
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+): Plays {
+  return memo(opened(project)(inventory), resolved.listed ?? resolved, (own) =>
+    createPlays(project, inventory, own),
+  );
+}
+
+interface Runs {
+  readonly interpreter: Interpreter;
+  readonly byPlay: ReadonlyMap<Play, readonly PlannedPlay[]>;
+  readonly all: readonly PlannedPlay[];
+  readonly planned: readonly PlannedPlay[];
+}
+
+function planRuns(interpreter: Interpreter): Runs {
+  const { isNamed, plays } = interpreter.project;
+  const planned = planProject(interpreter);
+  const byPlay = groupedBy(planned, ({ play }) => play);
+  return {
+    interpreter,
+    byPlay,
+    planned,
+    all: isNamed ? planned : plays.flatMap((play) => byPlay.get(play) ?? []),
+  };
+}
+
+/** Without `isShared`, each host computes everything itself, with the same answers. */
+export function createPlays(
+  project: Project,
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  isShared?: boolean,
+): Plays {
+  const folders = openFolderViews(inventory, resolved);
+  const open = (takesVisible: boolean, flags?: RunFlags): Runs => {
+    const hosts = openHosts(inventory, folders, takesVisible);
+    const settings = inventory.readSettings(undefined);
+    return planRuns(openInterpreter(project, { hosts, settings, isShared, takesVisible, flags }));
+  };
+  const kept = new Map<RunFlags | boolean, Runs>();
+  const runs = (): Runs => memo(kept, false, () => open(false));
+  const plays: Plays = {
+    project,
+    inventory,
+    interpreter: () => runs().interpreter,
+    nameInAnsible: (key) => variableName(key, resolved.inventory.ansible),
+    listGroups: (host) => runs().interpreter.hosts.listGroups(host),
+    listPlanned: (play) => (play ? (runs().byPlay.get(play) ?? []) : runs().all),
+    takeVisible: (flags) => memo(kept, flags ?? true, () => open(true, flags)),
+    listStarts: (host) =>
+      runs().interpreter.keep(plays, host, () =>
+        listApplying(runs().all, host).map((planned) => startOf(planned.run(), host)),
+      ),
+    appliesTo: (play, host) => appliesInAny(plays.listPlanned(play), host),
+    mayJoin: (play, host, group) =>
+      plays
+        .listPlanned(play)
+        .flatMap((one) => listJoins(one, host))
+        .find((join) => runs().interpreter.hosts.matcher().fits(join, group)),
+    listLayers: (step, host) => listLayers(step, host, undefined),
+    view(step, hosts, request) {
+      const joined = new Map(
+        hosts.map(({ host: { name } }) => [name, findMembership(step, name).joined]),
+      );
+      return folders.view(step.play.folder, hosts, {
+        addedGroups: (host) => joined.get(host)?.groups ?? [],
+        addedLinks: [...new Set(joined.values())].flatMap(({ links }) => links),
+        playLayers: (host) => listLayers(step, host, undefined),
+        ...request,
+      });
+    },
+    async withDecrypted(openKeyring, compute) {
+      for (;;) {
+        const result = await compute();
+        const attempts = [
+          await folders.decrypt(openKeyring),
+          await project.files.decrypt(openKeyring),
+        ];
+        if (!attempts.includes(true)) return result;
+        kept.clear();
+      }
+    },
+  };
+  return plays;
+}
+
+export function appliesTo(planned: PlannedPlay, host: string): Verdict {
+  return planned.open().run.appliesTo(host);
+}
+
+const indexOf = oncePerObject((planned: readonly PlannedPlay[]) =>
+  indexByHost(planned, (play) => play.open().run.candidates),
+);
+
+/** The plays of a list that may apply to a host. Each list gets an index, so pass the same one for all hosts. */
+export function listApplying(
+  planned: readonly PlannedPlay[],
+  host: string,
+): readonly PlannedPlay[] {
+  const possible = host === otherHost ? planned : indexOf(planned)(host);
+  return possible.filter((play) => appliesTo(play, host) !== 'no');
+}
+
+/** The hosts of the inventory to which a play may apply at any of its places. */
+export function listHostsOfPlay(plays: Plays, play: Play): ReadonlySet<string> {
+  const { implicit } = plays.interpreter().hosts;
+  return new Set(
+    plays.listPlanned(play).flatMap((planned) => {
+      const { run } = planned.open();
+      return run.candidates
+        .list()
+        .filter((host) => host !== implicit && run.appliesTo(host) !== 'no');
+    }),
+  );
+}
+
+function listJoins(planned: PlannedPlay, host: string): readonly Join[] {
+  const isInside = appliesTo(planned, host) !== 'no';
+  return (isInside ? planned.joinedAfter() : planned.open().run.joinedBefore)(host).joins;
+}
+
+function appliesInAny(places: readonly PlannedPlay[], host: string): Verdict {
+  const [only] = places;
+  if (only !== undefined && places.length === 1) return appliesTo(only, host);
+  const byRun = new Map<unknown, Verdict>();
+  for (const planned of places) {
+    const [verdict, { state }] = [appliesTo(planned, host), planned.open().run];
+    if (byRun.get(state) !== 'yes' && (verdict !== 'no' || !byRun.has(state)))
+      byRun.set(state, verdict);
+  }
+  const [first = 'no', other] = new Set(byRun.values());
+  return other === undefined ? first : 'may';
+}
+
+/** The same plays with other layers, such as only those of one variable. */
+export function withLayers(plays: Plays, list: Plays['listLayers']): Plays {
+  return {
+    ...plays,
+    listLayers: list,
+    view: (step, hosts, request) =>
+      plays.view(step, hosts, { playLayers: (host) => list(step, host), ...request }),
+  };
+}
+
+/** These plays are right only for these variables. They parse only the files that can set them. */
+export function narrowTo(plays: Plays, names: readonly string[]): Plays {
+  return withLayers(plays, (step, host) => listLayers(step, host, names));
+}

@@ -1,0 +1,159 @@
+/** Notes on what the plays of a project may do to a variable that a template reads. */
+import { memo, once } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { findEntry, type MapNode } from '../../formats/yaml/node.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { findDefinitions } from '../search/definitions.js';
+import { isBrokenWith, openSetters } from './setters.js';
+import { describeGaps, gapLead } from '../playbooks/gap-messages.js';
+import { listNamedFiles } from '../playbooks/loaded-files.js';
+import { lineOf, type Project } from '../playbooks/model.js';
+import { appliesTo, type Plays } from './open-plays.js';
+import type { Uncertainty } from './possible-values.js';
+import { listOwnGaps } from './values.js';
+import { openingOf, type PlannedPlay } from './steps.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { listCreated } from '../playbooks/run-time.js';
+import type { ListPlayNotes } from '../templates/resolved-variables.js';
+import { listAllFiles } from '../../inventory/resolve/host-files.js';
+import type { ResultNote } from '../templates/notes.js';
+import { liesIn } from '../../ansible/files/path-kind.js';
+
+export interface PlayNotes {
+  /** For the values of the inventory: whatever a play that applies to one of the hosts sets. */
+  readonly inAnyPlay: ListPlayNotes;
+  /** For the values of one play: what only a run decides. */
+  readonly inPlay: (findUncertainty: (name: string) => Uncertainty) => ListPlayNotes;
+  readonly inHostvars: ListPlayNotes;
+}
+
+const ofTasks = /^(?:set_fact|register|include_vars|add_host)$/;
+
+/** `openPlays` is called when the first note is asked for. */
+export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory): PlayNotes {
+  const hosts = shown.hosts.map(({ host }) => host.name);
+  const applying = once(() =>
+    openPlays()
+      .listPlanned()
+      .filter((planned) => hosts.some((host) => appliesTo(planned, host) !== 'no')),
+  );
+  const runs = once(() => applying().map((planned) => planned.run()));
+  const gaps = once(() =>
+    noteGaps([
+      ...new Set(runs().flatMap((run) => hosts.flatMap((host) => listOwnGaps(run, host)))),
+    ]),
+  );
+  const inFolders = once(() => listFolderLayers(openPlays(), applying(), shown));
+  const findPlaySetters = once(() => openSetters(runs(), hosts));
+  const orGroups = createGroupNotes(openPlays);
+  const findAll = (name: string, isSet: boolean): readonly ResultNote[] => {
+    const setters = findPlaySetters()(name, !isSet);
+    const spans = [
+      ...inFolders().flatMap((vars) => findEntry(vars, name)?.value ?? []),
+      ...setters.spans,
+    ];
+    return [...noteSetters(name, spans), ...noteBroken(name, setters.gaps), ...gaps()];
+  };
+  const ofSet = new Map<string, readonly ResultNote[]>();
+  const ofUnset = new Map<string, readonly ResultNote[]>();
+  const ofHostvars = new Map<string, readonly ResultNote[]>();
+  return {
+    inAnyPlay: orGroups((name, value) =>
+      memo(value === undefined ? ofUnset : ofSet, name, () => findAll(name, value !== undefined)),
+    ),
+    inPlay: (findUncertainty) => {
+      const notes = new Map<string, readonly ResultNote[]>();
+      return orGroups((name) =>
+        memo(notes, name, () => {
+          const uncertainty = findUncertainty(name);
+          const spans = uncertainty.values.map(({ span }) => span);
+          const broken = uncertainty.gaps.filter((gap) =>
+            isBrokenWith(openPlays().project, gap, name),
+          );
+          const others = uncertainty.gaps.filter((gap) => !broken.includes(gap));
+          return [...noteSetters(name, spans), ...noteBroken(name, broken), ...noteGaps(others)];
+        }),
+      );
+    },
+    inHostvars: orGroups((name) =>
+      memo(ofHostvars, name, () => {
+        const { project } = openPlays();
+        const { definitions, gaps: unread } = findDefinitions(project, name);
+        const spans = definitions.flatMap(({ kind, span, value }) =>
+          ofTasks.test(kind) ? (value ?? span) : [],
+        );
+        const broken = unread.filter(
+          (gap) => isBrokenWith(project, gap, name) && isRunByTasks(project, gap),
+        );
+        return [...noteSetters(name, spans), ...noteBroken(name, broken)];
+      }),
+    ),
+  };
+}
+
+/** Whether the gap is a file of tasks, or one that a task loads. */
+function isRunByTasks(project: Project, { span: { source } }: Gap): boolean {
+  const path = project.files.system.realPath(source.path);
+  return (
+    liesIn(project, path, 'tasks', 'handlers') ||
+    listNamedFiles(project).some(({ how, paths }) => how === 'include_vars' && paths.includes(path))
+  );
+}
+
+/** Returns a function that adds the note on `groups` and `group_names` to the notes on variables. */
+function createGroupNotes(openPlays: () => Plays): (list: ListPlayNotes) => ListPlayNotes {
+  const notes = once((): readonly ResultNote[] => {
+    const spans = listCreated(openPlays().project).map(({ span }) => span);
+    return spans.length === 0
+      ? []
+      : [{ kind: 'run-time', text: `a play changes the groups (${placesOf(spans)})` }];
+  });
+  return (list) => (name, value) =>
+    name === 'groups' || name === 'group_names' ? notes() : list(name, value);
+}
+
+/** The `group_vars` and `host_vars` that the plays add to those of the hosts. */
+function listFolderLayers(
+  plays: Plays,
+  applying: readonly PlannedPlay[],
+  { hosts }: ResolvedInventory,
+): readonly MapNode[] {
+  const pathsOf = (all: readonly ResolvedHost[]): ReadonlyMap<string, MapNode> =>
+    new Map(
+      listAllFiles(all).map(({ vars }) => [
+        plays.inventory.files.system.realPath(vars.source.path),
+        vars,
+      ]),
+    );
+  const own = pathsOf(hosts);
+  const byFolder = new Map(applying.map((planned) => [planned.play.folder.path, planned]));
+  return [...byFolder.values()].flatMap((planned) => {
+    const seen = plays.view(openingOf(planned), hosts, { playLayers: () => undefined }).value.hosts;
+    return [...pathsOf(seen)].flatMap(([path, vars]) => (own.has(path) ? [] : vars));
+  });
+}
+
+function noteSetters(name: string, spans: readonly Span[]): readonly ResultNote[] {
+  if (spans.length === 0) return [];
+  return [
+    { kind: 'setter', subject: name, text: `a play may set \`${name}\` (${placesOf(spans)})` },
+  ];
+}
+
+function noteBroken(name: string, gaps: readonly Gap[]): readonly ResultNote[] {
+  return describeGaps(gaps).map(({ text }) => ({
+    kind: 'setter',
+    subject: name,
+    text: `a play may set \`${name}\`, because ${text}`,
+  }));
+}
+
+function noteGaps(gaps: readonly Gap[]): readonly ResultNote[] {
+  return describeGaps(gaps).map(({ text }) => ({ kind: 'gap', text: `${gapLead} ${text}` }));
+}
+
+function placesOf(spans: readonly Span[]): string {
+  const places = [...new Set(spans.map(lineOf))];
+  const rest = places.length > 2 ? ` and ${places.length - 2} more` : '';
+  return places.slice(0, 2).join(', ') + rest;
+}

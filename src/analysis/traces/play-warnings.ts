@@ -1,0 +1,122 @@
+/** The warnings about the values that plays give many hosts. They are those that `get` has for each. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { nowhere } from '../../base/source/source.js';
+import { someNames } from '../../base/text/some-names.js';
+import { findEntry } from '../../formats/yaml/node.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { warnOfGaps } from '../playbooks/gap-messages.js';
+import { isTemplated } from '../jinja/name-pattern.js';
+import type { Gap } from '../playbooks/project-files.js';
+import type { Plays } from './open-plays.js';
+import { findUncertainty } from './possible-values.js';
+import type { Step } from './steps.js';
+import { listGaps, viewHost } from './values.js';
+import {
+  type UsedVariables,
+  explainHelp,
+  warnOfOwnNames,
+  warnOfPossiblePlays,
+} from '../answer-model/warnings.js';
+
+interface View {
+  readonly scope: Step;
+  readonly value: ResolvedInventory;
+  readonly hidden: readonly string[];
+}
+
+export function warnOfUncertainty(
+  plays: Plays,
+  views: readonly View[],
+  { isUsed, named = [] }: UsedVariables,
+): readonly Diagnostic[] {
+  const [names, hosts, gaps] = [
+    new Set<string>(),
+    new Set<string>(),
+    new Set<Gap>(plays.project.gaps),
+  ];
+  for (const { scope, value: view } of views) {
+    const used = [...view.names.filter(isUsed), ...named];
+    for (const host of view.hosts) {
+      const { above } = plays.listLayers(scope, host.host.name);
+      const isGiven = (name: string): boolean =>
+        above.some(({ kind, vars }) => kind === 'extra_vars' && findEntry(vars, name));
+      if (used.length === 0 || !used.every(isGiven))
+        for (const gap of listGaps(scope.run, host.host.name)) gaps.add(gap);
+      for (const name of listDoubtful(plays, scope, host, { used, isUsed, gaps })) {
+        const uncertainty = findUncertainty(plays, scope, host, name);
+        for (const gap of uncertainty.gaps) gaps.add(gap);
+        if (name === '' || uncertainty.values.length === 0) continue;
+        names.add(name);
+        hosts.add(host.host.name);
+      }
+    }
+  }
+  const hidden = [...new Set(views.flatMap((view) => view.hidden))].filter(isUsed);
+  const message = `${someNames([...names])} may be overridden while the plays run, on ${someNames([...hosts])}`;
+  return [
+    ...(hidden.length === 0 ? [] : [warnOfOwnNames(hidden)]),
+    ...findPossiblePlays(views, isUsed),
+    ...warnOfGaps(gaps),
+    ...(names.size === 0
+      ? []
+      : [diagnostic('ansible/uncertain-value', nowhere, message, { help: explainHelp })]),
+  ];
+}
+
+/** Warns of the variables that a host has only in plays which may not run on it. */
+function findPossiblePlays(
+  views: readonly View[],
+  isUsed: (name: string) => boolean,
+): readonly Diagnostic[] {
+  const all = views.flatMap(({ scope, value }) =>
+    value.hosts.map((host) => ({
+      host,
+      isCertain: scope.run.appliesTo(host.host.name) === 'yes',
+    })),
+  );
+  const [names, hosts] = [new Set<string>(), new Set<string>()];
+  for (const [hostName, own] of groupedBy(all, ({ host }) => host.host.name)) {
+    if (own.every(({ isCertain }) => isCertain)) continue;
+    const seen = own.flatMap(({ host, isCertain }) =>
+      host.variables().flatMap(({ name }) => (isUsed(name) ? { name, isCertain } : [])),
+    );
+    for (const [name, having] of groupedBy(seen, (variable) => variable.name)) {
+      if (having.length === own.length || having.some(({ isCertain }) => isCertain)) continue;
+      names.add(name);
+      hosts.add(hostName);
+    }
+  }
+  return names.size === 0 ? [] : [warnOfPossiblePlays([...names], [...hosts])];
+}
+
+interface Interest {
+  /** The variables that matter, as far as their names are known. */
+  readonly used: readonly string[];
+  readonly isUsed: (name: string) => boolean;
+  /** The gaps that are known already. */
+  readonly gaps: ReadonlySet<Gap>;
+}
+
+/** The variables that anything uncertain may set. The empty name stands for one that nothing visibly sets. */
+function listDoubtful(
+  plays: Plays,
+  step: Step,
+  host: ResolvedHost,
+  { used, isUsed, gaps }: Interest,
+): ReadonlySet<string> {
+  const { below, above } = plays.listLayers(step, host.host.name).possible;
+  const joinable = [...(viewHost(step, host.host.name).viewJoinable()?.joins.keys() ?? [])];
+  const own = [...below, ...above];
+  const keys = [...own.filter(({ condition }) => condition !== undefined), ...joinable].flatMap(
+    ({ vars }) => vars.entries.map(({ key }) => key),
+  );
+  const hasNewGap = own.some(({ gap }) => gap !== undefined && !gaps.has(gap));
+  const maySetAny =
+    hasNewGap || keys.some(isTemplated) || joinable.some(({ isUnread }) => isUnread);
+  const all = used.length > 0 ? used : [''];
+  return new Set([
+    ...keys.filter((key) => !isTemplated(key) && isUsed(key)),
+    ...(maySetAny ? all : []),
+  ]);
+}

@@ -1,0 +1,180 @@
+/** What may override the value that the layers of a play give a host: all that only a run decides. */
+import type { Span } from '../../base/source/source.js';
+import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { isSameInOrder } from '../../inventory/resolve/key-order.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { identical } from '../../inventory/resolve/unify.js';
+import { findDecidingLayer, foldValue } from '../../ansible/layers/fold.js';
+import { describeLayer, layersOf } from '../../ansible/layers/host-layers.js';
+import { lineOf } from '../playbooks/model.js';
+import { mayBe } from '../jinja/name-pattern.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { listJoinable } from '../plays/joinable-layers.js';
+import type { Viewpoint } from '../plays/trace.js';
+import type { Plays } from './open-plays.js';
+import { listOutside, listWorkOutside, type Step } from './steps.js';
+import { listGaps, readValue, viewHost, type PlayLayer } from './values.js';
+import type { PossibleValue } from '../answer-model/model.js';
+
+export interface Uncertainty {
+  /** Highest first. Values that equal the result are omitted. */
+  readonly values: readonly PossibleValue[];
+  /** What could not be read, and may set the variable. */
+  readonly gaps: readonly Gap[];
+}
+
+const ofPlays = /^(?:role_|play_vars|import_vars|vars_|extra_vars|task vars)/;
+
+/** All layers of a host that is seen through a step. While Ansible loads a play, it has none of the inventory. */
+export function layersAt({ inventory }: Plays, step: Step, host: ResolvedHost): readonly Layer[] {
+  const { loaded } = inventory;
+  const layers = loaded ? layersOf(host, loaded.inventory) : (host.files?.listLayers() ?? []);
+  return step.isLoading ? layers.filter(({ kind }) => ofPlays.test(kind)) : layers;
+}
+
+/** `host` is the host as the step sees it. */
+export function findUncertainty(
+  plays: Plays,
+  step: Step,
+  host: ResolvedHost,
+  name: string,
+): Uncertainty {
+  return findUncertaintyIn(
+    plays,
+    { step, host: host.host.name },
+    layersAt(plays, step, host),
+    name,
+  );
+}
+
+/** `layers` are the certain layers of the host at the step, at least those with the variable. */
+export function findUncertaintyIn(
+  plays: Plays,
+  { step, host }: Viewpoint,
+  layers: readonly Layer[],
+  name: string,
+): Uncertainty {
+  const result = foldValue(layers, name);
+  const isMerged = result?.kind === 'map' && step.run.interpreter.layers.combines === 'merge';
+  const winner = isMerged ? undefined : findDecidingLayer(layers, name);
+  const { below, above } = plays.listLayers(step, host).possible;
+  // The layers in `layers` may be copies with another spelling.
+  const isWinner = (layer: PlayLayer): boolean =>
+    layer.condition === undefined &&
+    layer.kind === winner?.kind &&
+    isSamePlace(layer.vars, winner.vars);
+  const isAbove = above.some(isWinner);
+  const beatsDefaults = winner !== undefined && !below.some(isWinner);
+  const rivals = [
+    ...(beatsDefaults ? [] : below.slice(below.findLastIndex(isWinner) + 1)),
+    ...(isAbove || step.isLoading ? [] : listJoinedLayers(step, host, name, isMerged)),
+    ...above.slice(above.findLastIndex(isWinner) + 1),
+  ];
+  const values = rivals
+    .filter((layer) => !isMerged || plays.countsKeyOrder === true || !isCovered(layer, above, name))
+    .toReversed()
+    .flatMap((layer) => fromLayer(layer, name));
+  const ofTasks = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
+  const ofRivals = [...rivals, ...listInputs(winner, above)].flatMap(({ gap }) =>
+    gap === undefined || ofTasks.includes(gap) ? [] : gap,
+  );
+  const isSame = plays.countsKeyOrder ? isSameInOrder : identical;
+  const isOther = (value: Node | undefined): boolean =>
+    value === undefined || result === undefined || !isSame(value, result);
+  const others = values.filter(({ value }) => isOther(value));
+  // What a task sets may be replaced again, or outranked, before any other sees it.
+  const isSeen = (own: Step): boolean => {
+    const value = readValue(own, host, plays.nameInAnsible(name));
+    return value.kind !== 'known' || (value.node !== result && isOther(value.node));
+  };
+  const isSettled =
+    step.kind === 'play' &&
+    !step.isLoading &&
+    others.length > 0 &&
+    listWorkOutside(step.run, host).length > 0 &&
+    !listOutside(step.run, host).some(isSeen);
+  return {
+    values: isSettled ? [] : others,
+    gaps: ofRivals.length === 0 ? ofTasks : [...new Set([...ofRivals, ...ofTasks])],
+  };
+}
+
+/** Whether certain layers above it replace each key of its map, so that merging it would change nothing. */
+function isCovered(layer: PlayLayer, above: readonly PlayLayer[], name: string): boolean {
+  const value = findEntry(layer.vars, name)?.value;
+  if (value?.kind !== 'map' || !above.includes(layer)) return false;
+  const maps = above
+    .slice(above.indexOf(layer) + 1)
+    .flatMap(({ condition, vars }) =>
+      condition === undefined ? (findEntry(vars, name)?.value ?? []) : [],
+    );
+  return value.entries.every(
+    (entry) =>
+      entry.value.kind !== 'map' &&
+      maps.some((map) => map.kind === 'map' && findEntry(map, entry.key)),
+  );
+}
+
+/** The layers that may have decided what the winning task has set. */
+function listInputs(winner: Layer | undefined, above: readonly PlayLayer[]): readonly PlayLayer[] {
+  return winner?.kind === 'set_fact' || winner?.kind === 'include_vars' ? above : [];
+}
+
+function isSamePlace(left: Span, right: Span): boolean {
+  return left.source === right.source && left.start === right.start;
+}
+
+const taskOrigins: Partial<Record<Layer['kind'], string>> = {
+  'task vars': 'vars of a task or block, only there',
+  loop_var: 'item of a loop, only there',
+  include_vars: 'include_vars',
+  set_fact: 'set_fact',
+  register: 'register',
+  add_host: 'add_host',
+  vars_prompt: 'vars_prompt',
+};
+
+function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {
+  const { kind, vars, condition } = layer;
+  if (condition === undefined) return [];
+  const { value } =
+    findEntry(vars, name) ??
+    vars.entries.find(({ key }) => kind === 'set_fact' && mayBe(key, name)) ??
+    {};
+  const isUnreadFile = layer.isUnread === true && kind === 'group_vars';
+  if (value === undefined && !isUnreadFile) return [];
+  return {
+    kind,
+    span: value ?? vars,
+    value: value?.kind === 'unknown' ? undefined : value,
+    origin: (taskOrigins[kind] ?? `${describeLayer(layer)}, ${condition}`) + describeLimit(layer),
+    isTask: kind in taskOrigins,
+  };
+}
+
+function describeLimit({ result }: PlayLayer): string {
+  const isLimited =
+    result?.kind === 'unknown' && result.cause === 'limit' && result.subject === 'hostvars';
+  return isLimited ? ', which exceeds the limit on reads of hostvars' : '';
+}
+
+/** The layers of the groups that the host may join, as far as they are above the last that sets `name`. */
+function listJoinedLayers(
+  step: Step,
+  host: string,
+  name: string,
+  isMerged: boolean,
+): readonly PlayLayer[] {
+  const view = viewHost(step, host).viewJoinable();
+  const layers = view ? listJoinable(view, isMerged ? undefined : name) : [];
+  return layers
+    .filter(({ vars, isUnread }) => isUnread === true || findEntry(vars, name))
+    .map((layer) => {
+      const join = view?.joins.get(layer);
+      return {
+        ...layer,
+        condition: join ? `if ${join.how} at ${lineOf(join.span)} adds the host` : '',
+      };
+    });
+}

@@ -1,0 +1,82 @@
+/** Finds where some runs visibly set a variable, at whichever step. */
+import { once } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { findEntry } from '../../formats/yaml/node.js';
+import type { Project } from '../playbooks/model.js';
+import { mayBe } from '../jinja/name-pattern.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { hasWord } from '../playbooks/word-search.js';
+import { listOwnItems, listTaskVars } from '../plays/ranks.js';
+import type { Log } from '../plays/trace.js';
+import { endOf, listSteps, type PlayRun } from './steps.js';
+import { listWrittenLayers, type PlayLayer } from './values.js';
+
+export interface Setters {
+  readonly spans: readonly Span[];
+  /** The files with errors that have the name. What else cannot be read is among the gaps of the runs. */
+  readonly gaps: readonly Gap[];
+}
+
+/** Returns a function that finds the places for a name. Role defaults count only `withDefaults`. */
+export function openSetters(
+  runs: readonly PlayRun[],
+  hosts: readonly string[],
+): (name: string, withDefaults: boolean) => Setters {
+  const listers = once(() => runs.map((run) => layerLister(run, hosts)));
+  return (name, withDefaults) => {
+    const layers = [...new Set(listers().flatMap((list) => list(name)))].filter(
+      ({ kind }) => withDefaults || kind !== 'role_defaults',
+    );
+    const findKey = ({ vars }: PlayLayer): Span | undefined =>
+      (findEntry(vars, name) ?? vars.entries.find(({ key }) => mayBe(key, name)))?.value;
+    const project = runs[0]?.interpreter.project;
+    return {
+      spans: [...new Set(layers.flatMap((layer) => findKey(layer) ?? []))],
+      gaps: layers.flatMap(({ gap }) =>
+        gap && project && isBrokenWith(project, gap, name) ? gap : [],
+      ),
+    };
+  };
+}
+
+function layerLister(run: PlayRun, all: readonly string[]): (name: string) => readonly PlayLayer[] {
+  const { layers, sharing } = run.interpreter;
+  const { facts, loaded, added } = run.state;
+  const hosts = all.filter((host) => run.appliesTo(host) !== 'no');
+  const roles = new Set(
+    run.steps.flatMap(({ kind, scope }) => (kind === 'role' ? [scope.role()] : [])),
+  );
+  return (name) => {
+    const names = [name];
+    const outside = sharing.classify(
+      (host) => listWrittenLayers(endOf(run), host, names),
+      () => hosts,
+    );
+    const guess = <T>(log: Log<T>): readonly T[] =>
+      log
+        .find(names)
+        .filter(({ step }) => step.run === run || step.task?.action === 'add_host')
+        .flatMap(({ guesses, isShared }) =>
+          hosts.slice(0, isShared ? undefined : 1).flatMap(guesses),
+        );
+    const ofTasks = listSteps(run.steps, ({ text }) => hasWord(text, name))
+      .filter(({ task, node }) => task !== undefined && node.source.text.includes(name))
+      .flatMap((step) => [...listTaskVars(step), ...listOwnItems(step)]);
+    return [
+      ...[...outside.keys()].flatMap(({ possible }) => [...possible.below, ...possible.above]),
+      ...[...roles].flatMap((stacks) => Object.values(stacks).flatMap((stack) => stack(names))),
+      ...guess(added),
+      ...guess(loaded).flatMap((stack) => stack(names)),
+      ...guess(facts),
+      ...layers.load(ofTasks, names),
+    ];
+  };
+}
+
+/** Whether the gap is a file with errors whose text has the name. Only a question about that name finds it. */
+export function isBrokenWith({ files }: Project, { kind, span }: Gap, name: string): boolean {
+  return (
+    kind === 'invalid' &&
+    files.readIf(span.source.path, (text) => hasWord(text, name)) !== undefined
+  );
+}

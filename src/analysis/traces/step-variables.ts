@@ -1,0 +1,176 @@
+/** The variables that a command evaluates at a step: the certain values, with notes on those that only may apply. */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { findEntry, type Node } from '../../formats/yaml/node.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { undecidedAt } from '../playbooks/nodes.js';
+import { listCreated } from '../playbooks/run-time.js';
+import { nodeOf, type Value } from '../playbooks/value.js';
+import { readMagicOfHost, readOfHost } from '../plays/hostvars.js';
+import { hasJoinsWithin, membersAt } from '../plays/membership.js';
+import { listGivenFacts } from '../plays/play-vars.js';
+import { readMagic } from '../plays/ranks.js';
+import { readFromKeyword } from '../plays/read.js';
+import { finderAt, outsideRoles } from '../plays/sources.js';
+import type { Step } from '../plays/trace.js';
+import type { ResultNote } from '../templates/notes.js';
+import type {
+  HostVariables,
+  TemplateInventory,
+  OtherVariables,
+} from '../templates/template-inventory.js';
+import { asAgreeing } from './agreeing-plays.js';
+import { narrowTo, type Plays } from './open-plays.js';
+import type { PlayNotes } from './play-notes.js';
+import { findUncertaintyIn } from './possible-values.js';
+import {
+  findMembership,
+  findValue,
+  hasUnreadFiles,
+  layerOfInventory,
+  readValue,
+  listLayers,
+  viewHost,
+  type ScopeLayers,
+} from './values.js';
+import { variablesOfHost } from '../templates/resolved-variables.js';
+import { viewVariable } from './view-variable.js';
+
+/** For the start of a play, which stands for all its tasks outside roles. */
+export interface WholePlay {
+  readonly plays: Plays;
+  readonly notes: PlayNotes;
+  /** True to parse only the files that have the name of a variable. Otherwise the notes name each broken file of the play. */
+  readonly readsFew: boolean;
+}
+
+/** A variable is looked up when a template first reads it. */
+export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePlay): HostVariables {
+  const hostName = host.host.name;
+  const values = new Map<string, Node | undefined>();
+  const layersOf = (name: string): ScopeLayers =>
+    whole ? playsOf(whole, name).listLayers(step, hostName) : listLayers(step, hostName, [name]);
+  const get = (name: string): Node | undefined =>
+    memo(
+      values,
+      name,
+      () =>
+        findParts(layersOf(name), name) ??
+        findValue(step, hostName, name, layersOf(name)) ??
+        findInKeywords(step, hostName, name),
+    );
+  const listNotes = whole
+    ? openNotes(step, hostName, whole)
+    : (name: string) => noteSetter(step, hostName, name);
+  const explain = (name: string): HostVariables | undefined => {
+    const [view] = whole ? viewVariable(whole.plays, name, forTemplates).view(step, [host]) : [];
+    return view && variablesOfHost(view.resolved, view.host);
+  };
+  return {
+    get,
+    ...toMagic(step, hostName, (name) => readMagic({ step, host: hostName }, name)),
+    facts: listGivenFacts(step),
+    openFinder: finderAt(step),
+    hasUnreadFiles: whole
+      ? viewHost(step, hostName).listNotes('').length > 0
+      : hasUnreadFiles(step, hostName),
+    listLayers: (name = '') => explain(name)?.listLayers?.() ?? [],
+    listNotes(name) {
+      // `groups` has no value where an earlier task may have changed it.
+      if (name === 'groups') return hasJoinsWithin(step) ? listNotes(name) : [];
+      return findParts(layersOf(name), name) ? [] : listNotes(name);
+    },
+  };
+}
+
+/** The list or map that a task has certainly set, if only some of its parts are unknown. */
+function findParts({ possible }: ScopeLayers, name: string): Node | undefined {
+  const { result, hidesLower, combines } =
+    possible.above.findLast(({ vars }) => findEntry(vars, name)) ?? {};
+  return result?.kind === 'unknown' && hidesLower === true && combines === 'replace'
+    ? result.parts
+    : undefined;
+}
+
+function findInKeywords(step: Step, host: string, name: string): Node | undefined {
+  const value = readFromKeyword({ step, host }, name);
+  return value && (nodeOf(value) ?? undecidedAt(step.node));
+}
+
+function forTemplates(plays: Plays): Plays {
+  return { ...asAgreeing(plays), countsKeyOrder: true };
+}
+
+const narrowed = oncePerObject((_plays: Plays) => new Map<string, Plays>());
+
+function playsOf({ plays, readsFew }: WholePlay, name: string): Plays {
+  return memo(narrowed(plays), readsFew ? name : '', () =>
+    forTemplates(readsFew ? narrowTo(plays, [name]) : plays),
+  );
+}
+
+/** These notes name the places that may set a variable. */
+function openNotes(
+  step: Step,
+  host: string,
+  whole: WholePlay,
+): (name: string) => readonly ResultNote[] {
+  const ofPlay = whole.notes.inPlay((name) => {
+    const plays = playsOf(whole, name);
+    const { below, above } = plays.listLayers(step, host);
+    return findUncertaintyIn(
+      plays,
+      { step, host },
+      [...below, layerOfInventory(step, host, name), ...above],
+      name,
+    );
+  });
+  return (name) => [...viewHost(step, host).listNotes(name), ...ofPlay(name, undefined)];
+}
+
+function noteSetter(step: Step, host: string, name: string): readonly ResultNote[] {
+  const isOpen =
+    name === 'groups' || name === 'group_names'
+      ? listCreated(step.run.interpreter.project).length > 0
+      : readValue(step, host, name).kind !== 'known';
+  return isOpen ? [{ kind: 'setter', subject: name, text: `a play may set \`${name}\`` }] : [];
+}
+
+/** Ansible's own variables. Until a task has certainly changed `group_names`, it is that of the inventory, with a note. */
+function toMagic(
+  step: Step,
+  host: string,
+  read: (name: string) => Value | undefined,
+): Pick<HostVariables, 'getMagic' | 'replacesMagic'> {
+  return {
+    replacesMagic: (name) => read(name) === undefined,
+    getMagic(name) {
+      const value = read(name);
+      if (value === undefined || name !== 'group_names') return value && nodeOf(value);
+      const hasJoined = findMembership(step, host).joined.groups.length > 0;
+      return hasJoined ? (nodeOf(value) ?? undecidedAt(step.node)) : undefined;
+    },
+  };
+}
+
+/** `hostvars` at a step. A value that only a run decides stays that of the inventory, with its note. */
+export function withWrites(inventory: TemplateInventory, step: Step): OtherVariables {
+  const openFinder = finderAt(outsideRoles(step));
+  const members = membersAt(step);
+  return {
+    members,
+    variablesOf(host) {
+      const listed = inventory.variablesOf(host);
+      const find = (name: string): Node | undefined => nodeOf(readOfHost({ step }, host, name));
+      return {
+        ...listed,
+        ...toMagic(step, host, (name) => readMagicOfHost(step, host, name)),
+        members,
+        openFinder,
+        facts: listGivenFacts(step),
+        get: (name) => find(name) ?? listed.get(name),
+        listNotes: (name) =>
+          listed.listNotes?.(name).filter(({ kind }) => kind !== 'setter' || !find(name)) ?? [],
+      };
+    },
+  };
+}

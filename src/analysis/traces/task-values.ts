@@ -1,0 +1,134 @@
+/** Which of the places that set a variable a task gets its value from, in any play and for any host. */
+import { dirname, relative, sep } from 'node:path';
+import { spanOf, type Span } from '../../base/source/source.js';
+import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import type { Play, Project } from '../playbooks/model.js';
+import { mapAt, textAt } from '../playbooks/nodes.js';
+import { findDoubts } from '../plays/conditions.js';
+import { otherHost } from '../plays/hosts.js';
+import { listJoinable } from '../plays/joinable-layers.js';
+import { planForAnyHost } from '../plays/run-playbooks.js';
+import type { Condition, Interpreter, Viewpoint } from '../plays/trace.js';
+import { isPlay } from '../file-users/file-users.js';
+import { findDirectUse } from '../file-users/loaded-places.js';
+import { openWithoutInventory } from './interpreter.js';
+import type { Plays } from './open-plays.js';
+import { listStepsIn, type PlayRun, type Step } from './steps.js';
+import { listLayers, viewHost, type PlayLayer } from './values.js';
+import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
+
+/**
+ * The values that one host may have at one step, highest first. Only the last one can be certain. In the
+ * place of a host that the inventory lacks, it has `inventory`. In a play that is made up, it starts with
+ * `tasks`, since any of them may have run before.
+ */
+export type Candidates = readonly (Span | 'inventory' | 'tasks')[];
+
+/** `owner` is a task, a block or the entry of a role. It is empty if nothing is known to run it. */
+export function listCandidates(
+  project: Project,
+  plays: Plays | undefined,
+  owner: Node,
+  name: string,
+): readonly Candidates[] {
+  const distinct = new Map<string, Candidates>();
+  for (const { step, host } of findViewpoints(project, plays, owner)) {
+    const isMadeUp = !project.plays.includes(step.play);
+    const list: Candidates = [...(isMadeUp ? ['tasks' as const] : []), ...listAt(step, host, name)];
+    const key = list.map((one) =>
+      typeof one === 'string' ? one : `${one.source.path}:${one.start}`,
+    );
+    distinct.set(key.join(), list);
+  }
+  return [...distinct.values()];
+}
+
+function listAt(step: Step, host: string, name: string): Candidates {
+  const { below, above } = listLayers(step, host, [name]).possible;
+  const spans: Candidates[number][] = [];
+  const takes = ({ vars, written = vars, condition, hidesLower }: PlayLayer): boolean => {
+    const value = findEntry(written, name)?.value;
+    if (value !== undefined) spans.push(value);
+    return value !== undefined && (condition === undefined || hidesLower === true);
+  };
+  if (above.toReversed().some(takes)) return spans;
+  const view = viewHost(step, host);
+  const [own, joinable] = [view.get(name), view.viewJoinable()];
+  for (const layer of joinable ? listJoinable(joinable, name).toReversed() : []) takes(layer);
+  if (own !== undefined) return [...spans, own];
+  if (host === otherHost) spans.push('inventory');
+  below.toReversed().some(takes);
+  return spans;
+}
+
+/** A step of a role that is run many times is asked this often. */
+const maxSteps = 8;
+
+/** If no host gets to the task, its plays run for any host. Without a play, one is made up. */
+function findViewpoints(
+  project: Project,
+  plays: Plays | undefined,
+  owner: Node,
+): readonly Viewpoint[] {
+  const path = project.files.system.realPath(owner.source.path);
+  const users = findDirectUse(project, path)?.users.filter(isPlay) ?? [];
+  const interpreter = plays?.interpreter() ?? openWithoutInventory(project);
+  const runAlone = (play: Play): PlayRun =>
+    interpreter.keep(play, findViewpoints, () => planForAnyHost(interpreter, play).run());
+  const ways: readonly (() => readonly PlayRun[])[] = [
+    () => users.flatMap((play) => plays?.listPlanned(play).map((one) => one.run()) ?? []),
+    () => users.slice(0, maxSteps).map(runAlone),
+    ...makeUpPlays(interpreter, owner, path).map((play) => () => [runAlone(play)]),
+  ];
+  const isOwn = ({ node, task }: Step): boolean =>
+    node.start === owner.start || task?.blocks.some(({ start }) => start === owner.start) === true;
+  for (const listRuns of ways) {
+    const steps = listRuns().flatMap((run) =>
+      listStepsIn(run, path).filter(isOwn).slice(0, maxSteps),
+    );
+    const viewpoints = steps.flatMap((step) =>
+      [...step.run.listHosts()].flatMap((host) =>
+        mayJudge(step, owner, host) ? { step, host } : [],
+      ),
+    );
+    if (viewpoints.length > 0) return viewpoints;
+  }
+  return [];
+}
+
+/** Whether the host can get to the condition of `owner`, whatever that itself gives. */
+function mayJudge(step: Step, owner: Node, host: string): boolean {
+  const isOuter = ({ when }: Condition): boolean =>
+    when?.[0]?.source !== owner.source || when[0].start < owner.start;
+  const conditions = step.scope.conditions.map((one) =>
+    isOuter(one) ? one : { depth: one.depth },
+  );
+  return (
+    findDoubts({ ...step, task: undefined, scope: { ...step.scope, conditions } }, host) !==
+    undefined
+  );
+}
+
+/** One that runs the role of a file, and one that runs the file itself. */
+function makeUpPlays({ project, keep }: Interpreter, span: Span, path: string): readonly Play[] {
+  const role = liesIn(project, path, 'tasks', 'handlers', 'meta')
+    ? classifyPath(project, path).home
+    : undefined;
+  const map = (key: string, value: Node): MapNode => mapAt(span, [[key, value]]);
+  const toPlay = (action: string, args: Readonly<Record<string, string>>): Play =>
+    keep(project, JSON.stringify(args), () => {
+      const texts = Object.entries(args).map(([key, text]) => [key, textAt(span, text)] as const);
+      const items = [map(action, mapAt(span, texts))];
+      return {
+        name: undefined,
+        node: map('tasks', { ...spanOf(span), kind: 'list', items }),
+        folder: project.openFolder(role === undefined ? dirname(path) : project.root),
+        importVars: [],
+      };
+    });
+  if (role === undefined) return [toPlay('include_tasks', { file: path })];
+  return [
+    toPlay('import_role', { name: role }),
+    toPlay('import_role', { name: role, tasks_from: relative(`${role}${sep}tasks`, path) }),
+  ];
+}

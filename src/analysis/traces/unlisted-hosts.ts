@@ -1,0 +1,120 @@
+/**
+ * The hosts of plays that a typed inventory does not list: the implicit `localhost`, and those from `add_host`.
+ * Such a host gets only what `defaults` and `group_variables` put on its groups, and Ansible combines that by its own rules.
+ */
+import { textAt, type Span } from '../../base/source/source.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Tag } from '../../inventory/model/inventory.js';
+import { tagGroup, variableName } from '../../inventory/model/safe-name.js';
+import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { foldValue } from '../../ansible/layers/fold.js';
+import { listSharedLayers } from '../../ansible/layers/host-layers.js';
+import {
+  listLayersOfAddedHost,
+  type OpenInventory,
+} from '../../ansible/layers/open-inventory.js';
+import { listWithIncluded } from '../../inventory/resolve/whole-lists.js';
+import { itemsOf, stringsIn } from '../playbooks/fields.js';
+import type { Play, Project } from '../playbooks/model.js';
+import { keyOfValue } from '../playbooks/nodes.js';
+import { canCreate, readCreated, runsBefore } from '../playbooks/run-time.js';
+import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
+
+export interface Unlisted {
+  readonly label: string;
+  readonly tag?: Tag;
+  readonly plays: readonly Play[];
+}
+
+export interface Difference {
+  readonly name: string;
+  readonly entry: Span;
+  /** False if the host gets no value at all. */
+  readonly hasOther: boolean;
+}
+
+/** Only those that a play runs on. */
+export function listUnlisted(
+  project: Project,
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+): readonly Unlisted[] {
+  const all = [findLocalhost(project, inventory), ...listAdded(project, inventory, resolved)];
+  return all.filter(({ plays }) => plays.length > 0);
+}
+
+/** Compares a listed host that has only this tag with an unlisted one in its group. */
+export function listDifferences(
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  tag: Tag | undefined,
+): readonly Difference[] {
+  const { ansible } = resolved.inventory;
+  const layers = listSharedLayers(
+    resolved.inventory,
+    tag ? listWithIncluded(resolved.inventory, tag) : [],
+  );
+  const ofGroups = listLayersOfAddedHost(inventory, tag ? [tagGroup(tag.name, ansible)] : []);
+  const { mergesMaps } = inventory.readSettings(undefined);
+  return layers
+    .flatMap(({ vars }) => vars.entries)
+    .reverse()
+    .flatMap((entry) => {
+      const [name, listed] = [variableName(entry.key, ansible), foldValue(layers, entry.key)];
+      if (listed === undefined) return [];
+      const unlisted = foldValue(ofGroups, name);
+      // Without `group_variables`, that is a default, which is meant for such hosts.
+      if (!ansible.groupVariables) return unlisted ? [] : { name, entry, hasOther: false };
+      // `ansible/not-on-group` reports what `group_variables` leaves out.
+      if (unlisted === undefined || (unlisted.kind === 'map' && mergesMaps)) return [];
+      return keyOfValue(unlisted) === keyOfValue(listed) ? [] : { name, entry, hasOther: true };
+    });
+}
+
+function listTargets({ node }: Play): readonly string[] {
+  return stringsIn(itemsOf(nodeAt(node, 'hosts'))).flatMap((pattern) =>
+    pattern.trim().split(/\s*[,:]\s*/),
+  );
+}
+
+function findLocalhost(project: Project, inventory: OpenInventory): Unlisted {
+  const isLocal = (name: string): boolean => controllerNames.has(name);
+  const plays = project.plays.filter((play) => listTargets(play).some(isLocal));
+  return {
+    label: 'the implicit `localhost`',
+    plays: inventory.listHosts().some(isLocal) ? [] : plays,
+  };
+}
+
+/** One for each tag whose group a task fills with new hosts. */
+function listAdded(
+  project: Project,
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+): readonly Unlisted[] {
+  const byGroup = indexTagsByGroup(resolved.inventory);
+  const adds = (text: string): boolean => text.includes('add_host');
+  return listDistinctScopes(project).flatMap((scope) =>
+    listTasks(project, scope, adds).flatMap((task) => {
+      const created = adds(task.action) ? readCreated(scope.play, task) : [];
+      const mayBeListed =
+        /inventory_hostname|play_hosts|\bgroups[.[]/.test(textAt(task.node)) ||
+        created.some(
+          (one) =>
+            one.kind === 'host' && inventory.listHosts().some((host) => canCreate(one, host)),
+        );
+      const groups = created.flatMap(({ kind, patterns }) =>
+        kind === 'group' && !mayBeListed ? patterns : [],
+      );
+      return groups.flatMap((parts) => {
+        const [group, tag] = [parts.join('*'), byGroup.get(parts.join('*'))];
+        const plays = project.plays.filter(
+          (play) => listTargets(play).includes(group) && runsBefore(project, scope.play, play),
+        );
+        return tag ? { label: `a host that \`add_host\` puts into \`${group}\``, tag, plays } : [];
+      });
+    }),
+  );
+}

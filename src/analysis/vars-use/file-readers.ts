@@ -1,0 +1,86 @@
+/**
+ * Finds what reads a variables file by its path, and not as the file of its group or host: a play
+ * that loads it, a link, or a path in a task, a variable or a script.
+ * A path with a template counts if `group_vars/` or `host_vars/` is written out in it. Each template can stand
+ * for text within one name, but not for a `/`.
+ */
+import { basename, dirname, join } from 'node:path';
+import { memo, once } from '../../base/data/memo.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { textAt, type Span } from '../../base/source/source.js';
+import { listLoadedFiles } from '../playbooks/loaded-files.js';
+import type { Project } from '../playbooks/model.js';
+import { fitsPattern, replaceTemplates, wildcard } from '../jinja/name-pattern.js';
+import type { ProjectText } from './project-text.js';
+
+export interface FileReader {
+  /** False if only a template or a wildcard matches the file. */
+  readonly isCertain: boolean;
+  /** Undefined for a link. */
+  readonly span: Span | undefined;
+}
+
+/** Returns a function that finds the most certain reader of a file in a variables folder. */
+export function findFileReaders(
+  project: Project,
+  text: ProjectText,
+): (path: string) => FileReader | undefined {
+  const { system } = project.files;
+  const loads = once(() => {
+    const byPath = new Map<string, FileReader[]>();
+    for (const { paths, span, isTemplated, text: written } of listLoadedFiles(project))
+      if (!isTemplated || varsFolder.test(written))
+        for (const path of paths)
+          memo(byPath, path, () => []).push({ isCertain: !isTemplated, span });
+    return byPath;
+  });
+  const mentions = once(() => text.findLines(varsFolder).flatMap(listMentionedPaths));
+  const readers = new Map<string, FileReader | undefined>();
+  return (path) =>
+    memo(readers, path, () => {
+      const [own, target] = [
+        join(system.realPath(dirname(path)), basename(path)),
+        system.realPath(path),
+      ];
+      const segments = path.split('/');
+      const inFolder = segments.slice(
+        segments.findLastIndex((name) => varsFolder.test(`${name}/`)),
+      );
+      const linked = pathAndParents(target)
+        .slice(0, inFolder.length - 1)
+        .flatMap((part) => text.listLinks().get(part) ?? [])
+        .filter((link) => link !== own && !path.startsWith(`${link}/`));
+      const candidates: readonly FileReader[] = [
+        ...(loads().get(target) ?? []),
+        // Another link to the same file may lead through this one.
+        ...linked.map(() => ({ isCertain: own === target, span: undefined })),
+        ...mentions().filter(({ parts }) =>
+          parts.every((part, index) => fitsPattern(part, inFolder[index] ?? '')),
+        ),
+      ];
+      return candidates.find(({ isCertain }) => isCertain) ?? candidates[0];
+    });
+}
+
+const varsFolder = /(?<![\w-])(?:group|host)_vars\//;
+
+/** A path that is a whole value, a whole quoted string, or the `@FILE` of `-e`. Prose does not count. */
+const wholePath =
+  /(?:^\s*-\s+|:\s+|["'=]|(@))(?:[^\s"'@=]{0,200}\/)?((?:group|host)_vars\/[^\s"']+)(?=(["']|\s*(?:$|#))|)/g;
+
+function listMentionedPaths(
+  line: Span,
+): readonly (FileReader & { readonly parts: readonly (readonly string[])[] })[] {
+  const written = textAt(line);
+  if (/^[\s-]*(?:dest|msg|name):/.test(written)) return [];
+  const text = replaceTemplates(written, () => wildcard).replace(
+    /\*+|\$\{\w+\}|\$\(\w+\)|\$\w+/g,
+    wildcard,
+  );
+  return [...text.matchAll(wholePath)].flatMap(([, at, path = '', ending]) => {
+    const parts = path.split('/').filter((part) => part !== '');
+    if (parts.length < 2 || (at ?? ending) === undefined) return [];
+    const isCertain = !path.includes(wildcard);
+    return { isCertain, span: line, parts: parts.map((part) => part.split(wildcard)) };
+  });
+}

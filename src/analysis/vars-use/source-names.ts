@@ -1,0 +1,77 @@
+/** Which groups and hosts a source of an inventory may provide, judged by its text, so that nothing has to run. */
+import { once } from '../../base/data/memo.js';
+import type { Source } from '../../base/source/source.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { expandRange } from '../../inventory/model/host-range.js';
+import type { VarsKind } from '../../inventory/resolve/layer.js';
+import { findKind } from '../../ansible/files/file-kind.js';
+import type { Files } from '../../ansible/files/files.js';
+import { itemsOf, textOf } from '../playbooks/fields.js';
+import { isTemplated } from '../jinja/name-pattern.js';
+
+export interface SourceNames {
+  /** Whether the file contains the name outside comments. A source with hosts also has `all`. */
+  mentions(kind: VarsKind, name: string): boolean;
+  /** Also true for a name that only running the source would show. */
+  mayProvide(kind: VarsKind, name: string): boolean;
+}
+
+export function readSourceNames(files: Files, source: Source): SourceNames {
+  const kind = findKind(source);
+  const parsed = kind === 'dynamic' && source.text.includes('constructed') && files.parse(source);
+  const root = parsed && parsed.ok ? parsed.value : undefined;
+  if (shortPluginName(textOf(nodeAt(root, 'plugin')) ?? '') === 'constructed')
+    return readConstructed(root);
+  const words = once(() => listWords(source));
+  const mentions: SourceNames['mentions'] = (_kind, name) => name === 'all' || words().has(name);
+  const isWrittenOut = kind === 'static' || kind === 'typed';
+  return { mentions, mayProvide: isWrittenOut ? mentions : () => true };
+}
+
+/** `constructed` adds no host. Its groups are written out, or start with a prefix. */
+function readConstructed(root: Node | undefined): SourceNames {
+  const names = new Set(entriesOf(nodeAt(root, 'groups')).map(({ key }) => toGroupName(key)));
+  const prefixes: string[] = [];
+  for (const item of itemsOf(nodeAt(root, 'keyed_groups'))) {
+    const [prefix = '', separator = '_', parent] = ['prefix', 'separator', 'parent_group'].map(
+      (key) => textOf(nodeAt(item, key)),
+    );
+    prefixes.push(prefix === '' ? '' : toGroupName(prefix + separator));
+    if (parent !== undefined && isTemplated(parent)) prefixes.push('');
+    else if (parent !== undefined) names.add(toGroupName(parent));
+  }
+  const mentions: SourceNames['mentions'] = (kind, name) =>
+    kind === 'group_vars' && names.has(toGroupName(name));
+  return {
+    mentions,
+    mayProvide: (kind, name) =>
+      mentions(kind, name) ||
+      (kind === 'group_vars' && prefixes.some((prefix) => toGroupName(name).startsWith(prefix))),
+  };
+}
+
+/** Ansible may replace the characters that a group's name must not have. */
+function toGroupName(name: string): string {
+  return name.replace(/^\d|\W/g, '_');
+}
+
+function listWords({ path, text }: Source): ReadonlySet<string> {
+  const code = text.replace(/^[ \t]*;.*|(?<=^|\s)#.*/gm, '');
+  const words = new Set(code.match(/[\p{L}\w.-]+/gu));
+  // Ansible may replace the characters that a group's name must not have.
+  for (const word of [...words]) words.add(word.replace(/\W/g, '_'));
+  if (path.endsWith('.toml')) for (const word of code.split(/[^\w-]+/)) words.add(word);
+  let expanded = 0;
+  for (const token of new Set(code.match(/[\w.[\]:-]+/g))) {
+    if (!/\[\w{1,8}:\w{1,8}[:\]]/.test(token) || expanded > maxWords) continue;
+    const hosts = expandRange(token.replace(/:\d*$/, ''));
+    for (const host of hosts.ok ? hosts.value : []) words.add(host);
+    expanded += hosts.ok ? hosts.value.length : 0;
+  }
+  return words;
+}
+
+/** No more ranges are expanded after this many names, counted with their repeats. */
+const maxWords = 1_000_000;
