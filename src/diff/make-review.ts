@@ -3,7 +3,8 @@
  * cover every changed file and edit, and `publish/` then hides the secrets in the variables.
  */
 import type { System } from '../base/platform/system.js';
-import { accountForChange, type Claimant } from './compare/account-for-change.js';
+import { accountForChange, type FileCoverage } from './compare/account-for-change.js';
+import type { ComparedEntry } from './compare/compare-inventories.js';
 import type { DiffPlayOptions } from './compare/compare-playbooks.js';
 import {
   type Audience,
@@ -14,7 +15,7 @@ import {
 } from './model/comparison.js';
 import { publish, type ChangesFor } from './publish/publish.js';
 import type { Review } from './model/review.js';
-import type { ComparedInventory, Findings } from './compare/compare-sides.js';
+import type { ComparedInventory, Findings, CompareSettings } from './compare/compare-sides.js';
 import { openStandInFilter } from './compare/needless-stand-ins.js';
 import { openWording } from './publish/word-comparisons.js';
 import { doubtOtherHosts } from './account/assumptions.js';
@@ -23,19 +24,19 @@ import { oncePerObject } from '../base/data/memo.js';
 export interface Comparisons extends Pick<Remainder, 'comparesTasks' | 'doubts'> {
   readonly inventories: readonly InventoryEntry<ComparedInventory>[];
   /** The results of the `inventories`, and what those without a result make of the changed files. */
-  readonly claimants: readonly (ComparedInventory | Claimant<never>)[];
+  readonly coverages: readonly (ComparedInventory | FileCoverage<never>)[];
 }
 
 export function makeReview<Reader extends Audience>(
   system: System,
-  { inventories, claimants, comparesTasks, doubts }: Comparisons,
+  { inventories, coverages, comparesTasks, doubts }: Comparisons,
   { failOn }: DiffPlayOptions,
   audience: Reader,
 ): Review<ChangesFor<Reader>> {
-  const compared = claimants.filter((claimant) => 'hosts' in claimant);
+  const compared = coverages.filter((coverage) => 'hosts' in coverage);
   const word = openEntries(compared);
-  const worded = claimants.map((claimant) =>
-    'hosts' in claimant ? { ...claimant, comparison: word(claimant) } : claimant,
+  const worded = coverages.map((coverage) =>
+    'hosts' in coverage ? { ...coverage, comparison: word(coverage) } : coverage,
   );
   const hosts = [...new Set(compared.flatMap((inventory) => inventory.hosts))];
   const rest = accountForChange(system, worded, comparesTasks, hosts);
@@ -55,4 +56,19 @@ function openEntries(all: readonly Findings[]): (findings: Findings) => WordedCo
     const doubts = doubtOtherHosts(sides, edits, compared, namedHosts);
     return { ...comparison, doubts: [...comparison.doubts, ...doubts] };
   });
+}
+
+export function joinEntries(
+  entries: readonly ComparedEntry[],
+  { play }: Pick<CompareSettings, 'play'>,
+): Comparisons {
+  const coverages = entries.flatMap(({ coverage }) => coverage ?? []);
+  const comparesTasks =
+    play.asksForTasks || coverages.some(({ comparison }) => comparison?.comparesTasks);
+  return {
+    inventories: entries.map(({ inventory }) => inventory),
+    coverages,
+    comparesTasks,
+    doubts: [],
+  };
 }

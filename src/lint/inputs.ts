@@ -1,6 +1,6 @@
 /** What a lint rule can need. A run has those that its caller has: the editor, for example, only `typed`. */
 import type { UnreadSource } from '../analysis/names/unseen-setters.js';
-import type { FileUse } from '../analysis/vars-use/file-use.js';
+import type { VarsUse } from '../analysis/vars-use/vars-use.js';
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
 import type { Project } from '../analysis/playbooks/model.js';
 import type { VarsFolder } from '../inventory/vars-files/vars-folder.js';
@@ -22,7 +22,7 @@ export interface ProjectInputs {
 /** The files in Ansible's own formats: INI and YAML inventories, `group_vars` and `host_vars`. */
 export interface LintedFiles {
   /** Covers all playbooks, so that nothing is called unused because another was named. */
-  readonly use: FileUse;
+  readonly use: VarsUse;
   readonly folders: readonly VarsFolder[];
   /** The value of `--playbook-dir`. */
   readonly playbookDir?: string | undefined;

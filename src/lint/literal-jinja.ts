@@ -2,6 +2,8 @@
  * Finds Jinja in the fields that are plain text, such as the value of an export or the path of a config. It counts
  * only if it is valid and names a variable of the inventory or of Ansible, since other programs use braces too.
  */
+import { listReadsOfText } from '../analysis/jinja/read-text.js';
+import { nowhere } from '../base/source/source.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { mapsOf } from '../analysis/playbooks/fields.js';
 import { once } from '../base/data/memo.js';
@@ -10,8 +12,6 @@ import { nodeAt } from '../formats/yaml/look-up.js';
 import type { Node } from '../formats/yaml/node.js';
 import { collectFromNodes } from '../formats/yaml/walk.js';
 import { builtInVariables } from '../inventory/expr/built-in-variables.js';
-import { scanJinja } from '../formats/jinja/scan-jinja.js';
-import { checkSyntax } from '../formats/jinja/template-files.js';
 import { safeName } from '../inventory/model/safe-name.js';
 import { plain, type Finding } from './finding.js';
 import type { LintedFiles } from './inputs.js';
@@ -67,8 +67,9 @@ export function findLiteralJinja(
 function namesVariable(text: string, isVariable: (name: string) => boolean): boolean {
   return (
     holdsTemplate(text) &&
-    checkSyntax(text, 'value', new Map()).error === undefined &&
-    scanJinja(text, 'template').some((token) => token.kind === 'variable' && isVariable(token.text))
+    listReadsOfText({ value: text, span: nowhere, form: 'value' }).some(({ name }) =>
+      isVariable(name),
+    )
   );
 }
 

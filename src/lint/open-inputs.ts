@@ -1,5 +1,5 @@
 /** Gives the rules the files and hosts of a project, in the same way for both kinds of inventory. */
-import type { FileUse } from '../analysis/vars-use/file-use.js';
+import type { VarsUse } from '../analysis/vars-use/vars-use.js';
 import { isNotForAnsible } from '../analysis/vars-use/project-text.js';
 import type { Files } from '../ansible/files/files.js';
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
@@ -20,6 +20,7 @@ import { listAcceptingFiles } from './plays/unloaded-vars.js';
 import { listUnloadableFiles } from './plays/unloadable-files.js';
 import { collectOverrides } from './precedence/overrides.js';
 import { isOwnLayer, rankTypedLayers } from './precedence/typed-layers.js';
+import { findReadVariables } from './trace-values.js';
 import { describeUnread, listSourceTexts } from './unread-sources.js';
 import {
   scanInventories,
@@ -31,7 +32,7 @@ import {
 /** The project around an inventory. */
 export interface LintedProject {
   /** Covers all playbooks, so that nothing is called unused because another was named. */
-  readonly use: FileUse;
+  readonly use: VarsUse;
   /** The playbooks of `--playbook`, or else all. */
   readonly named: Project;
   readonly playbookDir: string | undefined;
@@ -59,6 +60,10 @@ export function openInputs(
   const paths = new Set(layers.map(({ vars }) => vars.source.path));
   const { unread, findUnread, gaps } = describeUnread(inventory);
   const others = once(() => (unread === undefined ? [] : readVarsFiles(files, folders, paths)));
+  const readInside = once(() => findReadVariables(resolved.inventory));
+  const isReadInside = (name: string): boolean =>
+    inventory.loaded?.exports.length !== 0 ||
+    [name, 'vars', 'hostvars'].some((word) => readInside().has(word));
   const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, paths)];
   return {
     files: {
@@ -91,7 +96,10 @@ export function openInputs(
       findUnread,
       gaps,
       listOverrides: once(() =>
-        collectOverrides(isTyped ? rankTypedLayers(inventory, listHosts()) : listHosts()),
+        collectOverrides(
+          isTyped ? rankTypedLayers(inventory, listHosts()) : listHosts(),
+          isReadInside,
+        ),
       ),
     },
     playbooks: use.project.plays.length === 0 ? undefined : named,
@@ -131,7 +139,7 @@ export function openInputsWithoutHosts(
 }
 
 /** The files that are not valid YAML, for their ignore comments. Omits those in `scanned`. */
-function listBrokenSources(use: FileUse, scanned: readonly LintedFile[]): readonly Source[] {
+function listBrokenSources(use: VarsUse, scanned: readonly LintedFile[]): readonly Source[] {
   const paths = once(() => new Set(scanned.map(({ root }) => root.source.path)));
   return [...listUnloadableFiles(use).values()]
     .map(({ span }) => span.source)

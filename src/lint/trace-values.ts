@@ -199,7 +199,7 @@ function overrideTester(
 }
 
 /** The variables that expressions read, and those in the templates that they could evaluate. */
-function findReadVariables(inventory: Inventory): ReadonlySet<string> {
+export function findReadVariables(inventory: Inventory): ReadonlySet<string> {
   const { ansible, vars, tags, hosts } = inventory;
   const owners = [...tags.values(), ...hosts.map((host) => host.definition)];
   const defaults = listAllDefaults(inventory).map((each) => each.vars);

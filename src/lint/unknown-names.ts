@@ -3,17 +3,17 @@
  * never match in a comparison. Checks comparisons with a host's tags, services, groups or name, and
  * with variables whose type lists the allowed values.
  */
+import { expectsUnset } from '../analysis/jinja/read-model.js';
+import { listReadsOfText } from '../analysis/jinja/read-text.js';
 import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { builtInVariables } from '../inventory/expr/built-in-variables.js';
 import { comparedNames, type ComparedName } from '../inventory/expr/compared-names.js';
-import { scanJinja } from '../formats/jinja/scan-jinja.js';
 import { definitionPrefix } from '../inventory/model/definition-variable.js';
 import { constructedGroup, serviceGroup, variableName } from '../inventory/model/safe-name.js';
 import { indexTagsByGroup } from '../inventory/model/tag-groups.js';
 import { asWord, nearestName, unknownNameHelp } from '../formats/yaml/advice.js';
 import { groupedBy } from '../base/data/grouped-by.js';
 import { memo } from '../base/data/memo.js';
-import { wordSpan } from '../base/source/word-span.js';
 import type { Spanned } from '../base/source/source.js';
 import { declaredTypeAt, listedStrings } from '../inventory/types/type-at.js';
 import { plain, type Finding } from './finding.js';
@@ -62,14 +62,10 @@ export function unknownNamesIn(expression: Spanned<string>, linted: Linted): Dia
  */
 function unknownVariablesIn(expression: Spanned<string>, linted: Linted): Diagnostic[] {
   const variables = namesOf(linted).variable;
-  const tokens = scanJinja(expression.value, 'expression');
-  const isGuarded = tokens.some(
-    ({ kind, text }) => kind !== 'variable' && /^(?:d|default|(?:un)?defined)$/.test(text),
-  );
-  return tokens.flatMap((token) => {
-    const { kind, text: name } = token;
+  const reads = listReadsOfText({ ...expression, form: 'expression' });
+  const isGuarded = reads.some(({ guard }) => expectsUnset(guard));
+  return reads.flatMap(({ name, span }) => {
     if (
-      kind !== 'variable' ||
       variables.has(name) ||
       /^(?:ansible_|vars$)/.test(name) ||
       name.startsWith(definitionPrefix)
@@ -77,14 +73,9 @@ function unknownVariablesIn(expression: Spanned<string>, linted: Linted): Diagno
       return [];
     const help = nearestName(name, variables, asWord);
     if (isGuarded && help === undefined) return [];
-    return diagnostic(
-      'lint/unknown-name',
-      wordSpan(expression, token),
-      `unknown variable \`${name}\` in expression`,
-      {
-        help: help ?? 'set the variable, or declare it in `variables`',
-      },
-    );
+    return diagnostic('lint/unknown-name', span, `unknown variable \`${name}\` in expression`, {
+      help: help ?? 'set the variable, or declare it in `variables`',
+    });
   });
 }
 

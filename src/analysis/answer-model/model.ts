@@ -12,7 +12,7 @@ import type { EvaluatedValue } from '../templates/evaluate-value.js';
 export interface Answer extends Origin {
   readonly hosts: readonly string[];
   /** Empty for the value of the inventory, which no play has touched. */
-  readonly places: readonly Place[];
+  readonly places: readonly PlayPlace[];
   /** Undefined unless templates were evaluated. */
   readonly result: Result | undefined;
   /** What only a run may put in its place, highest first. */
@@ -47,7 +47,7 @@ export interface Origin {
 }
 
 /** A play or a service, or a role in one. */
-export interface Place {
+export interface PlayPlace {
   readonly play: Play;
   readonly role: Role | undefined;
   /** The playbook that is run, and the index of the play there. A play that is imported twice has two places. */
@@ -69,7 +69,7 @@ export interface Result extends EvaluatedValue {
 
 export interface Read {
   readonly span: Span;
-  readonly place: Place;
+  readonly place: PlayPlace;
   /** The variable that is read there, if it is `hostvars`, or another whose template reads this one. */
   readonly through: string | undefined;
   /** True if the variable is only given to a role that is not installed. */

@@ -13,7 +13,7 @@ import { type EvaluatedValue, evaluateValue } from '../templates/evaluate-value.
 import type { Evaluator } from '../templates/evaluator.js';
 import { type Node, findEntry } from '../../formats/yaml/node.js';
 import { type Path, containsTemplate } from '../templates/convert-value.js';
-import type { Place } from '../answer-model/model.js';
+import type { PlayPlace } from '../answer-model/model.js';
 import type { Subject } from './ask-variable.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { createPlaceFinder } from './look.js';
@@ -48,7 +48,7 @@ function hasPublicTemplate(node: Node | undefined): node is Node {
 
 /** The result of a leaf in one play, or with the values of the inventory. */
 export interface TaskResult extends ExplainedResult {
-  readonly place: Place | undefined;
+  readonly place: PlayPlace | undefined;
 }
 
 /** The results of the leaves that contain templates, one for each that plays get. `withReads` adds what they read. */
@@ -72,7 +72,7 @@ function explainResults(
   tasks: readonly Task[],
   leaves: readonly Leaf[],
   withReads: boolean,
-  placeOf: (task: Task) => Place | undefined,
+  placeOf: (task: Task) => PlayPlace | undefined,
 ): ReadonlyMap<Leaf, readonly TaskResult[]> {
   const results = new Map<Leaf, readonly TaskResult[]>();
   // What a value reads is listed once, so that the output does not grow with the number of routes to it.

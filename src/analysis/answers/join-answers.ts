@@ -4,7 +4,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import { keyOfValue } from '../playbooks/nodes.js';
-import type { Answer, Place, PossibleValue } from '../answer-model/model.js';
+import type { Answer, PlayPlace, PossibleValue } from '../answer-model/model.js';
 
 /** A joined answer has no `result`, since each of its reads has its own. */
 export function joinAnswers(answers: readonly Answer[]): readonly Answer[] {
@@ -23,10 +23,10 @@ export function joinAnswers(answers: readonly Answer[]): readonly Answer[] {
 }
 
 /** A role is listed only if the rest of its play is not. */
-function withoutCovered(places: readonly Place[]): readonly Place[] {
-  const kept: Place[] = [];
+function withoutCovered(places: readonly PlayPlace[]): readonly PlayPlace[] {
+  const kept: PlayPlace[] = [];
   for (const place of places) {
-    const covers = ({ play, role }: Place): boolean =>
+    const covers = ({ play, role }: PlayPlace): boolean =>
       play === place.play && (role === undefined || role.path === place.role?.path);
     if (!kept.some(covers)) kept.push(place);
   }

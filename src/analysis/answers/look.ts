@@ -7,7 +7,7 @@ import { findUncertainty, type Uncertainty } from '../traces/possible-values.js'
 import type { Step } from '../traces/steps.js';
 import { viewHost } from '../traces/values.js';
 import { viewVariable, type VariableViewer } from '../traces/view-variable.js';
-import type { Origin, Place, Read } from '../answer-model/model.js';
+import type { Origin, PlayPlace, Read } from '../answer-model/model.js';
 import { createOriginFinder, type Keys } from './origins.js';
 
 /** It becomes a part of an `Answer`. Hosts that see the same share the objects in it. */
@@ -15,7 +15,7 @@ export interface Look {
   readonly host: ResolvedHost;
   /** Undefined if the host has the values of the inventory. */
   readonly step: Step | undefined;
-  readonly place: Place | undefined;
+  readonly place: PlayPlace | undefined;
   readonly origin: Origin;
   readonly uncertainty: Uncertainty;
   readonly reads?: readonly Pick<Read, 'span' | 'through' | 'isAssumed' | 'mayMeanOtherHost'>[];
@@ -65,8 +65,8 @@ export function openLooker(whole: Plays, keys: Keys, adapt?: (plays: Plays) => P
 }
 
 /** Returns a function that describes a step. Hosts that are equally certain to get to it share the result. */
-export function createPlaceFinder(plays: Plays): (step: Step, host: string) => Place {
-  const placesAt = oncePerObject((_step: Step) => new Map<string, Place>());
+export function createPlaceFinder(plays: Plays): (step: Step, host: string) => PlayPlace {
+  const placesAt = oncePerObject((_step: Step) => new Map<string, PlayPlace>());
   return (step, host) => {
     const { play, use, run, isLoading } = step;
     const isCertain = run.appliesTo(host) === 'yes';

@@ -2,10 +2,11 @@
  * A name that nothing visible sets counts as undefined in `is defined` and `default`. That is only an assumption if the host
  * also has a missing role or an unread file, which may set it. This file finds the tasks that rest on that assumption.
  */
+import { expectsUnset } from '../jinja/read-model.js';
+import { listReadsOfValue } from '../playbooks/task-reads.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { textOf } from '../playbooks/fields.js';
 import { findLoop, isInclude } from '../playbooks/tasks.js';
 import { notSet, unknownValue } from '../playbooks/value.js';
 import { findDoubts, findEntryDoubts, type Overlay } from '../plays/conditions.js';
@@ -78,6 +79,8 @@ const readsUndefined = oncePerObject((call: Call): boolean => {
 /** A fact keeps only the result of `enabled: "{{ token is defined }}"`, so this reads `token` from its text. */
 function listTestedByFact(viewpoint: Viewpoint, name: string): readonly string[] {
   const fact = listPossibleLayers(viewpoint, name).findLast(({ kind }) => kind === 'set_fact');
-  const code = textOf(nodeAt(fact?.written, name)) ?? '';
-  return code.match(/(?<![\w.])\w+(?= is (?:not |un)?defined| ?\| ?d(?:efault)?\b)/g) ?? [];
+  const value = nodeAt(fact?.written, name);
+  return (value ? listReadsOfValue(value) : []).flatMap((read) =>
+    expectsUnset(read.guard) ? read.name : [],
+  );
 }

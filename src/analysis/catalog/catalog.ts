@@ -1,4 +1,5 @@
 /** The catalog of a project: what each step does on each host. `tasks`, `render` and `diff` all ask here. */
+import { addIfNew } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Play } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
@@ -113,7 +114,7 @@ export function openUnknown(
   host: string,
 ): (step: Step) => readonly Unknown[] {
   const seen = new Set<Gap>();
-  const isNew = ({ gap }: Unknown): boolean => seen.size < seen.add(gap).size;
+  const isNew = ({ gap }: Unknown): boolean => addIfNew(seen, gap);
   return (step) => [
     ...listMissed(step, host),
     ...listBroken(step, host).filter(isNew),

@@ -46,13 +46,3 @@ export function listComputedWords(distance: Distance, path: string): readonly st
 function endingOf(name: string): string {
   return /\.\w+$/.exec(name)?.[0] ?? '';
 }
-
-/** A string or a variable, with the `+` or `~` after it. The last one stands before the `)` of its call. */
-const operand = /\s*(?:'([^'\n]*)'|"([^"\n]*)"|([\w.]+))\s*([+~]|(?=\)))/gy;
-
-/** Reads the last argument of a call as a path: `'keys/' + item + '.pub')` gives `keys/{{ item }}.pub`. Undefined for other code. */
-export function readJoinedPath(code: string): string | undefined {
-  const operands = [...code.matchAll(operand)];
-  if (operands.at(-1)?.[4] !== '') return undefined;
-  return operands.map(([, single, double, name]) => single ?? double ?? `{{ ${name} }}`).join('');
-}

@@ -3,7 +3,9 @@
  * *word*: `groups.web` gives `group web`, and `hostvars[db].port` gives `hostvars port`. `words.ts` has all other
  * words.
  */
-import { checkSyntax, type TemplateForm } from '../../formats/jinja/template-files.js';
+import type { TemplateForm } from '../../formats/jinja/template-files.js';
+import type { NamePattern } from '../jinja/name-pattern.js';
+import { parseText } from '../jinja/parse-code.js';
 import { findHostvarsReads, type HostvarsRead } from '../jinja/read-hostvars.js';
 
 export type Words = readonly string[];
@@ -15,6 +17,26 @@ export const playHosts = 'play hosts';
 
 export function ofOtherHost(name: string): string {
   return `hostvars ${name}`;
+}
+
+/**
+ * The word for the variables whose names fit a pattern, such as `*_services` for `name ~ '_services'`. It keeps the
+ * longer fixed end, up to an underscore, so that a name fits only a few such words.
+ */
+export function wordOfPattern(pattern: NamePattern): string {
+  const [first = '', last = ''] = [pattern[0], pattern.at(-1)];
+  if (pattern.length === 1) return first;
+  const [start, end] = [/^\w*_/.exec(first)?.[0] ?? '', /_\w*$/.exec(last)?.[0] ?? ''];
+  return start.length > end.length ? `${start}${anyVariable}` : `${anyVariable}${end}`;
+}
+
+/** The words of `wordOfPattern` that a name fits: `*`, `db_*` and `*_port` for `db_port`. */
+export function listPatternWords(name: string): Words {
+  const cuts = Array.from(name.matchAll(/_/g), ({ index }) => [
+    name.slice(0, index + 1) + anyVariable,
+    anyVariable + name.slice(index),
+  ]);
+  return [anyVariable, ...cuts.flat()];
 }
 
 export function groupWord(name: string): string {
@@ -32,7 +54,7 @@ export function wordsOfHostvars(code: string, text: string, form: TemplateForm |
   const mayBindForOthers =
     code.includes('inventory_hostname') && /\b(?:include|import|extends)\b/.test(code);
   if (!code.includes('hostvars') && !mayBindForOthers) return [];
-  const statements = form ? checkSyntax(text, form, new Map()).statements : [];
+  const statements = form ? parseText(text, form).statements : [];
   if (statements.length === 0) return scanHostvars(code);
   const { reads, bindsHosts, seesOtherHosts } = findHostvarsReads(statements);
   return [

@@ -2,6 +2,7 @@
 import { countBefore } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
+import { showsHole } from '../host-files/model.js';
 import { lineOf } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { isInclude } from '../playbooks/tasks.js';
@@ -153,7 +154,7 @@ function followNotifications(
     });
   for (const handler of takesAll ? handlers : []) {
     const name = view.nameOfHandler(handler);
-    if (name === '' || name.includes('⟦')) picked.set(handler, true);
+    if (name === '' || showsHole(name)) picked.set(handler, true);
     else for (const wanted of [name, ...listTopics(handler)]) add(wanted, Infinity);
   }
   const answers = new Map<string, readonly Step[]>();

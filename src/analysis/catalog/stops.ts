@@ -1,16 +1,11 @@
 /** A run as a list of the places at which a host may call something. Two revisions are compared stop by stop. */
-import { itemAt } from '../../base/data/arrays.js';
+import { itemAt, addIfNew } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
-import {
-  decisive,
-  listInputs,
-  anything,
-  type Inputs,
-} from '../../formats/jinja/template-files.js';
+import { decisive, listInputs, anything, type Inputs } from '../../formats/jinja/template-files.js';
 import { mapsOf, itemsOf, stringsIn } from '../playbooks/fields.js';
 import type { Play } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
@@ -74,7 +69,7 @@ export function listStops(run: PlayRun): readonly Stop[] {
   return listed.flatMap((step): readonly Stop[] => {
     const flush = step.scope.conditions[1]?.flush;
     if (flush?.isLast === false)
-      return flush.meta === undefined && flushes.size < flushes.add(flush).size
+      return flush.meta === undefined && addIfNew(flushes, flush)
         ? [{ kind: 'flush', step: itemAt(steps, 0) }]
         : [];
     const before = (gaps.get(step.time) ?? []).map((missed): Stop => ({
@@ -293,7 +288,7 @@ export function mayBeNotified(
 ): boolean {
   const handler = findHandler(step);
   if (handler === undefined) return true;
-  if (seen.size === seen.add(handler).size) return false;
+  if (!addIfNew(seen, handler)) return false;
   const name = resolveHandlerName(handler);
   return stops.some(({ step: other, missed }) => {
     if (missed) return missed.isMetBy(host);

@@ -2,25 +2,23 @@
  * What a text may read, found without evaluating it. A word is the name of a variable, or one of the kinds below.
  * There may be too many words, but never too few.
  */
+import { spellName } from '../../formats/jinja/template-files.js';
 import { basename } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject, once, memo } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { findSecretStore, type TemplateForm } from '../../formats/jinja/template-files.js';
+import type { TemplateForm } from '../../formats/jinja/template-files.js';
+import { describeLookup } from '../jinja/lookup-plugins.js';
+import { mayReadOpenly, listOpenReads } from '../jinja/open-reads.js';
+import { parseText, collectFromExpressions } from '../jinja/parse-code.js';
+import { findLookup } from '../jinja/read-access.js';
 import { stringsIn } from '../playbooks/fields.js';
 import type { Project } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
-import {
-  anyFile,
-  nearFile,
-  readJoinedPath,
-  splitPaths,
-  wordOfComputed,
-  type Distance,
-} from './computed-files.js';
+import { anyFile, nearFile, splitPaths, wordOfComputed, type Distance } from './computed-files.js';
 import {
   anyGroup,
   anyOfOtherHosts,
@@ -29,6 +27,7 @@ import {
   withSharedHosts,
   wordsOfGroups,
   wordsOfHostvars,
+  wordOfPattern,
   type Words,
 } from './host-words.js';
 
@@ -101,7 +100,8 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
         ? []
         : wordsOfCode(
             code,
-            wordsOfHostvars(code, text, formOf(text, isCode)),
+            text,
+            formOf(text, isCode),
             (name) => listNamed(basename(name), from).length > 0,
           )),
       ...(text.includes('.')
@@ -149,7 +149,8 @@ function readTemplate(
       ? unreadCode
       : wordsOfCode(
           code,
-          wordsOfHostvars(code, text ?? '', isCode ? undefined : 'file'),
+          text ?? '',
+          isCode ? undefined : 'file',
           (name) => !files.isInstalled(path) && listNamed(basename(name), path).length > 0,
         ))
       words.add(word);
@@ -229,13 +230,6 @@ function wordsOfComputedNames(text: string): Words {
 const readsFiles = /\b(?:lookup|query|q|include|import|from|extends)\b/;
 
 /**
- * `lookup('file', 'motd.txt')` captures the plugin and its term, `query('file', path)` only the plugin, and `q(plugin)`
- * neither.
- */
-const lookup =
-  /\b(?:lookup|query|q)\s*\(\s*(?:["']([\w.]+)["']\s*,\s*(?:["']([^"'{\n]{1,200})["']\s*[,)])?)?/g;
-
-/**
  * `{% include 'head.j2' %}` or `{% from 'macros.j2' import row %}`, which capture the file, or `{% include name %}`,
  * which does not.
  */
@@ -246,48 +240,60 @@ function hasInclude(text: string): boolean {
   return text.search(include) >= 0;
 }
 
-/** `isFound` says whether the words of a named file are added by the caller. */
-function wordsOfCode(code: string, ofHostvars: Words, isFound: (name: string) => boolean): Words {
-  const isFixed = (name: string | undefined): boolean => name !== undefined && isFound(name);
+/**
+ * `code` is the Jinja of the `text`. Each of its words may be a variable, which needs no parser. The tree is asked for what is
+ * not spelled out. `isFound` says whether the words of a named file are added by the caller.
+ */
+function wordsOfCode(
+  code: string,
+  text: string,
+  form: TemplateForm | undefined,
+  isFound: (name: string) => boolean,
+): Words {
+  const isFixed = (name: string | undefined): boolean =>
+    name !== undefined && !isTemplated(name) && isFound(name);
+  const statements = form && mayReadOpenly.test(code) ? parseText(text, form).statements : [];
   return [
     // Each name that follows no dot: `db` and `int` in `db.port | int`.
     ...[...new Set(code.match(/(?<![\w.])[A-Za-z_]\w*/g))].filter((name) => name !== 'hostvars'),
-    ...ofHostvars,
+    ...wordsOfHostvars(code, text, form),
     ...wordsOfGroups(code),
     ...(readsFiles.test(code)
       ? [...wordsOfFolders(code), ...(leavesRole.test(code) ? [anyFile] : [])]
       : []),
-    // The map of all variables, as in `vars[name]`, but not `item.vars` or `'vars/main.yml'`.
-    ...(/(?<![\w.'"/])vars\b(?![/'"])/.test(code) ? [anyVariable] : []),
-    ...[...code.matchAll(lookup)].flatMap(({ 0: start, 1: plugin = '', 2: term, index }) => {
-      if (plugin.endsWith('vars') && term) return [];
-      const isComputedFile = /(?:^|\.)file$/.test(plugin) && term === undefined;
-      const path = isComputedFile ? readJoinedPath(code.slice(index + start.length)) : undefined;
-      return path ? wordOfComputed('near', path) : wordsOfLookup(plugin, isFixed(term));
+    ...(statements.length === 0 &&
+    /\b(?:lookup|query|q)\s*\(|(?<![\w.'"/])vars\b(?![/'"])/.test(code)
+      ? unknownTemplate
+      : []),
+    ...listOpenReads(statements).flatMap(({ pattern, through }) =>
+      through === 'key' || through === 'selection' ? wordOfPattern(pattern) : [],
+    ),
+    ...collectFromExpressions(statements, (node) => {
+      const plugin = findLookup(node);
+      if (
+        plugin === undefined ||
+        node.type !== 'call' ||
+        /^(?:named|matched)$/.test(String(describeLookup(plugin).variables))
+      )
+        return [];
+      const [path, other] = node.args.positional.slice(1).map(spellName);
+      const isComputedFile = plugin === 'file' && other === undefined && isTemplated(path ?? '');
+      return isComputedFile
+        ? wordOfComputed('near', path ?? '')
+        : wordsOfLookup(plugin, other === undefined && isFixed(path));
     }),
     ...[...code.matchAll(include)].flatMap(([, name]) => (isFixed(name) ? [] : unknownTemplate)),
   ];
 }
 
-/** The lookups that count as reading only their arguments, such as `env`, `random_choice` or `indexed_items`. */
-const ofNothing =
-  /^(?:env|url|dig|password|config|random_\w+|sequence|list|(?:indexed_)?items|dict|nested|cartesian|together|flattened|subelements)$/;
-
-/** `isFixed` says that it names one file of the project. A lookup that we do not know may read any variable. */
+/** What a lookup reads, whatever its terms are. `isFixed` says that it names one file of the project. */
 export function wordsOfLookup(plugin: string, isFixed: boolean): Words {
-  const store = findSecretStore(plugin);
-  if (store) return [...store.variables, ...(store.readsFiles ? [nearFile] : [])];
-  // `ansible.builtin.file` becomes `file`.
-  const name = plugin.replace(/^.*\./, '');
-  if (name === 'inventory_hostnames') return [anyGroup];
-  if (name === 'template') return isFixed ? [] : unknownTemplate;
-  if (name === 'vars' || name === 'varnames') return [anyVariable];
-  // The lookups that may read a file of the project, such as `fileglob` or `pipe`.
-  if (/^(?:file\w*|first_found|ini|csvfile|unvault|pipe|lines)$/.test(name))
-    return isFixed ? [] : [nearFile];
-  // The lookups of these vendors take their options from arguments, files and the environment.
-  if (/^(?:kubernetes\.core|amazon\.aws|azure\.azcollection)\./.test(plugin)) return [nearFile];
   // A computed name may be that of a lookup which we evaluate.
-  if (name === '') return unreadCode;
-  return ofNothing.test(name) ? [] : [anyByLookup, nearFile];
+  if (plugin === '') return unreadCode;
+  if (plugin.endsWith('inventory_hostnames')) return [anyGroup];
+  const { variables, files } = describeLookup(plugin);
+  if (variables === 'rendered') return isFixed ? [] : unknownTemplate;
+  const ofFiles = files === undefined || (isFixed && files === 'named') ? [] : [nearFile];
+  if (typeof variables !== 'string') return [...variables.map(wordOfPattern), ...ofFiles];
+  return [variables === 'unknown' ? anyByLookup : anyVariable, ...ofFiles];
 }

@@ -32,7 +32,7 @@ interface PlayScope {
   readonly machine?: System;
 }
 
-interface Search {
+interface AffectedSearch {
   /** Has the removed files too. */
   readonly files: Files;
   readonly store: FileStore;
@@ -58,7 +58,7 @@ export function affectedEnvironments(
   const hasRemovals = system !== present.system;
   const files = hasRemovals ? openFiles(system, present.texts) : present;
   const changesAt = changeFinder(system, changed);
-  const search: Search = {
+  const search: AffectedSearch = {
     files,
     store: { ...present.store(), system },
     isRemoved: (path) => system.kindOf(path) !== present.system.kindOf(path),
@@ -97,7 +97,7 @@ function standAlone(inventory: string): Environment {
   return { sources: [inventory], typed: [inventory], origin: 'named', config: undefined };
 }
 
-function listDependencies(search: Search, environment: Environment): Dependencies {
+function listDependencies(search: AffectedSearch, environment: Environment): Dependencies {
   const { files, store, plays } = search;
   const typed = environment.typed.map((path) => ({ path, ...listTypedDependencies(store, path) }));
   // Some commands read a typed inventory alone, with the settings of the working directory.
@@ -121,7 +121,7 @@ function listDependencies(search: Search, environment: Environment): Dependencie
 
 /** A list of hosts has none. */
 function listInventoryFiles(
-  { files, hasRemovals }: Search,
+  { files, hasRemovals }: AffectedSearch,
   { sources, config }: Environment,
 ): readonly string[] {
   const { system } = files;
@@ -133,7 +133,7 @@ function listInventoryFiles(
 
 /** The search has no way to know that a removed file was one of the sources in its folder. */
 function listRemovedSiblings(
-  { files: { system }, hasRemovals, isRemoved }: Search,
+  { files: { system }, hasRemovals, isRemoved }: AffectedSearch,
   { sources: [source], typed, origin }: Environment,
 ): readonly string[] {
   if (!hasRemovals || source === undefined || origin !== 'found' || typed.length > 0) return [];
@@ -146,7 +146,7 @@ function listRemovedSiblings(
 }
 
 /** A link among them can lead elsewhere. One that leads nowhere may have led to a removed file. */
-function listFilesIn({ files, hasRemovals }: Search, folder: string): readonly string[] {
+function listFilesIn({ files, hasRemovals }: AffectedSearch, folder: string): readonly string[] {
   const paths = files.keep(listFilesIn, folder, () => files.walk([folder], { followsLinks: true }));
   return paths.files.filter((path) => hasRemovals || files.system.kindOf(path) !== undefined);
 }
@@ -164,7 +164,7 @@ function listVarsFolders(files: Files, { sources, typed, config }: Environment):
 
 /** The `ansible.cfg` that applies, and those that may have applied until they were removed. */
 function listConfigs(
-  { files, isRemoved }: Search,
+  { files, isRemoved }: AffectedSearch,
   { sources, config = files.config().file?.path }: Environment,
 ): readonly string[] {
   const folders = sources.filter(isAbsolute).flatMap((source) => pathAndParents(dirname(source)));

@@ -1,6 +1,6 @@
 /** The files and folders through which the playbooks of a project change what its hosts get. */
 import { basename, dirname, join } from 'node:path';
-import { isPlaybook, maxQuickFiles, mayBeReached } from '../file-users/may-be-reached.js';
+import { isPlaybook, mayBeReached } from '../file-users/may-be-reached.js';
 import { findRoot } from '../playbooks/find-playbooks.js';
 import { isSkippedFolder, outlineProject } from '../playbooks/project-walk.js';
 import { listLoadedFiles } from '../playbooks/loaded-files.js';
@@ -67,10 +67,7 @@ export function playDependencyLister(
       const listIn = (root: string): readonly string[] =>
         paths.filter((path) => {
           const file = join(system.realPath(dirname(path)), basename(path));
-          return (
-            isWithin(root, file) &&
-            (paths.length > maxQuickFiles || mayBeReached(all, root, [], file))
-          );
+          return isWithin(root, file) && mayBeReached(all, root, [], file);
         });
       return (environment) =>
         paths.length === 0 ? [] : memo(byRoot, locate(environment).root, listIn);

@@ -3,7 +3,7 @@
  * or in the value of a variable. A templated name counts if it could name it.
  */
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject, once } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
@@ -55,6 +55,38 @@ export type NamerSearch = (path: string, originsOf: OriginFinder) => readonly Na
 
 interface Written extends FileName {
   readonly file: string;
+}
+
+/**
+ * Returns a function that gives the places which name a path. `listLoaded` gives the files that the inventory and the plays load,
+ * since no search finds the hidden ones among them, or JSON.
+ */
+export function openNamers(
+  all: Files,
+  root: string,
+  listLoaded: () => readonly string[],
+  originsOf: OriginFinder,
+): (path: string) => readonly Namer[] {
+  const searches = once(() => {
+    const readers = listReaders(all, root);
+    const searched = new Set(readers);
+    const others = [...new Set(listLoaded())].filter((path) => !searched.has(path));
+    // All environments of a project share the first search.
+    return [
+      all.keep(openNamers, root, () => indexNamers(all, root, readers)),
+      indexNamers(all, root, others),
+    ];
+  });
+  const byFolder = new Map<string, NamerSearch>();
+  const searchNear = (folder: string): NamerSearch =>
+    indexNamers(all, root, listTemplatesAround(all, root, folder));
+  const byPath = new Map<string, readonly Namer[]>();
+  return (path) =>
+    memo(byPath, path, () =>
+      [...searches(), memo(byFolder, dirname(path), searchNear)].flatMap((search) =>
+        search(path, originsOf),
+      ),
+    );
 }
 
 /** Whether a file is one in which names are searched. */

@@ -4,6 +4,7 @@
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
+import { describeLookup } from '../jinja/lookup-plugins.js';
 import { wildcard } from '../jinja/name-pattern.js';
 
 export interface FileName {
@@ -154,15 +155,12 @@ function isFolderKey(key: string): boolean {
   return /(?:dir|directory|folder|path|root|src|source)s?$/.test(key);
 }
 
-const lookup = /\b(?:lookup|query|q) *\(\s*["'](?:\w+\.\w+\.)?(\w+)["']\s*,/g;
-const readsFiles =
-  /^(?:file|fileglob|filetree|template|first_found|ini|csvfile|unvault|password|sops)$/;
-
+const lookup = /\b(?:lookup|query|q) *\(\s*["']((?:\w+\.\w+\.)?\w+)["']\s*,/g;
 function listInLookups(text: string): readonly FileName[] {
   return [...text.matchAll(lookup)].flatMap(({ 0: start, 1: plugin = '', index }) => {
     const code = text.slice(index + start.length, index + start.length + 1000);
-    const readsContent = plugin === 'first_found' ? searchedFolders : content;
-    const folders = readsFiles.test(plugin) ? readsContent : undefined;
+    const readsContent = plugin.endsWith('first_found') ? searchedFolders : content;
+    const folders = describeLookup(plugin).files === 'named' ? readsContent : undefined;
     return listArguments(code)
       .flatMap((path) => [path, ...path.split(/[\s=]+/)])
       .map((path) => ({ path, folders }));

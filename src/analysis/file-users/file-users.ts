@@ -2,30 +2,26 @@
  * Who reaches a file: the plays that run, render or load it, and the variables that name it. It may
  * find too many, but never too few.
  */
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Play, Project } from '../playbooks/model.js';
 import { isUnreadCode, listFilesOfScope } from '../playbooks/reads.js';
 import { contentsOf } from '../playbooks/scopes.js';
-import {
-  indexNamers,
-  listReaders,
-  listTemplatesAround,
-  type Namer,
-  type NamerSearch,
-  type Origins,
-} from './file-namers.js';
+import { openNamers, type Namer, type Origins } from './file-namers.js';
 import { listLinkedPaths } from './linked-paths.js';
-import { findDirectUse, listLoadedPaths, type FileUse, type FileUser } from './loaded-places.js';
+import {
+  findDirectUse,
+  listLoadedPaths,
+  isPlay,
+  type FileUse,
+  type FileUser,
+} from './loaded-places.js';
 import { listOuterRoles } from './outer-roles.js';
 import { listRoleCallers } from './role-callers.js';
 
 export type { FileUse, FileUser };
-
-export function isPlay(user: FileUser): user is Play {
-  return typeof user === 'object' && 'node' in user;
-}
+export { isPlay };
 
 /** `sources` are the files of the inventory. The function takes the real path of a file or folder. */
 export function openFileUses(
@@ -45,7 +41,11 @@ export function openFileUses(
         ? { users: ['all'], kind: 'variables', role: undefined }
         : joinUses(listPaths(path).flatMap((own) => findDirectUse(project, own) ?? [])),
     );
-  const listNamers = openNamers(project, ownFiles, openOrigins(project, findDirect));
+  const listLoaded = (): readonly string[] => [
+    ...ownFiles,
+    ...listLoadedPaths(project).filter((path) => files.isOwn(path)),
+  ];
+  const listNamers = openNamers(files.all, root, listLoaded, openOrigins(project, findDirect));
   // The roles of a file that a play is known to run have their users already.
   const listUnknownCallers = (path: string): readonly string[] =>
     listRoleCallers(files.all, root, path).filter((caller) => findDirect(caller) === undefined);
@@ -88,26 +88,6 @@ export function openFileUses(
   };
   const answers = new Map<string, FileUse | undefined>();
   return (path) => memo(answers, path, find);
-}
-
-/** Returns a function that gives the places which name a path. */
-function openNamers(
-  project: Project,
-  ownFiles: ReadonlySet<string>,
-  originsOf: (file: string) => Origins,
-): (path: string) => readonly Namer[] {
-  const { files, root } = project;
-  const searches = once(() => [searchProject(project), searchOthers(project, ownFiles)]);
-  const byFolder = new Map<string, NamerSearch>();
-  const searchNear = (folder: string): NamerSearch =>
-    indexNamers(files.all, root, listTemplatesAround(files.all, root, folder));
-  const byPath = new Map<string, readonly Namer[]>();
-  return (path) =>
-    memo(byPath, path, () =>
-      [...searches(), memo(byFolder, dirname(path), searchNear)].flatMap((search) =>
-        search(path, originsOf),
-      ),
-    );
 }
 
 /**
@@ -224,18 +204,4 @@ function narrowToPlay(users: readonly FileUser[], { file, range }: Namer): reado
     range !== undefined && source.path === file && range.start <= start && start < range.end;
   const own = users.filter((user) => isPlay(user) && isAround(user));
   return own.length === 0 ? users : own;
-}
-
-/** The inventory and the plays may load files that no search finds, such as hidden ones and JSON. */
-function searchOthers(project: Project, ownFiles: ReadonlySet<string>): NamerSearch {
-  const { files, root } = project;
-  const searched = new Set(listReaders(files.all, root));
-  const loaded = listLoadedPaths(project).filter((path) => files.isOwn(path));
-  const others = [...new Set([...ownFiles, ...loaded])].filter((path) => !searched.has(path));
-  return indexNamers(files.all, root, others);
-}
-
-/** All environments of a project share the search. */
-function searchProject({ files: { all }, root }: Project): NamerSearch {
-  return all.keep(searchProject, root, () => indexNamers(all, root, listReaders(all, root)));
 }

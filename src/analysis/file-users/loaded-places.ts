@@ -1,6 +1,7 @@
 /** The files and folders that Ansible loads for the plays of a project, and for whom. */
 import { basename, dirname, join } from 'node:path';
 import { pushAll } from '../../base/data/arrays.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -8,7 +9,7 @@ import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { listCollections } from '../playbooks/collections.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
 import { hasRoleFiles, listRoleFolders } from '../playbooks/locations.js';
-import type { Play, PlaybookFolder, Project, RoleUse } from '../playbooks/model.js';
+import type { Play, PlaybookFolder, Project, RoleUse, Playbook } from '../playbooks/model.js';
 import { fitsPattern, toPattern, wildcard } from '../jinja/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
@@ -31,7 +32,7 @@ export interface FileUse {
   readonly computedNamers?: readonly Namer[] | undefined;
 }
 
-type Place = Omit<FileUse, 'users'> & { readonly users: Set<FileUser> };
+type LoadedPlace = Omit<FileUse, 'users'> & { readonly users: Set<FileUser> };
 
 /** `path` is a real path. The files that tasks, templates and variables name are not found here. */
 export function findDirectUse(project: Project, path: string): FileUse | undefined {
@@ -61,7 +62,7 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
 }
 
 /** If `part` is a folder such as `tasks`, the plays whose unknown roles may be the folder around it. */
-function listOpenUses(project: Project, part: string): readonly Place[] {
+function listOpenUses(project: Project, part: string): readonly LoadedPlace[] {
   const { openRoles } = listPlaces(project);
   const [kind, role] = [findKindOfPart(basename(part)), dirname(part)];
   if (kind === undefined || openRoles.size === 0) return [];
@@ -131,7 +132,7 @@ function findKindOfPart(name: string): FileUse['kind'] | undefined {
 /** What Ansible loads for the plays, by real path, and the folders of which they may use any role. */
 const listPlaces = oncePerObject((project: Project) => {
   const { files } = project;
-  const places = new Map<string, Place[]>();
+  const places = new Map<string, LoadedPlace[]>();
   const openRoles = new Map<string, { readonly play: Play; readonly isHome: boolean }[]>();
   const add: Add = (path, kind, users, role) => {
     const own = memo(places, files.system.realPath(path), () => []);
@@ -193,7 +194,12 @@ function followNamesakes(project: Project, play: Play): ReadonlySet<string> {
   return paths;
 }
 
-type Add = (path: string, kind: Place['kind'], users: Iterable<FileUser>, role?: string) => void;
+type Add = (
+  path: string,
+  kind: LoadedPlace['kind'],
+  users: Iterable<FileUser>,
+  role?: string,
+) => void;
 
 /** The settings and plugins with which Ansible runs. */
 function addSurroundings(project: Project, add: Add): void {
@@ -232,9 +238,9 @@ function hidesRoles({ kind, isRole }: Gap): boolean {
 }
 
 /** The plays, and those that run in a playbook with one of them. */
-function listFellows({ playbooks }: Project, plays: ReadonlySet<Play>): readonly Play[] {
-  const together = playbooks.filter((playbook) => playbook.plays.some((play) => plays.has(play)));
-  return [...new Set([...plays, ...together.flatMap((playbook) => playbook.plays)])];
+function listFellows(project: Project, plays: ReadonlySet<Play>): readonly Play[] {
+  const playbooks = new Set([...plays].flatMap((play) => listPlaybooks(project, play)));
+  return [...new Set([...plays, ...[...playbooks].flatMap((playbook) => playbook.plays)])];
 }
 
 const pluginSettings = [
@@ -274,4 +280,24 @@ function listPluginFolders(project: Project, folder: PlaybookFolder): readonly s
       join(home, 'meta', 'runtime.yml'),
     ]),
   ];
+}
+
+/** The plays that load a playbook, a file of tasks or variables, or the role around a file. */
+export function listLoadingPlays(project: Project, path: string): readonly Play[] {
+  return findDirectUse(project, project.files.system.realPath(path))?.users.filter(isPlay) ?? [];
+}
+
+/** The playbooks that run a play, also through imports. */
+export function listPlaybooks(project: Project, user: FileUser): readonly Playbook[] {
+  return (indexPlaybooks(project).get(user) ?? []).map(({ playbook }) => playbook);
+}
+const indexPlaybooks = oncePerObject(({ playbooks }: Project) =>
+  groupedBy(
+    playbooks.flatMap((playbook) => playbook.plays.map((play) => ({ play, playbook }))),
+    ({ play }): FileUser => play,
+  ),
+);
+
+export function isPlay(user: FileUser): user is Play {
+  return typeof user === 'object' && 'node' in user;
 }

@@ -11,12 +11,11 @@ import { findKind, looksLikePlaybook } from '../../ansible/files/file-kind.js';
 import { isTemplateFile } from '../../ansible/files/path-kind.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { listGroupReads, type Expression } from '../playbooks/computed-groups.js';
-import { mapsOf } from '../playbooks/fields.js';
 import type { Project } from '../playbooks/model.js';
 import { fitsPattern } from '../jinja/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { listCreatedNames, mayCreate } from '../playbooks/run-time.js';
-import { readTasks, taskSections } from '../playbooks/tasks.js';
+import { listTaskLists } from '../playbooks/tasks.js';
 import { indexNames } from '../search/name-index.js';
 import { findReads } from '../names/reads.js';
 import { findUses } from '../search/uses.js';
@@ -79,14 +78,11 @@ function listInPlays(project: Project): readonly { kind: GroupUseKind; name: Nod
   return [...paths].flatMap((path) => {
     const { root } = isTemplateFile(project, path) ? {} : files.parseIf(path, mayHavePlays);
     if (root?.kind !== 'list') return [];
-    const plays = mapsOf(root).filter((item) => nodeAt(item, 'hosts') !== undefined);
-    const lists = plays.flatMap((play) => taskSections.flatMap((key) => nodeAt(play, key) ?? []));
-    const creating = (plays.length > 0 ? lists : [root])
-      .flatMap(readTasks)
-      .filter(({ action }) => mayCreate(action));
+    const lists = listTaskLists(root);
+    const creating = lists.flatMap(({ tasks }) => tasks).filter(({ action }) => mayCreate(action));
     return [
-      ...plays
-        .flatMap((play) => nodeAt(play, 'hosts') ?? [])
+      ...lists
+        .flatMap(({ play }) => nodeAt(play, 'hosts') ?? [])
         .map((name) => ({ kind: 'play' as const, name })),
       ...creating.flatMap((task) => {
         const kind: GroupUseKind = task.action === 'group_by' ? 'group_by' : 'add_host';
@@ -109,7 +105,7 @@ function listInCode(
       return fits ? [{ kind: classify(project, span), span, how: 'computed' }] : [];
     },
   );
-  // Only the parser knows other delimiters, and the templates in the terms of a lookup.
+  // Only `names/` knows the delimiters that a task gives, and the templates in the terms of a lookup.
   const parsed = findReads(project, 'groups', sources)
     .flatMap(({ keys }) => keys.slice(0, 1))
     .filter(({ key }) => names.includes(key))

@@ -11,10 +11,11 @@
 import { memo } from '../../base/data/memo.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import type { Span } from '../../base/source/source.js';
-import { wordSpan } from '../../base/source/word-span.js';
-import type { JinjaToken, ValueKeys } from '../../formats/jinja/scan-jinja.js';
+import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { splitExpressions, type Expression } from '../playbooks/computed-groups.js';
+import { listBindings } from '../jinja/local-bindings.js';
+import { spanOfNode, parseCode, type JinjaCode } from '../jinja/parse-code.js';
+import type { Expression } from '../playbooks/computed-groups.js';
 import { textOf } from '../playbooks/fields.js';
 import {
   fitsPattern,
@@ -23,7 +24,6 @@ import {
   replaceTemplates,
   wildcard,
 } from '../jinja/name-pattern.js';
-import { listBindings } from './local-bindings.js';
 import { listNameSources } from './name-sources.js';
 import { matchTerms, splitTerms } from './terms.js';
 import type { ValueFinder } from './variable-values.js';
@@ -41,7 +41,7 @@ export type Finding = Origin | 'open';
 
 export type Tracer = (name: Expression | Node) => readonly Finding[];
 
-interface Search {
+interface NameTrace {
   readonly names: readonly string[];
   readonly findValues: ValueFinder;
   /** What each value or local name has given for some keys. It is empty while that is being traced, which ends cycles. */
@@ -52,25 +52,24 @@ interface Search {
 
 /** A variable that refers to a part of itself would add keys without end. */
 const maxKeys = 8;
-/** A longer chain of variables, and a longer expression, may give any name. This bounds the stack. */
+/** A longer chain of variables may give any name. This bounds the stack. */
 const maxDepth = 100;
-const maxTokens = 500;
 
 /** `names` are the names of one group. */
 export function openTracer(names: readonly string[], findValues: ValueFinder): Tracer {
-  const search: Search = { names, findValues, traced: new Map(), depth: 0 };
+  const search: NameTrace = { names, findValues, traced: new Map(), depth: 0 };
   return (name) =>
     name.kind === 'expression' ? traceExpression(search, name, []) : traceValue(search, name, []);
 }
 
-function traceValue(search: Search, value: Node, keys: ValueKeys): readonly Finding[] {
+function traceValue(search: NameTrace, value: Node, keys: ValueKeys): readonly Finding[] {
   return isRedacted(value)
     ? ['open']
     : traceOnce(search, value, keys, () => traceParts(search, value, keys));
 }
 
 function traceOnce(
-  search: Search,
+  search: NameTrace,
   subject: object,
   keys: ValueKeys,
   trace: () => readonly Finding[],
@@ -94,7 +93,7 @@ function distinct(findings: readonly Finding[]): readonly Finding[] {
 }
 
 /** A list stands for each of its items. `key` and `value` of a map are those that `dict2items` and `with_dict` give. */
-function traceParts(search: Search, value: Node, keys: ValueKeys): readonly Finding[] {
+function traceParts(search: NameTrace, value: Node, keys: ValueKeys): readonly Finding[] {
   const [key, ...rest] = keys;
   if (value.kind === 'list')
     return value.items.flatMap((item) => traceValue(search, item, key === null ? rest : keys));
@@ -109,10 +108,10 @@ function traceParts(search: Search, value: Node, keys: ValueKeys): readonly Find
 }
 
 /** A text may be a pattern of hosts, or several names with commas, so each of its terms counts. */
-function traceText(search: Search, node: Node, keys: ValueKeys): readonly Finding[] {
+function traceText(search: NameTrace, node: Node, keys: ValueKeys): readonly Finding[] {
   const value = textOf(node);
   if (value === undefined) return [];
-  const code = { value, span: node };
+  const code: JinjaCode = { value, span: node, form: 'value' };
   const wantsText = keys.every((key) => key === null);
   if (!isTemplated(value)) return wantsText ? matchTerms(code, search.names) : [];
   const terms = splitTerms(replaceTemplates(value, () => wildcard));
@@ -122,27 +121,29 @@ function traceText(search: Search, node: Node, keys: ValueKeys): readonly Findin
     return [pattern.length > 1 ? 'open' : { span: node, isWildcard: false }];
   });
   if (partlyFixed.length === terms.length) return inText;
-  if (value.includes('{%')) return [...inText, 'open'];
-  const all = splitExpressions(value, 'template');
+
+  const outputs = parseCode(code).statements.flatMap((output) =>
+    output.type === 'output' ? output.value : [],
+  );
+  if (outputs.length === 0 || value.includes('{%')) return [...inText, 'open'];
   return [
     ...inText,
-    ...all.flatMap((tokens) =>
-      traceExpression(search, { kind: 'expression', tokens, code, all }, keys),
+    ...outputs.flatMap((output) =>
+      traceExpression(search, { kind: 'expression', node: output, code }, keys),
     ),
   ];
 }
 
 function traceExpression(
-  search: Search,
+  search: NameTrace,
   expression: Expression,
   keys: ValueKeys,
 ): readonly Finding[] {
   const { code } = expression;
-  if (expression.tokens.length > maxTokens) return ['open'];
-  return listNameSources(expression.tokens, keys).flatMap((source): readonly Finding[] => {
+  return listNameSources(expression.node, keys).flatMap((source): readonly Finding[] => {
     if (source.kind === 'computed')
       return search.names.some((name) => fitsPattern(source.pattern, name)) ? ['open'] : [];
-    const span = wordSpan(code, source.token);
+    const span = spanOfNode(code, source.node);
     if (source.kind === 'string')
       return matchTerms({ value: source.text, span }, search.names).map((origin) => ({
         ...origin,
@@ -151,27 +152,17 @@ function traceExpression(
     const variable = source.name;
     // The members of a group are hosts.
     if (variable === 'groups') return source.keys.length > 0 ? [] : ['open'];
+    const bindings = listBindings(parseCode(code).statements, source.node);
+    const traceLocal = (): readonly Finding[] =>
+      bindings.flatMap(({ value, part }) =>
+        traceExpression(search, { ...expression, node: value }, [...part, ...source.keys]),
+      );
     const findings =
-      source.token.kind === 'local'
-        ? traceLocal(search, expression, source.token, source.keys)
+      bindings.length > 0
+        ? traceOnce(search, source.node, source.keys, traceLocal)
         : search
             .findValues(variable, span)
             .flatMap((value) => (value ? traceValue(search, value, source.keys) : 'open'));
     return findings.map((finding) => (finding === 'open' ? finding : { variable, ...finding }));
-  });
-}
-
-function traceLocal(
-  search: Search,
-  expression: Expression,
-  local: JinjaToken,
-  keys: ValueKeys,
-): readonly Finding[] {
-  return traceOnce(search, local, keys, () => {
-    const bindings = listBindings(expression.all, local);
-    if (bindings.length === 0) return ['open'];
-    return bindings.flatMap(({ tokens, part }) =>
-      traceExpression(search, { ...expression, tokens }, [...part, ...keys]),
-    );
   });
 }

@@ -163,3 +163,8 @@ export function createInputTest(test: (input: Input) => boolean): (inputs: Input
 export function liesBeside({ conditions }: FileWrite): boolean {
   return conditions.some(({ kind }) => kind === 'folder');
 }
+
+/** Whether a path or name has a part that only a run knows. */
+export function showsHole(text: string): boolean {
+  return text.includes('⟦');
+}

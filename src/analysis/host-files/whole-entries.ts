@@ -71,7 +71,7 @@ export function listBrokenIn(renderer: Renderer, step: Step, entry: Value): read
 }
 
 /** The state of the search for the broken variables of one step. */
-interface Search {
+interface EntrySearch {
   /**
    * A separate engine, so that the search does not use up the limits of the templates that tasks do read. It opens no
    * secret.
@@ -83,7 +83,7 @@ interface Search {
 
 const searchesOf = oncePerObject(({ controller }: Engine) => {
   let engine: Engine | undefined;
-  return oncePerObject((step: Step): Search => ({
+  return oncePerObject((step: Step): EntrySearch => ({
     engine: (engine ??= createEngine(step.run.interpreter, { controller })),
     results: new Map(),
     templatesLeft: maxTemplates,
@@ -92,7 +92,7 @@ const searchesOf = oncePerObject(({ controller }: Engine) => {
 
 function listBrokenOf(
   renderer: Renderer,
-  search: Search,
+  search: EntrySearch,
   step: Step,
   host: string,
 ): readonly BrokenEntry[] {

@@ -1,6 +1,8 @@
 /** What the fixed text of a templated name says about its result, without evaluating it. */
+import { spellName } from '../../formats/jinja/template-files.js';
 import { posix } from 'node:path';
 import { codeRanges } from '../../formats/jinja/scan-jinja.js';
+import type { JinjaNode } from '../../formats/jinja/template-files.js';
 
 /** The fixed parts of a name. Any text may stand between two parts, so a plain name has one. */
 export type NamePattern = readonly string[];
@@ -69,4 +71,22 @@ export function mayNamePath(
   }
   const folder = text.slice(0, (text.split(wildcard)[0] ?? '').lastIndexOf('/') + 1);
   return fitsPattern(posix.join(realPath(folder), text.slice(folder.length)).split(wildcard), path);
+}
+
+/** What the strings in `'port_' ~ stage`, `'%s_port' % kind` or `'{{ kind }}_port'` say about the result. */
+export function patternOfNode(node: JinjaNode): NamePattern {
+  return toPattern(spellName(node));
+}
+
+export const anyName: NamePattern = ['', ''];
+/** Keeps the longest word of each alternative of a regular expression, which each match contains, or starts with. */
+export function patternsOfRegex(parts: NamePattern): readonly NamePattern[] {
+  const expression = parts.join(' ');
+  if (/\(\?[a-z]|\)[?*{]/.test(expression)) return [anyName];
+  return expression.split('|').map((alternative) => {
+    const fixed = alternative.replaceAll(/\\+.|\[[^\]]{0,200}\]|\w?\{[\d,]*\}|\w[?*]/g, ' ');
+    const words: readonly string[] = fixed.match(/\w+/g) ?? [];
+    const longest = words.reduce((best, word) => (word.length > best.length ? word : best), '');
+    return fixed.startsWith(`^${longest}`) ? [longest, ''] : ['', longest, ''];
+  });
 }

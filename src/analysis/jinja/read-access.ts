@@ -9,6 +9,7 @@ import { shortPluginName } from '../../base/text/ansible-names.js';
 import { partsOf, stringOf } from '../../formats/jinja/expressions.js';
 import type { JinjaNode } from '../../formats/jinja/template-files.js';
 import type { NameRead } from './read-model.js';
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 
 export interface Access {
   readonly through: NameRead['through'];
@@ -60,13 +61,11 @@ export function listPaths({ steps }: Access): readonly string[] {
   return paths;
 }
 
-/** The short name of the plugin, if the node calls `lookup`, `query` or `q`. */
+/** The short name of the plugin, if the node calls `lookup`, `query` or `q`. It is empty if it is computed. */
 export function findLookup(node: JinjaNode): string | undefined {
-  if (node.type !== 'call' || node.callee.type !== 'name') return undefined;
-  const plugin = stringOf(node.args.positional[0]);
-  return plugin !== undefined && lookupFunctions.has(node.callee.name)
-    ? shortPluginName(plugin)
-    : undefined;
+  const isLookup =
+    node.type === 'call' && node.callee.type === 'name' && lookupFunctions.has(node.callee.name);
+  return isLookup ? shortPluginName(stringOf(node.args.positional[0]) ?? '') : undefined;
 }
 
 const lookupFunctions: ReadonlySet<string> = new Set(['lookup', 'query', 'q']);
@@ -85,7 +84,12 @@ export function listLookedUp(node: NodeOf<'call'>): readonly Access[] {
   return positional.slice(1).map((term, index) => ({
     through: 'name',
     root: 'lookup',
-    steps: [{ ...stepOf(term), ...(isAllowed && { allowedBy: 'default' }) }],
+    steps: [
+      {
+        ...(holdsTemplate(stringOf(term) ?? '') ? { word: undefined, node: term } : stepOf(term)),
+        ...(isAllowed && { allowedBy: 'default' }),
+      },
+    ],
     operands: [term],
     fallbacks: index === 0 ? fallbacks : [],
   }));

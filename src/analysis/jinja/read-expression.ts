@@ -49,7 +49,7 @@ export function afterTests(scope: ReadScope, paths: readonly string[]): ReadScop
 
 export function visitExpression(node: JinjaNode, scope: ReadScope, guard = unguarded): void {
   const access = readAccess(node);
-  if (access !== undefined)
+  if (access !== undefined && findLookup(node) === undefined)
     visitAccess(access, node, scope, node.type === 'compare' ? unguarded : guard);
   else if (node.type === 'filter' || node.type === 'test') visitPlugin(node, scope, guard);
   else if (node.type === 'call') visitCall(node, scope, guard);
@@ -116,12 +116,12 @@ function visitFallback(node: JinjaNode, scope: ReadScope, outer: Guard): void {
  * Visits a call. The name before `(` is no read: it is a function, a macro or a method, and never a variable or key.
  */
 function visitCall(node: Call, scope: ReadScope, guard: Guard): void {
-  const lookedUp = listLookedUp(node);
-  for (const access of lookedUp) visitAccess(access, node, scope, guard);
-  if (lookedUp.length > 0) return;
   const { callee, args } = node;
   if (findLookup(node) !== undefined)
     for (const term of args.positional) if (term.type === 'constant') scope.visitTerm(term, scope);
+  const lookedUp = listLookedUp(node);
+  for (const access of lookedUp) visitAccess(access, node, scope, guard);
+  if (lookedUp.length > 0) return;
   if (callee.type !== 'name')
     visitExpression(callee.type === 'attribute' ? callee.object : callee, scope, guard);
   for (const argument of partsOf(node).slice(1)) visitExpression(argument, scope, guard);

@@ -23,6 +23,8 @@ import { listBoundNames } from './read-statements.js';
 export interface HostvarsRead {
   /** The variable that is read. Undefined if it may be any. */
   readonly name: string | undefined;
+  /** The node that has the name. */
+  readonly node: JinjaNode | undefined;
   /** True for a read of `hostvars[inventory_hostname]`. */
   readonly isOfSameHost: boolean;
 }
@@ -38,7 +40,7 @@ export interface HostvarsReads {
 /** The part of `hostvars` that an expression gives. Undefined stands for any other value. */
 type Part = 'hostvars' | 'entries' | 'entry' | 'entry of the same host';
 
-interface Search {
+interface HostvarsSearch {
   readonly reads: HostvarsRead[];
   /** The names that hold a part anywhere in the template. Scopes are ignored, which only adds reads. */
   readonly holders: Map<string, Part>;
@@ -51,12 +53,12 @@ type Filter = JinjaNode & { readonly type: 'filter' | 'test' };
 export function findHostvarsReads(statements: readonly JinjaStatement[]): HostvarsReads {
   const rebindsHost = listBoundNames(statements).has('inventory_hostname');
   const holders = new Map<string, Part>([['hostvars', 'hostvars']]);
-  const search: Search = { reads: [], holders, rebindsHost, seesOtherHosts: false };
+  const search: HostvarsSearch = { reads: [], holders, rebindsHost, seesOtherHosts: false };
   searchTemplate(search, statements);
   const holderCount = holders.size;
   // A macro or a loop may use a name above the place that binds it.
   if (holderCount > 1) searchTemplate(search, statements);
-  if (holders.size > holderCount) noteRead(search, 'entry', undefined);
+  if (holders.size > holderCount) noteRead(search, 'entry');
   const { reads, seesOtherHosts } = search;
   return { reads, seesOtherHosts, bindsHosts: rebindsHost || holderCount > 1 };
 }
@@ -65,7 +67,7 @@ export function findHostvarsReads(statements: readonly JinjaStatement[]): Hostva
  * Walks a template once. `takers` says what `if`, `set` and `for` do with the part of `hostvars` that their expression
  * gives. Any other statement reads that part as a whole.
  */
-function searchTemplate(search: Search, statements: readonly JinjaStatement[]): void {
+function searchTemplate(search: HostvarsSearch, statements: readonly JinjaStatement[]): void {
   const takers = new Map<JinjaNode, (part: Part) => void>();
   walkStatements(statements, (statement) => {
     if (statement.type === 'if')
@@ -80,7 +82,7 @@ function searchTemplate(search: Search, statements: readonly JinjaStatement[]): 
       takers.set(statement.iterable, (part) => {
         if (part === 'entries') bind(search, name, 'entry');
         // A loop over `hostvars` itself gives only the names of the hosts.
-        else if (part !== 'hostvars') noteRead(search, part, undefined);
+        else if (part !== 'hostvars') noteRead(search, part);
       });
   });
   walkExpressions(statements, (node, parent) => {
@@ -88,30 +90,30 @@ function searchTemplate(search: Search, statements: readonly JinjaStatement[]): 
     if (part === undefined) return;
     const take = takers.get(node);
     if (take) take(part);
-    else noteRead(search, part, undefined);
+    else noteRead(search, part);
   });
 }
 
-function bind(search: Search, name: string, part: Part): void {
+function bind(search: HostvarsSearch, name: string, part: Part): void {
   const earlier = search.holders.get(name);
   if (earlier === undefined) search.holders.set(name, part);
-  else if (earlier !== part) noteRead(search, 'entry', undefined);
+  else if (earlier !== part) noteRead(search, 'entry');
 }
 
-function noteRead({ reads }: Search, part: Part, name: string | undefined): void {
-  reads.push({ name, isOfSameHost: part === 'entry of the same host' });
+function noteRead({ reads }: HostvarsSearch, part: Part, name?: string, node?: JinjaNode): void {
+  reads.push({ name, node, isOfSameHost: part === 'entry of the same host' });
 }
 
 /** Notes the reads in expressions whose values may be used in any way. */
-function readWhole(search: Search, nodes: readonly JinjaNode[]): void {
+function readWhole(search: HostvarsSearch, nodes: readonly JinjaNode[]): void {
   for (const node of nodes) {
     const part = follow(search, node);
-    if (part !== undefined) noteRead(search, part, undefined);
+    if (part !== undefined) noteRead(search, part);
   }
 }
 
 /** Notes the reads in an expression, and returns the part of `hostvars` that it gives. */
-function follow(search: Search, node: JinjaNode): Part | undefined {
+function follow(search: HostvarsSearch, node: JinjaNode): Part | undefined {
   const access = readAccess(node);
   if (access !== undefined) {
     const part = followAccess(search, access);
@@ -130,16 +132,17 @@ function follow(search: Search, node: JinjaNode): Part | undefined {
   else if (node.type === 'call' && node.callee.type === 'attribute')
     readWhole(search, [node.callee.object, ...partsOf(node).slice(1)]);
   // A string may be evaluated once more, as the term of a lookup is.
-  else if (stringOf(node)?.includes('hostvars')) noteRead(search, 'entry', undefined);
+  else if (stringOf(node)?.includes('hostvars')) noteRead(search, 'entry');
   else readWhole(search, partsOf(node));
   return undefined;
 }
 
-function followAccess(search: Search, access: Access): Part | undefined {
+function followAccess(search: HostvarsSearch, access: Access): Part | undefined {
   const { host, steps, operands, fallbacks } = access;
   readWhole(search, [...operands, ...fallbacks]);
   const [first, ...keys] = steps;
-  if (host !== undefined) return takeKey(search, entryOf(search, host), first?.word, host);
+  if (host !== undefined)
+    return takeKey(search, entryOf(search, host), first?.word, first?.node ?? host);
   const isNeighbour = first?.word === 'loop' && /^(?:prev|next)item$/.test(keys[0]?.word ?? '');
   const start = isNeighbour && search.holders.size > 1 ? 'entries' : undefined;
   return keys.reduce<Part | undefined>(
@@ -148,7 +151,7 @@ function followAccess(search: Search, access: Access): Part | undefined {
   );
 }
 
-function entryOf({ rebindsHost }: Search, host: JinjaNode): Part {
+function entryOf({ rebindsHost }: HostvarsSearch, host: JinjaNode): Part {
   const isSame = host.type === 'name' && host.name === 'inventory_hostname' && !rebindsHost;
   return isSame ? 'entry of the same host' : 'entry';
 }
@@ -158,14 +161,14 @@ function entryOf({ rebindsHost }: Search, host: JinjaNode): Part {
  * an entry is noted as a read. `word` is undefined for a computed key.
  */
 function takeKey(
-  search: Search,
+  search: HostvarsSearch,
   part: Part | undefined,
   word: string | undefined,
   key: JinjaNode,
 ): Part | undefined {
   if (part === 'hostvars') return entryOf(search, key);
   if (part === 'entries') return 'entry';
-  if (part !== undefined) noteRead(search, part, word);
+  if (part !== undefined) noteRead(search, part, word, key);
   return undefined;
 }
 
@@ -186,7 +189,7 @@ const listFilters = new Map<string, { readonly gives?: Part; readonly byAttribut
   ['sum', { byAttribute: true }],
 ]);
 
-function followFilter(search: Search, node: Filter): Part | undefined {
+function followFilter(search: HostvarsSearch, node: Filter): Part | undefined {
   const extraction = findExtraction(node);
   if (extraction !== undefined) {
     search.seesOtherHosts = true;
@@ -200,18 +203,18 @@ function followFilter(search: Search, node: Filter): Part | undefined {
   const part = follow(search, node.value);
   if (part === undefined || isDefaultFilter(node.name)) return part;
   const filter = part === 'entries' ? listFilters.get(shortPluginName(node.name)) : undefined;
-  if (filter === undefined) noteRead(search, part, undefined);
+  if (filter === undefined) noteRead(search, part);
   // `sort(attribute='db.port,zone')` reads `db` and `zone`.
-  else if (filter.byAttribute)
-    for (const path of findAttribute(node)?.split(',') ?? [undefined])
-      noteRead(search, part, path?.split('.')[0]);
+  else if (filter.byAttribute) {
+    const attribute = findAttribute(node);
+    for (const path of stringOf(attribute)?.split(',') ?? [undefined])
+      noteRead(search, part, path?.split('.')[0], attribute);
+  }
   return filter?.gives;
 }
 
-function findAttribute({ name, args }: Filter): string | undefined {
-  return stringOf(
-    name.endsWith('attr')
-      ? args.positional[0]
-      : args.named.find((argument) => argument.name === 'attribute')?.value,
-  );
+function findAttribute({ name, args }: Filter): JinjaNode | undefined {
+  return name.endsWith('attr')
+    ? args.positional[0]
+    : args.named.find((argument) => argument.name === 'attribute')?.value;
 }

@@ -17,8 +17,9 @@ import {
   type TemplateOptions,
 } from '../../formats/jinja/template-files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
+import { parseCode, codeOfFile, type JinjaCode } from '../jinja/parse-code.js';
 import { mapsOf, textOf } from '../playbooks/fields.js';
-import { listSpellings, locate, type Place } from '../playbooks/locate-files.js';
+import { listSpellings, locate, type SearchStart } from '../playbooks/locate-files.js';
 import type { Project, TaskScope } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { keyOfFiles, listTasks, type PlacedTask } from '../playbooks/scope-files.js';
@@ -26,7 +27,6 @@ import { contentsOf } from '../playbooks/scopes.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { findLookup } from '../jinja/read-access.js';
 import { listBoundNames } from '../jinja/read-statements.js';
-import { codeOfFile, parseCode, type JinjaCode } from '../jinja/read-text.js';
 
 export interface Rendering {
   /** The task that leads to the file, perhaps through other templates. */
@@ -146,7 +146,7 @@ function addLookups(index: NamingIndex, { node, place }: PlacedTask): void {
 /** Adds the files that a text includes, imports, extends or looks up. */
 function addNamedFiles(
   index: NamingIndex,
-  place: Place,
+  place: SearchStart,
   code: JinjaCode,
   outer: Omit<Rendering, 'options'>,
 ): void {
@@ -167,7 +167,7 @@ function addNamedFiles(
 
 function addName(
   index: NamingIndex,
-  place: Place,
+  place: SearchStart,
   name: string,
   rendering: Rendering | undefined,
 ): void {

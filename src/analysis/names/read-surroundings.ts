@@ -12,7 +12,7 @@ import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
 import { includesTasks, nameOfFile } from '../playbooks/tasks.js';
 import { holds } from '../jinja/read-conditions.js';
 import { findRenderings, indexScopes } from './read-renderings.js';
-import { readTaskFile } from './read-yaml.js';
+import { readTaskFile } from '../playbooks/task-reads.js';
 
 /** Whether every way into a file has a `when` that tests `tested`, which is a name or a path such as `groups.web`. */
 export function isTestedAround(project: Project, file: string, tested: string): boolean {

@@ -9,6 +9,8 @@
  * Jinja's own words, the names that a template binds, copied files and text that cannot be parsed have no reads.
  * Whether a play reaches a read is not decided here.
  */
+import { codeOfFile, noOptions } from '../jinja/parse-code.js';
+import { listInventoryExpressions } from '../playbooks/jinja-codes.js';
 import { mayHaveName } from '../playbooks/word-search.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -17,7 +19,6 @@ import type { Source } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';
-import { listInventoryExpressions } from '../playbooks/file-reads.js';
 import type { Project } from '../playbooks/model.js';
 import { mayRead } from '../playbooks/reads.js';
 import { findDirectUse } from '../file-users/loaded-places.js';
@@ -25,8 +26,8 @@ import { indexNames } from '../search/name-index.js';
 import { expectsUnset, optionalBy, type Guard, type NameRead } from '../jinja/read-model.js';
 import { findRenderings, type Rendering } from './read-renderings.js';
 import { isTestedAround } from './read-surroundings.js';
-import { codeOfFile, listReadsOfText, noOptions } from '../jinja/read-text.js';
-import { listReadsOfCondition, listReadsOfValue, readTaskFile } from './read-yaml.js';
+import { listReadsOfText } from '../jinja/read-text.js';
+import { listReadsOfCondition, listReadsOfValue, readTaskFile } from '../playbooks/task-reads.js';
 
 export { expectsUnset, listReadsOfCondition, listReadsOfText, listReadsOfValue };
 export type { Guard, KeyRead, NameRead } from '../jinja/read-model.js';

@@ -1,9 +1,8 @@
 /** Finds the visible definitions of a name, and the reads of it that they do not reach. */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { oncePerObject } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { FileUse } from '../vars-use/file-use.js';
-import type { Playbook, Project } from '../playbooks/model.js';
+import { listPlaybooks } from '../file-users/loaded-places.js';
+import type { VarsUse } from '../vars-use/vars-use.js';
 import { findDefinitions, type Definition } from '../search/definitions.js';
 import { isPlay, type FileUser } from '../file-users/file-users.js';
 import { findReads, type NameRead } from './reads.js';
@@ -44,17 +43,6 @@ export function listUnsetReads(scope: NameScope, name: string): readonly NameRea
   );
 }
 
-export function listPlaybooks(project: Project, user: FileUser): readonly Playbook[] {
-  return (indexPlaybooks(project).get(user) ?? []).map(({ playbook }) => playbook);
-}
-
-const indexPlaybooks = oncePerObject(({ playbooks }: Project) =>
-  groupedBy(
-    playbooks.flatMap((playbook) => playbook.plays.map((play) => ({ play, playbook }))),
-    ({ play }): FileUser => play,
-  ),
-);
-
 /** The definitions of a name, sorted by how they can reach a host whose layers in the inventory lack it. */
 export interface SettersByOrigin {
   /** The definitions in a play, a role, a file for `-e`, or a group that tasks may fill. Any host may get these. */
@@ -70,7 +58,7 @@ export interface SettersByOrigin {
  */
 export function sortSetters(
   definitions: readonly Definition[],
-  use: FileUse,
+  use: VarsUse,
   homes: readonly string[],
 ): SettersByOrigin {
   const { system } = use.project.files;

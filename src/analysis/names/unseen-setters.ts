@@ -8,7 +8,8 @@ import { classifySpelledName } from '../../base/secrecy/secret-names.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Span } from '../../base/source/source.js';
 import type { Layer, VarsKind } from '../../inventory/resolve/layer.js';
-import type { FileUse } from '../vars-use/file-use.js';
+import { listPlaybooks } from '../file-users/loaded-places.js';
+import type { VarsUse } from '../vars-use/vars-use.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import { listRoles } from '../playbooks/all-files.js';
 import { listNamedFiles, type FileReference } from '../playbooks/loaded-files.js';
@@ -24,7 +25,6 @@ import { listMentions } from '../search/mentions.js';
 import type { Plays } from '../traces/open-plays.js';
 import { listMissing } from '../search/project-gaps.js';
 import { isEvaluated, isInUse, isTemplate, listUsers, type NameScope } from './scope.js';
-import { listPlaybooks } from './setters.js';
 
 export interface UnseenSetter {
   /** A `secret store` is any place outside Git, for a name that looks like a secret. */
@@ -219,7 +219,7 @@ interface LayeredHost {
 }
 
 /** Returns a function that says whether a plugin, file or role that was not read may set any name for a host. */
-export function hiddenValueTester(use: FileUse, plays: Plays): (host: LayeredHost) => boolean {
+export function hiddenValueTester(use: VarsUse, plays: Plays): (host: LayeredHost) => boolean {
   const { project } = use;
   const isReadable = (path: string): boolean =>
     project.files.admits(path) &&

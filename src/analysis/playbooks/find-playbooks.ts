@@ -74,7 +74,7 @@ function startsPlaybooks(system: System, folder: string): boolean {
   return holdsPlaybook(system, folder) || holdsPlaybook(system, join(folder, 'playbooks'));
 }
 
-export interface Search {
+export interface PlaybookSearch {
   readonly root: string;
   /** A folder that holds one of these is searched, whatever its name. */
   readonly ownFolders: readonly string[];
@@ -84,7 +84,7 @@ export interface Search {
 }
 
 /** A subfolder with an `ansible.cfg` is another project. Its playbooks count if we have none, and it may use our inventory. */
-export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly string[] {
+export function findPlaybookFiles(files: ProjectFiles, search: PlaybookSearch): readonly string[] {
   const isOurs = (folder: string): boolean =>
     search.ownFolders.some((inUse) => isWithin(folder, inUse));
   const playbooks = searchFolders(files, search, isOurs);
@@ -106,7 +106,7 @@ export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly
 /** `enters` is asked for each folder that a search would skip. */
 function searchFolders(
   files: ProjectFiles,
-  { root, ownFolders, otherFiles, openFolder }: Search,
+  { root, ownFolders, otherFiles, openFolder }: PlaybookSearch,
   enters: (folder: string) => boolean,
 ): readonly string[] {
   const { system } = files;

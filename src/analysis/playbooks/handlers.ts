@@ -4,7 +4,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { itemsOf, stringsIn, textOf } from './fields.js';
-import type { Place } from './locate-files.js';
+import type { SearchStart } from './locate-files.js';
 import type { Play, Project, TaskScope, RoleUse } from './model.js';
 import { isTemplated, mayBe } from '../jinja/name-pattern.js';
 import { listPart, findRoleFiles } from './roles.js';
@@ -78,7 +78,11 @@ export interface WrittenHandlers {
  * With a `use` of the role, only the file that this use loads counts. Ansible finds no handler by the name of a
  * block or an import, and none behind `include_tasks`, which is a handler itself.
  */
-export function readHandlers(place: Place, play: Play | undefined, use?: RoleUse): WrittenHandlers {
+export function readHandlers(
+  place: SearchStart,
+  play: Play | undefined,
+  use?: RoleUse,
+): WrittenHandlers {
   const { project, role, file } = place;
   const { files } = project;
   const isChosen =

@@ -1,11 +1,22 @@
 /** The variables files that plays load by name: with `vars_files`, `include_vars` or a lookup. */
+import { spellName } from '../../formats/jinja/template-files.js';
 
 import type { Span } from '../../base/source/source.js';
-import { scanJinja, type JinjaToken } from '../../formats/jinja/scan-jinja.js';
+import { partsOf } from '../../formats/jinja/expressions.js';
+import { listBranches } from '../jinja/group-operands.js';
+import { collectFromExpressions, parseCode, spanOfNode } from '../jinja/parse-code.js';
+import { findLookup } from '../jinja/read-access.js';
 import { listProjectFiles } from './all-files.js';
 import { itemsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { joinLocated, listSpellings, locate, type Located, type Place } from './locate-files.js';
+import { listCodesOfFile } from './jinja-codes.js';
+import {
+  joinLocated,
+  listSpellings,
+  locate,
+  type Located,
+  type SearchStart,
+} from './locate-files.js';
 import type { Project, RoleUse, TaskScope, Play } from './model.js';
 import { listDistinctScopes, listTasks, type PlacedTask, keyOfFiles } from './scope-files.js';
 import { contentsOf } from './scopes.js';
@@ -27,11 +38,13 @@ export interface FileReference extends Located {
 export function listLoadedFiles(project: Project): readonly FileReference[] {
   const reference = referenceMaker(project);
   const lookedUp = listLookups(project).map(({ span, text }) => {
-    const places = [...new Set(project.plays.map(({ folder }) => folder))].map((folder): Place => ({
-      project,
-      folder,
-      file: span.source.path,
-    }));
+    const places = [...new Set(project.plays.map(({ folder }) => folder))].map(
+      (folder): SearchStart => ({
+        project,
+        folder,
+        file: span.source.path,
+      }),
+    );
     const paths = [...new Set(places.flatMap((place) => locate(place, 'files', text).paths))];
     return reference('lookup', span, text, { paths, isTemplated: text.includes('{{') });
   });
@@ -94,7 +107,7 @@ export function listIncludeTasks(project: Project, scope: TaskScope): readonly P
 }
 
 /** Scopes with the same files share the answer, so it covers each way in which a play reaches the role. */
-function locateEachWay({ place }: PlacedTask, locateAt: (place: Place) => Located): Located {
+function locateEachWay({ place }: PlacedTask, locateAt: (place: SearchStart) => Located): Located {
   const ways = place.role && listWays(place.project).get(place.role.path);
   return joinLocated(
     [...(ways?.values() ?? [[]])].map((parents) => locateAt({ ...place, parents })),
@@ -130,32 +143,19 @@ function listLookups(project: Project): readonly { span: Span; text: string }[] 
         (text) => namesFolder(text) && /\b(?:lookup|query|q) *\(/.test(text),
       );
       if (source === undefined) return [];
-      const tokens = scanJinja(source.text, 'template');
-      return tokens.flatMap(({ kind, text, start, end }, index) =>
-        kind === 'function' && /^(?:lookup|query|q)$/.test(text)
-          ? readArguments(tokens.slice(index + 2, index + 200))
+      return listCodesOfFile(project, source)
+        .filter(({ value }) => namesFolder(value))
+        .flatMap((code) =>
+          collectFromExpressions(parseCode(code).statements, (node) =>
+            (findLookup(node) === undefined ? [] : partsOf(node))
+              .flatMap(listBranches)
+              .map(spellName)
               .filter(namesFolder)
               .map((name) => ({
-                span: { source, start, end },
+                span: spanOfNode(code, node),
                 text: name.replaceAll(/[*?]/g, '{{ … }}'),
-              }))
-          : [],
-      );
+              })),
+          ),
+        );
     });
-}
-
-/** The arguments of a call, as templates: `playbook_dir ~ '/a.yml'` is `{{ playbook_dir }}/a.yml`. */
-function readArguments(tokens: readonly JinjaToken[]): readonly string[] {
-  const texts: string[] = [];
-  let [current, depth] = ['', 0];
-  for (const { kind, text } of tokens) {
-    if (text === '(') depth++;
-    if (text === ')' && depth-- === 0) break;
-    if (depth > 0) continue;
-    if (text === ',') texts.push(current);
-    if (text === ',') current = '';
-    else if (kind === 'string') current += text.slice(1, -1);
-    else if (kind === 'variable' || kind === 'function') current += `{{ ${text} }}`;
-  }
-  return [...texts, current];
 }

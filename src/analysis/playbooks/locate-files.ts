@@ -15,7 +15,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 
 /** Where a name is written. */
-export interface Place {
+export interface SearchStart {
   readonly project: Project;
   readonly folder: PlaybookFolder;
   readonly role?: Role | undefined;
@@ -36,7 +36,7 @@ export interface Located {
 const maxCandidates = 1000;
 
 /** `subfolder` is the folder that Ansible tries first, such as `vars` or `templates`. */
-export function locate(place: Place, subfolder: string, name: string): Located {
+export function locate(place: SearchStart, subfolder: string, name: string): Located {
   const { project, folder, role } = place;
   const folders = new Map([
     ['playbook_dir', folder.path],
@@ -82,7 +82,7 @@ function holdsTasks({ files, root }: Project, path: string): boolean {
 
 /** The folders in which Ansible looks for a relative path, in order. */
 export function listBases(
-  place: Place,
+  place: SearchStart,
   subfolder: string,
   path = '',
   callers = listCallers(place),
@@ -102,19 +102,24 @@ export function listBases(
 
 /** For the includes and imports of a role, Ansible also tries `tasks/` or `handlers/` of the folder in which it is started. */
 function listInWorkingFolder(
-  { project, folder, role }: Place,
+  { project, folder, role }: SearchStart,
   subfolder: string,
 ): readonly string[] {
   if (role === undefined || (subfolder !== 'tasks' && subfolder !== 'handlers')) return [];
   return [join(project.files.system.realPath(folder.config.start), subfolder)];
 }
 
-function listCallers({ role, parents = [] }: Place): readonly string[] {
+function listCallers({ role, parents = [] }: SearchStart): readonly string[] {
   return parents.flatMap((use) => (use.role.path === role?.path ? [] : use.role.path)).reverse();
 }
 
 /** Like `locate`, but a name such as `{{ item }}` stands for the names in the task's loop and `vars`. */
-export function locateForTask(place: Place, subfolder: string, name: string, task: Task): Located {
+export function locateForTask(
+  place: SearchStart,
+  subfolder: string,
+  name: string,
+  task: Task,
+): Located {
   const names = listSpellings(name, task);
   const located = joinLocated(names.map((text) => locate(place, subfolder, text)));
   return { ...located, isTemplated: located.isTemplated || names[0] !== name };
@@ -141,7 +146,7 @@ export interface Found extends Pick<Located, 'isCut'> {
 
 /** For a name that has been evaluated as far as possible. */
 export function locateResolved(
-  place: Place,
+  place: SearchStart,
   subfolder: string,
   { text, reach }: ResolvedName,
   task?: Task,
@@ -163,13 +168,13 @@ export function locateResolved(
 }
 
 /** Up to ansible-core 2.18, the name `vars/a.yml` first means `vars/vars/a.yml`. */
-function listNestedPaths(place: Place, subfolder: string, name: string): readonly string[] {
+function listNestedPaths(place: SearchStart, subfolder: string, name: string): readonly string[] {
   if (subfolder !== 'vars' || !name.startsWith('vars/')) return [];
   return locate(place, subfolder, `vars/${name}`).paths;
 }
 
 /** `locate` skips the files beside playbooks and tasks for a name such as `{{ ansible_system }}.yml`. */
-function listBeside(place: Place, subfolder: string, name: string): readonly string[] {
+function listBeside(place: SearchStart, subfolder: string, name: string): readonly string[] {
   const { project, folder, role, file } = place;
   const path = replaceTemplates(name, () => wildcard);
   if (!isOpenName(path)) return [];

@@ -1,16 +1,14 @@
 /** The groups and hosts that plays rely on by name: in their patterns, in `groups[…]` and with `in group_names`. */
-import { pushAll } from '../../base/data/arrays.js';
 import type { Source, Span, Spanned } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { scanJinja, type JinjaToken } from '../../formats/jinja/scan-jinja.js';
 import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
+import { listReadsOfText } from '../jinja/read-text.js';
 import { itemsOf } from './fields.js';
-import { visitCodeOfFile } from './file-reads.js';
+import { listCodesOfFile } from './jinja-codes.js';
 import type { Play, Project } from './model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { listFilesOfPlays } from './reads.js';
-import { isTemplateFile } from '../../ansible/files/path-kind.js';
 
 export interface NamedTarget {
   readonly name: string;
@@ -79,40 +77,17 @@ function withNeighbours(all: readonly Omit<NamedTarget, 'isBeside'>[]): readonly
   return all.map((target) => ({ ...target, isBeside: (name) => names.has(name) }));
 }
 
-function listInCode({ files, root: folder }: Project, source: Source): readonly NamedTarget[] {
-  const targets: NamedTarget[] = [];
-  const root = isTemplateFile({ files, root: folder }, source.path)
-    ? undefined
-    : files.parseIf(source.path).root;
-  visitCodeOfFile(source, root, (code, form) => {
-    const all = scanJinja(code.value, form).flatMap((token, index, tokens) => {
-      const how = findHow(token, index, tokens);
-      const quote = Number(token.kind === 'string');
-      const range = { start: token.start + quote, end: token.end - quote };
-      const name = code.value.slice(range.start, range.end);
-      return how && /^[\p{L}\w.-]+$/u.test(name) ? { name, how, span: wordSpan(code, range) } : [];
-    });
-    pushAll(targets, withNeighbours(all));
+function listInCode(project: Project, source: Source): readonly NamedTarget[] {
+  return listCodesOfFile(project, source).flatMap((code) => {
+    const reads = code.value.includes('group') ? listReadsOfText(code) : [];
+    return withNeighbours(
+      reads.flatMap(({ name: how, keys: [first] }) =>
+        (how === 'groups' || how === 'group_names') &&
+        first &&
+        /^(?!\d+$)[\p{L}\w.-]+$/u.test(first.key)
+          ? { name: first.key, how, span: first.span }
+          : [],
+      ),
+    );
   });
-  return targets;
-}
-
-function findHow(
-  { kind, text }: JinjaToken,
-  index: number,
-  tokens: readonly JinjaToken[],
-): NamedTarget['how'] | undefined {
-  const between = (start: number, end: number): string =>
-    tokens
-      .slice(Math.max(0, index + start), index + end)
-      .map((token) => token.text)
-      .join(' ');
-  const isGroups = (offset: number): boolean =>
-    tokens[index + offset]?.kind === 'variable' && tokens[index + offset]?.text === 'groups';
-  if (kind === 'property')
-    return isGroups(-2) && !/^(?:get|keys|items|values)$/.test(text) ? 'groups' : undefined;
-  if (kind !== 'string' || !/^[^~+%]?$|^\w/.test(between(-1, 0))) return undefined;
-  if (isGroups(-2) && between(-1, 0) + between(1, 2) === '[]') return 'groups';
-  if (isGroups(-4) && between(-3, 0) === '. get (' && /^[,)]$/.test(between(1, 2))) return 'groups';
-  return /^(?:not )?in group_names\b/.test(between(1, 4)) ? 'group_names' : undefined;
 }

@@ -3,6 +3,7 @@
  * its text has the name, or computes one. A read through `hostvars` is kept apart, since it ignores the play.
  */
 import { basename } from 'node:path';
+import { picksVariables } from '../jinja/lookup-plugins.js';
 import { findWord, scanForWord } from './word-search.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
@@ -22,19 +23,19 @@ import { liesIn, isTemplateFile } from '../../ansible/files/path-kind.js';
 export function readsByName(reads: Reads, name: string): readonly Span[] {
   return [
     ...reads.find(name).filter(({ how }) => how === 'name'),
-    ...reads.open.filter(({ pattern }) => hasFixedText(pattern) && fitsPattern(pattern, name)),
+    ...reads
+      .listOpen()
+      .filter(({ pattern }) => hasFixedText(pattern) && fitsPattern(pattern, name)),
   ].map(({ span }) => span);
 }
 
-const computesOwnName = /["'.]var(?:name)?s["']|\bvars *(?:\[|\.get)/;
-
-export const hasComputedName = oncePerObject(({ text }: Source) => computesOwnName.test(text));
+export const hasComputedName = oncePerObject(({ text }: Source) => picksVariables.test(text));
 
 /** Whether `readsByName` may find anything in a text. */
 export function mayReadByName(name: string): TextTest {
   return (text) =>
     scanForWord(text, name).some((start) => !isTopKey(text, start, name)) ||
-    computesOwnName.test(text);
+    picksVariables.test(text);
 }
 
 /** Whether a file has the name as a whole word, other than as a key. */

@@ -2,7 +2,7 @@
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { itemsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { locate, locateForTask, type Place } from './locate-files.js';
+import { locate, locateForTask, type SearchStart } from './locate-files.js';
 import type { Play, Project, TaskScope } from './model.js';
 import type { TextTest } from './project-files.js';
 import { listPart } from './roles.js';
@@ -10,7 +10,7 @@ import { contentsOf } from './scopes.js';
 import { readTasks, tasksOfPlay, type Task } from './tasks.js';
 
 export interface PlacedTask extends Task {
-  readonly place: Place;
+  readonly place: SearchStart;
 }
 
 export function listTaskFiles(

@@ -7,7 +7,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';
 import { itemsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { locate, locateForTask, noteCut, type Place } from './locate-files.js';
+import { locate, locateForTask, noteCut, type SearchStart } from './locate-files.js';
 import type { Play, PlaybookFolder, Project, Role, RoleUse, TaskScope } from './model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import type { Gap } from './project-files.js';
@@ -164,7 +164,7 @@ export function linksOf(project: Project, play: Play, use: RoleUse | undefined):
 }
 
 /** What Ansible loads with a file of tasks that is included while a play runs. */
-export function linksOfFile(place: Place, search: RoleSearch, path: string): Links {
+export function linksOfFile(place: SearchStart, search: RoleSearch, path: string): Links {
   const walk = startWalk(place, search, true);
   walk.followFile(path, true);
   return { entries: [], ...walk.finish() };
@@ -214,7 +214,7 @@ export function includesSomething(text: string): boolean {
 const fileName = /(?<![\w./-])(?:[\w./-]|\{\{[^{}\n]{0,200}\}\}){1,200}\.ya?ml\b/g;
 
 /** Ansible looks beside the playbook for a file of tasks that the role does not have. */
-function mayLeaveRole(place: Place, role: Role): boolean {
+function mayLeaveRole(place: SearchStart, role: Role): boolean {
   const { files } = place.project;
   const isElsewhere = (name: string): boolean =>
     locate(place, 'tasks', name).paths.some((path) => !path.startsWith(role.path + sep));
@@ -233,7 +233,7 @@ interface Walk {
   finish(): Omit<Links, 'entries'>;
 }
 
-function startWalk(place: Place, search: RoleSearch, onlyImports = false): Walk {
+function startWalk(place: SearchStart, search: RoleSearch, onlyImports = false): Walk {
   const { project, role } = place;
   const { files } = project;
   const gaps = new Set<Gap>();
@@ -315,7 +315,7 @@ export function checkNesting(
 }
 
 export function locateTasks(
-  place: Place,
+  place: SearchStart,
   task: Task,
   resolve?: RoleSearch['resolve'],
 ): { paths: readonly string[]; isGuess: boolean; gap?: Gap } {

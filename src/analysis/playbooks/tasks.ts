@@ -182,3 +182,19 @@ function readAction(node: MapNode): Pick<Task, 'action' | 'args' | 'operand'> {
     operand: freeForm && unquote(textOf(freeForm)?.trim() ?? ''),
   };
 }
+
+/** The tasks of one play, or of a file that has no plays. */
+export interface WrittenTasks {
+  readonly play: MapNode | undefined;
+  readonly tasks: readonly Task[];
+}
+
+/** Unless the caller knows that the file is a playbook, only an item with `hosts` is taken for a play. */
+export function listTaskLists(root: Node, isPlaybook = false): readonly WrittenTasks[] {
+  const plays = mapsOf(root).filter((item) => isPlaybook || nodeAt(item, 'hosts') !== undefined);
+  if (plays.length === 0) return [{ play: undefined, tasks: readTasks(root) }];
+  return plays.map((play) => ({
+    play,
+    tasks: taskSections.flatMap((key) => nodeAt(play, key) ?? []).flatMap(readTasks),
+  }));
+}

@@ -11,7 +11,7 @@ import {
   locateResolved,
   noteUnlocated,
   type Found,
-  type Place,
+  type SearchStart,
 } from '../playbooks/locate-files.js';
 import { templateAt } from '../playbooks/nodes.js';
 import { resolveName, resolveOne, type ResolvedName } from '../playbooks/resolve-name.js';
@@ -21,7 +21,7 @@ import type { Variables } from '../playbooks/variables.js';
 import type { Step } from './trace.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 
-export function placeOf({ run, play, use, parents, node }: Step): Place {
+export function placeOf({ run, play, use, parents, node }: Step): SearchStart {
   const { project } = run.interpreter;
   return { project, folder: play.folder, role: use?.role, parents, file: node.source.path };
 }

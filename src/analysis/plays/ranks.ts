@@ -1,5 +1,5 @@
 /** The layers that a play puts below and above those of the inventory, in Ansible's order of precedence. */
-import { pushAll } from '../../base/data/arrays.js';
+import { pushAll, addIfNew } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import { isReplaceable } from '../../ansible/layers/own-names.js';
@@ -243,7 +243,7 @@ function listLoaded(writes: readonly Write<Stack>[], question: Question): readon
   const seen = new Set<Stack>();
   const endsAtWinner = wants === 'value' || wants === 'options';
   visitChanges(writes, question, (stack, isCertain) => {
-    if (!isCertain && seen.size === seen.add(stack).size) return false;
+    if (!isCertain && !addIfNew(seen, stack)) return false;
     const unknown = endsAtWinner ? stack.giveUp?.(names?.[0] ?? '') : undefined;
     if (unknown !== undefined) return layers.add(unknown).size > 0;
     const own = stack(names).map((layer) => (isCertain ? layer : asPossible(layer)));

@@ -42,7 +42,7 @@ export interface Access extends SecretOptions {
 }
 
 /** Where a task or a config looks for files. */
-export interface Search {
+export interface SourceSearch {
   /** The first file or folder with that name. */
   readonly locate: (subfolder: 'templates' | 'files', name: string) => string | undefined;
   /** The folders that are searched for a pattern without a folder, until one has a match. */
@@ -61,7 +61,7 @@ export function accessOf({ project, hosts }: Interpreter, secrets: SecretOptions
   return { ...secrets, files, root, hosts, isIgnored };
 }
 
-export function searchAt(step: Step): Search {
+export function searchAt(step: Step): SourceSearch {
   const place = placeOf(step);
   return {
     home: place.role?.path,
@@ -103,7 +103,7 @@ export const notReadable = 'it is missing, outside the project or ignored by Git
 
 export function openSources(
   access: Access,
-  search: Search,
+  search: SourceSearch,
   note: (inputs: Inputs) => void,
 ): Sources {
   const { system } = access.files;
@@ -151,7 +151,7 @@ function stop(reason: string): never {
   return stopAt(unknownFor('unsupported', reason));
 }
 
-function listGlob(access: Access, search: Search, pattern: string): readonly string[] {
+function listGlob(access: Access, search: SourceSearch, pattern: string): readonly string[] {
   const mayRead = (path: string): boolean => isReadable(access, path, search.home);
   if (/[?[]/.test(pattern) || dirname(pattern).includes('*'))
     return stop('this pattern is not supported');
@@ -169,7 +169,7 @@ function listGlob(access: Access, search: Search, pattern: string): readonly str
 }
 
 /** The files and folders that may be read, also hidden ones. Links to folders are not followed. */
-function listBelow(access: Access, search: Search, folder: string): readonly string[] {
+function listBelow(access: Access, search: SourceSearch, folder: string): readonly string[] {
   const { system } = access.files;
   const paths = (system.listFolder(folder) ?? [])
     .map((name) => join(folder, name))
@@ -186,7 +186,7 @@ function isLink({ files: { system } }: Access, path: string): boolean {
 }
 
 /** The items of `filetree`. Git keeps neither owners nor times, so these are not known. */
-function listTree(access: Access, search: Search, term: string): readonly Raw[] {
+function listTree(access: Access, search: SourceSearch, term: string): readonly Raw[] {
   const root = search.locate('files', term);
   if (root === undefined || !isReadable(access, root, search.home)) return stop(notReadable);
   const ofDisk = unknownFor('run-time', 'it depends on the disk of the controller');
@@ -207,7 +207,7 @@ function listTree(access: Access, search: Search, term: string): readonly Raw[] 
 
 function listHosts(
   { hosts }: Access,
-  { mayHaveJoins }: Search,
+  { mayHaveJoins }: SourceSearch,
   pattern: string,
 ): readonly string[] {
   if (mayHaveJoins === true || !hosts.isComplete)

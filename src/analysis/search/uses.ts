@@ -3,6 +3,8 @@
  * too many possible uses, but none is missing unless the answer has a gap.
  * Keys and strings with the name count as possible reads only if nothing reads it by name.
  */
+import { picksVariables } from '../jinja/lookup-plugins.js';
+import { mayReadOpenly } from '../jinja/open-reads.js';
 import { mayHaveName } from '../playbooks/word-search.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
@@ -10,7 +12,6 @@ import { positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import {
-  computesNames,
   readsIn,
   readsInInventory,
   readsInPython,
@@ -22,7 +23,6 @@ import type { Project } from '../playbooks/model.js';
 import { fitsPattern } from '../jinja/name-pattern.js';
 import { distinctGaps, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
 import { mayRead } from '../playbooks/reads.js';
-import { callsLookup } from '../jinja/lookup-reads.js';
 import { indexNames } from './name-index.js';
 import { listMissing, mayHoldVariables } from './project-gaps.js';
 import { isTemplateFile } from '../../ansible/files/path-kind.js';
@@ -38,7 +38,7 @@ export interface Uses {
 
 /** `inventory` has the files of the inventory, which count also if they are outside the project. */
 export function findUses(project: Project, name: string, inventory: readonly Source[] = []): Uses {
-  const inFiles = [...searchFiles(project, name, inventory, mayReadOpenly)];
+  const inFiles = [...searchFiles(project, name, inventory, hasOpenReads)];
   return {
     uses: inFiles.flatMap(({ uses }) => uses),
     gaps: distinctGaps([...listMissing(project), ...inFiles.flatMap(({ gaps }) => gaps)]),
@@ -74,8 +74,9 @@ export function lineAround({ source, start }: Span): Span {
   };
 }
 
-const mayComputeNames = (text: string): boolean => computesNames.test(text);
-const mayReadOpenly = (text: string): boolean => mayComputeNames(text) || callsLookup.test(text);
+const mayComputeNames = (text: string): boolean =>
+  picksVariables.test(text) || /\b(?:extract|hostvars)\b/.test(text);
+const hasOpenReads = (text: string): boolean => mayReadOpenly.test(text);
 const computesNothing = (): boolean => false;
 
 const computing = oncePerObject((_test: typeof mayComputeNames) => new WeakMap<Source, boolean>());
@@ -89,7 +90,7 @@ function* searchFiles(
   const { files } = project;
   const own = new Set(inventory.map(({ path }) => files.system.realPath(path)));
   const find = (reads: Reads): readonly Use[] =>
-    mayCompute === mayReadOpenly ? findWithOpenReads(reads, name) : reads.find(name);
+    mayCompute === hasOpenReads ? findWithOpenReads(reads, name) : reads.find(name);
   const computes = (source: Source): boolean =>
     memo(computing(mayCompute), source, () => mayCompute(source.text));
   for (const source of inventory)
@@ -111,9 +112,9 @@ function* searchFiles(
 /** What the lookup `template` reads is found in its file. A line that is listed already is not listed again. */
 function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
   const uses = reads.find(name);
-  const open = reads.open.filter(
-    ({ pattern, through }) => through !== 'file' && fitsPattern(pattern, name),
-  );
+  const open = reads
+    .listOpen()
+    .filter(({ pattern, through }) => through !== 'file' && fitsPattern(pattern, name));
   if (open.length === 0) return uses;
   const lineOf = ({ span }: Pick<Use, 'span'>): number => positionAt(span.source, span.start).line;
   const listed = new Set(uses.map(lineOf));

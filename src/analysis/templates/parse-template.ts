@@ -1,10 +1,12 @@
 /** What the text of a template alone shows: its syntax tree, and the variables that it names. */
 import { memo } from '../../base/data/memo.js';
+import { nowhere } from '../../base/source/source.js';
 import { expressionsIn, type TemplateText } from '../../formats/jinja/expressions.js';
-import { readsOfTemplate } from '../../formats/jinja/read-variables.js';
 import { scanJinja } from '../../formats/jinja/scan-jinja.js';
 import { parseVariable, hasFilter } from '../../formats/jinja/template-files.js';
-import { listLookupReads } from '../jinja/lookup-reads.js';
+import { listOpenReads } from '../jinja/open-reads.js';
+import { parseText } from '../jinja/parse-code.js';
+import { listReadsOfText } from '../jinja/read-text.js';
 import { dependsOnGroupOrder, dependsOnSetOrder } from './result-order.js';
 import type { Obstacle } from './template-inventory.js';
 
@@ -100,17 +102,25 @@ export function findLackingFilter(parsed: ParsedTemplate): string | undefined {
   return undefined;
 }
 
-/** The scanner also reads templates that do not parse, and knows which names a template sets itself. */
+/** In a template that cannot be parsed, the tokens say which words are variables. */
 function listPaths(text: string): NamedPaths {
+  const { statements } = parseText(text, 'value');
   const paths = new Map<string, (readonly string[])[]>();
-  const tokens = scanJinja(text, 'template');
-  for (const { kind, text: name } of tokens)
-    if (kind === 'variable' && name !== 'omit') paths.set(name, []);
-  for (const { name, keys } of readsOfTemplate(text)) paths.get(name)?.push(keys);
-  for (const {
-    pattern: [name = '', ...open],
-  } of listLookupReads(tokens))
-    if (open.length === 0) paths.set(name, []);
-  for (const list of paths.values()) if (list.length === 0) list.push([]);
+  const add = (name = '', keys: readonly string[] = []): void =>
+    void memo(paths, name, () => []).push(keys);
+  for (const { kind, text: name } of statements.length > 0 ? [] : scanJinja(text, 'template'))
+    if (kind === 'variable') add(name);
+  for (const { name, keys, through } of listReadsOfText({
+    value: text,
+    span: nowhere,
+    form: 'value',
+  }))
+    if (through === 'name')
+      add(
+        name,
+        keys.map(({ key }) => key),
+      );
+  for (const { pattern } of listOpenReads(statements)) if (pattern.length === 1) add(pattern[0]);
+  paths.delete('omit');
   return paths;
 }

@@ -7,7 +7,7 @@ import type { Source, Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { itemsOf, textOf } from '../playbooks/fields.js';
-import { readsIn, type OpenRead } from '../playbooks/file-reads.js';
+import { readsIn, type PlacedOpenRead } from '../playbooks/file-reads.js';
 import { hasFixedText } from '../jinja/name-pattern.js';
 import { templateAt } from '../playbooks/nodes.js';
 import {
@@ -184,9 +184,11 @@ const withoutTasks = oncePerObject((node: Node): Node =>
 );
 
 /** Reads such as `lookup('vars', item)`. A name with fixed text counts for every variable that fits it, and needs no host. */
-function listOpen(node: Node): readonly OpenRead[] {
+function listOpen(node: Node): readonly PlacedOpenRead[] {
   return hasComputedName(node.source)
-    ? readsIn(node).open.filter(({ code, pattern }) => code !== undefined && !hasFixedText(pattern))
+    ? readsIn(node)
+        .listOpen()
+        .filter(({ template, pattern }) => template !== undefined && !hasFixedText(pattern))
     : [];
 }
 
@@ -194,7 +196,7 @@ function listOpen(node: Node): readonly OpenRead[] {
 function listComputedReads(step: Step, host: string, name: string): readonly Span[] {
   const open = step.task === undefined || step.isLoading ? [] : listOpen(step.node);
   const rounds = open.length === 0 ? [] : listRounds(step, host);
-  const hasName = ({ span, code = '' }: OpenRead): boolean =>
-    rounds.some(({ evaluate }) => textOf(nodeOf(evaluate(templateAt(span, code)))) === name);
+  const hasName = ({ span, template = '' }: PlacedOpenRead): boolean =>
+    rounds.some(({ evaluate }) => textOf(nodeOf(evaluate(templateAt(span, template)))) === name);
   return open.filter(hasName).map(({ span }) => span);
 }

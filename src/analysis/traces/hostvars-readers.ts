@@ -31,7 +31,7 @@ export interface HostvarsReader {
   readonly isCertain: boolean;
 }
 
-interface Search {
+interface ReaderSearch {
   readonly plays: Plays;
   readonly host: string;
   readonly name: string;
@@ -45,7 +45,7 @@ export function findHostvarsReaders(
   host: string,
   name: string,
 ): readonly HostvarsReader[] {
-  const search: Search = { plays, host, name, aliases: listAliases(plays, name) };
+  const search: ReaderSearch = { plays, host, name, aliases: listAliases(plays, name) };
   return plays.listPlanned().flatMap((planned) => {
     const sources = listSources(search, planned.play);
     return sources.length === 0 ? [] : findInRun(search, planned.run(), sources);
@@ -73,7 +73,10 @@ function listAliases({ project, inventory }: Plays, name: string): ReadonlySet<s
 }
 
 /** The files of a play that may have such a read, or read an alias. */
-function listSources({ plays: { project }, name, aliases }: Search, play: Play): readonly Source[] {
+function listSources(
+  { plays: { project }, name, aliases }: ReaderSearch,
+  play: Play,
+): readonly Source[] {
   const paths = listDistinctScopes(project, [play]).flatMap((scope) =>
     listFilesOfScope(project, scope),
   );
@@ -86,7 +89,7 @@ function listSources({ plays: { project }, name, aliases }: Search, play: Play):
 
 /** Tries the host in question first, and the other hosts of the play until one certainly reads it. */
 function findInRun(
-  search: Search,
+  search: ReaderSearch,
   run: PlayRun,
   sources: readonly Source[],
 ): readonly HostvarsReader[] {
@@ -108,7 +111,7 @@ function findInRun(
 
 /** The steps of a host with the word `hostvars`, in their own text or in the value of an alias. */
 function listCandidates(
-  { aliases }: Search,
+  { aliases }: ReaderSearch,
   run: PlayRun,
   runner: string,
   sources: readonly Source[],
@@ -129,7 +132,7 @@ function listCandidates(
 
 /** Returns a function that says whether a place reads the variable of the host in question. Runners share its work. */
 function createJudge(
-  { host, name }: Search,
+  { host, name }: ReaderSearch,
   { interpreter: { sharing } }: PlayRun,
 ): (step: Step, span: Span, runner: string) => Verdict {
   const readAt = oncePerObject((span: Span) => describeHostvarsRead(span, name));

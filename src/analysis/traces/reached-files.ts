@@ -1,7 +1,7 @@
-/** The plays that reach a file. A role may have templates that no task names, and files of tasks that nothing includes. */
+/** Some plays that reach a file, if any does. A role may have templates that no task names, and files of tasks that nothing includes. */
 import { basename } from 'node:path';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject, memo } from '../../base/data/memo.js';
+import { listLoadingPlays } from '../file-users/loaded-places.js';
 import type { Play, Project } from '../playbooks/model.js';
 import { listFilesOfScope } from '../playbooks/reads.js';
 import { listDistinctScopes } from '../playbooks/scope-files.js';
@@ -9,7 +9,6 @@ import { listMentions } from '../search/mentions.js';
 import { indexPossibleSteps } from './written-scopes.js';
 import { liesIn, isTemplateFile } from '../../ansible/files/path-kind.js';
 
-/** Of plays that share the role, it may list only one. */
 export function listReaching(project: Project, path: string): readonly Play[] {
   return memo(reachingByPath(project), path, () => findReaching(project, path));
 }
@@ -17,24 +16,24 @@ export function listReaching(project: Project, path: string): readonly Play[] {
 const reachingByPath = oncePerObject((_project: Project) => new Map<string, readonly Play[]>());
 
 function findReaching(project: Project, path: string): readonly Play[] {
-  const plays = (indexPlays(project).get(path) ?? []).map(({ play }) => play);
+  const plays = findPlays(project, path);
   if (isTemplateFile(project, path))
     return listMentions(project, basename(path)).some(({ source }) => source.path !== path)
       ? plays
       : [];
   return liesIn(project, path, 'tasks')
-    ? plays.filter((play) => indexPossibleSteps(project, play, path).size > 0)
+    ? [plays.find((play) => indexPossibleSteps(project, play, path).size > 0) ?? []].flat()
     : plays;
 }
 
-const indexPlays = oncePerObject((project: Project) =>
-  groupedBy(
-    listDistinctScopes(project).flatMap((scope) =>
-      [scope.play.node.source.path, ...listFilesOfScope(project, scope)].map((path) => ({
-        path,
-        play: scope.play,
-      })),
-    ),
-    ({ path }) => path,
-  ),
-);
+/** A template beside a playbook has no role, so only the tasks of the plays say who renders it. */
+function findPlays(project: Project, path: string): readonly Play[] {
+  const plays = listLoadingPlays(project, path);
+  return plays.length > 0
+    ? plays
+    : listDistinctScopes(project).flatMap((scope) =>
+        scope.use === undefined && listFilesOfScope(project, scope).includes(path)
+          ? scope.play
+          : [],
+      );
+}

@@ -5,7 +5,7 @@ import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { listCreated } from '../playbooks/run-time.js';
 import type { GroupLinks } from '../../inventory/vars-files/group-ranks.js';
-import type { FileUse } from './file-use.js';
+import type { VarsUse } from './vars-use.js';
 
 export interface GroupRelations {
   /** Whether every member of the second group is also one of the first. */
@@ -14,7 +14,7 @@ export interface GroupRelations {
   readonly mayGrow: (group: string) => boolean;
 }
 
-export function relateGroups(groups: readonly GroupLinks[], use: FileUse): GroupRelations {
+export function relateGroups(groups: readonly GroupLinks[], use: VarsUse): GroupRelations {
   const children = new Map(groups.map((group) => [group.name, group.children]));
   const mainNames = new Map(groups.map(({ name, sameAs = name }) => [name, sameAs]));
   const toMain = (group: string): string => mainNames.get(group) ?? group;
@@ -44,17 +44,8 @@ export function findVarsFolder({ kind, vars: { source } }: FileLayer): string {
   return source.path.slice(0, source.path.lastIndexOf(`/${kind}/`) + kind.length + 1);
 }
 
-/** Whether a play loads the file, a link leads to it, or hosts of a task or of another inventory may read it. */
-export function hasOtherUse(file: FileLayer, use: FileUse, groups: GroupRelations): boolean {
-  return (
-    use.findReader(file.vars.source.path) !== undefined ||
-    use.findInOthers(findVarsFolder(file), file.owner) !== undefined ||
-    (file.kind === 'group_vars' && groups.mayGrow(file.owner))
-  );
-}
-
 /** Whether the file is a link, or is in a linked folder, so that an edit changes the file of another group or host. */
-export function isLink(file: FileLayer, { project: { files } }: FileUse): boolean {
+export function isLink(file: FileLayer, { project: { files } }: VarsUse): boolean {
   const [folder, { path }] = [findVarsFolder(file), file.vars.source];
   return files.system.realPath(path) !== files.system.realPath(folder) + path.slice(folder.length);
 }

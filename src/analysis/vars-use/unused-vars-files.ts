@@ -15,7 +15,7 @@ import { didYouMean, findMisspelled } from '../../base/text/suggest.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import { lineOf } from '../playbooks/model.js';
 import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
-import type { FileUse } from './file-use.js';
+import type { VarsUse } from './vars-use.js';
 import { isNotForAnsible } from './project-text.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
@@ -36,9 +36,9 @@ export interface UnusedFile extends Diagnostic {
   readonly owner?: string;
 }
 
-interface Search {
+interface UnusedSearch {
   readonly owners: OwnerNames;
-  readonly use: FileUse;
+  readonly use: VarsUse;
   readonly folder: VarsFolder;
 }
 
@@ -47,7 +47,7 @@ const sopsEnding = /\.sops\.(?:ya?ml|json)$/;
 const wrongEnding = /(?:\.(?:ya?ml|json|ini|toml|cfg|conf|vars|vault|enc|j2))+$/i;
 
 export function findUnusedVarsFiles(
-  use: FileUse,
+  use: VarsUse,
   folders: readonly VarsFolder[],
   owners: OwnerNames,
 ): readonly UnusedFile[] {
@@ -56,7 +56,7 @@ export function findUnusedVarsFiles(
   );
 }
 
-function checkEntry(search: Search, entry: string): readonly UnusedFile[] {
+function checkEntry(search: UnusedSearch, entry: string): readonly UnusedFile[] {
   const { use, folder, owners } = search;
   const { files } = use.project;
   const path = join(folder.path, entry);
@@ -80,7 +80,7 @@ function checkEntry(search: Search, entry: string): readonly UnusedFile[] {
 }
 
 function checkOwnerless(
-  { use, folder, owners }: Search,
+  { use, folder, owners }: UnusedSearch,
   entry: string,
   paths: readonly string[],
 ): readonly UnusedFile[] {
@@ -143,7 +143,7 @@ function adviseOwner(
 
 /** Checks a file of an existing group or host that Ansible does not read. `rival` is read in its place. */
 function checkSkipped(
-  { use, folder }: Search,
+  { use, folder }: UnusedSearch,
   path: string,
   rival: string | undefined,
 ): readonly UnusedFile[] {

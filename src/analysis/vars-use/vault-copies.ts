@@ -57,7 +57,7 @@ interface VaultText {
   readonly text: string;
 }
 
-export function listVaultTexts(value: Node): readonly VaultText[] {
+function listVaultTexts(value: Node): readonly VaultText[] {
   const texts: VaultText[] = [];
   mapLeaves(value, '', (leaf, path) => {
     if (leaf.kind === 'vault') texts.push({ path, text: leaf.value });

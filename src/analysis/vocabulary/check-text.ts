@@ -1,11 +1,8 @@
 /** Finds a filter or test that does not exist, among those which every evaluation of a text needs. */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { partsOf } from '../../formats/jinja/expressions.js';
-import {
-  checkSyntax,
-  type JinjaNode,
-  type TemplateForm,
-} from '../../formats/jinja/template-files.js';
+import type { JinjaNode, TemplateForm } from '../../formats/jinja/template-files.js';
+import { parseText } from '../jinja/parse-code.js';
 import { checkBuiltin, checkName, type Vocabulary } from './check-name.js';
 import type { WrongName } from './model.js';
 
@@ -21,7 +18,7 @@ export function findWrongPlugin(
   const answers = memo(answersOf(vocabulary), form, () => new Map<string, WrongName | undefined>());
   return memo(answers, text, () => {
     if (!mayBeWrong(vocabulary, text)) return undefined;
-    const expressions = checkSyntax(text, form, new Map()).statements.flatMap((statement) =>
+    const expressions = parseText(text, form).statements.flatMap((statement) =>
       statement.type === 'output' || statement.type === 'set' ? statement.value : [],
     );
     return expressions.flatMap((node) => listWrong(vocabulary, node))[0];

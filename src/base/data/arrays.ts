@@ -40,3 +40,10 @@ export function itemAt<T>(items: readonly T[], index: number): T {
 export function trimmed<T>(items: readonly T[]): T[] {
   return items.slice();
 }
+
+/** Adds an item to a set, and says whether it was new there. */
+export function addIfNew<T>(set: Set<T>, item: T): boolean {
+  if (set.has(item)) return false;
+  set.add(item);
+  return true;
+}

@@ -13,7 +13,7 @@ import {
   takesLabel,
   nameParts,
   placeAt,
-  type Place,
+  type SecretPlace,
 } from './secret-places.js';
 import { findSecretsInString, findWrittenSecrets } from './written-secrets.js';
 
@@ -36,7 +36,7 @@ export function hidePlainSecrets<T extends Value>(node: T, keys: Keys = []): T {
   return hide(node, placeAt(keys)) as T;
 }
 
-function hide(node: Value, place: Place): Value {
+function hide(node: Value, place: SecretPlace): Value {
   const { items, entries } = node;
   if (isRedacted(node)) return node;
   if ((items ?? entries) === undefined) return hideScalar(node, place);
@@ -57,7 +57,7 @@ function hide(node: Value, place: Place): Value {
   });
 }
 
-function hideScalar(node: Value, place: Place): Value {
+function hideScalar(node: Value, place: SecretPlace): Value {
   // A value may be shown without the map around it, so its label is looked up where it is written.
   const isLabelled = takesLabel(place.name) && isWrittenSecret(node, nestedSecrets);
   // An alias has the position of its anchor.

@@ -10,7 +10,7 @@ import { scanTokens, streamTokens } from '../yaml-tokens/tokens.js';
 import { hasFallback } from './fallback-secrets.js';
 import type { SecretRange } from './redact-text.js';
 import { classifyName, isPrompt, nameHint } from './secret-names.js';
-import { holderBelow, isSecretAt, nameParts, type Place } from './secret-places.js';
+import { holderBelow, isSecretAt, nameParts, type SecretPlace } from './secret-places.js';
 
 /** The value of a secret in a text, without its quotes. */
 export interface WrittenSecret extends SecretRange {
@@ -96,8 +96,8 @@ function scanBrackets(text: string): readonly Token[] {
 function findInOutline(text: string, root: Outline, rootName: string): readonly WrittenSecret[] {
   const secrets: WrittenSecret[] = [];
   const anchors = new Map<string, Outline>();
-  const aliased = new Map<Outline, Place>();
-  const visit = (value: Outline, place: Place): void => {
+  const aliased = new Map<Outline, SecretPlace>();
+  const visit = (value: Outline, place: SecretPlace): void => {
     const { properties, scalars, parts } = value;
     if (properties.some((property) => property.startsWith('!vault'))) return;
     for (const property of properties) anchors.set(property.replace(/^&/, '*'), value);
@@ -127,7 +127,7 @@ function findInOutline(text: string, root: Outline, rootName: string): readonly 
 }
 
 /** A scalar after its own name needs no structure, and other formats end it elsewhere than YAML. */
-function needsStructure({ name, holder }: Place, { key }: Outline): boolean {
+function needsStructure({ name, holder }: SecretPlace, { key }: Outline): boolean {
   return holder !== undefined || name !== key || isPrompt(name);
 }
 

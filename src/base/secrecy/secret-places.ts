@@ -8,7 +8,7 @@ import { classifyName, isDescription, isPrompt } from './secret-names.js';
 import { findTemplateFallbacks } from './template-fallbacks.js';
 
 /** Where a value stands. */
-export interface Place {
+export interface SecretPlace {
   /** Its key, or the name that a neighbour gives it. Empty if it has neither. */
   readonly name: string;
   /** The key above it whose values are all secrets, such as `db_passwords`. */
@@ -21,7 +21,7 @@ interface Part {
   readonly scalar: unknown;
 }
 
-export function isSecretAt({ name, holder }: Place, scalar: InspectedValue): boolean {
+export function isSecretAt({ name, holder }: SecretPlace, scalar: InspectedValue): boolean {
   return (
     mayBePlainSecret(name, scalar) ||
     (holder !== undefined && !isDescription(name) && canBeSecret(scalar))
@@ -29,21 +29,21 @@ export function isSecretAt({ name, holder }: Place, scalar: InspectedValue): boo
 }
 
 /** The strings that a template in this place can give, and that would be secrets if they stood there themselves. */
-export function findSecretFallbacks(place: Place, template: string): readonly OffsetRange[] {
+export function findSecretFallbacks(place: SecretPlace, template: string): readonly OffsetRange[] {
   return findTemplateFallbacks(template).filter(({ start, end }) =>
     isSecretAt(place, { kind: 'unsafe', value: template.slice(start, end) }),
   );
 }
 
 /** The place to which keys and list indexes lead. */
-export function placeAt(keys: readonly (string | number)[]): Place {
+export function placeAt(keys: readonly (string | number)[]): SecretPlace {
   const names = keys.filter((key) => typeof key === 'string');
   const above = typeof keys.at(-1) === 'number' ? names : names.slice(0, -1);
   return { name: names.at(-1) ?? '', holder: above.find(holdsSecrets) };
 }
 
 /** The `holder` of the parts of a list or map. */
-export function holderBelow({ name, holder }: Place): string | undefined {
+export function holderBelow({ name, holder }: SecretPlace): string | undefined {
   return holder ?? (holdsSecrets(name) ? name : undefined);
 }
 

@@ -2,22 +2,42 @@
 import type { System } from '../../base/platform/system.js';
 import { formatLocation } from '../../base/source/position.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import type { ComparedEntry } from '../../diff/compare/compare-inventories.js';
 import type { Comparison } from '../../diff/model/comparison.js';
 import type { CompareSettings } from '../../diff/compare/compare-sides.js';
 import { distinctWarnings, type SideOutcome } from '../../diff/sides/load-sides.js';
+import { failureText } from '../../diff/sides/revision-range.js';
 import { describeIgnoredSetting } from '../inventory/passwords.js';
 import { besideValuesText } from '../terminal/beside-values.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import type { DiffOptions } from './choice.js';
 import { passwordHelp } from '../../inventory/vars-files/read-vars-file.js';
 import { listMistakes } from '../../base/diagnostics/likely-mistakes.js';
 import { isMissingValue } from '../../analysis/answer-model/missing-values.js';
+import type { DiffOptions } from './diff-options.js';
+
+export function describeEntries(
+  system: System,
+  entries: readonly ComparedEntry[],
+  wording: Parameters<typeof sideMessages>[2],
+): string {
+  const notes = entries.flatMap(({ unfetched }) =>
+    unfetched ? `inventory-script: ${escapeControls(failureText(unfetched))}\n` : [],
+  );
+  const messages = (['counted', 'advisory'] as const).map((kind) =>
+    sideMessages(
+      system,
+      entries.flatMap((entry) => entry[kind]),
+      wording,
+    ),
+  );
+  return [...notes, ...messages].join('');
+}
 
 /**
  * Formats the errors of all sides, without duplicates. If there are none, JSON gets the warnings about unapplied
  * upstreams and unread files. A review for people has these under "Not known".
  */
-export function sideMessages(
+function sideMessages(
   system: System,
   sides: readonly SideOutcome[],
   { colour, format }: Pick<DiffOptions, 'format'> & { readonly colour: boolean | undefined },

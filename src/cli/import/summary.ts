@@ -190,9 +190,7 @@ export function nextSteps(options: ImportOptions, result: ImportResult): readonl
     ...(host === undefined
       ? ['# check the new file', command('validate')]
       : ['# see where the values of a host come from', command(`explain ${shellWord(host)}`)]),
-    keepsFiles(result)
-      ? "# check Ansible's settings, which must now name the new file"
-      : "# check Ansible's settings, and find old variables files that still apply",
+    "# check Ansible's settings, which must now name the new file",
     command(['doctor', ...playbookFlag, ...options.vault.map(shellWord)].join(' ')),
     '# then enable the inventory plugin in ansible.cfg, so that plays on many hosts start faster',
     'inventory-script init --plugin',

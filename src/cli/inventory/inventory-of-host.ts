@@ -2,7 +2,7 @@
 import type { Context } from '../arguments/context.js';
 import { detectOrdinary, readOpenOptions, type OrdinaryFlagValues } from './ordinary-flags.js';
 import { listInventoriesWith } from './inventories-with-host.js';
-import { useEnvironment } from './use-environment.js';
+import { useEnvironment } from '../../analysis/discover/use-environment.js';
 
 /** Takes the only inventory that has the host, if all could be read. Otherwise the command fails, and lists them. */
 export async function detectForHost(

@@ -14,7 +14,7 @@ import type { Context } from '../arguments/context.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { playFlags, readPlayFlags } from './play-flags.js';
-import { useMeant } from './use-environment.js';
+import { useMeant } from '../../analysis/discover/use-environment.js';
 import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
 
 export const ordinaryFlags = {

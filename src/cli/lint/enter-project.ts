@@ -10,7 +10,7 @@ import { findProject } from '../../ansible/environments/find-project.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { findHome, readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { Context } from '../arguments/context.js';
-import { useMeant } from '../inventory/use-environment.js';
+import { useMeant } from '../../analysis/discover/use-environment.js';
 
 /**
  * Returns the context for the project in the folder `word`. `searches` is false for a run that may read only the

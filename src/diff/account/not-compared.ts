@@ -1,6 +1,5 @@
 /** Finds the changed files that a play or the inventory reaches, and that `diff` has not compared. */
 import { isPlay, type FileUser } from '../../analysis/file-users/file-users.js';
-import { narrowToRenderers } from '../../analysis/traces/named-files.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -48,9 +47,7 @@ export function listNotCompared(
         reach.users.flatMap((user) => (isCovered(reach, user) ? [] : { reach, user })),
       );
       const hosts = new Set(
-        open.flatMap(({ reach, user }) =>
-          listUsingHosts(sides[reach.key], reach, user, file[reach.key]),
-        ),
+        open.flatMap(({ reach, user }) => listReachedHosts(sides[reach.key], reach.plays, user)),
       );
       const isPartlyCovered = open.length < reaches.flatMap(({ users }) => users).length;
       if (hosts.size === 0 && isPartlyCovered) return [];
@@ -65,16 +62,6 @@ export function listNotCompared(
       };
     })
     .sort((left, right) => byCodePoint(left.file, right.file));
-}
-
-function listUsingHosts(
-  side: PlaySide,
-  { kind, plays }: SideUsers,
-  user: FileUser,
-  path: string,
-): readonly string[] {
-  const hosts = listReachedHosts(side, plays, user);
-  return kind === 'content' && isPlay(user) ? narrowToRenderers(plays, user, hosts, path) : hosts;
 }
 
 /** The templates, roles and task files that are compared as parts of a service. */

@@ -14,6 +14,7 @@ import { mayNamePath } from '../../analysis/jinja/name-pattern.js';
 import { listFilesOfPlays } from '../../analysis/playbooks/reads.js';
 import { listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
 import { findLoop, listLoopVariables, type Task } from '../../analysis/playbooks/tasks.js';
+import { addIfNew } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { formatLocation } from '../../base/source/position.js';
 import { relativePath } from '../../base/source/relative-path.js';
@@ -104,7 +105,7 @@ function listAliased(nodes: readonly Node[]): readonly string[] {
 
 /** Whether the project gives a variable no value, an empty one, or that of another such variable. */
 function isLeftToInventory(project: Project, name: string, seen = new Set<string>()): boolean {
-  if (name === 'item' || !isUsersName(name) || seen.size === seen.add(name).size) return false;
+  if (name === 'item' || !isUsersName(name) || !addIfNew(seen, name)) return false;
   return findDefinitions(project, name).definitions.every(({ value, isComputed }) => {
     if (value === undefined || isComputed) return isComputed === true;
     const isEmpty = stringsIn([value]).join('') === '';

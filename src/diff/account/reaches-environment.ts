@@ -1,17 +1,14 @@
 /** Decides without reading its hosts whether a changed file can reach an environment or its plays. */
 import { openFileUses } from '../../analysis/file-users/file-users.js';
-import { maxQuickFiles, mayBeReached } from '../../analysis/file-users/may-be-reached.js';
+import { mayBeReached } from '../../analysis/file-users/may-be-reached.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
 import { isNeverInventory } from '../../ansible/files/file-kind.js';
 import { once } from '../../base/data/memo.js';
-import { findRoot } from '../../analysis/playbooks/find-playbooks.js';
-import type { Project } from '../../analysis/playbooks/model.js';
-import { openProject } from '../../analysis/playbooks/project.js';
-import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
 import type { System } from '../../base/platform/system.js';
 import { listTypedDependencies } from '../../analysis/discover/typed-dependencies.js';
 import type { Both } from '../model/both.js';
+import { locateProject } from '../sides/side-environments.js';
 import type { SideOrigin } from '../sides/side.js';
 
 /** `system` is this machine, and the paths are absolute. */
@@ -51,19 +48,7 @@ function reachesOnSide(
   return paths.some(
     (path) =>
       files.system.kindOf(path) !== undefined &&
-      (paths.length > maxQuickFiles || mayBeReached(files, root, ownFiles, path)) &&
+      mayBeReached(files, root, ownFiles, path) &&
       uses()(files.system.realPath(path)) !== undefined,
   );
-}
-
-/** The project around an environment, which is read only when it is opened. */
-export function locateProject(
-  system: System,
-  files: Files,
-  { sources, config, borrower: within }: Environment,
-): { readonly root: string; readonly open: () => Project } {
-  const configured = files.withConfig(config);
-  const folder = system.realPath(findSourceFolders(files.system, sources)[0] ?? system.cwd);
-  const root = findRoot(system, folder, configured.config());
-  return { root, open: () => openProject(configured, { inventories: sources, root, within }) };
 }

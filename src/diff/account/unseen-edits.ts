@@ -18,7 +18,7 @@ import type { FileReason } from '../model/reasons.js';
 
 export interface UnseenSearch {
   /** One for each inventory. */
-  readonly claimants: readonly { readonly origins: Both<SideOrigin>; readonly claims: Claims }[];
+  readonly coverages: readonly { readonly origins: Both<SideOrigin>; readonly claims: Claims }[];
   /** The changed files that nothing is known to use. */
   readonly unclaimed: readonly ChangedFile[];
   readonly listProjects: () => readonly Project[];
@@ -26,8 +26,8 @@ export interface UnseenSearch {
 }
 
 export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[] {
-  const { claimants, hosts } = search;
-  const sides = claimants[0]?.origins;
+  const { coverages, hosts } = search;
+  const sides = coverages[0]?.origins;
   if (sides === undefined) return [];
   const files = mapBoth(sides, ({ analysis }) => analysis.files);
   const isNamed = createSettingsTest(search);
@@ -41,7 +41,7 @@ export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[]
   const named = search.unclaimed.filter((file) => isNamed(file) && differs(files, file));
   const paths = new Set(named.map((file) => file.new));
   const all = new Map(
-    claimants.flatMap(({ claims }) => claims.all.map((file) => [file.new, file])),
+    coverages.flatMap(({ claims }) => claims.all.map((file) => [file.new, file])),
   );
   const ofModes = [...all.values()].flatMap((file) => {
     const bits = mapBoth(sides, ({ isExecutable }, key) => isExecutable(file[key]));
@@ -53,9 +53,9 @@ export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[]
 }
 
 /** A removed file is named only on the old side. */
-function createSettingsTest({ claimants }: UnseenSearch): (file: ChangedFile) => boolean {
+function createSettingsTest({ coverages }: UnseenSearch): (file: ChangedFile) => boolean {
   const listOn = (key: keyof ChangedFile): ReadonlySet<string> => {
-    const configured = claimants.map(({ origins }) =>
+    const configured = coverages.map(({ origins }) =>
       origins[key].analysis.files.withConfig(origins[key].environment?.config),
     );
     return new Set([...new Set(configured)].flatMap((files) => [...listNamedBySettings(files)]));
@@ -65,10 +65,10 @@ function createSettingsTest({ claimants }: UnseenSearch): (file: ChangedFile) =>
 }
 
 /** The mode of a playbook or of a file of tasks or variables has no effect. That of a script among the sources has. */
-function createUseTest({ claimants, listProjects }: UnseenSearch): (file: ChangedFile) => boolean {
+function createUseTest({ coverages, listProjects }: UnseenSearch): (file: ChangedFile) => boolean {
   const uses = once(() => listProjects().map((project) => openFileUses(project, [])));
   return ({ new: path }) =>
-    claimants.some(({ origins }) => {
+    coverages.some(({ origins }) => {
       const { environment, analysis } = origins.new;
       const { files } = analysis;
       const source = environment?.sources.some((place) => isWithin(place, path))

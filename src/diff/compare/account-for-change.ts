@@ -9,7 +9,6 @@ import { once } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { accountForRest } from '../account/other-files.js';
-import { locateProject } from '../account/reaches-environment.js';
 import type { Claims } from '../account/unclaimed-files.js';
 import { listUnfoundFiles } from '../account/unfound-roles.js';
 import { listUnseenEdits } from '../account/unseen-edits.js';
@@ -25,6 +24,7 @@ import {
 import type { Evidence } from '../model/evidence.js';
 import { accountForEdits } from '../ledger/account-for-edits.js';
 import type { ChangedFile } from '../plays/changed-files.js';
+import { locateProject } from '../sides/side-environments.js';
 import type { SideOrigin } from '../sides/side.js';
 import { hasUnclaimedContent } from '../model/verdict.js';
 import { explainOpenName } from '../account/open-names.js';
@@ -34,7 +34,7 @@ import type { Files } from '../../ansible/files/files.js';
 import type { FileReason } from '../model/reasons.js';
 
 /** What one inventory has made of the changed files. */
-export interface Claimant<Result = Comparison> {
+export interface FileCoverage<Result = Comparison> {
   readonly origins: Both<SideOrigin>;
   readonly claims: Claims;
   /** Undefined if the inventory was not compared. */
@@ -46,36 +46,36 @@ export interface Claimant<Result = Comparison> {
 /** Returns what none of the inventories has said. They all have the same two sets of files. `hosts` are those that a stray file may reach. */
 export function accountForChange(
   system: System,
-  claimants: readonly Claimant<WordedComparison>[],
+  coverages: readonly FileCoverage<WordedComparison>[],
   comparesTasks: boolean,
   hosts: readonly string[],
 ): Remainder {
-  const [first] = claimants;
+  const [first] = coverages;
   if (first === undefined) return { comparesTasks, doubts: [], idleEdits: [] };
   const files = mapBoth(first.origins, ({ analysis }) => analysis.files);
-  const listProjects = once(() => openProjects(system, claimants));
-  const claimed = new Set(claimants.flatMap(({ claims }) => [...claims.claimed]));
-  const unclaimed = distinct(claimants.flatMap(({ claims }) => claims.unclaimed)).filter(
+  const listProjects = once(() => openProjects(system, coverages));
+  const claimed = new Set(coverages.flatMap(({ claims }) => [...claims.claimed]));
+  const unclaimed = distinct(coverages.flatMap(({ claims }) => claims.unclaimed)).filter(
     (file) => !claimed.has(file.new),
   );
-  const followed = claimants.filter(({ evidence }) => evidence !== undefined);
+  const followed = coverages.filter(({ evidence }) => evidence !== undefined);
   const changed = distinct([...followed.flatMap(({ claims }) => claims.all), ...unclaimed]);
   const listFollowed = (): readonly Project[] =>
-    followed.length === claimants.length
+    followed.length === coverages.length
       ? followed.flatMap(({ evidence }) => evidence?.projects.new ?? [])
       : listProjects();
   const named = new Set(
-    claimants.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
+    coverages.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
   );
   const search = { files, hosts, claimed, listProjects: listFollowed };
-  const unseen = listUnseenEdits({ claimants, unclaimed, listProjects, hosts });
+  const unseen = listUnseenEdits({ coverages, unclaimed, listProjects, hosts });
   const uncompared = [...listUnfoundFiles(changed, search), ...unseen].filter(
     ({ file }) => !named.has(file),
   );
   const names = new Set(uncompared.map(({ file }) => file));
   const rest = unclaimed.filter((file) => !names.has(displayName(files.new.system, file.new)));
-  const findDoubt = openDoubts(files.new, claimants, listProjects);
-  const comparisons = claimants.map(({ comparison }) => comparison);
+  const findDoubt = openDoubts(files.new, coverages, listProjects);
+  const comparisons = coverages.map(({ comparison }) => comparison);
   const around = { files, hosts, findDoubt, comparisons, openProjects: listProjects };
   const ofRest = accountForRest(rest, around);
   const ofFiles = [...doubtUncompared(uncompared), ...ofRest];
@@ -93,24 +93,24 @@ export function accountForChange(
     listed: new Set([...listNamedFiles(ofFiles), ...named]),
     // An inventory without evidence answers for its files with a line or an entry of its own.
     claimed: new Set(
-      claimants.flatMap(({ claims, evidence }) => (evidence ? [] : [...claims.claimed])),
+      coverages.flatMap(({ claims, evidence }) => (evidence ? [] : [...claims.claimed])),
     ),
     listProjects: listFollowed,
   });
   return {
     comparesTasks,
     doubts: [...doubts, ...ledger.unexplained.map(doubtEdit)],
-    idleEdits: withoutNoticed(ledger.idle, claimants),
+    idleEdits: withoutNoticed(ledger.idle, coverages),
   };
 }
 
 /** Returns a function that says why a file which nothing is known to use may still change a task. */
 function openDoubts(
   files: Files,
-  claimants: readonly Claimant[],
+  coverages: readonly FileCoverage[],
   listProjects: () => readonly Project[],
 ): (file: ChangedFile) => FileReason | undefined {
-  const lacksHosts = claimants.some(({ comparison }) =>
+  const lacksHosts = coverages.some(({ comparison }) =>
     comparison?.doubts.some(({ kind }) => kind === 'unknown-hosts'),
   );
   return ({ new: path }) => {
@@ -136,10 +136,10 @@ function doubtEdit(edit: Edit): Doubt {
 /** Leaves out the edits inside the tasks that have a notice. */
 function withoutNoticed(
   edits: readonly Edit[],
-  claimants: readonly Claimant<WordedComparison>[],
+  coverages: readonly FileCoverage<WordedComparison>[],
 ): readonly Edit[] {
   const notices = groupedBy(
-    claimants.flatMap(({ comparison }) => comparison?.taskNotices ?? []),
+    coverages.flatMap(({ comparison }) => comparison?.taskNotices ?? []),
     ({ span }) => span.source.path,
   );
   const isNoticed = ({ span: { source, start } }: Edit): boolean =>
@@ -167,8 +167,8 @@ function listNamedFiles(doubts: readonly Doubt[]): readonly string[] {
   return doubts.flatMap((doubt) => (doubt.kind === 'uncompared-file' ? doubt.uncompared.file : []));
 }
 
-function openProjects(system: System, claimants: readonly Claimant[]): readonly Project[] {
-  const places = claimants.flatMap(({ origins }) => {
+function openProjects(system: System, coverages: readonly FileCoverage[]): readonly Project[] {
+  const places = coverages.flatMap(({ origins }) => {
     const { environment, analysis } = origins.new.environment ? origins.new : origins.old;
     return environment
       ? { ...locateProject(system, analysis.files, environment), environment }

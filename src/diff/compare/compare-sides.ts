@@ -1,6 +1,9 @@
 /** Loads the two sides of one inventory, and finds their differences. The result holds secrets, and nothing here prints it. */
 import { basename } from 'node:path';
-import { listMissingValues, isOfEncryptedFile } from '../../analysis/answer-model/missing-values.js';
+import {
+  listMissingValues,
+  isOfEncryptedFile,
+} from '../../analysis/answer-model/missing-values.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
@@ -10,7 +13,7 @@ import { isNowhere } from '../../base/source/source.js';
 import { anyHost } from '../../base/text/stand-in-names.js';
 import { mayReachCreatedHosts } from '../account/created-hosts.js';
 import { withoutUnpicked, listClaimedOwners } from '../account/unclaimed-files.js';
-import type { Claimant } from './account-for-change.js';
+import type { FileCoverage } from './account-for-change.js';
 import { listLockedFiles } from '../account/locked-files.js';
 import { compareLoneInventory } from '../account/lone-inventory.js';
 import { listOwnLookups } from '../account/own-lookups.js';
@@ -69,12 +72,12 @@ export interface ComparedSides {
   readonly sides: readonly SideOutcome[];
 }
 
-export interface ComparedInventory extends Findings, Pick<Claimant, 'origins'> {
+export interface ComparedInventory extends Findings, Pick<FileCoverage, 'origins'> {
   /** Those of the new side. */
   readonly hosts: readonly string[];
 }
 
-export interface Findings extends Pick<Claimant, 'claims' | 'evidence'> {
+export interface Findings extends Pick<FileCoverage, 'claims' | 'evidence'> {
   readonly comparison: Comparison;
   /** Set if tasks were compared. */
   readonly calls?: ComparedCalls | undefined;

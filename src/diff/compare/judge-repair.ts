@@ -4,7 +4,7 @@
  */
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
-import type { Claimant } from './account-for-change.js';
+import type { FileCoverage } from './account-for-change.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { compareInventories } from './compare.js';
 import { toComparison, type Comparison, type LoadFailure } from '../model/comparison.js';
@@ -31,7 +31,7 @@ export function isRepair({ old, new: current }: Both<LoadedSide>): boolean {
 export async function judgeRepair(
   system: System,
   repair: Repair,
-): Promise<Claimant & { readonly comparison: Comparison }> {
+): Promise<FileCoverage & { readonly comparison: Comparison }> {
   const { origins, loaded, inGit } = repair;
   const { side, inventory } = loaded.new;
   const path =

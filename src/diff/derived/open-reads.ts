@@ -1,5 +1,5 @@
 /** Finds a change that a template without a public result may read, although it does not name the variable. */
-import type { OpenRead } from '../../analysis/playbooks/file-reads.js';
+import type { PlacedOpenRead } from '../../analysis/playbooks/file-reads.js';
 import { fitsPattern, hasFixedText } from '../../analysis/jinja/name-pattern.js';
 import { listTemplates, type Path } from '../../analysis/templates/convert-value.js';
 import type { Evaluator } from '../../analysis/templates/evaluator.js';
@@ -33,10 +33,14 @@ export function createOpenReadComparer(
       for (const [host, [change]] of byHost) memo(first, host, () => change);
     return first;
   });
-  const listFitting = oncePerObject(({ pattern }: OpenRead) =>
+  const listFitting = oncePerObject(({ pattern }: PlacedOpenRead) =>
     [...variables.keys(), ...reached.keys()].filter((name) => fitsPattern(pattern, name)),
   );
-  const causeOfRead = (read: OpenRead, start: Start, follow: CauseFinder): Change | undefined => {
+  const causeOfRead = (
+    read: PlacedOpenRead,
+    start: Start,
+    follow: CauseFinder,
+  ): Change | undefined => {
     const { host, variables: own } = start.scope;
     if (!hasFixedText(read.pattern)) {
       const change = firstByHost().get(host) ?? memberships.get(host)?.[0];

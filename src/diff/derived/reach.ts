@@ -2,7 +2,7 @@
  * Finds the variables that a change may reach through templates, from what their text reads.
  * It may find too many, but never too few, and saves evaluating all the others.
  */
-import { readsIn, type OpenRead } from '../../analysis/playbooks/file-reads.js';
+import { readsIn, type PlacedOpenRead } from '../../analysis/playbooks/file-reads.js';
 import { containsTemplate } from '../../analysis/templates/convert-value.js';
 import { memo } from '../../base/data/memo.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
@@ -17,13 +17,15 @@ export type Readers = ReadonlyMap<string, ReadonlySet<string>>;
 /** The key of the variables whose templates read nothing, such as `{{ 1 + 1 }}`. */
 const nothing = '';
 
-export function readsOtherHosts({ through }: OpenRead): boolean {
+export function readsOtherHosts({ through }: PlacedOpenRead): boolean {
   return through === 'file';
 }
 
 /** A lookup plugin that is not known counts as reading only its arguments, as nearly all do. */
-export function listOpenReads(node: Node): readonly OpenRead[] {
-  return readsIn(node).open.filter(({ through }) => through !== 'plugin');
+export function listOpenReads(node: Node): readonly PlacedOpenRead[] {
+  return readsIn(node)
+    .listOpen()
+    .filter(({ through }) => through !== 'plugin');
 }
 
 /** Reads each map of variables once, however many hosts get it. */

@@ -1,6 +1,6 @@
 /** The files that only one side writes, and that may still have a counterpart: under an unknown name, or on an unknown host. */
 import type { Digests } from '../../analysis/host-files/digests.js';
-import type { FileWrite } from '../../analysis/host-files/model.js';
+import { showsHole, type FileWrite } from '../../analysis/host-files/model.js';
 import { fitsPattern } from '../../analysis/jinja/name-pattern.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
@@ -11,11 +11,11 @@ export function doubtReplaced(pairs: readonly WritePair[]): readonly WritePair[]
   const keyOfTask = (host: string, { name = '' }: FileWrite): string => `${host}\n${name}`;
   const openPaths = new Map<string, Set<string>>();
   for (const { host, writes } of pairs)
-    if (!writes.old && writes.new?.path.includes('⟦'))
+    if (!writes.old && writes.new && showsHole(writes.new.path))
       memo(openPaths, keyOfTask(host, writes.new), () => new Set()).add(writes.new.path);
   return pairs.map((pair) => {
     const { old, new: current } = pair.writes;
-    if (old === undefined || current !== undefined || old.path.includes('⟦')) return pair;
+    if (old === undefined || current !== undefined || showsHole(old.path)) return pair;
     const candidates = [...(openPaths.get(keyOfTask(pair.host, old)) ?? [])];
     return candidates.some((path) => fitsPattern(path.split(/⟦[^⟧]*⟧/), old.path))
       ? { ...pair, mayStay: true }

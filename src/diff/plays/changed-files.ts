@@ -1,18 +1,11 @@
 /** Lists the files that differ between the sides, apart from those that the inventory's comparison covers. */
 import { listExtraVars } from '../../ansible/vars-files/extra-vars.js';
 import { dirname, join } from 'node:path';
-import {
-  isPlaybook,
-  maxQuickFiles,
-  mayBeReached,
-} from '../../analysis/file-users/may-be-reached.js';
+import { isPlaybook, mayBeReached } from '../../analysis/file-users/may-be-reached.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { maxEntries } from '../../analysis/playbooks/project-files.js';
 import { once } from '../../base/data/memo.js';
-import { changedFiles } from '../../base/git/changed-files.js';
-import type { GitFailure } from '../../base/git/repository.js';
-import { ok, type Result } from '../../base/data/result.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { listTypedDependencies } from '../../analysis/discover/typed-dependencies.js';
@@ -25,21 +18,9 @@ import { haveSameSettings, type IgnoredLine } from '../model/settings-text.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { OwnerFiles } from './changed-folders.js';
 import type { PlaySide } from './play-side.js';
-import type { SideOrigin } from '../sides/side.js';
 
 /** The path on each side, where it need not exist. */
 export type ChangedFile = Both<string>;
-
-/** The absolute paths that Git shows as changed; none if no side is a revision. */
-export async function askGitForChanges(
-  system: System,
-  origins: Both<SideOrigin>,
-): Promise<Result<readonly string[], GitFailure>> {
-  const [from, to] = [origins.old, origins.new].filter(({ commit }) => commit !== undefined);
-  if (from?.commit === undefined) return ok([]);
-  if (from.repository === undefined) throw new Error('a revision has no repository');
-  return await changedFiles(system, from.repository, from.commit, to?.commit);
-}
 
 /** It may list equal files too. Of two copies of a project, it lists all. */
 export function listChanged(
@@ -183,7 +164,7 @@ export function listReachable(
   sides: Both<PlaySide>,
   files: readonly ChangedFile[],
 ): readonly ChangedFile[] {
-  return files.length > maxQuickFiles ? files : files.filter((file) => mayMatter(sides, file));
+  return files.filter((file) => mayMatter(sides, file));
 }
 
 /** Whether a file may be reached on a side that has it. */

@@ -1,6 +1,6 @@
 /** The changed lines of a file or argument, as the host gets them. A value that is hidden stays `{{ … }}`. */
 import type { Input, Segment } from '../../analysis/host-files/model.js';
-import { pushAll } from '../../base/data/arrays.js';
+import { pushAll, addIfNew } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { redactRanges, restNote } from '../../base/secrecy/redact-text.js';
@@ -70,7 +70,7 @@ export function publishLines(
     const [piece, other] = sides[key].lines[index]?.pieces ?? [];
     if (piece?.segment.kind !== 'value' || other !== undefined || shows[key](piece.segment, piece))
       return true;
-    return values.size < values.add(piece.segment).size;
+    return addIfNew(values, piece.segment);
   });
   const show = createLinePrinter(sides, all, shows, publicity);
   const lines: ChangeLine[] = [];
@@ -301,7 +301,7 @@ function joinAlike(
     const others = texts[otherOf(key)];
     if (others.includes(text) || hidden.some((value) => value.text.trim().includes('\n'))) {
       noteHidden(line);
-      return joined.size < joined.add(text).size ? { sign: '~', text: escapeLine(text) } : [];
+      return addIfNew(joined, text) ? { sign: '~', text: escapeLine(text) } : [];
     }
     const start = text.slice(0, maxWhole / 2);
     const counterpart =

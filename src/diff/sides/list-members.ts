@@ -15,7 +15,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import { describeAmbiguity } from './side-environments.js';
 import type { Machine, Snapshot } from './snapshots.js';
 
-export interface Search extends Omit<Operands, 'locate'> {
+export interface MemberSearch extends Omit<Operands, 'locate'> {
   /** Gives the environments of a folder in which the search finds none. */
   readonly assume?: ((files: Files, folder: string) => readonly Environment[]) | undefined;
   /** True to add a member for each nested project that has no inventory of its own. */
@@ -32,7 +32,10 @@ interface Listing {
   readonly failure: GitFailure | undefined;
 }
 
-export function listMembers({ analysis }: Pick<Snapshot, 'analysis'>, search: Search): Listing {
+export function listMembers(
+  { analysis }: Pick<Snapshot, 'analysis'>,
+  search: MemberSearch,
+): Listing {
   const { files } = analysis;
   const { system } = files;
   let failure: GitFailure | undefined;
@@ -53,7 +56,7 @@ export function listMembers({ analysis }: Pick<Snapshot, 'analysis'>, search: Se
 /** A nested project that can borrow no inventory gets a missing source, for which there are stand-ins. */
 function listNested(
   files: Files,
-  { operands, isRecursive, addsNested }: Search,
+  { operands, isRecursive, addsNested }: MemberSearch,
   listed: readonly Member[],
 ): readonly Member[] {
   if (addsNested !== true || !isRecursive || listed.length === 0) return [];
@@ -70,7 +73,11 @@ function listNested(
 }
 
 /** A value of `-i` that Git ignores is looked up on this machine, where it is one inventory and is not searched. */
-export function listWithIgnored(machine: Machine, snapshot: Snapshot, search: Search): Listing {
+export function listWithIgnored(
+  machine: Machine,
+  snapshot: Snapshot,
+  search: MemberSearch,
+): Listing {
   const listing = listMembers(snapshot, search);
   if (listing.isComplete) return listing;
   const { operands, flagCount = 0 } = search;
@@ -97,7 +104,7 @@ export function listWithIgnored(machine: Machine, snapshot: Snapshot, search: Se
 export function findEmptyOperand(
   machine: Machine,
   snapshots: Both<Snapshot>,
-  search: Search,
+  search: MemberSearch,
   words: readonly string[],
 ): SearchFailure | undefined {
   for (const [index, operand] of search.operands.entries()) {

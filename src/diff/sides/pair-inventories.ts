@@ -27,7 +27,7 @@ import {
   findEmptyOperand,
   listMembers,
   listWithIgnored,
-  type Search,
+  type MemberSearch,
   type SearchFailure,
 } from './list-members.js';
 import { pairMembers } from './pair-members.js';
@@ -76,7 +76,7 @@ export interface PairOptions {
   readonly git: boolean;
   /** Without a password, an encrypted `inventory.yaml` counts as ours. */
   readonly hasPassword: boolean;
-  readonly assume?: Search['assume'];
+  readonly assume?: MemberSearch['assume'];
   /** True if two folders are compared as projects, so that each is read as if the command were typed in it. */
   readonly areProjects?: boolean;
 }

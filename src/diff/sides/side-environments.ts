@@ -1,10 +1,15 @@
 /** Finds what an inventory is on each side of `diff`, where it may have other sources or another format. */
 import { basename, dirname, isAbsolute, join } from 'node:path';
+import { findRoot } from '../../analysis/playbooks/find-playbooks.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { openProject } from '../../analysis/playbooks/project.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { throughProgramLink } from '../../ansible/environments/configured-sources.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
 import type { Files } from '../../ansible/files/files.js';
+import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
+import { changedFiles } from '../../base/git/changed-files.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -110,4 +115,27 @@ export function dropMissingSources(written: Both<SideOrigin>): Origins {
   // Of two folders, each has its own path for an inventory that only one has.
   const isLone = !present.old.environment !== !present.new.environment;
   return { ...present, missing: isNamed || isLone ? [] : [...new Set(all.filter(isNowhere))] };
+}
+
+/** The project around an environment, which is read only when it is opened. */
+export function locateProject(
+  system: System,
+  files: Files,
+  { sources, config, borrower: within }: Environment,
+): { readonly root: string; readonly open: () => Project } {
+  const configured = files.withConfig(config);
+  const folder = system.realPath(findSourceFolders(files.system, sources)[0] ?? system.cwd);
+  const root = findRoot(system, folder, configured.config());
+  return { root, open: () => openProject(configured, { inventories: sources, root, within }) };
+}
+
+/** The absolute paths that Git shows as changed; none if no side is a revision. */
+export async function askGitForChanges(
+  system: System,
+  origins: Both<SideOrigin>,
+): Promise<Result<readonly string[], GitFailure>> {
+  const [from, to] = [origins.old, origins.new].filter(({ commit }) => commit !== undefined);
+  if (from?.commit === undefined) return ok([]);
+  if (from.repository === undefined) throw new Error('a revision has no repository');
+  return await changedFiles(system, from.repository, from.commit, to?.commit);
 }

@@ -5,6 +5,7 @@
  */
 import type { PlayRun } from '../../analysis/traces/steps.js';
 import type { StandInHost, UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
+import { addIfNew } from '../../base/data/arrays.js';
 import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
 import { patternOf } from '../../analysis/playbooks/model.js';
 import { canCreate, listCreated } from '../../analysis/playbooks/run-time.js';
@@ -89,7 +90,7 @@ function listMovedChildren(sides: Both<PlaySide>): readonly StandInHost[] {
 /** The first of each name. */
 function distinct(standIns: readonly StandInHost[]): readonly StandInHost[] {
   const names = new Set<string>();
-  return standIns.filter(({ name }) => names.size < names.add(name).size);
+  return standIns.filter(({ name }) => addIfNew(names, name));
 }
 
 /**

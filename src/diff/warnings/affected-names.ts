@@ -63,7 +63,7 @@ function listSeemingReads(side: PlaySide, path: string): readonly string[] {
   if (source === undefined || !isEvaluated(toNameScope(side.plays()), path)) return [];
   const root = isTemplateFile(project, path) ? undefined : project.files.parseIf(path).root;
   const reads = root === undefined ? readsInTemplate(source) : readsIn(root);
-  return [...reads.words()].filter((word) => reads.find(word).some(({ how }) => how === 'name'));
+  return reads.listNamed().map(({ name }) => name);
 }
 
 /** `defined` has the variables of a file in YAML. `keys` has all that looks assigned, also in an INI inventory. */

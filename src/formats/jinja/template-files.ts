@@ -15,6 +15,7 @@ export {
   inputsOf,
   listInputs,
   parseVariable,
+  spellName,
   volatile,
   walkExpressions,
   walkStatements,

@@ -4,10 +4,11 @@
  * value, and a hint if only a run decides. The string `false` in an INI file is left to `lint/false-as-string`.
  * A condition that works, but has `{{ }}`, is passed to `templated-conditions.ts`.
  */
+import { parseText } from '../../analysis/jinja/parse-code.js';
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
-import { oncePerObject } from '../../base/data/memo.js';
+import { addIfNew } from '../../base/data/arrays.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Advice } from '../../base/diagnostics/suggestion.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';
@@ -22,7 +23,7 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { isShown } from '../is-shown.js';
 import { isThirdParty } from '../plays/third-party.js';
 import { asHint } from '../seriousness.js';
-import { inferOperand, parseLeniently, type Context } from './infer-type.js';
+import { inferOperand, parseValue, type Context } from './infer-type.js';
 import { isBroken, type Possible } from './possible-types.js';
 import { checkTemplatedCondition } from './templated-conditions.js';
 import { ofValue, openVariableTypes } from './variable-types.js';
@@ -37,7 +38,7 @@ export function findBrokenConditions(
   // An alias repeats a condition, which is reported once.
   const seen = new Set<Node>();
   const findings = listConditions(project)
-    .filter(({ value }) => isShown(files, value) && !seen.has(value) && seen.add(value))
+    .filter(({ value }) => isShown(files, value) && addIfNew(seen, value))
     .flatMap((conditions) => check(conditions, variablesOf(conditions)));
   return findings.flatMap((reported): RuleFinding | [] => {
     const { diagnostic: finding } = reported;
@@ -83,11 +84,10 @@ function check(conditions: Conditions, lookUp: Context['lookUp']): readonly Rule
   });
 }
 
-const parseCondition = oncePerObject((node: Node): ExpressionNode | undefined => {
-  const [only, ...others] =
-    node.kind === 'string' ? (parseLeniently(`{{ ${node.value} }}`) ?? []) : [];
-  return only?.type === 'output' && others.length === 0 ? only.value : undefined;
-});
+function parseCondition(node: Node): ExpressionNode | undefined {
+  const [only] = node.kind === 'string' ? parseText(node.value, 'expression').statements : [];
+  return only?.type === 'output' ? only.value : undefined;
+}
 
 /** Only a whole condition can be a template. Inside a string literal, `{{` is valid and only deprecated. */
 function hasInnerTemplate(node: Node): boolean {
@@ -95,7 +95,7 @@ function hasInnerTemplate(node: Node): boolean {
   const code = text.replace(/'[^']*'|"[^"]*"/g, '');
   if (!code.includes('{{')) return false;
   if (!/^\{[{%#]/.test(text) || !/[}%#]\}$/.test(text)) return true;
-  return (parseLeniently(text) ?? []).filter(({ type }) => type === 'output').length > 1;
+  return parseValue(text).filter(({ type }) => type === 'output').length > 1;
 }
 
 function reportInnerTemplate(node: Node): Diagnostic {

@@ -1,6 +1,6 @@
 /** Infers what an expression or a template may give, without evaluating it. */
+import { parseText } from '../../analysis/jinja/parse-code.js';
 import {
-  parseTemplate,
   partsOf,
   shortName,
   type ExpressionNode,
@@ -26,11 +26,9 @@ export interface Context {
   readonly guards: readonly ExpressionNode[];
 }
 
-/** Undefined if it is invalid. In a branch, Jinja accepts the filters and tests of any collection. */
-export function parseLeniently(template: string): readonly Statement[] | undefined {
-  const parsed = parseTemplate(`{% if true %}${template.replace(/\n$/, '')}{% endif %}`);
-  const [branching] = 'template' in parsed ? parsed.template.statements : [];
-  return branching?.type === 'if' ? branching.branches[0]?.body : undefined;
+/** The statements of a value without its last line break. Empty if it is invalid. */
+export function parseValue(template: string): readonly Statement[] {
+  return parseText(template.replace(/\n$/, ''), 'value').statements;
 }
 
 /** Since 2.19, a template with just one output keeps its type. */

@@ -7,7 +7,7 @@
  *
  * `is changed` after `changed_when: false` is the same mistake as the first. All reads after one such keyword are one finding.
  */
-import { noOptions, parseCode } from '../../analysis/jinja/read-text.js';
+import { parseCode, noOptions } from '../../analysis/jinja/parse-code.js';
 import { listReadsOfCondition } from '../../analysis/names/reads.js';
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';

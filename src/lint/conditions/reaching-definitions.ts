@@ -1,9 +1,9 @@
 /** The places that set a variable, and which of them can reach a place that reads it. */
 import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
 import { isPlay } from '../../analysis/file-users/file-users.js';
-import { findDirectUse } from '../../analysis/file-users/loaded-places.js';
+import { findDirectUse, listPlaybooks } from '../../analysis/file-users/loaded-places.js';
 import { classifyPath, findVarsParent, type ProjectPlace } from '../../ansible/files/path-kind.js';
-import type { Playbook, Project } from '../../analysis/playbooks/model.js';
+import type { Project } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { spanOf, type Source } from '../../base/source/source.js';
@@ -87,18 +87,10 @@ export function isOfPlays({ kind }: Definition): boolean {
 export function runsWithTester(
   project: Project,
 ): (definition: Definition, reader: Source) => boolean {
-  const byPlay = once(() =>
-    groupedBy(
-      project.playbooks.flatMap((playbook) => playbook.plays.map((play) => ({ play, playbook }))),
-      ({ play }) => play,
-    ),
-  );
   const useOf = oncePerObject(({ path }: Source) => {
     const { users = [], kind } = findDirectUse(project, project.files.system.realPath(path)) ?? {};
     const plays = users.filter(isPlay);
-    const playbooks = new Set<Playbook>(
-      plays.flatMap((play) => byPlay().get(play) ?? []).map(({ playbook }) => playbook),
-    );
+    const playbooks = new Set(plays.flatMap((play) => listPlaybooks(project, play)));
     // A service, or a playbook that could not be read, may run with anything.
     const isOpen = plays.length < users.length || plays.some(({ service }) => service);
     return { playbooks, isOpen, isPlaybook: kind === 'playbook' };

@@ -6,24 +6,21 @@
  *
  * It may find too few. What a filter computes has no origin, and neither has a file that nothing loads.
  */
+import { parseText } from '../../analysis/jinja/parse-code.js';
+import { listTaskLists } from '../../analysis/playbooks/tasks.js';
 import type { Definition } from '../../analysis/search/definitions.js';
-import { mapsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
-import { readTasks, taskSections } from '../../analysis/playbooks/tasks.js';
+import { countBefore } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf, type Span, type Spanned } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
-import type { Entry, MapNode, Node, StringNode } from '../../formats/yaml/node.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { listParts } from '../../formats/yaml/walk.js';
 import { shortName } from '../../formats/jinja/expressions.js';
-import {
-  checkSyntax,
-  type JinjaNode,
-  type JinjaStatement,
-} from '../../formats/jinja/template-files.js';
+import type { JinjaNode } from '../../formats/jinja/template-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import {
   chooseDefinitions,
@@ -40,7 +37,7 @@ export interface Origins {
 }
 
 /** One search, at one of its steps. */
-interface Search {
+interface OriginSearch {
   readonly reader: Reader;
   /** How many templates have been entered. */
   readonly depth: number;
@@ -59,9 +56,9 @@ export function openOrigins(files: LintedFiles, hosts: LintedHosts | undefined):
   const { project } = files.use;
   const index = indexDefinitions(files, hosts);
   const runsWith = runsWithTester(project);
-  const start = (reader: Reader): Search => {
+  const start = (reader: Reader): OriginSearch => {
     const budget = { left: maxReads };
-    const listDefinitions: Search['listDefinitions'] = (name, at) => {
+    const listDefinitions: OriginSearch['listDefinitions'] = (name, at) => {
       const all = index(name, at.source.path) ?? [];
       budget.left -= all.length;
       const [nearest] = chooseDefinitions(project, all, at, name);
@@ -81,41 +78,24 @@ export function openOrigins(files: LintedFiles, hosts: LintedHosts | undefined):
 export function findReader({ files }: Project, { source, start }: Span): Reader {
   const root = /\.ya?ml$/.test(source.path) ? files.parseIf(source.path).root : undefined;
   const all = root?.kind === 'list' ? listOwners(root) : [];
-  let low = 0;
-  for (let high = all.length; low < high;) {
-    const middle = (low + high) >> 1;
-    if ((all[middle]?.at(-1)?.start ?? 0) <= start) low = middle + 1;
-    else high = middle;
-  }
-  const owners = (all[low - 1] ?? []).filter(({ end }) => start < end);
+  const before = countBefore(all, (owners) => (owners.at(-1)?.start ?? 0) <= start);
+  const owners = (all[before - 1] ?? []).filter(({ end }) => start < end);
   return { source, owners, seesOwnResult: false };
 }
 
 /** The `owners` of each play and task in a file, in the order of the text. */
 const listOwners = oncePerObject((root: Node): readonly (readonly Node[])[] => {
-  const inList = (list: Node | undefined, outer: readonly Node[]): (readonly Node[])[] =>
-    (list ? readTasks(list) : []).map(({ blocks, node }) => [...outer, ...blocks, node]);
-  const plays = mapsOf(root).filter((item) => nodeAt(item, 'hosts'));
-  const all =
-    plays.length === 0
-      ? inList(root, [])
-      : plays.flatMap((play) => [
-          [play],
-          ...taskSections.flatMap((key) => inList(nodeAt(play, key), [play])),
-        ]);
+  const all = listTaskLists(root).flatMap(({ play, tasks }) => {
+    const outer = play ? [play] : [];
+    return [outer, ...tasks.map(({ blocks, node }) => [...outer, ...blocks, node])];
+  });
   return all.sort((a, b) => (a.at(-1)?.start ?? 0) - (b.at(-1)?.start ?? 0));
 });
 
-/** Empty if the value cannot be parsed. */
-export const parseValue = oncePerObject(
-  ({ value }: StringNode): readonly JinjaStatement[] =>
-    checkSyntax(value, 'value', new Map()).statements,
-);
-
-function followValue(value: Node | undefined, search: Search): readonly Node[] {
+function followValue(value: Node | undefined, search: OriginSearch): readonly Node[] {
   if (value === undefined || isSensitive(value) || --search.budget.left < 0) return [];
   if (value.kind !== 'string' || !isTemplated(value.value)) return [value];
-  const [only, ...others] = parseValue(value);
+  const [only, ...others] = parseText(value.value, 'value').statements;
   if (only?.type !== 'output' || others.length > 0) return [value];
   const depth = search.depth + 1;
   return depth > maxDepth
@@ -129,7 +109,7 @@ const keepingFilters = /^(?:mandatory|list|flatten|unique|sort|(?:select|reject)
 function follow(
   node: JinjaNode | undefined,
   text: Spanned<string>,
-  search: Search,
+  search: OriginSearch,
 ): readonly Node[] {
   const inner = (part: JinjaNode | undefined): readonly Node[] => follow(part, text, search);
   const lookInto = (object: JinjaNode, key: string | undefined): readonly Node[] =>
@@ -178,7 +158,7 @@ function pick(outer: Node, key: string | undefined): readonly Node[] {
   return part === undefined ? [] : [part];
 }
 
-function followName(name: string, search: Search): readonly Node[] {
+function followName(name: string, search: OriginSearch): readonly Node[] {
   if (search.budget.left < 0) return [];
   const task = search.reader.owners.at(-1);
   const loopVariable = nodeAt(task, 'loop_control', 'loop_var');
@@ -193,7 +173,7 @@ function followName(name: string, search: Search): readonly Node[] {
   );
 }
 
-function followItems(task: Node | undefined, search: Search): readonly Node[] {
+function followItems(task: Node | undefined, search: OriginSearch): readonly Node[] {
   const loop = entriesOf(task).find(({ key }) => /^(?:loop|with_(?:items|list|dict))$/.test(key));
   const open = (list: Node): readonly Node[] =>
     itemsOf(list)

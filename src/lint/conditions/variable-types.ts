@@ -6,13 +6,13 @@ import type { Definition } from '../../analysis/search/definitions.js';
 import { openPlays } from '../../analysis/traces/open-plays.js';
 import { listCandidates } from '../../analysis/traces/task-values.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { memo, once } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { listParts } from '../../formats/yaml/walk.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
-import { inferTemplate, parseLeniently, type Context, type Path } from './infer-type.js';
+import { inferTemplate, parseValue, type Context, type Path } from './infer-type.js';
 import {
   findOwnType,
   isBroken,
@@ -172,11 +172,8 @@ export function ofValue(node: Node | undefined, lookUp: LookUp): readonly Possib
   }
 }
 
-const parseValue = oncePerObject(({ value }: StringNode) => parseLeniently(value));
-
 function ofTemplate(node: StringNode, lookUp: LookUp): readonly Possible[] {
-  const body = parseValue(node);
-  return (body ? inferTemplate(body, { lookUp, guards: [] }) : unknown).map((one) => ({
+  return inferTemplate(parseValue(node.value), { lookUp, guards: [] }).map((one) => ({
     ...one,
     // Before 2.19, the result `False` became a boolean, so a word need not be a mistake here.
     mistake: undefined,

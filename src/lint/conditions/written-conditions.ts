@@ -1,12 +1,12 @@
 /** The conditions in all playbooks and roles of a project, whether or not a play reaches them. */
 import { basename } from 'node:path';
+import { findDirectUse } from '../../analysis/file-users/loaded-places.js';
 import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
 import { itemsOf, mapsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Gap, TextTest } from '../../analysis/playbooks/project-files.js';
-import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
-import { readTasks, taskSections } from '../../analysis/playbooks/tasks.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { readTasks, listTaskLists, type Task } from '../../analysis/playbooks/tasks.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -50,21 +50,13 @@ export const listConditions = oncePerObject((project: Project): readonly Conditi
 
 /** The playbooks and files of tasks whose text passes the test. */
 export function parseTaskSources(project: Project, test: TextTest): readonly Node[] {
-  const included = once(
-    () =>
-      new Set(
-        listDistinctScopes(project)
-          .flatMap(({ taskFiles }) => taskFiles)
-          .map((path) => project.files.system.realPath(path)),
-      ),
-  );
   return listTaskSources(project).flatMap((source) => {
     const { root } = project.files.parseIf(source.path, test);
     if (root === undefined) return [];
     const isCode =
       liesIn(project, source.path, 'tasks', 'handlers', 'meta') ||
       looksLikeTasks(root) ||
-      included().has(source.path);
+      findDirectUse(project, source.path)?.kind === 'tasks';
     return isCode ? root : [];
   });
 }
@@ -92,22 +84,18 @@ function mayHaveCondition(text: string): boolean {
 }
 
 function listInFile(root: Node): readonly Conditions[] {
-  const plays = mapsOf(root).filter((item) => nodeAt(item, 'hosts'));
-  return [
-    ...listInTasks(root, nodeAt(root, 'dependencies'), []),
-    ...plays.flatMap((play) => [
-      ...listInTasks(undefined, nodeAt(play, 'roles'), [play]),
-      ...taskSections.flatMap((key) => listInTasks(nodeAt(play, key), undefined, [play])),
-    ]),
-  ];
+  return listTaskLists(root).flatMap(({ play, tasks }) =>
+    play
+      ? listInTasks(tasks, nodeAt(play, 'roles'), [play])
+      : listInTasks(tasks, nodeAt(root, 'dependencies'), []),
+  );
 }
 
 function listInTasks(
-  list: Node | undefined,
+  tasks: readonly Task[],
   roles: Node | undefined,
   outer: readonly Node[],
 ): readonly Conditions[] {
-  const tasks = list === undefined ? [] : readTasks(list);
   const blocksOf = new Map<Node, readonly Node[]>(itemsOf(roles).map((entry) => [entry, []]));
   for (const { blocks, node } of tasks)
     for (const [index, owner] of [...blocks, node].entries())

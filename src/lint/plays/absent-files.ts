@@ -1,6 +1,6 @@
 /** Whether a file that a play names is missing. One that does not exist here may exist when the play runs. */
 import { basename, dirname, join, normalize, resolve } from 'node:path';
-import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { listProjectFiles, listRoles } from '../../analysis/playbooks/all-files.js';
 import { flagOf, itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -89,7 +89,7 @@ export function listSearchedFolders(project: Project, named: NamedFile): readonl
  * The callers of a file decide where Ansible searches, so any file whose path ends in the name counts. The exceptions
  * are a template in `files/`, where no caller looks, and a file of a role that is no caller.
  */
-export function isMissing(use: FileUse, named: NamedFile): boolean {
+export function isMissing(use: VarsUse, named: NamedFile): boolean {
   const [{ project }, { name, owner }] = [use, named];
   const { source, start, end } = owner;
   const exists = (path: string): boolean => project.files.system.kindOf(path) !== undefined;
@@ -179,11 +179,11 @@ const indexPaths = oncePerObject((project: Project) => {
 });
 
 /** The lines with a `dest` or a command that have the name of the file. An earlier task may create it. */
-export function listWriters(use: FileUse, path: string): readonly Span[] {
+export function listWriters(use: VarsUse, path: string): readonly Span[] {
   return indexWriters(use).get(basename(path)) ?? [];
 }
 
-const indexWriters = oncePerObject(({ text }: FileUse) => {
+const indexWriters = oncePerObject(({ text }: VarsUse) => {
   const byName = new Map<string, Span[]>();
   const writes = /(?<![\w-])(?:dest|creates|cmd|command|shell|script)(?::\s|=)/;
   for (const line of text.findLines(writes, /\.ya?ml$/))

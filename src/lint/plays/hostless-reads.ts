@@ -7,6 +7,7 @@ import { findDefinitions, type Definition } from '../../analysis/search/definiti
 import { isPassed } from '../../analysis/names/unseen-setters.js';
 import { listHostless } from '../../analysis/traces/hostless-values.js';
 import { readsIn } from '../../analysis/playbooks/file-reads.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
@@ -22,14 +23,11 @@ export function findHostlessReads(
   const listNames = once(() => new Set(listVariables(files, hosts).map(({ name }) => name)));
   const definitions = new Map<string, Definition | undefined>();
   return [...new Set(listHostless(project))].flatMap((node) =>
-    [...readsIn(node).words()]
-      .filter((name) => listNames().has(name))
-      .flatMap((name) => {
-        const read = readsIn(node)
-          .find(name)
-          .find(({ how }) => how === 'name');
-        const set = read && memo(definitions, name, () => findOnlyInInventory(files, name));
-        if (!read || !set || isThirdParty(project, node.source.path)) return [];
+    [...groupedBy(readsIn(node).listNamed(), ({ name }) => name)]
+      .filter(([name]) => listNames().has(name))
+      .flatMap(([name, [read]]) => {
+        const set = memo(definitions, name, () => findOnlyInInventory(files, name));
+        if (!set || isThirdParty(project, node.source.path)) return [];
         const message = `only the inventory sets \`${name}\`, but Ansible reads it here without a host`;
         return {
           diagnostic: diagnostic('lint/read-without-host', read.span, message, {

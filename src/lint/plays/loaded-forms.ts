@@ -1,12 +1,12 @@
 /** The files that Ansible would load as playbooks, tasks, handlers or the metadata of a role, whether or not a play reaches them. */
 import { dirname, join } from 'node:path';
+import { findDirectUse } from '../../analysis/file-users/loaded-places.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { mapsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { isEvidentPlaybook } from '../../analysis/playbooks/play-signs.js';
 import type { Form } from '../../analysis/playbooks/refusals/model.js';
-import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
-import { once, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { parseTaskSources } from '../conditions/written-conditions.js';
@@ -17,37 +17,26 @@ export interface LoadedForm {
 }
 
 export const listLoadedForms = oncePerObject((project: Project): readonly LoadedForm[] => {
-  const findForm = createFormFinder(project);
   return parseTaskSources(project, () => true).flatMap((root) => {
-    const form = findForm(root);
+    const form = findForm(project, root);
     return form === undefined ? [] : { root, form };
   });
 });
 
-/** Returns a function that says what Ansible loads a file as, if its place or an include shows that. */
-function createFormFinder(project: Project): (root: Node) => Form | undefined {
+/** What Ansible loads a file as, if its place or an include shows that. */
+function findForm(project: Project, root: Node): Form | undefined {
   const { system } = project.files;
-  const included = once(
-    () =>
-      new Set(
-        listDistinctScopes(project)
-          .flatMap(({ taskFiles }) => taskFiles)
-          .map((path) => system.realPath(path)),
-      ),
+  const { path } = root.source;
+  const { kind, inner } = classifyPath(project, path);
+  const isMain = /^main\.ya?ml$/.test(inner);
+  if (kind === 'meta' && isMain)
+    return system.kindOf(join(dirname(path), '..', 'tasks')) ? 'metadata' : undefined;
+  const isPlaybook = mapsOf(root).some(
+    (item) =>
+      (nodeAt(item, 'hosts') !== undefined && isEvidentPlaybook(project, item)) ||
+      item.entries.some(({ key }) => key.endsWith('import_playbook')),
   );
-  return (root) => {
-    const { path } = root.source;
-    const { kind, inner } = classifyPath(project, path);
-    const isMain = /^main\.ya?ml$/.test(inner);
-    if (kind === 'meta' && isMain)
-      return system.kindOf(join(dirname(path), '..', 'tasks')) ? 'metadata' : undefined;
-    const isPlaybook = mapsOf(root).some(
-      (item) =>
-        (nodeAt(item, 'hosts') !== undefined && isEvidentPlaybook(project, item)) ||
-        item.entries.some(({ key }) => key.endsWith('import_playbook')),
-    );
-    if (isPlaybook) return 'playbook';
-    if (kind === 'tasks' || kind === 'handlers') return isMain ? kind : 'tasks or handlers';
-    return included().has(path) ? 'tasks or handlers' : undefined;
-  };
+  if (isPlaybook) return 'playbook';
+  if (kind === 'tasks' || kind === 'handlers') return isMain ? kind : 'tasks or handlers';
+  return findDirectUse(project, path)?.kind === 'tasks' ? 'tasks or handlers' : undefined;
 }

@@ -6,7 +6,7 @@
  */
 import { basename } from 'node:path';
 import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
-import { listMentions, textAfter, textBefore } from '../../analysis/search/mentions.js';
+import { listMentions, textBefore } from '../../analysis/search/mentions.js';
 import { isAssumedByAssertion } from '../../analysis/names/expectations.js';
 import { passesOn } from '../../analysis/names/near-names.js';
 import { expectsUnset, findReads, type NameRead } from '../../analysis/names/reads.js';
@@ -23,13 +23,7 @@ import { areTwins } from '../../base/text/twins.js';
 import { asWord, suggestName } from '../../formats/yaml/advice.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import {
-  listSimilar,
-  listSuspects,
-  resultKeys,
-  resultTest,
-  type Suspect,
-} from './suspect-names.js';
+import { listSimilar, listSuspects, type Suspect } from './suspect-names.js';
 import { isThirdParty } from './third-party.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 
@@ -53,12 +47,12 @@ export const listNeverSet = oncePerObject(
     ),
 );
 
-function check(files: LintedFiles, { name, near }: Suspect): NeverSet | undefined {
+function check(files: LintedFiles, { name, near, isResult }: Suspect): NeverSet | undefined {
   const { project } = files.use;
   const { reads, misplaced } = findOnlyReads(files, name) ?? { reads: [] };
   const hasDefaults = reads.some(hasDefault);
   if (reads.length === 0 || hasDefaults !== reads.every(hasDefault)) return undefined;
-  const isResult = reads.some(readsResult);
+
   const spans = reads.map(({ span }) => span);
   const listSet = (other: string): readonly Definition[] =>
     findDefinitions(project, other, files.sources).definitions.filter((definition) =>
@@ -93,13 +87,6 @@ function check(files: LintedFiles, { name, near }: Suspect): NeverSet | undefine
 
 function hasDefault({ guard }: NameRead): boolean {
   return guard.kind === 'optional' && guard.by === 'default';
-}
-
-const isResultKey = new RegExp(`^${resultKeys}`);
-const testsResult = new RegExp(`^${resultTest}`);
-
-function readsResult({ keys: [first], span }: NameRead): boolean {
-  return first === undefined ? testsResult.test(textAfter(span)) : isResultKey.test(first.key);
 }
 
 /** The names of other roles and inventories are similar by chance. */

@@ -4,10 +4,10 @@
  */
 import { dirname } from 'node:path';
 import {
-  openFileUse,
-  type FileUse,
-  type FileUseOptions,
-} from '../../analysis/vars-use/file-use.js';
+  openVarsUse,
+  type VarsUse,
+  type VarsUseOptions,
+} from '../../analysis/vars-use/vars-use.js';
 import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { openProject, withServices } from '../../analysis/playbooks/project.js';
 import { isFileLayer } from '../../analysis/vars-use/other-uses.js';
@@ -31,7 +31,7 @@ import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import type { Files } from '../../ansible/files/files.js';
 
 export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'> &
-  Pick<FileUseOptions, 'opened'> &
+  Pick<VarsUseOptions, 'opened'> &
   Pick<LintedFiles, 'shownFolder'>;
 
 export function openLintedProject(
@@ -39,7 +39,7 @@ export function openLintedProject(
   inventories: readonly string[],
   { playbooks, playbookDir, opened, shownFolder }: PlaybookChoice,
 ): LintedProject {
-  const use = openFileUse(files, inventories, { playbooks, opened });
+  const use = openVarsUse(files, inventories, { playbooks, opened });
   const named =
     playbooks.length === 0
       ? use.project
@@ -88,7 +88,7 @@ export function openProjectRules(
 }
 
 /** Several inventories share a project, but each has its own services. */
-function addServices(linted: LintedProject, use: FileUse, inventory: OpenInventory): LintedProject {
+function addServices(linted: LintedProject, use: VarsUse, inventory: OpenInventory): LintedProject {
   const { named } = linted;
   const services = listServices(inventory);
   const project = withServices(use.project, services);

@@ -5,7 +5,7 @@
  * The finding is a hint if another play does see the value.
  */
 import { findUses, lineAround } from '../../analysis/search/uses.js';
-import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { isFileLayer, isLink } from '../../analysis/vars-use/other-uses.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
@@ -96,7 +96,7 @@ function doubtFinder(
 }
 
 /** Other hosts may get the value through the other name of its file. */
-function isLinked(use: FileUse, { layer, entry }: Variable): boolean {
+function isLinked(use: VarsUse, { layer, entry }: Variable): boolean {
   return (
     isFileLayer(layer) && (isLink(layer, use) || use.findReader(entry.source.path) !== undefined)
   );

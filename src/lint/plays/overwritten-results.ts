@@ -6,7 +6,7 @@
  *     - {command: …, when: added is changed}
  */
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
-import { readsIn, type Use } from '../../analysis/playbooks/file-reads.js';
+import { readsIn, type Reads } from '../../analysis/playbooks/file-reads.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { isInclude, type Task } from '../../analysis/playbooks/tasks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -53,10 +53,10 @@ function check(tasks: readonly Task[]): readonly Foldable[] {
     const isLost = earlier && earlier.index >= mayBeReadUpTo && areAlternatives(earlier.task, task);
     if (name !== undefined && (byName.get(key)?.length ?? 0) > 1)
       unread.set(key, { task, index, name, lost: isLost ? earlier.name : undefined });
-    for (const [word, read] of unread.size === 0 ? [] : listReads(task, unread)) {
+    for (const { name: word, span } of unread.size === 0 ? [] : listReads(task)) {
       const result = unread.get(word);
-      if (result?.lost && needsContent(read) && mayRunAlone(task, result.task) && !isRescue(task))
-        findings.push(report(word, result.name, result.lost, read.span));
+      if (result?.lost && needsContent(span) && mayRunAlone(task, result.task) && !isRescue(task))
+        findings.push(report(word, result.name, result.lost, span));
       unread.delete(word);
     }
     // Another file may read any result.
@@ -65,27 +65,18 @@ function check(tasks: readonly Task[]): readonly Foldable[] {
   return findings;
 }
 
-/** The reads of these results in a task, and in the `when` of its blocks. */
-function listReads(
-  { node, blocks }: Task,
-  results: ReadonlyMap<string, Result>,
-): readonly (readonly [string, Use])[] {
+/** The reads in a task, and in the `when` of its blocks. */
+function listReads({ node, blocks }: Task): ReturnType<Reads['listNamed']> {
   const guards = blocks.map((block) => ({
     ...block,
     entries: block.entries.filter(({ key }) => key === 'when'),
   }));
-  return [node, ...guards]
-    .map(readsIn)
-    .flatMap((reads) =>
-      [...reads.words()]
-        .filter((word) => results.has(word))
-        .flatMap((word) => reads.find(word).map((use) => [word, use] as const)),
-    );
+  return [node, ...guards].flatMap((owner) => readsIn(owner).listNamed());
 }
 
 /** A skipped task leaves its result defined too. */
-function needsContent({ how, span: { source, end } }: Use): boolean {
-  return how === 'name' && !source.text.startsWith(' is defined', end);
+function needsContent({ source, end }: Span): boolean {
+  return !source.text.startsWith(' is defined', end);
 }
 
 /** A task that fails is the last of its block, so its result is still there. */

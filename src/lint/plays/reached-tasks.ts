@@ -1,38 +1,20 @@
 /** Says whether a task that cannot work makes a play fail. These questions run plays, so ask them only about a finding. */
+import { listLoadingPlays } from '../../analysis/file-users/loaded-places.js';
 import type { Step } from '../../analysis/traces/steps.js';
 import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
 import { flagOf, itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
-import type { Play, Project, TaskScope } from '../../analysis/playbooks/model.js';
-import {
-  listDistinctScopes,
-  listTaskFiles,
-  listTasks,
-} from '../../analysis/playbooks/scope-files.js';
-import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import type { Project, TaskScope } from '../../analysis/playbooks/model.js';
+import { listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
 import { keywordOf } from '../../analysis/playbooks/tasks.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-
-/** Maps the real path of each playbook and file of tasks to the plays that may run it. */
-const indexPlays = oncePerObject((project: Project) => {
-  const plays = new Map<string, Set<Play>>();
-  for (const play of project.plays) {
-    const ofScopes = contentsOf(project, play).scopes.flatMap((scope) =>
-      listTaskFiles(project, scope),
-    );
-    for (const path of [play.node.source.path, ...ofScopes])
-      memo(plays, project.files.system.realPath(path), () => new Set()).add(play);
-  }
-  return plays;
-});
 
 /** Whether a play may come to the task at a place in a way that passes the test. */
 export function hasStep(project: Project, task: Span, test: (step: Step) => boolean): boolean {
   const path = project.files.system.realPath(task.source.path);
   // Through a link, a play has other nodes for the same file.
-  return [...(indexPlays(project).get(path) ?? [])].some((play) =>
+  return listLoadingPlays(project, path).some((play) =>
     [...indexPossibleSteps(project, play, path)].some(
       ([{ start }, steps]) => start === task.start && steps.some(test),
     ),

@@ -1,20 +1,15 @@
-/**
- * A quick filter for `never-set.ts`: the words in the Jinja of the plays that may be read by mistake. It looks only at
- * text, and so finds too many. The syntax tree then decides which of them are reads.
- */
+/** The names that the Jinja of the plays reads and that no file has as a key, if they look like a result or a slip. `never-set.ts` checks each. */
+import { parseCode } from '../../analysis/jinja/parse-code.js';
+import { readAccess } from '../../analysis/jinja/read-access.js';
+import { listCodesOfFile } from '../../analysis/playbooks/jinja-codes.js';
 import { isGiven, isModuleFact } from '../../analysis/search/given-names.js';
 import { indexNames } from '../../analysis/search/name-index.js';
-import {
-  isMistyped,
-  openNearNames,
-  type NearName,
-} from '../../analysis/names/near-names.js';
-import { stringsIn } from '../../analysis/playbooks/fields.js';
+import { isMistyped, openNearNames, type NearName } from '../../analysis/names/near-names.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { listFilesOfPlays } from '../../analysis/playbooks/reads.js';
 import { listRegistered } from '../../analysis/playbooks/tasks.js';
 import { classifySpelledName } from '../../base/secrecy/secret-names.js';
-import { listConditions } from '../conditions/written-conditions.js';
+import { walkExpressions, type JinjaStatement } from '../../formats/jinja/template-files.js';
 import type { LintedFiles } from '../inputs.js';
 import { listWrittenTasks } from './written-tasks.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
@@ -23,18 +18,13 @@ export interface Suspect {
   readonly name: string;
   /** The keys and results that are near it. */
   readonly near: readonly NearName[];
+  /** True if it is read like the result of a task, as in `probe.rc` and `probe is failed`. */
+  readonly isResult: boolean;
 }
 
 /** The keys and tests of the result of a task. */
-export const resultKeys = String.raw`(?:changed|failed|skipped|rc|stat|std(?:out|err)(?:_lines)?)\b`;
-export const resultTest = String.raw`[\s)]+is\s+(?:not\s+)?(?:changed|failed|skipped|succeeded)\b`;
-
-/** A word that is no key, string, filter or test, or that follows `vars`. The second group shows that it may be a result. */
-const candidate = new RegExp(
-  String.raw`(?:(?<![\w.'"|]|\| |\bis |\bis not )|(?<=\bvars(?:\.|\[["']|["'], ?["'])))([A-Za-z_]\w*)\b(?!\(|=[^=])` +
-    String.raw`(["'\])]*(?:\.|\[["'])${resultKeys}|${resultTest})?`,
-  'g',
-);
+const resultKey = /^(?:changed|failed|skipped|rc|stat|std(?:out|err)(?:_lines)?)$/;
+const resultTest = /^(?:changed|failed|skipped|succeeded)$/;
 
 export function listSuspects({ use: { project }, sources }: LintedFiles): readonly Suspect[] {
   if (project.plays.length === 0) return [];
@@ -43,16 +33,23 @@ export function listSuspects({ use: { project }, sources }: LintedFiles): readon
     sources.map(({ text }) => text),
   );
   const isResultByName = new Map<string, boolean>();
-  for (const [, name = '', asResult] of listCode(project).join('\n').matchAll(candidate))
-    if (!set.has(name))
-      isResultByName.set(name, isResultByName.get(name) === true || asResult !== undefined);
+  for (const statements of listStatements(project))
+    walkExpressions(statements, (node) => {
+      const { through, steps: [first, key] = [] } =
+        readAccess(node.type === 'test' ? node.value : node) ?? {};
+      if (through !== 'name' || first?.word === undefined || set.has(first.word)) return;
+      const isResult = key
+        ? resultKey.test(key.word ?? '')
+        : node.type === 'test' && resultTest.test(node.name);
+      isResultByName.set(first.word, isResult || isResultByName.get(first.word) === true);
+    });
   const names = [...isResultByName.keys()].filter((name) => !isGiven(name) && !isModuleFact(name));
   const listNear = openNearNames(names, set);
   return names.flatMap((name) => {
     const near = listNear(name);
-    const isSuspect =
-      isResultByName.get(name) === true || listSimilar(name, near, false).length > 0;
-    return isSuspect ? { name, near } : [];
+    const isResult = isResultByName.get(name) === true;
+    const isSuspect = isResult || listSimilar(name, near, false).length > 0;
+    return isSuspect ? { name, near, isResult } : [];
   });
 }
 
@@ -89,11 +86,13 @@ function listSetNames(project: Project, inventories: readonly string[]): Readonl
   return names;
 }
 
-function listCode(project: Project): readonly string[] {
-  return [
-    ...readTexts(project, listFilesOfPlays(project)).flatMap(
-      (text) => text.match(/\{[{%][^{}]*/g) ?? [],
-    ),
-    ...stringsIn(listConditions(project).map(({ value }) => value)),
-  ];
+function listStatements(project: Project): ReadonlySet<readonly JinjaStatement[]> {
+  const sources = listFilesOfPlays(project).flatMap(
+    (path) => project.files.readIf(path, () => true) ?? [],
+  );
+  return new Set(
+    sources
+      .flatMap((source) => listCodesOfFile(project, source))
+      .map((code) => parseCode(code).statements),
+  );
 }

@@ -1,5 +1,5 @@
 /** Finds where playbooks, roles and templates rely on a group, although it may have no hosts. */
-import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
 import { buildGroups } from '../../inventory/resolve/groups.js';
 import { listGroupReads } from '../../analysis/playbooks/computed-groups.js';
@@ -18,7 +18,7 @@ import type { Resolution } from '../../inventory/pipeline.js';
 import type { ProjectRules } from '../linted.js';
 
 /** Returns a function that finds a play that targets a group, or a task that fills or reads it. */
-export function findTargets({ project, text }: FileUse): (group: string) => Span | undefined {
+export function findTargets({ project, text }: VarsUse): (group: string) => Span | undefined {
   const patterns = once(() =>
     project.plays.flatMap(({ node }) =>
       stringsIn(itemsOf(nodeAt(node, 'hosts')))
@@ -46,7 +46,7 @@ export function findTargets({ project, text }: FileUse): (group: string) => Span
 }
 
 /** Like `findTargets`, but also finds the computed names that may give a group, and the `group_vars` that wait for its hosts. */
-export function findPossibleTargets(use: FileUse): ProjectRules['findTarget'] {
+export function findPossibleTargets(use: VarsUse): ProjectRules['findTarget'] {
   const findNamed = findTargets(use);
   const listReads = oncePerObject(({ loaded }: Resolution) => {
     const sources = loaded.workspace.documents.map(({ source }) => source);
@@ -71,7 +71,7 @@ export function findPossibleTargets(use: FileUse): ProjectRules['findTarget'] {
 }
 
 /** Returns a function that says whether a task may put a host into a group. */
-export function findFilledGroups(use: FileUse): ProjectRules['mayFill'] {
+export function findFilledGroups(use: VarsUse): ProjectRules['mayFill'] {
   const indexChildren = oncePerObject(
     ({ resolved }: Resolution) =>
       new Map(buildGroups(resolved).map(({ name, children }) => [name, children])),

@@ -9,6 +9,7 @@ import {
 import type { Play, Project } from '../../analysis/playbooks/model.js';
 import { listReadsOfScope } from '../../analysis/playbooks/reads.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
@@ -20,7 +21,7 @@ export function findUnlistedHosts(
   { inventory, resolved, unread }: LintedHosts,
 ): readonly Foldable[] {
   if (inventory.format !== 'typed' || inventory.merged || unread !== undefined) return [];
-  const readsOf = oncePerObject((play: Play) => listFirstReads(project, play));
+  const readsOf = oncePerObject((play: Play) => indexReads(project, play));
   const isSetElsewhere = (name: string): boolean =>
     findDefinitions(project, name, sources).definitions.some(
       ({ kind }) => !/^(?:inventory|role_defaults)$/.test(kind),
@@ -29,21 +30,24 @@ export function findUnlistedHosts(
   for (const { label, tag, plays } of listUnlisted(project, inventory, resolved))
     for (const difference of listDifferences(inventory, resolved, tag)) {
       const { name } = difference;
-      const read = plays.map((play) => readsOf(play).get(name)).find(Boolean);
+      const read = plays.map((play) => readsOf(play).get(name)?.[0]?.span).find(Boolean);
       if (read === undefined || isSetElsewhere(name)) continue;
       memo(findings, `${label}\n${name}`, () => report(difference, label, read));
     }
   return [...findings.values()];
 }
 
-function listFirstReads(project: Project, play: Play): ReadonlyMap<string, Span | undefined> {
-  const spans = new Map<string, Span | undefined>();
-  for (const reads of listDistinctScopes(project, [play]).flatMap((scope) =>
+function indexReads(
+  project: Project,
+  play: Play,
+): ReadonlyMap<string, readonly { readonly span: Span }[]> {
+  const reads = listDistinctScopes(project, [play]).flatMap((scope) =>
     listReadsOfScope(project, scope),
-  ))
-    for (const name of reads.words())
-      spans.set(name, spans.get(name) ?? reads.find(name).find(({ how }) => how === 'name')?.span);
-  return spans;
+  );
+  return groupedBy(
+    reads.flatMap((ofFile) => ofFile.listNamed()),
+    ({ name }) => name,
+  );
 }
 
 function report({ name, entry, hasOther }: Difference, host: string, read: Span): Foldable {

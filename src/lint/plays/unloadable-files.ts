@@ -4,7 +4,7 @@
  * the files that a task copies or renders are spared. Broken playbooks are left to `unread-parts.ts`.
  */
 import { basename, dirname, extname, join, normalize, resolve } from 'node:path';
-import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { isNotForAnsible } from '../../analysis/vars-use/project-text.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
@@ -27,7 +27,7 @@ import { isThirdParty } from './third-party.js';
 import { findYamlFault, type YamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
 
 /** Maps the real path of each file to its first fault. */
-export const listUnloadableFiles = oncePerObject((use: FileUse): ReadonlyMap<string, YamlFault> => {
+export const listUnloadableFiles = oncePerObject((use: VarsUse): ReadonlyMap<string, YamlFault> => {
   const { project } = use;
   const { files } = project;
   const realPath = (path: string): string => files.system.realPath(path);
@@ -55,7 +55,7 @@ export const listUnloadableFiles = oncePerObject((use: FileUse): ReadonlyMap<str
  * Whether a play loads the file at a real path. One that only fits a name with a template counts unless it looks like
  * a test, a sample or a skeleton.
  */
-export function isLoadedByPlay(use: FileUse, path: string): boolean {
+export function isLoadedByPlay(use: VarsUse, path: string): boolean {
   const { project } = use;
   const isThisFile = (other: string): boolean => project.files.system.realPath(other) === path;
   const leadsHere = ({ paths, isTemplated }: Located): boolean =>
@@ -137,7 +137,7 @@ function liesWhereLoaded(project: Project, path: string): boolean {
 }
 
 /** Whether a file looks like a test, a sample or a skeleton, or a task copies it. */
-export function mayBeNeverLoaded(use: FileUse, path: string): boolean {
+export function mayBeNeverLoaded(use: VarsUse, path: string): boolean {
   const { project } = use;
   return (
     classifyPath(project, path).isTest ||
@@ -170,7 +170,7 @@ function isInSkeleton({ root, files }: Project, path: string): boolean {
 }
 
 /** Whether a `src` or a lookup names the file. A name without a folder counts only beside it. */
-function isCopied(use: FileUse, path: string): boolean {
+function isCopied(use: VarsUse, path: string): boolean {
   const names = listCopiedNames(use);
   return pathAndParents(dirname(dirname(path))).some((folder) =>
     names.has(path.slice(folder.length).replace(/^\//, '')),
@@ -178,7 +178,7 @@ function isCopied(use: FileUse, path: string): boolean {
 }
 
 /** The relative paths, without a leading `../`, in the lines that copy, render or look up a file. */
-const listCopiedNames = oncePerObject(({ text }: FileUse): ReadonlySet<string> => {
+const listCopiedNames = oncePerObject(({ text }: VarsUse): ReadonlySet<string> => {
   const lines = text.findLines(/\bsrc["']? *[:=]|\b(?:lookup|query|q) *\(/, /\.(?:ya?ml|j2)$/);
   return new Set(
     lines.flatMap((line) =>

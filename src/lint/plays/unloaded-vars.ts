@@ -5,7 +5,7 @@
  */
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
-import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { isNotForAnsible } from '../../analysis/vars-use/project-text.js';
 import { findKind, isNeverInventory } from '../../ansible/files/file-kind.js';
 import { isIgnoredByGit } from '../../ansible/files/ignore-rules.js';
@@ -112,7 +112,7 @@ function mayHaveReader({ files, root, playbooks }: Project, folder: string): boo
 }
 
 /** A play may load a file by its path, a link may lead to it, and a script may copy or link the folder. */
-function mayBeRead(use: FileUse, folder: string, paths: readonly string[]): boolean {
+function mayBeRead(use: VarsUse, folder: string, paths: readonly string[]): boolean {
   const { files, root } = use.project;
   const kind = basename(folder);
   const isLinked = (parent: string): boolean =>

@@ -4,7 +4,7 @@
  * If another environment has the name, or if it has only two characters, the twin must be one that nothing uses.
  */
 import { join } from 'node:path';
-import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { findUnusedVarsFiles } from '../../analysis/vars-use/unused-vars-files.js';
 import { listNamedTargets, type NamedTarget } from '../../analysis/playbooks/named-targets.js';
 import type { Play } from '../../analysis/playbooks/model.js';
@@ -35,7 +35,7 @@ const listOwners = oncePerObject(({ inventory }: LintedHosts): Owners => ({
 const searchOf = oncePerObject((files: LintedFiles) =>
   oncePerObject((hosts: LintedHosts) => {
     const unmatched = listUnmatched(files, hosts);
-    const use: FileUse = {
+    const use: VarsUse = {
       ...files.use,
       findExpectation: (name) =>
         unmatched.has(name) ? files.use.findProvisioner(name) : files.use.findExpectation(name),
@@ -174,7 +174,7 @@ interface Supply {
 }
 
 function findSupply(
-  use: FileUse,
+  use: VarsUse,
   hosts: LintedHosts,
   name: string,
   kinds: readonly Kind[],

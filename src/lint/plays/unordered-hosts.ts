@@ -2,6 +2,7 @@
  * Finds a host that is picked by its position from a group whose order Ansible does not fix, as in `groups.choir[0]`
  * or `hosts: choir[0]`. For `all`, any host is usually good enough, so that finding is a hint.
  */
+import { spanOfNode } from '../../analysis/jinja/parse-code.js';
 import { isPickedByChance } from '../../ansible/output/group-order.js';
 import {
   findPicksInPatterns,
@@ -15,7 +16,7 @@ import type { Foldable } from '../../base/diagnostics/folding.js';
 import { walkExpressions } from '../../formats/jinja/template-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import { listParsedJinja, spanOfPart } from '../syntax/parsed-jinja.js';
+import { listParsedJinja } from '../syntax/parsed-jinja.js';
 
 export function findPicksByChance(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   const inventory = readBack(hosts.resolved);
@@ -49,7 +50,7 @@ function listInJinja(
       const host = group === undefined ? undefined : inventory.membersOf(group).at(position);
       if (group === undefined || host === undefined) return;
       if (isPickedByChance(inventory, group, [host]) && parsed.text.usage.isReached())
-        picks.push({ group, span: spanOfPart(parsed, node) });
+        picks.push({ group, span: spanOfNode(parsed.text, node) });
     });
   }
   return picks;

@@ -1,5 +1,5 @@
 /** Which unread source could refute a finding about a value. One that cannot touch its groups, hosts or variable does not. */
-import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import type { GroupRelations } from '../../analysis/vars-use/other-uses.js';
 import { listAllGroupLayers } from '../../ansible/layers/open-inventory.js';
 import { findParents } from '../../inventory/vars-files/group-ranks.js';
@@ -21,7 +21,7 @@ export interface Doubts {
 
 /** What decides how certain a finding about an override is. */
 export interface OverrideContext {
-  readonly use: FileUse;
+  readonly use: VarsUse;
   readonly groups: GroupRelations;
   readonly doubts: Doubts;
   readonly isTyped: boolean;

@@ -1,5 +1,5 @@
 /** Collects, over all hosts and playbook folders, which value of an inventory or a variables file overrides which. */
-import type { FileUse } from '../../analysis/vars-use/file-use.js';
+import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { findLostValues, type LostValue } from '../../ansible/layers/fold.js';
 import { memo } from '../../base/data/memo.js';
 import { spanOf } from '../../base/source/source.js';
@@ -32,7 +32,11 @@ export interface Overrides {
   readonly unused: readonly UnusedValue[];
 }
 
-export function collectOverrides(hosts: readonly HostLayers[]): Overrides {
+/** `isReadInside` says whether the expressions or exports of a typed inventory may read its own value of a variable. */
+export function collectOverrides(
+  hosts: readonly HostLayers[],
+  isReadInside: (variable: string) => boolean,
+): Overrides {
   const overrides = new Map<string, Override>();
   const unused = new Map<string, UnusedValue>();
   const decide = (layers: readonly Layer[], variable: string): Contest => {
@@ -42,8 +46,8 @@ export function collectOverrides(hosts: readonly HostLayers[]): Overrides {
       if (high.layer.kind === 'unattributed' || variable === 'ansible_group_priority') continue;
       const id = [identify(high), identify(low), ...lost.keys].join('\n');
       contest.overrides.push(memo(overrides, id, () => ({ ...lost, high, low, hosts: [] })));
-      // Expressions and exports may read the value of a typed inventory.
-      if (lost.keys.length > 1 || isTypedLayer(low.layer)) continue;
+
+      if (lost.keys.length > 1 || (isTypedLayer(low.layer) && isReadInside(variable))) continue;
       contest.lostWhole.push(low.entry);
       const { replacements } = memo(unused, identify(low), () => ({ ...low, replacements: [] }));
       replacements.push(listReplacements(layers, low));
@@ -122,11 +126,11 @@ function listReplacements(layers: readonly Layer[], low: Setting): readonly Sett
 }
 
 /** A play that loads one of the two files decides for itself which value wins. */
-export function isLoaded({ high, low }: Override, use: FileUse): boolean {
+export function isLoaded({ high, low }: Override, use: VarsUse): boolean {
   return isLoadedByPlay(high, use) || isLoadedByPlay(low, use);
 }
 
 /** Whether the value is in `group_vars` or `host_vars`, and a play loads that file again. */
-export function isLoadedByPlay({ layer, entry }: Setting, use: FileUse): boolean {
+export function isLoadedByPlay({ layer, entry }: Setting, use: VarsUse): boolean {
   return layer.kind.endsWith('_vars') && use.findReader(entry.source.path)?.span !== undefined;
 }

@@ -93,7 +93,9 @@ function report(
     `${someNames(names)} in ${describeLayer(layer)} ${agreeing(names, ...verdict)}`;
   const text = isTypedLayer(winner.layer)
     ? `the values of this inventory win over \`${layer.isDefaults ? 'defaults' : 'group_vars'}\``
-    : findAnsibleRule(winner.layer, layer).text;
+    : isTypedLayer(layer)
+      ? `\`${winner.layer.kind}\` win over the values of this inventory`
+      : findAnsibleRule(winner.layer, layer).text;
   const finding = diagnostic('import/unused-value', spanOf(entry), describe([entry.key]), {
     related: [{ span: spanOf(winner.entry), message: `this value wins: ${text}` }],
     help,

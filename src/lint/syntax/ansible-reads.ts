@@ -7,19 +7,16 @@
  *
  * A key of another value, such as a registered result, is no such place. Neither is a name that the template sets.
  */
-import { stringOf } from '../../formats/jinja/expressions.js';
+import { spanOfNode, collectFromExpressions } from '../../analysis/jinja/parse-code.js';
+import { readAccess } from '../../analysis/jinja/read-access.js';
 import { listBoundNames } from '../../analysis/jinja/read-statements.js';
 import { looksLikeFact } from '../../analysis/templates/run-time-names.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
-import {
-  walkExpressions,
-  type JinjaNode,
-  type JinjaStatement,
-} from '../../formats/jinja/template-files.js';
+import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { retired } from '../retired/retired-table.js';
-import { listParsedJinja, spanOfPart } from './parsed-jinja.js';
+import { listParsedJinja } from './parsed-jinja.js';
 
 interface Access {
   readonly variable: string;
@@ -62,7 +59,7 @@ export function listAnsibleReads(
         const tests: (() => boolean)[] = [];
         const isReached = (): boolean => tests.some((test) => test());
         for (const { node, ...access } of listAccesses(parsed.statements))
-          reads.push({ ...access, span: spanOfPart(parsed, node), isReached });
+          reads.push({ ...access, span: spanOfNode(parsed.text, node), isReached });
         return tests;
       }).push(usage.isReached);
     }
@@ -72,55 +69,25 @@ export function listAnsibleReads(
 
 const listAccesses = oncePerObject(
   (statements: readonly JinjaStatement[]): readonly WrittenAccess[] => {
-    const accesses: WrittenAccess[] = [];
-    walkExpressions(statements, (node) => {
-      const access = readVariable(node) ?? readFactKey(node) ?? readExtraction(node);
-      if (access && (looksLikeFact(access.variable) || retired.variables.has(access.variable)))
-        accesses.push({ ...access, node });
-    });
     const locals = listBoundNames(statements);
-    return accesses.filter(({ variable, isInHostvars }) => isInHostvars || !locals.has(variable));
+    return collectFromExpressions(statements, (node): WrittenAccess | [] => {
+      const {
+        steps = [],
+        through,
+        root = '',
+      } = (node.type !== 'compare' && readAccess(node)) || {};
+      const [variable = '', key, more] = steps.map(({ word }) => word ?? '');
+      const isWhole =
+        key === undefined || (variable === 'ansible_facts' && key !== '' && more === undefined);
+      // The keys of `extract` have no node of their own.
+      if (!(isWhole || node.type === 'filter') || locals.has(root)) return [];
+      if (!looksLikeFact(variable) && !retired.variables.has(variable)) return [];
+      return {
+        node,
+        variable,
+        isInHostvars: through === 'hostvars',
+        ...(variable === 'ansible_facts' && key && { key }),
+      };
+    });
   },
 );
-
-function readVariable(node: JinjaNode): Access | undefined {
-  if (node.type === 'name') return { variable: node.name, isInHostvars: false };
-  const step = readStep(node);
-  return step?.key !== undefined && isHostvars(readStep(step.object)?.object)
-    ? { variable: step.key, isInHostvars: true }
-    : undefined;
-}
-
-function readFactKey(node: JinjaNode): Access | undefined {
-  const step = readStep(node);
-  if (step?.key === undefined) return undefined;
-  const owner = readVariable(step.object);
-  return owner?.variable === 'ansible_facts' ? { ...owner, key: step.key } : undefined;
-}
-
-/** For `extract(hostvars, KEYS)` and `map('extract', hostvars, KEYS)`. */
-function readExtraction(node: JinjaNode): Access | undefined {
-  if (node.type !== 'filter') return undefined;
-  const { positional } = node.args;
-  const isMapped = node.name === 'map';
-  const filter = isMapped ? stringOf(positional[0]) : node.name;
-  const [container, keys] = positional.slice(isMapped ? 1 : 0);
-  if (filter?.replace('ansible.builtin.', '') !== 'extract' || !isHostvars(container))
-    return undefined;
-  const [variable, key] = (keys?.type === 'list' ? keys.items : [keys]).map(stringOf);
-  if (variable === undefined) return undefined;
-  return { variable, isInHostvars: true, ...(variable === 'ansible_facts' && key && { key }) };
-}
-
-/** One step into a map: `.key`, `['key']` or `.get('key')`. Its `key` is undefined if it is computed. */
-function readStep(node: JinjaNode): { object: JinjaNode; key: string | undefined } | undefined {
-  if (node.type === 'attribute') return { object: node.object, key: node.name };
-  if (node.type === 'item') return { object: node.object, key: stringOf(node.key) };
-  return node.type === 'call' && node.callee.type === 'attribute' && node.callee.name === 'get'
-    ? { object: node.callee.object, key: stringOf(node.args.positional[0]) }
-    : undefined;
-}
-
-function isHostvars(node: JinjaNode | undefined): boolean {
-  return node?.type === 'name' && node.name === 'hostvars';
-}

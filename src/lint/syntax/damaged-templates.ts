@@ -6,9 +6,9 @@
  *
  * Many formats nest braces themselves, so split braces count only around what Jinja could evaluate in this project.
  */
+import { parseText } from '../../analysis/jinja/parse-code.js';
 import { findLookup } from '../../analysis/jinja/read-access.js';
 import { listBoundNames } from '../../analysis/jinja/read-statements.js';
-import { noOptions } from '../../analysis/jinja/read-text.js';
 import { magicVariables } from '../../analysis/templates/magic-variables.js';
 import { looksLikeFact } from '../../analysis/templates/run-time-names.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -109,7 +109,7 @@ function isOfAnsible(name: string): boolean {
 
 /** Whether a text is one expression that has a variable, a filter or a lookup. */
 function isJinja(expression: string, isVariable: (name: string) => boolean): boolean {
-  const { statements } = checkSyntax(expression, 'expression', noOptions);
+  const { statements } = parseText(expression, 'expression');
   const [output] = statements;
   if (output?.type !== 'output' || output.value.type === 'tuple') return false;
   let looksLikeJinja = false;

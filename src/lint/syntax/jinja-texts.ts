@@ -1,20 +1,20 @@
 /** A text that Ansible may pass to Jinja, and how to get such texts from a YAML value or a file. */
+import { noOptions, codeOfFile } from '../../analysis/jinja/parse-code.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import { codeOfFile, noOptions } from '../../analysis/jinja/read-text.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Spanned } from '../../base/source/source.js';
 import type { Node, Entry } from '../../formats/yaml/node.js';
-import type { Place } from '../../analysis/playbooks/locate-files.js';
+import type { SearchStart } from '../../analysis/playbooks/locate-files.js';
 import type { TemplateForm, TemplateOptions } from '../../formats/jinja/template-files.js';
 import { failsPlay } from '../plays/reached-tasks.js';
 
 /** Where a text is evaluated. */
 export interface Usage {
   /** The places from which it looks for the templates that it names. */
-  readonly listPlaces: () => readonly Place[];
+  readonly listPlaces: () => readonly SearchStart[];
   /** Whether a play gets to it. This is costly, so ask only about a text with an error. */
   readonly isReached: () => boolean;
   /** The task that has the text, or that renders its file. */

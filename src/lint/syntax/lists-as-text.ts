@@ -6,6 +6,7 @@
  *
  * The finding is at the value. A reader is spared if it parses the text, or if its file tests the type.
  */
+import { spanOfNode, parseText } from '../../analysis/jinja/parse-code.js';
 import { findWrittenUses, isCertain } from '../../analysis/search/uses.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
@@ -17,14 +18,14 @@ import { shortPluginName } from '../../base/text/ansible-names.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { JinjaNode } from '../../formats/jinja/template-files.js';
-import { findReader, openOrigins, parseValue, type Origins } from '../conditions/value-origins.js';
+import { findReader, openOrigins, type Origins } from '../conditions/value-origins.js';
 import { indexDefinitions, type Reader } from '../conditions/reaching-definitions.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import type { JinjaText } from './jinja-texts.js';
 import { listListReads, listSummands, type ListRead } from './list-readers.js';
 import { findListShape } from './list-shape.js';
-import { listParsedJinja, spanOfPart, type ParsedJinja } from './parsed-jinja.js';
+import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
 
 /** A place that needs a list, and the written values that it may get. */
 interface Need {
@@ -163,7 +164,7 @@ function listNeeds(
   const toNeed = ({ operand, reader }: ListRead): Need | [] =>
     counts(operand)
       ? {
-          span: spanOfPart(parsed, operand),
+          span: spanOfNode(parsed.text, operand),
           reader,
           values: origins.ofExpression(operand, text, at),
         }
@@ -188,7 +189,7 @@ function listNeeds(
 
 function staysText(value: Node, reader: string): boolean {
   if (value.kind !== 'string' || !isTemplated(value.value)) return false;
-  const shape = findListShape(parseValue(value));
+  const shape = findListShape(parseText(value.value, 'value').statements);
   // The `with_` keywords accept a text as one item, so it may be meant.
   return shape === 'list' || (shape === 'bare' && !reader.startsWith('with_'));
 }

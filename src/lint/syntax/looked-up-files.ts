@@ -1,4 +1,5 @@
 /** The files that the lookups `file` and `template` need, where their paths are written out. */
+import { spanOfNode } from '../../analysis/jinja/parse-code.js';
 import { stringOf } from '../../formats/jinja/expressions.js';
 import { findLookup, ignoresErrors } from '../../analysis/jinja/read-access.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -9,7 +10,7 @@ import {
 } from '../../formats/jinja/template-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { mayBeAbsent, testsExistence, type NamedFile } from '../plays/absent-files.js';
-import { listParsedJinja, spanOfPart } from './parsed-jinja.js';
+import { listParsedJinja } from './parsed-jinja.js';
 
 const subfolders: ReadonlyMap<string | undefined, NamedFile['subfolder']> = new Map([
   ['file', 'files'],
@@ -36,7 +37,7 @@ export function listLookedUpFiles(
       const name = stringOf(term);
       // A file that no task certainly renders may only be copied.
       if (name === undefined || (form === 'file' && !usage.isReached())) continue;
-      const span = spanOfPart(parsed, term);
+      const span = spanOfNode(parsed.text, term);
       const place = `${system.realPath(span.source.path)}:${span.start} ${name}`;
       memo(byPlace, place, () => ({ name, subfolder, span, owner: usage.task?.node ?? span }));
     }

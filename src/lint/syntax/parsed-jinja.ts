@@ -3,7 +3,7 @@
  * conditions and arguments, and the variables that are loaded. A text that several plays use may be listed several times.
  */
 import { dirname } from 'node:path';
-import { noOptions, parseCode } from '../../analysis/jinja/read-text.js';
+import { parseCode, noOptions } from '../../analysis/jinja/parse-code.js';
 import { locate } from '../../analysis/playbooks/locate-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { hasFixedText, toPattern } from '../../analysis/jinja/name-pattern.js';
@@ -12,8 +12,6 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { once, memo } from '../../base/data/memo.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import type { Span } from '../../base/source/source.js';
-import { wordSpan } from '../../base/source/word-span.js';
-import type { TextRange } from '../../formats/jinja/scan-jinja.js';
 import type { SyntaxCheck, TemplateOptions } from '../../formats/jinja/template-files.js';
 import { serviceFiles } from '../../inventory/model/service-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
@@ -33,11 +31,6 @@ export function listParsedJinja(
   hosts: LintedHosts | undefined,
 ): readonly ParsedJinja[] {
   return memo(parsedByFiles, files, () => parseAll(files.use.project, listTexts(files, hosts)));
-}
-
-/** The place in the file of a part of an expression. It is the whole text if YAML has folded or escaped that part. */
-export function spanOfPart({ text, headerLength }: ParsedJinja, { start, end }: TextRange): Span {
-  return wordSpan(text, { start: start + headerLength, end: end + headerLength });
 }
 
 function listTexts(files: LintedFiles, hosts: LintedHosts | undefined): JinjaText[] {
@@ -62,7 +55,7 @@ function listTexts(files: LintedFiles, hosts: LintedHosts | undefined): JinjaTex
 /** Appends the templates that texts name to `texts`, and parses them too. */
 function parseAll(project: Project, texts: JinjaText[]): readonly ParsedJinja[] {
   const parsed: ParsedJinja[] = [];
-  const checks = new Map<string, Map<string, SyntaxCheck>>();
+
   const namers = new Map<string, Usage[]>();
   const follow = (path: string, options: TemplateOptions, namer: Usage): void => {
     memo(namers, [path, ...options].join('\n'), () => {
@@ -75,13 +68,8 @@ function parseAll(project: Project, texts: JinjaText[]): readonly ParsedJinja[] 
     }).push(namer);
   };
   for (const text of texts) {
-    const { value, form, options, usage, span } = text;
-    const ofForm = memo(
-      checks,
-      [form, ...options].join('\n'),
-      () => new Map<string, SyntaxCheck>(),
-    );
-    const check = memo(ofForm, value, () => parseCode(text));
+    const { usage, span } = text;
+    const check = parseCode(text);
     parsed.push({ ...check, text });
     for (const inner of check.named.filter(({ name }) =>
       hasFixedText(toPattern(name.replace(/\.j2$/, ''))),

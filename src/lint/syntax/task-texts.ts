@@ -1,8 +1,8 @@
 /** The Jinja of plays and tasks: their conditions, keywords and arguments, and the files that `template` renders. */
 import { basename } from 'node:path';
+import { parseText, noOptions } from '../../analysis/jinja/parse-code.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { readDelimiters } from '../../analysis/names/read-renderings.js';
-import { noOptions } from '../../analysis/jinja/read-text.js';
 import { listRounds, otherHost, type Step } from '../../analysis/traces/steps.js';
 import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
 import { itemsOf, textOf, mapsOf, stringsIn } from '../../analysis/playbooks/fields.js';
@@ -20,7 +20,6 @@ import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node, MapNode } from '../../formats/yaml/node.js';
-import { checkSyntax } from '../../formats/jinja/template-files.js';
 import { listValueTexts, readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
 import type { Variable } from './variable-texts.js';
 
@@ -115,8 +114,7 @@ export function listInConditions(conditions: Node | undefined, usage: Usage): re
     if (span.kind !== 'string' || span.value.trim() === '' || isSensitive(span)) return [];
     // Before 2.19, Ansible renders a condition with `{{ }}` first, so it need not be an expression yet.
     const isTemplate =
-      holdsTemplate(span.value) &&
-      checkSyntax(span.value, 'expression', noOptions).error !== undefined;
+      holdsTemplate(span.value) && parseText(span.value, 'expression').error !== undefined;
     const form = isTemplate ? 'value' : 'expression';
     return { value: span.value, span, form, options: noOptions, usage };
   });

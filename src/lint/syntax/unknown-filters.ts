@@ -1,4 +1,5 @@
 /** Finds the filters and tests that do not exist, also where `map` or `select` gets their name as text. */
+import { spanOfNode, parseCode } from '../../analysis/jinja/parse-code.js';
 import { itemsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { checkName, openVocabulary } from '../../analysis/vocabulary/check-name.js';
@@ -8,7 +9,6 @@ import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { TextRange } from '../../formats/jinja/scan-jinja.js';
 import {
-  checkSyntax,
   walkExpressions,
   type JinjaNode,
   type JinjaStatement,
@@ -19,7 +19,7 @@ import { findInstalledVersion } from '../installed-version.js';
 import { listCheckedTasks } from '../plays/checked-tasks.js';
 import { isWrongInAllVersions, reportWrongWord } from '../wrong-words.js';
 import { failsWithText, type Usage } from './jinja-texts.js';
-import { listParsedJinja, spanOfPart, type ParsedJinja } from './parsed-jinja.js';
+import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
 import { listInConditions, listInOwner } from './task-texts.js';
 
 interface NamedPlugin extends TextRange {
@@ -45,7 +45,7 @@ export function findUnknownFilters(
     for (const { plugin, wrong } of mayNamePlugin(text.value) ? listWrong(statements) : []) {
       // A file that no task certainly renders may only be copied.
       if (text.form === 'file' && !text.usage.isReached()) continue;
-      const span = spanOfPart(parsed, plugin);
+      const span = spanOfNode(parsed.text, plugin);
       const place = text.form === 'file' ? text.usage.task?.node : span;
       if (place !== undefined && isForOtherVersion(project, wrong, place)) continue;
       const key = `${project.files.system.realPath(span.source.path)}:${span.start} ${wrong.word}`;
@@ -75,7 +75,7 @@ function parseUnusedTasks(project: Project): readonly ParsedJinja[] {
     ...assertions.flatMap((assertion) => listInConditions(assertion, nowhere)),
   ]
     .filter(({ value }) => mayNamePlugin(value))
-    .map((text) => ({ ...checkSyntax(text.value, text.form, text.options), text }));
+    .map((text) => ({ ...parseCode(text), text }));
 }
 
 /** The filters that take the name of a filter or test, and the position of that argument. */

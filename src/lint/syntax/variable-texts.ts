@@ -4,7 +4,7 @@ import { isCertain, findWrittenUses } from '../../analysis/search/uses.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
 import { mapsOf } from '../../analysis/playbooks/fields.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
-import type { Place } from '../../analysis/playbooks/locate-files.js';
+import type { SearchStart } from '../../analysis/playbooks/locate-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { oncePerObject, memo } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -51,7 +51,7 @@ export function listLoadedVariables(
 }
 
 /** A lookup in the variables of a role searches that role. In other variables, it searches beside the playbooks. */
-function listReadingPlaces(project: Project, file: string): readonly Place[] {
+function listReadingPlaces(project: Project, file: string): readonly SearchStart[] {
   const role = listRoles(project).installed.find(({ path }) => isWithin(path, file));
   const folders = new Set(project.plays.map(({ folder }) => folder));
   return [...folders].map((folder) => ({ project, folder, role, file }));

@@ -1,7 +1,7 @@
 /** What kind of name belongs at the cursor in a file of a project, also while the text is not valid. */
+import { listCodes } from '../../analysis/playbooks/jinja-codes.js';
 import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
-import { visitCodeOfFile } from '../../analysis/playbooks/file-reads.js';
 import type { Source } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
@@ -41,7 +41,7 @@ export function findSlot(source: Source, offset: number, files: Files): Slot | u
     return { kind: 'role variable' };
   const parsed = files.parse(marked);
   const root = parsed.ok && parsed.value.kind !== 'string' ? parsed.value : undefined;
-  const code = findInYaml(marked, root, line);
+  const code = findInYaml(root, line);
   if (code !== undefined) return toSlot(code);
   const isAtKey = /^[\s-]*\w*$/.test(line) && !/^\s+- /.test(line);
   const isPattern = root
@@ -51,12 +51,10 @@ export function findSlot(source: Source, offset: number, files: Files): Slot | u
 }
 
 /** If the text is not valid YAML, the line up to the cursor decides. */
-function findInYaml(marked: Source, root: Node | undefined, line: string): JinjaCode | undefined {
-  let code: JinjaCode | undefined;
-  if (root !== undefined)
-    visitCodeOfFile(marked, root, ({ value }, form) => {
-      if (value.includes(placeholder)) code ??= findCursor(value, form);
-    });
+function findInYaml(root: Node | undefined, line: string): JinjaCode | undefined {
+  const written = root && listCodes(root).find(({ value }) => value.includes(placeholder));
+  let code =
+    written && findCursor(written.value, written.form === 'expression' ? written.form : 'template');
   code ??= findCursor(line + placeholder, 'template');
   const condition = root ? undefined : conditionLine.exec(line)?.[1];
   return (

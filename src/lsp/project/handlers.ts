@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { readHandlers } from '../../analysis/playbooks/handlers.js';
-import type { Place } from '../../analysis/playbooks/locate-files.js';
+import type { SearchStart } from '../../analysis/playbooks/locate-files.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';
 import { contentsOf, isTaskFile } from '../../analysis/playbooks/scopes.js';
 import { spanOf, type Span } from '../../base/source/source.js';
@@ -11,14 +11,14 @@ import type { Node } from '../../formats/yaml/node.js';
 /** A task can notify the handlers of its play, and those of all its roles. Those of its own role come first. */
 export function findHandlers(
   project: Project,
-  readings: readonly (Place & { readonly play?: Play })[],
+  readings: readonly (SearchStart & { readonly play?: Play })[],
   notified: string,
 ): readonly Span[] {
-  const search = (place: Place, play?: Play): readonly Node[] =>
+  const search = (place: SearchStart, play?: Play): readonly Node[] =>
     readHandlers(place, play).names.filter((node) =>
       [textOf(node), `${place.role?.name ?? ''} : ${textOf(node) ?? ''}`].includes(notified),
     );
-  const searchRole = (place: Place): readonly Node[] => (place.role ? search(place) : []);
+  const searchRole = (place: SearchStart): readonly Node[] => (place.role ? search(place) : []);
   const reached = readings.flatMap(({ play, ...place }) => [
     ...searchRole(place),
     ...(play ? search({ ...place, role: undefined }, play) : []),

@@ -1,7 +1,7 @@
 /** The roles, files, handlers, groups and hosts that a name in a playbook, task or template stands for. */
 import { basename, dirname } from 'node:path';
 import { textOf } from '../../analysis/playbooks/fields.js';
-import { locate, locateForTask, type Place } from '../../analysis/playbooks/locate-files.js';
+import { locate, locateForTask, type SearchStart } from '../../analysis/playbooks/locate-files.js';
 import { listNamesakes } from '../../analysis/playbooks/tracked-roles.js';
 import type { RoleSearch } from '../../analysis/playbooks/locations.js';
 import type { Play, Project, Role, RoleUse } from '../../analysis/playbooks/model.js';
@@ -31,7 +31,7 @@ import { listPlaysAt, findUse } from '../../analysis/answers/in-file.js';
 import { classifyPath, findVarsParent } from '../../ansible/files/path-kind.js';
 
 /** One way in which Ansible reads the file. */
-interface Reading extends Place {
+interface Reading extends SearchStart {
   readonly search: RoleSearch;
   readonly play?: Play;
 }
@@ -123,7 +123,7 @@ function listReadings(project: Project, source: Source, offset: number): readonl
   return [{ project, folder, role, file, search: { folder, collections: [] } }];
 }
 
-function locateInTemplate(place: Place, { text }: Source, offset: number): readonly string[] {
+function locateInTemplate(place: SearchStart, { text }: Source, offset: number): readonly string[] {
   const start = text.lastIndexOf('{%', offset);
   const [all = '', name] =
     /^\{%[-+]?\s*(?:include|import|from|extends)\s+["']([^"'\n]+)["']/.exec(

@@ -10,9 +10,8 @@ import type { ResultNote } from '../../analysis/templates/notes.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
 import { someNames } from '../../base/text/some-names.js';
-import { partAt } from './explain-plays-text.js';
 import { nodeText, rowText } from './explain-text.js';
-import { fitRow } from './short-rows.js';
+import { fitRow, partAt } from './short-rows.js';
 import type { PlaysReport } from './plays-report.js';
 import type { PossibleValue } from '../../analysis/answer-model/model.js';
 

@@ -1,15 +1,14 @@
 /** Prints all that plays add to an explanation: as text below it for `--verbose`, or as more fields of its JSON. */
 import type { Leaf } from '../../ansible/layers/fold.js';
-import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { describeGaps, gapsData } from '../../analysis/playbooks/gap-messages.js';
 import { describePlay, lineOf, type Play } from '../../analysis/playbooks/model.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { displayName } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { listSome } from '../../diff/model/change-line.js';
+import type { Node } from '../../formats/yaml/node.js';
 import {
   explainData,
   explainText,
@@ -18,15 +17,16 @@ import {
   rawJson,
   rowText,
   valueText,
+  fullRowLines,
 } from './explain-text.js';
-import type { Answer, Place, PossibleValue, Read } from '../../analysis/answer-model/model.js';
+import type { Answer, PlayPlace, PossibleValue, Read } from '../../analysis/answer-model/model.js';
 import type { PlaysJson, PossibleJson, SeenJson, ViewerJson } from './explain-json.js';
 import { type PlaysReport, describeResult, focus, listDistinctReads } from './plays-report.js';
 import { haveSameValue } from '../../analysis/answer-model/agree.js';
-import { keyOfSpan, keyOfWinners } from '../../analysis/answers/join-answers.js';
+import { keyOfWinners } from '../../analysis/answers/join-answers.js';
 import { playData, resultData } from './result-text.js';
+import { partAt, listLostInPlays, describeRead } from './short-rows.js';
 
-const maxListed = 3;
 const maxReads = 8;
 
 export function playsText(whole: PlaysReport): string {
@@ -101,10 +101,10 @@ function isReadElsewhere({ results }: PlaysReport, { reads, places }: Answer): b
 
 function describePlaces(
   report: PlaysReport,
-  places: readonly Place[],
+  places: readonly PlayPlace[],
 ): { subject: string; condition: string; s: string } {
   const sorted = places.toSorted((a, b) => Number(b.isAlwaysRun) - Number(a.isAlwaysRun));
-  const describe = (place: Place): string =>
+  const describe = (place: PlayPlace): string =>
     `${place.role ? `the role ${place.role.name} in ` : ''}${describePlay(place.play)}${describeRun(report, place)}`;
   // A play that is imported with different `vars` is named once.
   const names = [...new Set(sorted.map(describe))];
@@ -119,7 +119,10 @@ function describePlaces(
 }
 
 /** Empty unless another run of the play is listed too. */
-function describeRun({ results, project }: PlaysReport, { play, playbook, index }: Place): string {
+function describeRun(
+  { results, project }: PlaysReport,
+  { play, playbook, index }: PlayPlace,
+): string {
   const others = results
     .flatMap(({ places }) => places)
     .filter(
@@ -129,26 +132,6 @@ function describeRun({ results, project }: PlaysReport, { play, playbook, index 
   const isRepeated = others.some((other) => other.playbook === playbook);
   const name = displayName(project.files.system, playbook);
   return isRepeated ? ` as play ${index + 1} of ${name}` : ` in a run of ${name}`;
-}
-
-export function listSome(texts: readonly string[], count = maxListed): string {
-  const items =
-    texts.length > count ? [...texts.slice(0, count), `${texts.length - count} more`] : texts;
-  return items.length < 2
-    ? items.join('')
-    : `${items.slice(0, -1).join(', ')} and ${items.at(-1) ?? ''}`;
-}
-
-/** The part of a variable's value at a path, or as much as there is of it. */
-export function partAt(value: Node, keys: readonly string[]): Node {
-  let part = value;
-  for (const key of keys.slice(1)) {
-    const next =
-      part.kind === 'map' && !isSensitive(part) ? findEntry(part, key)?.value : undefined;
-    if (next === undefined) break;
-    part = next;
-  }
-  return part;
 }
 
 function cellsOf(value: Node, keys: readonly string[]): readonly string[] {
@@ -169,26 +152,13 @@ function possibleRows({ keys }: PlaysReport, { possible }: Answer): readonly str
     : rows;
 }
 
-/** The layers of plays and roles that `leaves` do not mention. */
 function lostRows(
   { keys }: PlaysReport,
   { playLayers }: Answer,
   leaves: readonly Leaf[],
 ): readonly string[] {
-  const listed = new Set(
-    leaves
-      .flatMap(({ winners, losers }) => [...winners, ...losers])
-      .map(({ layer }) => keyOfSpan(layer.vars)),
-  );
-  const rows = playLayers.toReversed().flatMap((layer) => {
-    const value = listed.has(keyOfSpan(layer.vars))
-      ? undefined
-      : findEntry(layer.vars, keys[0] ?? '')?.value;
-    return value === undefined
-      ? []
-      : rowText('replaced', ...cellsOf(value, keys), describeLayer(layer));
-  });
-  return [...new Set(rows)];
+  const listed = leaves.flatMap(({ winners, losers }) => [...winners, ...losers]);
+  return listLostInPlays(playLayers.toReversed(), listed, keys).flatMap(fullRowLines);
 }
 
 function readRows({ headResult }: PlaysReport, own: Answer): readonly string[] {
@@ -200,12 +170,7 @@ function readRows({ headResult }: PlaysReport, own: Answer): readonly string[] {
     rowText(
       'read in',
       lineOf(read.span),
-      ...(read.place.isHostless
-        ? ['where Ansible has no host, and does not see the inventory']
-        : []),
-      ...(read.isAssumed ? [assumedRead] : []),
-      ...(read.through ? [`through ${read.through}`] : []),
-      ...(read.mayMeanOtherHost === true ? [otherHostRead] : []),
+      ...describeRead(read),
       ...newsOf(read).map((text) => `evaluated there: ${shorten(text, 120)}`),
     ),
   );
@@ -213,10 +178,6 @@ function readRows({ headResult }: PlaysReport, own: Answer): readonly string[] {
     ? [...rows.slice(0, maxReads), rowText('read in', 'more files')]
     : rows;
 }
-
-export const assumedRead = 'presumably, by a role that is not installed';
-
-export const otherHostRead = 'if it means this host';
 
 function listPlays(answers: readonly Answer[]): readonly Play[] {
   return [...new Set(answers.flatMap(({ places }) => places.map(({ play }) => play)))];
@@ -239,7 +200,7 @@ function countLines({ results, others, head }: PlaysReport): readonly string[] {
 /** Empty if there is nothing to report. */
 export function playsData(report: PlaysReport): PlaysJson {
   const { results, others, gaps, elsewhere, host, keys } = report;
-  const viewerData = (place: Place): ViewerJson => ({
+  const viewerData = (place: PlayPlace): ViewerJson => ({
     ...playData(place),
     ...(place.play.service && { service: place.play.name }),
     ...(place.role && { role: place.role.name }),

@@ -37,7 +37,7 @@ import type {
   RawJson,
   UpstreamJson,
 } from './explain-json.js';
-import type { Place } from '../../analysis/answer-model/model.js';
+import type { PlayPlace } from '../../analysis/answer-model/model.js';
 
 const reasons: Readonly<Record<LossReason, string>> = {
   replaced: 'replaced',
@@ -68,7 +68,7 @@ export interface BriefResult {
   readonly text: string;
   readonly isKnown: boolean;
   readonly value: Node | undefined;
-  readonly place?: Place | undefined;
+  readonly place?: PlayPlace | undefined;
   /** The variables that the templates name, each with its value, and then with its place. */
   readonly reads?: readonly (readonly [string, string])[];
   readonly notes: readonly ResultNote[];
@@ -204,7 +204,7 @@ export function recordTexts({ winners }: Leaf, { recordsAt }: ExplainContext): r
 export function conflictTexts({ losers }: Leaf): readonly string[] {
   return losers
     .filter((loser) => loser.reason === 'conflict')
-    .map((conflict) => `CONFLICT with ${displayText(conflict.node)}  ${originText([conflict])}`);
+    .map((conflict) => `CONFLICT with ${nodeText(conflict.node, true)}  ${originText([conflict])}`);
 }
 
 /** One place that sets a value. */
@@ -248,10 +248,15 @@ function linesWithLosers(leaf: Leaf, context: ExplainContext): string[] {
     ...(leaf.rivals ?? []).map((rival) =>
       rowText('may win', '(cannot be read)', rival.vars.source.name, describeLayer(rival)),
     ),
-    ...listRows(leaf, context).flatMap(({ label, writer, remarks }) => [
-      rowText(label, shorten(displayText(writer.node), 120), originText([writer])),
-      ...remarks.map((remark) => rowText('', remark)),
-    ]),
+    ...listRows(leaf, context).flatMap(fullRowLines),
+  ];
+}
+
+/** A row with all its remarks, for `--verbose`. */
+export function fullRowLines({ label, writer, remarks }: Row): readonly string[] {
+  return [
+    rowText(label, shorten(nodeText(writer.node, true), 120), originText([writer])),
+    ...remarks.map((remark) => rowText('', remark)),
   ];
 }
 
@@ -317,11 +322,6 @@ export function nodeText(node: Node, inWords = false): string {
     { unit: '', redact: true, inWords, markTemplates: false },
     '',
   );
-}
-
-/** Formats a value for text output, with descriptions for unknown values. */
-function displayText(node: Node): string {
-  return nodeText(node, true);
 }
 
 /** A source value may contain `!unset`, which has no equivalent in JSON. */

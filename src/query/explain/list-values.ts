@@ -1,7 +1,7 @@
 /** Orders the values that a short answer shows for one host: that of the inventory, and those of the tasks that read it. */
 import { groupByValue } from '../../analysis/answer-model/agree.js';
 import { keyOfWinners } from '../../analysis/answers/join-answers.js';
-import type { Answer, Place, Read } from '../../analysis/answer-model/model.js';
+import type { Answer, PlayPlace, Read } from '../../analysis/answer-model/model.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted } from '../../base/text/counted.js';
@@ -16,7 +16,7 @@ export interface ListedValue {
   readonly result: BriefResult | undefined;
   /** Undefined for the answer of the inventory, or of the named playbooks outside their roles. */
   readonly inPlays: Answer | undefined;
-  readonly places: readonly Place[];
+  readonly places: readonly PlayPlace[];
   readonly reads: readonly Read[];
 }
 

@@ -24,7 +24,7 @@ import type {
   ExplainedResult,
   TaskResult,
 } from '../../analysis/answers/explain-templates.js';
-import type { Place } from '../../analysis/answer-model/model.js';
+import type { PlayPlace } from '../../analysis/answer-model/model.js';
 
 /** A template may read a variable of thousands of hosts. JSON lists them all. */
 const maxOtherHosts = 10;
@@ -85,7 +85,7 @@ function describeResults(results: readonly TaskResult[]): Omit<LeafAddition, 're
   return { lines: results.flatMap(resultLines), data: { evaluations: data } };
 }
 
-export function playData({ play }: Pick<Place, 'play'>): PlayJson {
+export function playData({ play }: Pick<PlayPlace, 'play'>): PlayJson {
   return { name: play.name ?? null, place: locationData(play.node) };
 }
 

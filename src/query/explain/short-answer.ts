@@ -16,11 +16,10 @@ import { counted } from '../../base/text/counted.js';
 import { pathText } from '../../base/text/path-text.js';
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { findEntry } from '../../formats/yaml/node.js';
+import { listSome } from '../../diff/model/change-line.js';
 import { aliasHeadline, aliasLines } from './alias-text.js';
 import { doubtLines } from './doubt-rows.js';
 import { droppedLines } from './dropped-rows.js';
-import { listSome, partAt, assumedRead, otherHostRead } from './explain-plays-text.js';
 import {
   carrierIn,
   listRows,
@@ -29,7 +28,15 @@ import {
   type ExplainContext,
   type Row,
 } from './explain-text.js';
-import { describeOnlyLayer, fitRow, lineWidth, mapLines, rowLines } from './short-rows.js';
+import {
+  describeOnlyLayer,
+  fitRow,
+  lineWidth,
+  mapLines,
+  rowLines,
+  listLostInPlays,
+  describeRead,
+} from './short-rows.js';
 import { type Comparable, haveSameValue } from '../../analysis/answer-model/agree.js';
 import {
   type EqualValues,
@@ -39,7 +46,7 @@ import {
   hasValue,
   listValues,
 } from './list-values.js';
-import type { Place, Read } from '../../analysis/answer-model/model.js';
+import type { PlayPlace, Read } from '../../analysis/answer-model/model.js';
 import { type PlaysReport, focus } from './plays-report.js';
 import { keyOfSpan, keyOfWinners } from '../../analysis/answers/join-answers.js';
 import { toBrief } from './result-text.js';
@@ -186,12 +193,12 @@ function describeOther(
   return text === describeValue(first, keys) ? 'another value' : text;
 }
 
-function listPlaces(value: EqualValues): readonly Place[] {
+function listPlaces(value: EqualValues): readonly PlayPlace[] {
   return value.flatMap(({ places }) => places);
 }
 
 /** The short form has files in place of names. */
-function describePlaces(places: readonly Place[], isLong: boolean): string {
+function describePlaces(places: readonly PlayPlace[], isLong: boolean): string {
   const plays = [...new Set(places.map(({ play }) => play))];
   const [first] = places;
   if (first === undefined) return 'a play';
@@ -226,7 +233,14 @@ function placeLines({ keys, context }: Explanation, value: EqualValues): readonl
   );
   const isShown = ({ label, writer }: Row): boolean =>
     label !== 'replaced' || !winning.has(keyOfSpan(writer.span));
-  const lost = listLostInPlays(value, rows, keys).filter(isShown);
+  const playLayers = value
+    .filter((listed) => keyOfWinners(listed.leaves) === keyOfWinners(leaves))
+    .flatMap(({ inPlays }) => inPlays?.playLayers.toReversed() ?? []);
+  const lost = listLostInPlays(
+    playLayers,
+    rows.map(({ writer }) => writer),
+    keys,
+  ).filter(isShown);
   const { reads = [] } = result ?? {};
   const more = reads.length > maxReads ? `and ${reads.length - maxReads} more` : '';
   return [
@@ -243,32 +257,10 @@ function placeLines({ keys, context }: Explanation, value: EqualValues): readonl
   ];
 }
 
-/** The values of plays and roles that lose, such as defaults, and that `rows` do not have. */
-function listLostInPlays(
-  value: EqualValues,
-  rows: readonly Row[],
-  keys: readonly string[],
-): readonly Row[] {
-  const listed = new Set(rows.map(({ writer }) => keyOfSpan(writer.layer.vars)));
-  return value
-    .filter(({ leaves }) => keyOfWinners(leaves) === keyOfWinners(value[0].leaves))
-    .flatMap(({ inPlays }) => inPlays?.playLayers.toReversed() ?? [])
-    .flatMap((layer) => {
-      const whole = findEntry(layer.vars, keys[0] ?? '')?.value;
-      if (whole === undefined || listed.size === listed.add(keyOfSpan(layer.vars)).size) return [];
-      const node = partAt(whole, keys);
-      return {
-        label: 'replaced',
-        writer: { layer, node, span: node, isSpelled: true },
-        remarks: [],
-      };
-    });
-}
-
 function otherLine(
   label: string,
   listed: ListedValue,
-  places: readonly Place[],
+  places: readonly PlayPlace[],
   keys: readonly string[],
 ): string {
   const text = listed.result?.isKnown === false ? listed.result.text : describeValue(listed, keys);
@@ -298,14 +290,10 @@ function readLine(reads: readonly Read[]): readonly string[] {
     reads[0];
   if (first === undefined) return [];
   const rest = new Set(reads.map(({ span }) => span.source.path)).size - 1;
-  const remarks = [
-    first.through ? ` through ${first.through}` : '',
-    first.place.isHostless ? ', where Ansible has no host' : '',
-    first.isAssumed ? `, ${assumedRead}` : '',
-    first.mayMeanOtherHost === true ? `, ${otherHostRead}` : '',
-    rest > 0 ? ` and ${rest} more` : '',
-  ];
-  return [rowText('read in', lineOf(first.span) + remarks.join(''))];
+  const place = [lineOf(first.span), describeRead(first).join(', ')]
+    .filter(Boolean)
+    .join(first.through ? ' ' : ', ');
+  return [rowText('read in', place + (rest > 0 ? ` and ${rest} more` : ''))];
 }
 
 /** The keywords that lose to a connection variable. */

@@ -1,11 +1,14 @@
 /** The lines of a short answer that say where a value is set. Each place and each reason stands once. */
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
+import type { Read } from '../../analysis/answer-model/model.js';
 import { isConflict, type Contribution, type Leaf } from '../../ansible/layers/fold.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { pathText } from '../../base/text/path-text.js';
 import { shorten } from '../../base/text/shorten.js';
-import { findEntry } from '../../formats/yaml/node.js';
-import { listSome, partAt } from './explain-plays-text.js';
+import { findEntry, type Node } from '../../formats/yaml/node.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
 import {
   headText,
   listRows,
@@ -117,4 +120,54 @@ function findOnlyWinner(leaves: readonly Leaf[]): Contribution | undefined {
 export function describeOnlyLayer(leaves: readonly Leaf[]): string {
   const winner = findOnlyWinner(leaves);
   return winner ? `from ${describeLayer(winner.layer)}` : '';
+}
+
+/** The values of plays and roles that lose, such as defaults, and whose maps `listed` does not have. */
+export function listLostInPlays(
+  layers: readonly Layer[],
+  listed: readonly Contribution[],
+  keys: readonly string[],
+): readonly Row[] {
+  const seen = new Set(listed.map(({ layer }) => keyOfSpan(layer.vars)));
+  return layers.flatMap((layer) => {
+    const whole = findEntry(layer.vars, keys[0] ?? '')?.value;
+    if (whole === undefined || seen.has(keyOfSpan(layer.vars))) return [];
+    seen.add(keyOfSpan(layer.vars));
+    const node = partAt(whole, keys);
+    return { label: 'replaced', writer: { layer, node, span: node, isSpelled: true }, remarks: [] };
+  });
+}
+
+/** What a read needs beside its place. */
+export function describeRead({
+  through,
+  place,
+  isAssumed,
+  mayMeanOtherHost,
+}: Read): readonly string[] {
+  return [
+    ...(through ? [`through ${through}`] : []),
+    ...(place.isHostless ? ['where Ansible has no host'] : []),
+    ...(isAssumed ? ['presumably, by a role that is not installed'] : []),
+    ...(mayMeanOtherHost === true ? ['if it means this host'] : []),
+  ];
+}
+export function listSome(texts: readonly string[], count = 3): string {
+  const items =
+    texts.length > count ? [...texts.slice(0, count), `${texts.length - count} more`] : texts;
+  return items.length < 2
+    ? items.join('')
+    : `${items.slice(0, -1).join(', ')} and ${items.at(-1) ?? ''}`;
+}
+
+/** The part of a variable's value at a path, or as much as there is of it. */
+export function partAt(value: Node, keys: readonly string[]): Node {
+  let part = value;
+  for (const key of keys.slice(1)) {
+    const next =
+      part.kind === 'map' && !isSensitive(part) ? findEntry(part, key)?.value : undefined;
+    if (next === undefined) break;
+    part = next;
+  }
+  return part;
 }

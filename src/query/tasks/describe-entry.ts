@@ -4,7 +4,7 @@ import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
 import { alwaysFails, type Fault } from '../../analysis/catalog/faults/model.js';
 import type { Call, Entry, PlayEntries, Skipped } from '../../analysis/catalog/model.js';
 import { isOn } from '../../analysis/host-files/arguments.js';
-import { inBrackets } from '../../analysis/host-files/model.js';
+import { inBrackets, showsHole } from '../../analysis/host-files/model.js';
 import { keywordOfVariable } from '../../analysis/playbooks/connection-keywords.js';
 import { displayName, type Viewpoint } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
@@ -157,7 +157,7 @@ function describeSkip({ reason, tags }: Skipped, reveals: boolean): string {
   if (reason.kind !== 'when') return skipReasons[reason.kind];
   const values = [...reason.values].flatMap(([path, value]) => {
     const text = value ? shownText(showArgument(value, reveals, path.split('.'))) : 'not defined';
-    return text.includes('⟦') ? [] : `${path} is ${shorten(text, 60)}`;
+    return showsHole(text) ? [] : `${path} is ${shorten(text, 60)}`;
   });
   return `\`${quoteCode(reason.written, reveals)}\` is false${values.length === 0 ? '' : `: ${values.join(', ')}`}`;
 }

@@ -2,6 +2,7 @@
  * Finds connection settings in `group_vars` and `host_vars` that do not act as they seem to: an alias
  * wins over the inventory, and the jump through a host ignores them. It ignores the login of `ansible.cfg` too.
  */
+import { subjectOf } from './vars-files.js';
 import type { Files } from '../../ansible/files/files.js';
 import { findConfiguredLogins } from '../../ansible/layers/configured-logins.js';
 import {
@@ -16,7 +17,6 @@ import { hostDescriber } from '../../inventory/resolve/host-list.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { positionAt } from '../../base/source/position.js';
 import type { CheckResult } from './finding.js';
-import { subjectOf } from './repeated-vars.js';
 
 export function inspectConnections(
   files: Files,

@@ -6,6 +6,7 @@ import { dirname, resolve } from 'node:path';
 import { cacheFolder, planCache } from '../../ansible/cache/cache.js';
 import type { Disk } from '../../ansible/cache/disk.js';
 import { validatePath, type Resolution } from '../../inventory/pipeline.js';
+import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
@@ -123,9 +124,7 @@ export async function examineInventory(
   const resolution = validatePath(system, path, everything, { store });
   const { loaded, resolved, valid } = resolution;
   const inventory = openTyped(files, loaded, { whole: resolved, settings });
-  const inPlay = valid
-    ? { inventory, view: await viewDecrypted(inventory, resolved, openKeyring) }
-    : undefined;
+  const view = valid ? await viewDecrypted(inventory, resolved, openKeyring) : undefined;
   return [
     inspectValidity(displayName(system, path), resolution, named ?? displayName(system, path)),
     ...(source === undefined
@@ -140,9 +139,9 @@ export async function examineInventory(
     ...(await inspectProgramLink(system, dirname(path))),
     ...inspectInventoryFolders(system, namedFolder, loaded),
     ...(resolution.valid ? inspectSources(system, resolution, otherInventories) : []),
-    ...inspectVarsFiles(system, settings, inPlay),
-    ...(inPlay ? inspectConnections(files, resolution.resolved, inPlay.view) : []),
-    ...(inPlay ? inspectSocketPaths(files, inPlay.view) : []),
+    ...inspectVarsFiles(system, settings, view && listAllFiles(view.hosts)),
+    ...(view ? inspectConnections(files, resolution.resolved, view) : []),
+    ...(view ? inspectSocketPaths(files, view) : []),
     ...(resolution.valid ? inspectSlowPlays(system, resolution.resolved) : []),
     ...inspectInventorySetting(inventory, path),
     ...inspectRenamedGroups(loaded.inventory, settings),

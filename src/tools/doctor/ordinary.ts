@@ -30,7 +30,7 @@ export function inspectOrdinary(
   return [
     ...(isSound && unreadSources.length === 0 ? [size] : []),
     ...findings,
-    ...inspectVarsFiles(files.system, inventory.readSettings(undefined), undefined),
+    ...inspectVarsFiles(files.system, inventory.readSettings(undefined)),
     // An ejected inventory has the paths of its jumps as variables.
     ...inspectSocketPaths(files, viewAsPlay(inventory, selected.value).value),
   ];

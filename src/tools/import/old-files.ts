@@ -2,7 +2,7 @@
 import { dirname, resolve } from 'node:path';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import { allVarsFiles } from '../../ansible/ask/source-files.js';
-import { openFileUse } from '../../analysis/vars-use/file-use.js';
+import { openVarsUse } from '../../analysis/vars-use/vars-use.js';
 import { relateGroups } from '../../analysis/vars-use/other-uses.js';
 import { openFiles } from '../../ansible/files/files.js';
 import { listFillers } from '../../analysis/playbooks/run-time.js';
@@ -49,7 +49,7 @@ export function listOldFiles(proof: Proof, target: string): readonly OldFile[] {
   const { system, sources } = proof;
   const { hosts, groups } = sources.inventory;
   const loaded = listFilesBeside(proof, [dirname(target), sources.playbookFolder]);
-  const use = once(() => openFileUse(openFiles(system), sources.files));
+  const use = once(() => openVarsUse(openFiles(system), sources.files));
   const isForLocalhost = (path: string): boolean =>
     !hosts.some((host) => controllerNames.has(host)) &&
     use().findReader(path) === undefined &&

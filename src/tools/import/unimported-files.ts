@@ -2,7 +2,7 @@
 import type { AnsibleInventory } from '../../ansible/ask/ansible-document.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { VarsFiles } from '../../ansible/ask/source-files.js';
-import { openFileUse } from '../../analysis/vars-use/file-use.js';
+import { openVarsUse } from '../../analysis/vars-use/vars-use.js';
 import { isNotForAnsible } from '../../analysis/vars-use/project-text.js';
 import { findUnusedVarsFiles } from '../../analysis/vars-use/unused-vars-files.js';
 import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
@@ -23,7 +23,7 @@ export function reportUnimportedFiles(
 ): readonly Diagnostic[] {
   if (unread.length === 0) return [];
   const owners = { group_vars: new Set(groups.keys()), host_vars: new Set(hosts) };
-  const unused = findUnusedVarsFiles(openFileUse(openFiles(system), sources), folders, owners);
+  const unused = findUnusedVarsFiles(openVarsUse(openFiles(system), sources), folders, owners);
   const certain = new Map(
     unused
       .filter(({ severity }) => severity === 'warning')

@@ -1,10 +1,6 @@
 /** Which changed files reach a task that computes the name of one. */
 import { expect } from 'chai';
-import {
-  listComputedWords,
-  readJoinedPath,
-  wordOfComputed,
-} from '../../../src/analysis/catalog/computed-files.js';
+import { listComputedWords, wordOfComputed } from '../../../src/analysis/catalog/computed-files.js';
 import { wordsOfHosts } from '../../../src/analysis/catalog/words.js';
 
 describe('a computed name of a file', () => {
@@ -21,13 +17,6 @@ describe('a computed name of a file', () => {
     it(`${name} ${fits ? 'may need' : 'never needs'} ${path}`, () => {
       expect(listComputedWords('near', path).includes(wordOfComputed('near', name))).to.equal(fits);
     });
-
-  it('is read from strings and variables that are joined, and from no other code', () => {
-    expect(readJoinedPath(`'keys/' + item.name ~ ".pub") | trim`)).to.equal(
-      'keys/{{ item.name }}.pub',
-    );
-    expect(readJoinedPath(`'keys/' + item if item else 'none')`)).to.equal(undefined);
-  });
 });
 
 describe('the word `groups`', () => {

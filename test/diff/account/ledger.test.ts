@@ -1,7 +1,7 @@
 /** The ledger with Git, with several inventories and with hostile files. `transcripts/diff-ledger.txt` has the fates. */
 import { expect } from 'chai';
 import { openAnalysis } from '../../../src/analysis/analysis.js';
-import { findSides } from '../../../src/cli/diff/find-sides.js';
+import { findSides } from '../../../src/diff/sides/find-sides.js';
 import { readPlayFlags } from '../../../src/cli/inventory/play-flags.js';
 import { compare } from '../../../src/diff/compare/compare-sides.js';
 import { makeReview } from '../../../src/diff/make-review.js';
@@ -136,7 +136,7 @@ describe('a review', () => {
       const inventories = [
         { file: 'inventory.yaml', causes: [], isReached: false, isMain: true, outcome },
       ];
-      const comparisons = { inventories, claimants: [compared], comparesTasks: true, doubts: [] };
+      const comparisons = { inventories, coverages: [compared], comparesTasks: true, doubts: [] };
       const published = makeReview(system, comparisons, play, audience);
       expect(structuredClone(published)).to.deep.equal(published);
       const text = JSON.stringify(published);

@@ -1,11 +1,14 @@
 /** The data that `diff --tasks` hands to its printers for people. */
-import { openAnalysis } from '../../../src/analysis/analysis.js';
 import type { System } from '../../../src/base/platform/system.js';
-import type { DiffOptions, DiffRequest } from '../../../src/cli/diff/choice.js';
-import { chooseSides } from '../../../src/cli/diff/choose-sides.js';
+import {
+  toSideRequest,
+  type DiffOptions,
+  type DiffRequest,
+} from '../../../src/cli/diff/diff-options.js';
+import { chooseSides } from '../../../src/diff/sides/choose-sides.js';
 import { readPlayFlags } from '../../../src/cli/inventory/play-flags.js';
-import { compareChosen } from '../../../src/cli/diff/compare-inventories.js';
-import { makeReview } from '../../../src/diff/make-review.js';
+import { compareChosen } from '../../../src/diff/compare/compare-inventories.js';
+import { joinEntries, makeReview } from '../../../src/diff/make-review.js';
 import type { Review } from '../../../src/diff/model/review.js';
 import { memorySystem } from '../memory-system.js';
 
@@ -43,14 +46,12 @@ export function requestReview(
 
 export async function reviewEdit(files: Readonly<Record<string, string>>): Promise<Review> {
   const { system, command, options } = requestReview(files);
-  const machine = { system, analysis: openAnalysis(system) };
-  const choice = await chooseSides(machine, { command, options });
+  const { machine, choice } = await chooseSides(system, toSideRequest({ command, options }));
   if (choice.kind !== 'inventories') throw new Error('the project has no inventory');
   const compared = await compareChosen(machine, choice.pairs, {
     ...options,
     ...choice,
-    colour: false,
   });
   if (!compared.ok) throw new Error('the sides cannot be compared');
-  return makeReview(system, { ...compared.value, doubts: [] }, options.play, 'people');
+  return makeReview(system, joinEntries(compared.value, options), options.play, 'people');
 }

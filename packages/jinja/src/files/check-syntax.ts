@@ -88,10 +88,20 @@ function listLookups(node: Node): NamedTemplate[] {
   return [...inner, ...names.map((name) => ({ name, options }))];
 }
 
-/** `role_path ~ '/a.j2'` gives `{{ role_path }}/a.j2`. */
-function spellName(node: Node): string {
+/** The text that an expression gives, as a template: `role_path ~ '/a.j2'` gives `{{ role_path }}/a.j2`. */
+export function spellName(node: Node): string {
+  const format = findFormat(node);
+  if (format !== undefined) return spellName(format).replaceAll(/%[sd]|(?<!\{)\{\w*\}/g, '{{ _ }}');
   if (node.type === 'constant') return String(node.value);
   if (node.type === 'concat' || (node.type === 'binary' && node.operator === '+'))
     return partsOf(node).map(spellName).join('');
   return `{{ ${node.type === 'name' ? node.name : '_'} }}`;
+}
+
+/** The `'%s.j2'` in `'%s.j2' % name`, `'%s.j2' | format(name)` and `'{}.j2'.format(name)`. */
+function findFormat(node: Node): Node | undefined {
+  if (node.type === 'binary' && node.operator === '%') return node.left;
+  if (node.type === 'filter' && node.name === 'format') return node.value;
+  const method = node.type === 'call' ? node.callee : undefined;
+  return method?.type === 'attribute' && method.name === 'format' ? method.object : undefined;
 }

@@ -2,13 +2,13 @@
  * Finds the refusals in all that Ansible loads at once: a playbook with its imports and roles, or what an include leads to.
  * Conditions do not matter for that. An import whose name is not certain is not followed.
  */
-import { pushAll } from '../../../base/data/arrays.js';
+import { pushAll, addIfNew } from '../../../base/data/arrays.js';
 import { memo } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { textOf } from '../fields.js';
-import type { Place } from '../locate-files.js';
+import type { SearchStart } from '../locate-files.js';
 import type { RoleSearch } from '../locations.js';
 import type { Play, Playbook, Project, RoleUse } from '../model.js';
 import { isEvidentPlaybook } from '../play-signs.js';
@@ -21,7 +21,7 @@ import type { Form, Refusal } from './model.js';
 
 /** A file, with what is needed to follow its imports. */
 export interface LoadedFile {
-  readonly place: Place;
+  readonly place: SearchStart;
   readonly search: RoleSearch;
   readonly form: Form;
 }
@@ -118,7 +118,7 @@ function collect(project: Project, play: Play, first: readonly Part[]): Loaded {
   const queue = [...first];
   for (const part of queue)
     if ('message' in part) missingRoles.push({ gap: part, play });
-    else if (seen.size < seen.add(identify(project, part)).size)
+    else if (addIfNew(seen, identify(project, part)))
       pushAll(queue, 'form' in part ? checkLoaded(part) : checkRole(part));
   return { refusals: [...new Set(refusals)], gaps, missingRoles };
 }

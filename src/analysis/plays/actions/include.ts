@@ -1,5 +1,5 @@
 /** `include_tasks`, `include_role` and their imports. The hosts split only here, where their names or loops differ. */
-import { itemAt } from '../../../base/data/arrays.js';
+import { itemAt, addIfNew } from '../../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
@@ -211,8 +211,7 @@ function withEntry(
 /** Guesses within a guess would multiply. Each candidate is entered once, and a gap stands for the other times. */
 function isGuessedAgain(step: TaskStep, { guessed, conditions }: Scope, branch: Branch): boolean {
   const { key } = branch.target;
-  if (!branch.isGuess || guessed === undefined || guessed.size < guessed.add(key).size)
-    return false;
+  if (!branch.isGuess || guessed === undefined || addIfNew(guessed, key)) return false;
   const gap = noteOpenName(step, nameOfFile(step.task) || key);
   const enters = conditions.at(-1)?.enters;
   if (gap) step.run.gaps.push({ gap, step, isMetBy: (host) => enters?.(host) !== undefined });

@@ -1,7 +1,7 @@
 /** Words the changed files of hosts, and finds the secrets in them. */
 import { keyOfSpan } from '../../../analysis/answers/join-answers.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
-import type { FileWrite, Segment } from '../../../analysis/host-files/model.js';
+import { showsHole, type FileWrite, type Segment } from '../../../analysis/host-files/model.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo } from '../../../base/data/memo.js';
@@ -117,11 +117,7 @@ export function describeWrites(
       ...publishGuards(write.conditions),
     };
     // The source tells apart the files whose destinations have the same hole.
-    const key = JSON.stringify([
-      change,
-      change.path.includes('⟦') && source,
-      keyOfFailure(failure),
-    ]);
+    const key = JSON.stringify([change, showsHole(change.path) && source, keyOfFailure(failure)]);
     const entry = memo(changes, key, () => ({
       ...change,
       ...(failure && { missingName: wordMissingName(failure), isNewFailure: failure.isNewFailure }),

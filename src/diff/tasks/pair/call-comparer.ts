@@ -1,7 +1,7 @@
 /** Says whether two calls are the same, and has the types of a pair of calls. */
 import type { Call } from '../../../analysis/catalog/model.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
-import type { FileWrite } from '../../../analysis/host-files/model.js';
+import { showsHole, type FileWrite } from '../../../analysis/host-files/model.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Both } from '../../model/both.js';
@@ -41,7 +41,7 @@ export function createComparer(
     );
     const files = call.files.map(
       (write) =>
-        digests.ofWrite(withUndefinedAsHoles(write)) + (write.path.includes('⟦') ? '' : write.path),
+        digests.ofWrite(withUndefinedAsHoles(write)) + (showsHole(write.path) ? '' : write.path),
     );
     return digests.ofText(
       JSON.stringify([

@@ -9,7 +9,9 @@ import type { Call } from '../../../analysis/catalog/model.js';
 import { mayReadFile } from '../../../analysis/catalog/open-sources.js';
 import { listUnrendered } from '../../../analysis/catalog/unknown.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
+import { parseText } from '../../../analysis/jinja/parse-code.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { listOpenReads } from '../../../analysis/jinja/open-reads.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import type { Causes, Origin, Origins, Spread } from '../reach/causes.js';
 import { findChangedNames } from '../../plays/changed-names.js';
@@ -25,8 +27,6 @@ import type { Node } from '../../../formats/yaml/node.js';
 import { findGivenValue } from '../../../analysis/traces/given-value.js';
 import { fitsPattern, hasFixedText } from '../../../analysis/jinja/name-pattern.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
-import { listLookupReads } from '../../../analysis/jinja/lookup-reads.js';
-import { scanJinja } from '../../../formats/jinja/scan-jinja.js';
 
 export interface Surroundings {
   readonly catalogs: Both<Catalog>;
@@ -73,7 +73,9 @@ const pickedCauses = oncePerObject((_spread: Spread) => new Map<string, Causes |
 /** The causes that reach the variables whose names an expression may pick, on any host. Undefined if it may pick any name. */
 function findPickedCauses({ origins, spread }: Surroundings, code: string): Causes | undefined {
   return memo(pickedCauses(spread), code, () => {
-    const patterns = listLookupReads(scanJinja(code, 'expression')).map(({ pattern }) => pattern);
+    const patterns = listOpenReads(parseText(code, 'expression').statements).map(
+      ({ pattern }) => pattern,
+    );
     if (patterns.length === 0 || !patterns.every(hasFixedText)) return undefined;
     const names = [...spread.words].filter(
       (word) => /^\w+$/.test(word) && patterns.some((pattern) => fitsPattern(pattern, word)),

@@ -1,6 +1,6 @@
 /** What else in a project depends on the files of an inventory: other inventories, plays and Git. */
 import { dirname, resolve } from 'node:path';
-import { openFileUse, type FileUse } from '../../../analysis/vars-use/file-use.js';
+import { openVarsUse, type VarsUse } from '../../../analysis/vars-use/vars-use.js';
 import { readSourceNames } from '../../../analysis/vars-use/source-names.js';
 import { listProjectFiles } from '../../../analysis/playbooks/all-files.js';
 import { listCreated, listFillers, type Created } from '../../../analysis/playbooks/run-time.js';
@@ -16,7 +16,7 @@ import { loadInventory } from '../../../inventory/pipeline.js';
 import { listPlayFolders, openProjects } from '../play-folders.js';
 
 export interface Surroundings {
-  readonly use: FileUse;
+  readonly use: VarsUse;
   /** The real paths of the folders with playbooks. Without any playbook, it is the usual folder. */
   readonly playFolders: readonly [string, ...string[]];
   /** True if a play may read the variables of the implicit `localhost`, or of a host that it adds. */
@@ -36,7 +36,7 @@ export function openSurroundings(open: OpenInventory, playbookDir?: string): Sur
   const { files, path, sourceFiles } = open;
   const { system } = files;
   const includedFiles = sourceFiles.map((source) => source.path);
-  const use = openFileUse(files, [path], { includedFiles, importedHosts: open.listHosts() });
+  const use = openVarsUse(files, [path], { includedFiles, importedHosts: open.listHosts() });
   const { project } = use;
   const own = new Set(includedFiles.map((file) => system.realPath(file)));
   const configured = listSourceFiles(
@@ -82,7 +82,7 @@ function findPlayFolders(open: OpenInventory, playbookDir?: string): Surrounding
   return [first, ...others];
 }
 
-function hasUnlistedHosts(open: OpenInventory, { project, text }: FileUse): boolean {
+function hasUnlistedHosts(open: OpenInventory, { project, text }: VarsUse): boolean {
   if (listCreated(project).some(({ kind }) => kind === 'host')) return true;
   if (open.listHosts().includes('localhost')) return false;
   const patterns = project.plays.flatMap(({ node }) => nodeAt(node, 'hosts') ?? []);
@@ -95,7 +95,7 @@ function hasUnlistedHosts(open: OpenInventory, { project, text }: FileUse): bool
 /** Maps the real path of each file that another typed inventory reads to the name of that inventory. */
 function indexSharers(
   { files }: OpenInventory,
-  { project }: FileUse,
+  { project }: VarsUse,
   own: ReadonlySet<string>,
 ): ReadonlyMap<string, string> {
   const { system } = files;

@@ -15,12 +15,12 @@ import {
 import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import type { Remainder } from '../../diff/model/comparison.js';
-import type { DiffOperand } from '../../diff/sides/operands.js';
-import { commitsOf } from '../../diff/sides/revision-range.js';
-import type { Machine } from '../../diff/sides/snapshots.js';
-import { hasPlaybooks } from '../../diff/stand-ins/no-inventory.js';
-import { isPublished, type DiffOptions } from './choice.js';
+import type { Remainder } from '../model/comparison.js';
+import type { SideOptions } from './choice.js';
+import type { DiffOperand } from './operands.js';
+import { commitsOf } from './revision-range.js';
+import type { Machine } from './snapshots.js';
+import { hasPlaybooks } from './no-inventory.js';
 
 /** What the review is to be about, and who reads it. */
 export interface Purpose {
@@ -30,9 +30,9 @@ export interface Purpose {
   readonly isPublished: boolean;
 }
 
-export function purposeOf(options: DiffOptions): Purpose {
-  const { asksForTasks, playbooks } = options.play;
-  return { asksForTasks, playbooks, isPublished: isPublished(options) };
+export function purposeOf({ play }: SideOptions): Purpose {
+  const { asksForTasks, playbooks, isPublished = false } = play;
+  return { asksForTasks, playbooks, isPublished };
 }
 
 interface Request extends Purpose {

@@ -4,39 +4,38 @@ import { findEnvironment } from '../../ansible/environments/find-environment.js'
 import { findProject } from '../../ansible/environments/find-project.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import { mapBoth, type Both } from '../../diff/model/both.js';
-import { dropMissingSources, type Origins } from '../../diff/sides/side-environments.js';
-import type { SideOrigin } from '../../diff/sides/side.js';
-import { inProject, snapshotOfDisk, type Machine } from '../../diff/sides/snapshots.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { dropMissingSources, type Origins } from './side-environments.js';
+import type { SideOrigin } from './side.js';
+import { inProject, snapshotOfDisk, type Machine } from './snapshots.js';
 import { noInventory } from '../../base/text/stand-in-names.js';
 import { isProjectFolder } from '../../analysis/discover/project-folder.js';
-import type { SortedOperands } from '../../diff/sides/pair-inventories.js';
-import type { Choice, DiffRequest } from './choice.js';
+import { sortOperands, type SortedOperands } from './pair-inventories.js';
+import type { SideChoiceRequest, ProjectStart } from './choice.js';
 
-/** For `diff [REVISIONS] FOLDER`: starts again without the folder, as if the command were typed in it. */
-export function startInProject(
+/** Sorts the operands. `diff [REVISIONS] FOLDER` is taken as if the command were typed in that folder. */
+export async function enterProject(
   system: System,
-  request: DiffRequest,
-  { paths, revisions }: SortedOperands,
-): Choice | undefined {
+  request: SideChoiceRequest,
+): Promise<Omit<ProjectStart, 'kind'> & { readonly sorted: SortedOperands }> {
   const { options } = request;
-  const [word, other] = paths;
-  if (word === undefined || other !== undefined || word !== options.operands.at(-1))
-    return undefined;
-  if (options.recursive || !isProjectFolder(system, word)) return undefined;
+  const sorted = await sortOperands(system, options);
+  const [word, other] = sorted.paths;
+  const isFolder = word !== undefined && other === undefined && word === options.operands.at(-1);
+  if (!isFolder || options.recursive || !isProjectFolder(system, word))
+    return { system, request, sorted };
   const project = resolve(system.cwd, word);
-  return {
-    kind: 'again',
-    system: project === system.cwd ? system : overlay(system, { project }),
-    request: { ...request, options: { ...options, operands: revisions } },
-  };
+  return await enterProject(project === system.cwd ? system : overlay(system, { project }), {
+    ...request,
+    options: { ...options, operands: sorted.revisions },
+  });
 }
 
 /** Finds both sides for two operands. Undefined if a side has no inventory, or several and no default. */
 export function findProjectSides(
   machine: Machine,
   words: Both<string>,
-  request: DiffRequest,
+  request: SideChoiceRequest,
 ): Origins | undefined {
   const { old, new: current } = mapBoth(words, (word) => findSide(machine, word, request));
   return old && current && dropMissingSources({ old, new: current });
@@ -49,14 +48,14 @@ export function findProjectSides(
 function findSide(
   machine: Machine,
   word: string,
-  { command, options }: DiffRequest,
+  { scriptPath, options }: SideChoiceRequest,
 ): SideOrigin | undefined {
   const { system } = machine;
   const path = resolve(system.cwd, word);
   const isProject = isProjectFolder(system, word);
   const located = findEnvironment(isProject ? overlay(system, { project: path }) : system, {
     files: isProject ? [] : [path],
-    scriptPath: command.scriptPath,
+    scriptPath,
     hasPassword: options.hasPassword,
   });
   const searches =

@@ -6,35 +6,33 @@ import { once } from '../../base/data/memo.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { escapeControls } from '../../base/text/terminal.js';
-import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
-import { onBothSides } from '../../diff/plays/changed-files.js';
-import { reachesEnvironment } from '../../diff/account/reaches-environment.js';
-import type { InventoryEntry } from '../../diff/model/comparison.js';
-import { explainUnfetched, findSourceSubmodule } from '../../diff/sides/absent-submodules.js';
-import { failureText } from '../../diff/sides/revision-range.js';
-import { isAbsent } from '../../diff/sides/side-environments.js';
-import { hasUnreadSources, listRefusals, loadSide } from '../../diff/sides/side.js';
-import type { Machine } from '../../diff/sides/snapshots.js';
+import type { InventoryPair } from '../sides/pair-inventories.js';
+import { onBothSides } from '../plays/changed-files.js';
+import { reachesEnvironment } from '../account/reaches-environment.js';
+import type { InventoryEntry } from '../model/comparison.js';
+import { explainUnfetched, findSourceSubmodule } from '../sides/absent-submodules.js';
+import { isAbsent } from '../sides/side-environments.js';
+import { hasUnreadSources, listRefusals, loadSide } from '../sides/side.js';
+import type { Machine } from '../sides/snapshots.js';
 import { limitRunning } from '../../analysis/discover/member.js';
 import { canReadAny, canReadNamed } from '../../analysis/discover/skip-unread.js';
-import type { Claimant } from '../../diff/compare/account-for-change.js';
+import type { FileCoverage } from './account-for-change.js';
 import {
   compare,
   withoutRunning,
   type ComparedInventory,
-} from '../../diff/compare/compare-sides.js';
-import type { SideOutcome } from '../../diff/sides/load-sides.js';
-import { areHostsKnown } from '../../diff/model/verdict.js';
-import { isMain, type DiffOptions, type ChosenInventories } from './choice.js';
+  type CompareSettings,
+} from './compare-sides.js';
+import type { SideOutcome } from '../sides/load-sides.js';
+import { areHostsKnown } from '../model/verdict.js';
+import { isMain, type ChosenInventories } from '../sides/choice.js';
 import {
   dropEmptyFolders,
   lacksHosts,
   settlePrivateSources,
   withMissingSources,
-} from './complete-pair.js';
-import { warnOfLostInventory } from './lost-inventory.js';
-import { explainIgnoredPassword, sideMessages } from './side-messages.js';
+} from '../sides/complete-pair.js';
+import { warnOfLostInventory } from '../sides/lost-inventory.js';
 import {
   acceptStandIns,
   adviseOnUnasked,
@@ -42,60 +40,34 @@ import {
   mustBeRead,
   type OtherEnvironments,
 } from './unread-environments.js';
-import { enterUnrun, listLoneEdits, mayBeUnrun } from './unrun-folders.js';
-import type { Comparisons } from '../../diff/make-review.js';
+import { enterSkeleton, listLoneEdits, mayBeSkeleton } from './skeleton-folders.js';
 
-export interface ListSettings
-  extends DiffOptions, Pick<ChosenInventories, 'mainSources' | 'areRequired' | 'isSole'> {
-  readonly colour: boolean | undefined;
-}
+export type ListSettings = CompareSettings &
+  Pick<ChosenInventories, 'mainSources' | 'areRequired' | 'isSole'>;
 
-export interface ComparedChoice extends Omit<Comparisons, 'doubts'> {
-  readonly stderr: string;
-  readonly ignoredPassword: string | undefined;
+/** What has become of one inventory. */
+export interface ComparedEntry {
+  /** Why its sources were not fetched. */
+  readonly unfetched?: GitFailure;
+  readonly inventory: InventoryEntry<ComparedInventory>;
+  /** A skeleton has none. */
+  readonly coverage?: ComparedInventory | FileCoverage<never>;
+  /** The sides whose errors fail the command, and those whose errors are only printed. */
+  readonly counted: readonly SideOutcome[];
+  readonly advisory: readonly SideOutcome[];
 }
 
 const untouched = { compared: undefined, sides: [] };
 
+/** The entries are in the order of the pairs. The folders that may be skeletons are compared last, because that depends on what the others have read. */
 export async function compareChosen(
   machine: Machine,
   pairs: readonly InventoryPair[],
   settings: ListSettings,
-): Promise<Result<ComparedChoice, GitFailure>> {
-  const { system } = machine;
-  const entries = await compareEntries(machine, pairs, settings);
-  if (!entries.ok) return entries;
-  const inOrder = pairs.flatMap((pair) => entries.value.get(pair) ?? []);
-  const notes = inOrder.flatMap(({ note }) => note ?? []);
-  const claimants = inOrder.flatMap(({ claimant }) => claimant ?? []);
-  const comparisons = claimants.flatMap(({ comparison }) => comparison ?? []);
-  const comparesTasks =
-    settings.play.asksForTasks || comparisons.some((comparison) => comparison.comparesTasks);
-  const messages = (['counted', 'advisory'] as const).map((kind) =>
-    sideMessages(
-      system,
-      inOrder.flatMap((entry) => entry[kind]),
-      settings,
-    ),
-  );
-  return ok({
-    inventories: inOrder.map(({ inventory }) => inventory),
-    claimants,
-    comparesTasks,
-    stderr: [...notes, ...messages].join(''),
-    ignoredPassword: explainIgnoredPassword(system, comparisons, settings),
-  });
-}
-
-/** The folders that may be unrun come last, because that depends on what the others have read. */
-async function compareEntries(
-  machine: Machine,
-  pairs: readonly InventoryPair[],
-  settings: ListSettings,
-): Promise<Result<ReadonlyMap<InventoryPair, ComparedEntry>, GitFailure>> {
+): Promise<Result<readonly ComparedEntry[], GitFailure>> {
   const { system } = machine;
   const main = pairs.find(
-    (pair) => settings.isSole ?? (settings.format === 'json' && isMain(pair, settings)),
+    (pair) => settings.isSole ?? (settings.play.audience === 'programs' && isMain(pair, settings)),
   );
   const settingsFor = ({ member }: InventoryPair): ListSettings => ({
     ...settings,
@@ -108,23 +80,25 @@ async function compareEntries(
     canReadAny: once(() => canReadAny(pairs, open)),
   };
   const entries = new Map<InventoryPair, ComparedEntry>();
-  const unrun = new Set(pairs.filter((pair) => mayBeUnrun(machine, pair)));
+  const skeletons = new Set(pairs.filter((pair) => mayBeSkeleton(machine, pair)));
   const silent = { counted: [], advisory: [] };
-  for (const pair of [...pairs.filter((each) => !unrun.has(each)), ...unrun]) {
+  for (const pair of [...pairs.filter((each) => !skeletons.has(each)), ...skeletons]) {
     const unfetched = explainUnfetched(system, pair);
     if (unfetched !== undefined) {
       const inventory = enterUnfetched(pair, settings, unfetched, pair === main);
-      const note = `inventory-script: ${escapeControls(failureText(unfetched))}\n`;
-      entries.set(pair, { ...silent, inventory, claimant: claimCauses(machine, pair), note });
+
+      entries.set(pair, { ...silent, inventory, coverage: claimCauses(machine, pair), unfetched });
       continue;
     }
-    const read = unrun.has(pair) ? [...entries.values()].flatMap(claimIfRead) : [];
+    const read = skeletons.has(pair) ? [...entries.values()].flatMap(claimIfRead) : [];
     const edits = read.length > 0 ? listLoneEdits(machine, pair, read) : undefined;
     if (edits?.length === 0) {
-      entries.set(pair, { ...silent, inventory: enterUnrun(system, pair) });
+      entries.set(pair, { ...silent, inventory: enterSkeleton(system, pair) });
       continue;
     }
-    const ofPair = unrun.has(pair) ? settingsFor(pair) : acceptStandIns(pair, settingsFor(pair));
+    const ofPair = skeletons.has(pair)
+      ? settingsFor(pair)
+      : acceptStandIns(pair, settingsFor(pair));
     const chosen = settings.isSole
       ? pair
       : chooseSources(machine, { ...pair, changed: edits ?? pair.changed }, ofPair);
@@ -132,27 +106,16 @@ async function compareEntries(
     if (!entry.ok) return entry;
     entries.set(pair, entry.value);
   }
-  return ok(entries);
-}
-
-interface ComparedEntry {
-  /** A line for standard error. */
-  readonly note?: string;
-  readonly inventory: InventoryEntry<ComparedInventory>;
-  /** An unrun folder has none. */
-  readonly claimant?: ComparedInventory | Claimant<never>;
-  /** The sides whose errors fail the command, and those whose errors are only printed. */
-  readonly counted: readonly SideOutcome[];
-  readonly advisory: readonly SideOutcome[];
+  return ok(pairs.flatMap((pair) => entries.get(pair) ?? []));
 }
 
 /** What an environment claims, unless its hosts could not be read. */
-function claimIfRead({ inventory: { outcome }, claimant }: ComparedEntry): Claimant | [] {
+function claimIfRead({ inventory: { outcome }, coverage }: ComparedEntry): FileCoverage | [] {
   const isRead =
     outcome.status === 'compared'
       ? areHostsKnown(outcome.result.comparison)
       : outcome.status === 'unaffected';
-  return (isRead ? claimant : undefined) ?? [];
+  return (isRead ? coverage : undefined) ?? [];
 }
 
 function enterUnfetched(
@@ -202,10 +165,10 @@ async function compareEntry(
     const advised = adviseOnUnasked(machine.system, pair, findings.comparison);
     const result = { ...findings, comparison: warnOfLostInventory(pair, advised, settings) };
     const inventory = { ...entry, outcome: { status: 'compared', result } } as const;
-    return ok({ inventory, claimant: result, counted: sides, advisory: [] });
+    return ok({ inventory, coverage: result, counted: sides, advisory: [] });
   }
-  const claimant = claimCauses(machine, pair);
-  const silent = { claimant, counted: [], advisory: [] };
+  const coverage = claimCauses(machine, pair);
+  const silent = { coverage, counted: [], advisory: [] };
   if (compared === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair)))
     return ok({ ...silent, inventory: { ...entry, outcome: { status: 'unaffected' } } });
   const { reason, isFailure } = await explainRefusal(pair, sides, settings, context.others);
@@ -247,7 +210,7 @@ function mayFail(isReached: boolean, { play, areRequired }: ListSettings): boole
 }
 
 /** The line of an inventory that is not compared names the files that affect it. */
-function claimCauses({ system }: Machine, pair: InventoryPair): Claimant<never> {
+function claimCauses({ system }: Machine, pair: InventoryPair): FileCoverage<never> {
   const claimed = new Set(
     pair.causes?.map(({ file }) => resolve(system.realPath(system.cwd), file)),
   );

@@ -15,13 +15,13 @@ import {
   type ConfigFile,
 } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
-import { mapBoth, type Both } from '../../diff/model/both.js';
-import type { Comparison } from '../../diff/model/comparison.js';
-import type { DescribedWarning } from '../../diff/model/gate-warning.js';
-import { isKeptOutOfGit } from '../../diff/sides/private-sources.js';
-import type { SideOrigin } from '../../diff/sides/side.js';
+import { mapBoth, type Both } from '../model/both.js';
+import type { Comparison } from '../model/comparison.js';
+import type { DescribedWarning } from '../model/gate-warning.js';
+import { isKeptOutOfGit } from './private-sources.js';
+import type { SideOrigin } from './side.js';
 import { readConfiguredLevels } from '../../lint/settings.js';
-import type { DiffOptions } from './choice.js';
+import type { SideOptions } from './choice.js';
 
 const code = 'lint/lost-inventory';
 
@@ -29,7 +29,7 @@ const code = 'lint/lost-inventory';
 export function warnOfLostInventory(
   origins: Both<SideOrigin>,
   comparison: Comparison,
-  { play }: Pick<DiffOptions, 'play'>,
+  { play }: Pick<SideOptions, 'play'>,
 ): Comparison {
   const warning = play.failOn === 'warning' ? findLostInventory(origins) : undefined;
   if (warning === undefined) return comparison;

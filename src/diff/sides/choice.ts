@@ -1,33 +1,38 @@
 /** What the user asks of `diff`, and the inventories that are chosen for it. */
 import { ordinaryMember } from '../../analysis/discover/member.js';
+import type { NotFound } from '../../ansible/environments/find-inventory.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { askGitForChanges } from '../../diff/plays/changed-files.js';
-import type { ShownLines } from '../../diff/publish/select-lines.js';
-import type { CompareSettings } from '../../diff/compare/compare-sides.js';
-import type { InventoryPair, PairOptions } from '../../diff/sides/pair-inventories.js';
-import type { Origins } from '../../diff/sides/side-environments.js';
-import type { CommandRequest } from '../arguments/context.js';
+import type { InventoryPair, PairOptions } from './pair-inventories.js';
+import { askGitForChanges, type Origins } from './side-environments.js';
+import type { LoadOptions } from './side.js';
 
-export interface DiffOptions extends PairOptions, CompareSettings {
-  readonly format: 'text' | 'json' | 'markdown';
-  /** True if text and Markdown are to list each task and each edit. */
-  readonly isUnfolded: boolean;
-  readonly shownLines: ShownLines;
+export interface SideOptions extends PairOptions, LoadOptions {
+  /** A published review must show nothing of a private source. */
+  readonly play: LoadOptions['play'] & {
+    readonly playbooks: readonly string[];
+    readonly asksForTasks: boolean;
+    readonly isPublished?: boolean;
+  };
 }
 
-/** Markdown tends to end up in a comment, so it must show nothing of a private source. */
-export function isPublished({ format }: Pick<DiffOptions, 'format'>): boolean {
-  return format === 'markdown';
-}
-
-export interface DiffRequest {
-  readonly command: CommandRequest;
-  readonly options: DiffOptions;
+export interface SideChoiceRequest {
+  readonly options: SideOptions;
+  /** The first inventory that is named. */
+  readonly file: string | undefined;
+  /** The path by which the program was started. */
+  readonly scriptPath: string;
   /** True if the `files` of the options come from a search, and not from the user. */
   readonly isGuessed?: boolean;
+  /** These two give advice in terms of the command line. */
+  readonly explainNotFound: (
+    system: System,
+    notFound: NotFound,
+    file: string | undefined,
+  ) => Diagnostic;
+  readonly noteLeftOutSources: (system: System, file: string) => void;
 }
 
 export interface ChosenInventories {
@@ -76,8 +81,11 @@ export interface FailedChoice {
   readonly cause: GitFailure | readonly Diagnostic[];
 }
 
-export type Choice =
-  | ChosenInventories
-  | FailedChoice
-  /** The choice starts again, in another project or with a name for the inventory. */
-  | { readonly kind: 'again'; readonly system: System; readonly request: DiffRequest };
+/** The project in which the sides are chosen: that of the working directory, of an operand, or the result of a search. */
+export interface ProjectStart {
+  readonly kind: 'project';
+  readonly system: System;
+  readonly request: SideChoiceRequest;
+}
+
+export type Choice = ChosenInventories | FailedChoice | ProjectStart;

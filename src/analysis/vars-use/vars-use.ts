@@ -21,13 +21,13 @@ import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import type { Files } from '../../ansible/files/files.js';
 
 /** Why a file may be in use. */
-export interface Use {
+export interface UseReason {
   readonly isCertain: boolean;
   /** Such as "`group_by` at site.yml:4 may create it". */
   readonly reason: string;
 }
 
-export interface FileUse {
+export interface VarsUse {
   readonly project: Project;
   readonly text: ProjectText;
   /** Whether a vars plugin may read files that Ansible's own plugin skips. */
@@ -36,22 +36,26 @@ export interface FileUse {
   findReader(path: string): FileReader | undefined;
   /** Whether a play can create this group or host, or add hosts to the group. With `users`, a task whose
    * names cannot be read counts only if it can run before one of these plays. */
-  findCreator(kind: VarsFolder['kind'], name: string, users?: readonly Play[]): Use | undefined;
+  findCreator(
+    kind: VarsFolder['kind'],
+    name: string,
+    users?: readonly Play[],
+  ): UseReason | undefined;
   /** The groups or hosts that tasks create under a name that is written down. */
   listCreatedNames(kind: VarsFolder['kind']): readonly string[];
   /** Whether the project expects a name from an inventory that is generated, or kept elsewhere. */
-  findExpectation(name: string): Use | undefined;
+  findExpectation(name: string): UseReason | undefined;
   /** The part of that which the files of tools such as Vagrant and Terraform show. */
-  findProvisioner(name: string): Use | undefined;
+  findProvisioner(name: string): UseReason | undefined;
   /** Whether another inventory that reads the folder has this group or host. */
-  findInOthers(folder: string, name: string): Use | undefined;
+  findInOthers(folder: string, name: string): UseReason | undefined;
   /** The inventory that reads the folder, but is taken for the source of an import; see `importedHosts`. */
   findReplaced(folder: string): string | undefined;
   /** For one of several separate inventories that share the project. The rest then count as others. */
-  narrowTo(source: string, includedFiles?: readonly string[]): FileUse;
+  narrowTo(source: string, includedFiles?: readonly string[]): VarsUse;
 }
 
-export interface FileUseOptions {
+export interface VarsUseOptions {
   /** Playbooks that count in addition to all those of the project. */
   readonly playbooks?: readonly string[];
   /** The files that a typed inventory includes. They may look like other inventories, but are none. */
@@ -66,11 +70,11 @@ export interface FileUseOptions {
 }
 
 /** `sources` are the absolute paths of the inventory's own files and folders. */
-export function openFileUse(
+export function openVarsUse(
   files: Files,
   sources: readonly string[],
-  { playbooks = [], includedFiles = [], importedHosts = [], opened }: FileUseOptions = {},
-): FileUse {
+  { playbooks = [], includedFiles = [], importedHosts = [], opened }: VarsUseOptions = {},
+): VarsUse {
   const { system } = files;
   const project = openWholeProject(files, sources, playbooks, opened);
   const text = openProjectText(project);
@@ -82,7 +86,7 @@ export function openFileUse(
   const findProvisioner = nameFinder(() => text.findLines(/\w/, provisioning));
   const created = once(() => listCreated(project));
   const listAll = findOtherInventories(project, [], []);
-  const use: FileUse = {
+  const use: VarsUse = {
     project,
     text,
     hasVarsPlugins: once(() => {
@@ -130,7 +134,7 @@ function findProvider(
   others: readonly OtherInventory[],
   folder: string,
   name: string,
-): Use | undefined {
+): UseReason | undefined {
   const kind = folder.endsWith('host_vars') ? 'host_vars' : 'group_vars';
   const certain = others.find((other) => other.mentions(kind, name));
   const other = certain ?? others.find((one) => one.mayProvide(kind, name));
@@ -142,7 +146,7 @@ function openWholeProject(
   files: Files,
   inventories: readonly string[],
   named: readonly string[],
-  opened: FileUseOptions['opened'],
+  opened: VarsUseOptions['opened'],
 ): Project {
   const { system } = files;
   const searched = openProject(files, { ...opened, inventories });
@@ -166,7 +170,7 @@ function openWholeProject(
 const provisioning = /(?:Vagrantfile|molecule\.yml|\.(?:hcl|tf))$/;
 
 /** Returns a function that finds a name among the words of some lines. */
-function nameFinder(listLines: () => readonly Span[]): (name: string) => Use | undefined {
+function nameFinder(listLines: () => readonly Span[]): (name: string) => UseReason | undefined {
   const listNames = once(() => {
     const names = new Map<string, Span>();
     for (const line of listLines())

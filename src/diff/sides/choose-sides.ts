@@ -3,6 +3,7 @@
  * revisions need: an inventory may be on one side alone, be kept out of Git, or be missing, so that stand-ins take its place.
  */
 import { basename, dirname, isAbsolute, resolve } from 'node:path';
+import { openAnalysis } from '../../analysis/analysis.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
 import { skipsConfigIn } from '../../formats/ansible-config/read-config.js';
 import type { System } from '../../base/platform/system.js';
@@ -10,17 +11,15 @@ import { notify } from '../../base/platform/notices.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import {
   pairInventories,
-  sortOperands,
   type ChooseRepository,
   type InventoryPair,
   type PairOptions,
   type SortedOperands,
-} from '../../diff/sides/pair-inventories.js';
-import { mapBoth } from '../../diff/model/both.js';
-import { askGitForChanges } from '../../diff/plays/changed-files.js';
-import { withPrivateSources } from '../../diff/sides/private-sources.js';
-import { followFolders, isAbsent } from '../../diff/sides/side-environments.js';
-import type { Machine } from '../../diff/sides/snapshots.js';
+} from './pair-inventories.js';
+import { mapBoth } from '../model/both.js';
+import { withPrivateSources } from './private-sources.js';
+import { followFolders, isAbsent, askGitForChanges } from './side-environments.js';
+import type { Machine } from './snapshots.js';
 import { noInventory } from '../../base/text/stand-in-names.js';
 import {
   findEnvironment,
@@ -28,34 +27,60 @@ import {
   listNamed,
 } from '../../ansible/environments/find-environment.js';
 import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
-import { useMeant } from '../inventory/use-environment.js';
-import { assumeInventory, hasPlaybooks } from '../../diff/stand-ins/no-inventory.js';
-import { isMain, isPublished, chooseSole, type Choice, type DiffRequest } from './choice.js';
+import { useMeant } from '../../analysis/discover/use-environment.js';
+import { assumeInventory, hasPlaybooks } from './no-inventory.js';
+import {
+  isMain,
+  chooseSole,
+  type Choice,
+  type SideChoiceRequest,
+  type ChosenInventories,
+  type FailedChoice,
+  type ProjectStart,
+} from './choice.js';
 import { dropEmptyFolders, withMissingSources, settlePrivateSources } from './complete-pair.js';
 import { findLostInventory } from './lost-inventory.js';
-import { findProjectSides, nameSide, startInProject } from './project-sides.js';
+import { findProjectSides, nameSide, enterProject } from './project-sides.js';
 import { markUnasked } from '../../analysis/discover/member.js';
 import { isProjectFolder } from '../../analysis/discover/project-folder.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
 import { chooseRepository, purposeOf } from './choose-repository.js';
 
-export async function chooseSides(machine: Machine, request: DiffRequest): Promise<Choice> {
+/** The sides, with the machine and the words that have led to them. */
+export interface ChosenSides extends Pick<PairOptions, 'operands' | 'files'> {
+  readonly machine: Machine;
+  readonly choice: ChosenInventories | FailedChoice;
+}
+
+/** If nothing leads to an inventory, a search may find the project that is meant, and the choice is made there. */
+export async function chooseSides(here: System, asked: SideChoiceRequest): Promise<ChosenSides> {
+  const { system, request, sorted } = await enterProject(here, asked);
+  const machine = { system, analysis: openAnalysis(system) };
+  const choice = await chooseInProject(machine, request, sorted);
+  if (choice.kind === 'project') return await chooseSides(choice.system, choice.request);
+  const { operands, files } = request.options;
+  return { machine, choice, operands, files };
+}
+
+async function chooseInProject(
+  machine: Machine,
+  request: SideChoiceRequest,
+  sorted: SortedOperands,
+): Promise<Choice> {
   const { options } = request;
-  const sorted = await sortOperands(machine.system, options);
   const areProjects =
     sorted.areSides &&
     !sorted.areSeveral &&
     sorted.paths.some((path) => isProjectFolder(machine.system, path));
   if (areProjects) return await chooseProjects(machine, request, sorted);
-  const inProject = startInProject(machine.system, request, sorted);
-  if (inProject !== undefined) return inProject;
+
   if (!sorted.areSeveral)
     return (
       (await chooseAll(machine, request, sorted)) ?? (await chooseOne(machine, request, options))
     );
   const files = [...options.files, ...sorted.paths];
   const { hasPassword, recursive: isRecursive } = options;
-  const named = { ...request.command, files, hasPassword, isRecursive };
+  const named = { scriptPath: request.scriptPath, files, hasPassword, isRecursive };
   const main = findOrdinarySources(machine.analysis.files.system, named)?.sources;
   if (main !== undefined && isOneEnvironment(machine.system, sorted, options))
     return await chooseOne(machine, request, { operands: sorted.revisions, files });
@@ -68,16 +93,16 @@ export async function chooseSides(machine: Machine, request: DiffRequest): Promi
 /** All environments of the project. Undefined if the user names an inventory, or the project has no default one, or only that. */
 async function chooseAll(
   machine: Machine,
-  request: DiffRequest,
+  request: SideChoiceRequest,
   sorted: SortedOperands,
 ): Promise<Choice | undefined> {
   const { system } = machine;
-  const { command, options } = request;
+  const { scriptPath, options } = request;
   const namesInventory =
     listNamed(system, [...options.files, ...sorted.paths]).length > 0 ||
     sorted.revisions.some((revision) => revision.includes(':'));
   if (namesInventory) return undefined;
-  const usual = findEnvironment(system, { ...command, ...options });
+  const usual = findEnvironment(system, { ...options, scriptPath });
   if (!usual.ok) return undefined;
   const recursive = { ...request, options: { ...options, recursive: true } };
   const pairs = await findPairs(machine, recursive, sorted, request);
@@ -98,7 +123,7 @@ async function chooseAll(
 /** Compares the inventory that a command reads in each folder. If there is no such one, both folders are searched. */
 async function chooseProjects(
   machine: Machine,
-  request: DiffRequest,
+  request: SideChoiceRequest,
   sorted: SortedOperands,
 ): Promise<Choice> {
   const [old = '', current = ''] = sorted.paths;
@@ -143,7 +168,7 @@ function isOneEnvironment(
 
 async function chooseOne(
   machine: Machine,
-  request: DiffRequest,
+  request: SideChoiceRequest,
   words: Pick<PairOptions, 'operands' | 'files'>,
 ): Promise<Choice> {
   const usual = await findUsualSides(machine, request, words);
@@ -152,7 +177,7 @@ async function chooseOne(
   const environment = 'code' in located ? undefined : located;
   const isNamed = environment?.origin !== 'found' && request.isGuessed !== true;
   // What the sides lack is fetched from this machine only if somebody has named it.
-  const areRead = !isPublished(request.options) && (isNamed || !isAbsent(origins));
+  const areRead = !request.options.play.isPublished && (isNamed || !isAbsent(origins));
   const completed = mayComplete(request, usual, isNamed)
     ? withPrivateSources(machine, origins, environment, areRead)
     : undefined;
@@ -166,7 +191,7 @@ async function chooseOne(
  * reason: nothing could differ in `diff PATH`, or in a project without playbooks whose inventory nobody has named.
  */
 function mayComplete(
-  { options }: DiffRequest,
+  { options }: SideChoiceRequest,
   { origins, hasPaths, areSidesNamed }: UsualSides,
   isNamed: boolean,
 ): boolean {
@@ -180,7 +205,7 @@ function mayComplete(
 /** Undefined if the user has named what is absent, or the project has nothing to compare. */
 async function search(
   machine: Machine,
-  request: DiffRequest,
+  request: SideChoiceRequest,
   { isDefault, located, origins }: UsualSides,
 ): Promise<Choice | undefined> {
   if (!isDefault) return undefined;
@@ -196,14 +221,14 @@ async function search(
   // This machine may show only one of several inventories, because the change has hidden another from the search.
   if (guessed !== undefined && ('kind' in listed || !listed.some(findLostInventory)))
     return guessed;
-  if ('kind' in listed) return listed.kind === 'again' ? listed : undefined;
+  if ('kind' in listed) return listed.kind === 'project' ? listed : undefined;
   return await chooseAmong(machine, request, listed.map(dropEmptyFolders));
 }
 
 /** Undefined if none of the inventories that a search has found is worth comparing. */
 async function chooseAmong(
   machine: Machine,
-  request: DiffRequest,
+  request: SideChoiceRequest,
   pairs: readonly InventoryPair[],
 ): Promise<Choice | undefined> {
   const { system } = machine;
@@ -226,7 +251,7 @@ async function editsSettings(system: System, origins: UsualSides['origins']): Pr
 /** The inventories of a search, else those of the project above, else what the playbooks call for. */
 async function findPairs(
   machine: Machine,
-  request: DiffRequest,
+  request: SideChoiceRequest,
   sorted: SortedOperands,
   asTyped = request,
 ): Promise<readonly InventoryPair[] | Choice> {
@@ -255,7 +280,7 @@ async function findPairs(
   );
 }
 
-function lookUpward(system: System, request: DiffRequest): Choice | undefined {
+function lookUpward(system: System, request: SideChoiceRequest): Choice | undefined {
   const project =
     system.project !== undefined || forbidsSearch(request) ? undefined : findProject(system);
   const above = project?.system;
@@ -263,24 +288,29 @@ function lookUpward(system: System, request: DiffRequest): Choice | undefined {
   const guessed = request.options.recursive ? undefined : startWithMeant(request, project);
   if (guessed !== undefined) return guessed;
   notify(system, `using the project in \`${displayName(above, above.project)}\``);
-  return { kind: 'again', system: above, request };
+  return { kind: 'project', system: above, request };
 }
 
-/** Starts again with the one inventory that `explain` would take. */
+/** Takes the one inventory that `explain` would take. */
 function startWithMeant(
-  { command, options }: DiffRequest,
+  request: SideChoiceRequest,
   project: FoundProject | undefined,
-): Choice | undefined {
+): ProjectStart | undefined {
+  const { options } = request;
   const guessed =
-    project && useMeant({ ...command, system: project.system, files: options.files }, project);
+    project &&
+    useMeant({ system: project.system, files: options.files, file: request.file }, project);
   if (guessed === undefined) return undefined;
-  const { files } = guessed;
-  const named = { command: guessed, options: { ...options, files }, isGuessed: files.length > 0 };
-  return { kind: 'again', system: guessed.system, request: named };
+  const { system, files, file } = guessed;
+  return {
+    kind: 'project',
+    system,
+    request: { ...request, file, options: { ...options, files }, isGuessed: files.length > 0 },
+  };
 }
 
 /** `--run-sources` is meant for the sources that the user knows of, so a search must not choose any to run. */
-function forbidsSearch({ options }: DiffRequest): boolean {
+function forbidsSearch({ options }: SideChoiceRequest): boolean {
   return options.open.runsSources;
 }
 

@@ -2,19 +2,20 @@
  * The reads in the YAML of plays, tasks and variables. Only a task has conditions without braces, so a key `when` in
  * the value of a variable is text. The `when` of a task or block guards all that is written in it.
  */
+import { picksVariables } from '../jinja/lookup-plugins.js';
+import { maskTemplates, parseCode, type JinjaCode } from '../jinja/parse-code.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
-import { computesNames } from '../playbooks/file-reads.js';
-import { itemsOf, mapsOf, textOf } from '../playbooks/fields.js';
-import { taskSections } from '../playbooks/tasks.js';
-import { findModule, readCall } from '../playbooks/written-call.js';
+import { itemsOf, mapsOf, textOf } from './fields.js';
+import { taskSections } from './tasks.js';
+import { findModule, readCall } from './written-call.js';
 import { findTested, holds, nest, type Nested } from '../jinja/read-conditions.js';
 import { optionalBy, type Guard, type NameRead } from '../jinja/read-model.js';
-import { listReadsOfText, parseCode, type JinjaCode } from '../jinja/read-text.js';
+import { listReadsOfText } from '../jinja/read-text.js';
 
 export interface YamlReads {
   readonly reads: readonly NameRead[];
@@ -128,9 +129,7 @@ function visitConditions(
 }
 
 /**
- * Returns the pieces of Jinja in a condition. Before 2.19, Ansible first renders the templates in a condition, and then
- * evaluates the result. So `{{ a }} > b` is read twice: as a template, and as the expression `1111111 > b`, in which
- * digits keep the offsets. `line` is the string of `key=value` that has the condition.
+ * Returns the pieces of Jinja in a condition. One with a template is read twice, as `maskTemplates` explains. `line` is the string of `key=value` that has the condition.
  */
 function splitCondition(condition: Node & { kind: 'string' }, line?: Node): readonly JinjaCode[] {
   const text = condition.value;
@@ -142,12 +141,10 @@ function splitCondition(condition: Node & { kind: 'string' }, line?: Node): read
     offset: Math.max(offset, 0),
   });
   if (!holdsTemplate(text)) return [{ ...code, form: 'expression', part: partOf(text) }];
-  const masked = text.replaceAll(/(?<!\w)\w*\{[{%][^]{0,1000}?[}%]\}\w*/g, (template) =>
-    '1'.repeat(template.length),
-  );
+
   return [
     { ...code, form: 'value', part: partOf(text) },
-    { ...code, form: 'expression', part: partOf(masked) },
+    { ...code, form: 'expression', part: partOf(maskTemplates(text)) },
   ];
 }
 
@@ -170,7 +167,8 @@ function visitCall(collector: Collector, task: MapNode, tested: Nested | undefin
   }
   const required = visitConditions({ reads }, conditions, undefined, line);
   for (const read of reads) collector.reads.push(asAsserted(read, required, tested));
-  const isComputed = (text = ''): boolean => holdsTemplate(text) || computesNames.test(text);
+  const isComputed = (text = ''): boolean =>
+    holdsTemplate(text) || picksVariables.test(text) || text.includes('hostvars');
   if (itemsOf(conditions).some((condition) => isComputed(textOf(condition))))
     pushAll(collector.reads, listLoopedNames(task));
 }

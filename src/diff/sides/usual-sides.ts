@@ -5,18 +5,17 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
-import { explainUnfetched } from '../../diff/sides/absent-submodules.js';
-import { comparisonOf } from '../../diff/sides/operands.js';
-import type { PairOptions } from '../../diff/sides/pair-inventories.js';
-import type { Origins } from '../../diff/sides/side-environments.js';
-import type { Machine } from '../../diff/sides/snapshots.js';
+import { explainUnfetched } from './absent-submodules.js';
+import { comparisonOf } from './operands.js';
+import type { PairOptions } from './pair-inventories.js';
+import type { Origins } from './side-environments.js';
+import type { Machine } from './snapshots.js';
 import {
   findEnvironment,
   listNamed,
   notifyOfOtherInventory,
 } from '../../ansible/environments/find-environment.js';
-import { explainNotFound, noteLeftOutSources } from '../inventory/locate.js';
-import type { DiffRequest, FailedChoice } from './choice.js';
+import type { SideChoiceRequest, FailedChoice } from './choice.js';
 import { purposeOf } from './choose-repository.js';
 import { findSides } from './find-sides.js';
 
@@ -35,7 +34,7 @@ export interface UsualSides {
 
 export async function findUsualSides(
   machine: Machine,
-  { command, options }: DiffRequest,
+  { scriptPath, options, explainNotFound, noteLeftOutSources }: SideChoiceRequest,
   { operands, files: namedFiles }: Pick<PairOptions, 'operands' | 'files'>,
 ): Promise<UsualSides | FailedChoice> {
   const { system } = machine;
@@ -45,11 +44,11 @@ export async function findUsualSides(
     return served !== undefined && 'path' in served ? served.path : file;
   });
   const comparison = comparisonOf(system, operands, options.git);
-  const search = { scriptPath: command.scriptPath, hasPassword: options.hasPassword, files };
+  const search = { scriptPath, hasPassword: options.hasPassword, files };
   const locate = (words: readonly string[]): Environment | Diagnostic => {
     const located = findEnvironment(system, { ...search, files: words });
-    const request = { ...command, file: words[0], takesOrdinary: true };
-    return located.ok ? located.value : explainNotFound(system, located.error, request);
+
+    return located.ok ? located.value : explainNotFound(system, located.error, words[0]);
   };
   const sides = [comparison.old, comparison.new];
   const paths = sides.flatMap((side) => (side.kind === 'path' ? side.argument : []));
@@ -60,8 +59,7 @@ export async function findUsualSides(
   const located = locate([...files, ...paths]);
   const onDisk = files.length + paths.length === 0 && 'sources' in located ? located : undefined;
   if (onDisk?.origin === 'found') notifyOfOtherInventory(system, onDisk.sources[0] ?? '');
-  for (const file of files.length === 1 ? files : paths)
-    noteLeftOutSources(system, { ...command, file });
+  for (const file of files.length === 1 ? files : paths) noteLeftOutSources(system, file);
   const areSidesNamed = paths.length === 2 || sides.some((side) => 'path' in side && side.path);
   const hasPaths = paths.length > 0 || areSidesNamed;
   const opened = await findSides(machine, comparison, {
@@ -81,7 +79,7 @@ export async function findUsualSides(
 /** For an inventory that neither side has. */
 export function refuseAbsent(
   system: System,
-  { command }: DiffRequest,
+  { file }: SideChoiceRequest,
   { located, origins: { old, new: current } }: UsualSides,
 ): FailedChoice {
   const path = 'code' in located ? current.target : (located.typed[0] ?? located.sources[0] ?? '');
@@ -92,7 +90,7 @@ export function refuseAbsent(
     const help = 'commit it, or compare two files or folders: `diff OLD NEW`';
     return { kind: 'refusal', cause: { problem, help } };
   }
-  if (command.file === undefined && 'code' in located && old.target === current.target)
+  if (file === undefined && 'code' in located && old.target === current.target)
     return { kind: 'refusal', cause: [located] };
   const problem = `inventory \`${current.target}\` does not exist on either side`;
   return { kind: 'refusal', cause: { problem } };

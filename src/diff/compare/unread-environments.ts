@@ -2,13 +2,14 @@
 import { findSkipReason, isAlwaysSkippable } from '../../analysis/discover/skip-unread.js';
 import { adaptTrustHelp } from '../../analysis/discover/trust-help.js';
 import type { System } from '../../base/platform/system.js';
-import type { Comparison } from '../../diff/model/comparison.js';
-import { listStoppingErrors, type SideOutcome } from '../../diff/sides/load-sides.js';
-import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
-import { isAbsent } from '../../diff/sides/side-environments.js';
-import { isMain, type DiffOptions, type ChosenInventories } from './choice.js';
+import type { Comparison } from '../model/comparison.js';
+import { listStoppingErrors, type SideOutcome } from '../sides/load-sides.js';
+import type { InventoryPair } from '../sides/pair-inventories.js';
+import { isAbsent } from '../sides/side-environments.js';
+import { isMain, type ChosenInventories } from '../sides/choice.js';
+import type { CompareSettings } from './compare-sides.js';
 
-type Settings = DiffOptions & Pick<ChosenInventories, 'mainSources' | 'areRequired'>;
+type Settings = CompareSettings & Pick<ChosenInventories, 'mainSources' | 'areRequired'>;
 
 export interface Obstacle {
   /** Why the inventory cannot be read; undefined if a side has errors. */

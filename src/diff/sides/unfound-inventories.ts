@@ -2,7 +2,7 @@
 import type { Environment } from '../../ansible/environments/environment.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { Machine } from '../../diff/sides/snapshots.js';
+import type { Machine } from './snapshots.js';
 import { pickUnusualInventories } from '../../ansible/environments/find-environments.js';
 import type { System } from '../../base/platform/system.js';
 

@@ -20,14 +20,14 @@ import type { Span } from '../../base/source/source.js';
 import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { validatePath } from '../../inventory/pipeline.js';
-import type { GateWarning } from '../../diff/model/gate-warning.js';
+import type { GateWarning } from '../model/gate-warning.js';
 import type {
   LintedSide,
   LinterRequest,
   LintFinding,
   SideLinter,
   SideToLint,
-} from '../../diff/lint/side-linter.js';
+} from './side-linter.js';
 import { adaptRules } from '../../lint/adapt-rules.js';
 import { nameFinding } from '../../lint/finding-names.js';
 import type { RuleFinding } from '../../lint/finding.js';

@@ -1,28 +1,32 @@
 /**
- * Tells an environment from an *unrun* folder: a shared or skeleton folder whose `ansible.cfg` names an inventory that
- * only the folders which link to it, or copy it, have.
+ * Tells an environment from a skeleton: a folder whose `ansible.cfg` names an inventory that only the folders which link to it,
+ * or copy it, have.
+ *
+ *     common/ansible.cfg          inventory = hosts, but there is no common/hosts
+ *     prod/ansible.cfg  → ../common/ansible.cfg
+ *     prod/hosts
  */
 import { dirname, isAbsolute } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { Claimant } from '../../diff/compare/account-for-change.js';
-import { reachesEnvironment } from '../../diff/account/reaches-environment.js';
-import type { InventoryEntry } from '../../diff/model/comparison.js';
-import { findSourceSubmodule } from '../../diff/sides/absent-submodules.js';
-import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
-import { isKeptOutOfGit } from '../../diff/sides/private-sources.js';
-import { isAbsent } from '../../diff/sides/side-environments.js';
-import type { Machine } from '../../diff/sides/snapshots.js';
+import type { FileCoverage } from './account-for-change.js';
+import { reachesEnvironment } from '../account/reaches-environment.js';
+import type { InventoryEntry } from '../model/comparison.js';
+import { findSourceSubmodule } from '../sides/absent-submodules.js';
+import type { InventoryPair } from '../sides/pair-inventories.js';
+import { isKeptOutOfGit } from '../sides/private-sources.js';
+import { isAbsent } from '../sides/side-environments.js';
+import type { Machine } from '../sides/snapshots.js';
 import { affectedEnvironments } from '../../analysis/discover/affected-environments.js';
-import { withMissingSources } from './complete-pair.js';
+import { withMissingSources } from '../sides/complete-pair.js';
 
 /**
- * Whether a folder may be unrun: both revisions lack all the sources that its `ansible.cfg` names, although Git would
+ * Whether a folder may be a skeleton: both revisions lack all the sources that its `ansible.cfg` names, although Git would
  * track them and they are in no submodule. An `ansible.cfg` that is in use, or that the user names, belongs to a real
  * run.
  */
-export function mayBeUnrun({ analysis }: Machine, pair: InventoryPair): boolean {
+export function mayBeSkeleton({ analysis }: Machine, pair: InventoryPair): boolean {
   const { environment, isRequired } = pair.member;
   const { origin, config, sources } = environment;
   const { repository } = pair.new;
@@ -42,7 +46,7 @@ export function mayBeUnrun({ analysis }: Machine, pair: InventoryPair): boolean 
 export function listLoneEdits(
   { system }: Machine,
   pair: InventoryPair,
-  others: readonly Claimant[],
+  others: readonly FileCoverage[],
 ): readonly string[] {
   const claimed = new Set(others.flatMap(({ claims }) => [...claims.claimed]));
   const unclaimed = pair.changed.filter((path) => !claimed.has(path));
@@ -61,8 +65,11 @@ export function listLoneEdits(
   );
 }
 
-/** The entry for an unrun folder, which names it and says that it was not compared. */
-export function enterUnrun(system: System, { file, member }: InventoryPair): InventoryEntry<never> {
+/** The entry for a skeleton, which names it and says that it was not compared. */
+export function enterSkeleton(
+  system: System,
+  { file, member }: InventoryPair,
+): InventoryEntry<never> {
   const folder = dirname(member.environment.config ?? '');
   const reason = `it exists on neither side, so the folder \`${displayName(system, folder)}\` is taken to be never run`;
   return {

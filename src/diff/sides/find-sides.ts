@@ -8,9 +8,9 @@ import type { System } from '../../base/platform/system.js';
 import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
-import { mapBoth, otherOf, type Both } from '../../diff/model/both.js';
-import type { Comparison, DiffOperand } from '../../diff/sides/operands.js';
-import { commitsOf } from '../../diff/sides/revision-range.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import type { Comparison, DiffOperand } from './operands.js';
+import { commitsOf } from './revision-range.js';
 import {
   borrowEnvironment,
   dropMissingSources,
@@ -18,13 +18,8 @@ import {
   followFolders,
   type Origins,
   type SideRequest,
-} from '../../diff/sides/side-environments.js';
-import {
-  openSnapshots,
-  snapshotOfDisk,
-  type Machine,
-  type Snapshot,
-} from '../../diff/sides/snapshots.js';
+} from './side-environments.js';
+import { openSnapshots, snapshotOfDisk, type Machine, type Snapshot } from './snapshots.js';
 import { listNamed } from '../../ansible/environments/find-environment.js';
 import { chooseRepository, type Purpose } from './choose-repository.js';
 
@@ -37,7 +32,7 @@ interface SingleRequest extends SideRequest {
 }
 
 /** Where one side looks for its inventory. */
-interface Place {
+interface SidePlace {
   readonly snapshot: Snapshot;
   readonly target: string;
   /** Sources beside the target, which `-i` names. */
@@ -74,7 +69,7 @@ async function findPlaces(
   machine: Machine,
   comparison: Comparison,
   { files, onDisk, purpose, mayLackHistory }: SingleRequest,
-): Promise<Result<Both<Place>, GitFailure>> {
+): Promise<Result<Both<SidePlace>, GitFailure>> {
   const { system } = machine;
   const operands = [comparison.old, comparison.new];
   const named = resolveSources(system, listNamed(system, files));
@@ -108,7 +103,7 @@ async function findPlaces(
     target !== undefined &&
     !(onDisk?.origin === 'found' && isIgnored(chosen));
   return ok(
-    mapBoth(own, (path, key): Place => {
+    mapBoth(own, (path, key): SidePlace => {
       const snapshot = snapshots.value[key];
       if (path !== undefined) return { snapshot, target: path, others: [] };
       const other = own[otherOf(key)] ?? shared;
@@ -155,7 +150,7 @@ function findTarget(
 
 function openPlaces(
   system: System,
-  places: Both<Place>,
+  places: Both<SidePlace>,
   request: SideRequest,
 ): Result<Origins, GitFailure> {
   const located = mapBoth(places, (place) => findAt(system, place, request));
@@ -178,7 +173,7 @@ function openPlaces(
 
 function findAt(
   system: System,
-  { snapshot, target, others, accepts }: Place,
+  { snapshot, target, others, accepts }: SidePlace,
   request: SideRequest,
 ): Result<Environment | undefined, GitFailure> {
   const { files } = snapshot.analysis;

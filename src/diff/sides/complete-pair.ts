@@ -4,23 +4,22 @@ import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/so
 import { patternOf } from '../../analysis/playbooks/model.js';
 import type { System } from '../../base/platform/system.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
-import { locateProject } from '../../diff/account/reaches-environment.js';
-import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
-import { withPrivateSources } from '../../diff/sides/private-sources.js';
-import { isAbsent } from '../../diff/sides/side-environments.js';
-import type { SideOrigin } from '../../diff/sides/side.js';
+import type { SideOptions } from './choice.js';
+import type { InventoryPair } from './pair-inventories.js';
+import { withPrivateSources } from './private-sources.js';
+import { isAbsent, locateProject } from './side-environments.js';
+import type { SideOrigin } from './side.js';
 import { noInventory } from '../../base/text/stand-in-names.js';
-import type { Machine } from '../../diff/sides/snapshots.js';
-import { mapBoth } from '../../diff/model/both.js';
+import type { Machine } from './snapshots.js';
+import { mapBoth } from '../model/both.js';
 import { narrowEnvironment } from '../../analysis/discover/member.js';
-import { isPublished, type DiffOptions } from './choice.js';
 import { listTypedSources } from '../../ansible/environments/configured-sources.js';
 
 /** Gives both sides the private sources of the inventory, or withholds them. */
 export function settlePrivateSources(
   machine: Machine,
   pair: InventoryPair,
-  options: Pick<DiffOptions, 'format'>,
+  { play }: Pick<SideOptions, 'play'>,
 ): InventoryPair {
   const environment = narrowEnvironment(pair.member);
   // A search in the revisions cannot tell that an ignored source is typed.
@@ -28,9 +27,7 @@ export function settlePrivateSources(
     environment.typed.length > 0
       ? environment.typed
       : listTypedSources(machine.analysis.files.system, environment.sources);
-  return (
-    withPrivateSources(machine, pair, { ...environment, typed }, !isPublished(options)) ?? pair
-  );
+  return withPrivateSources(machine, pair, { ...environment, typed }, !play.isPublished) ?? pair;
 }
 
 /**

@@ -1,0 +1,176 @@
+/**
+ * Finds the part of an expression that names a group. In each of these it is `X`:
+ *
+ *     groups[X]          X in group_names                       group_names | intersect(X)
+ *     groups.get(X)      X in hostvars[host].group_names        X | map('extract', groups)
+ *     X in groups        query('inventory_hostnames', X)        selectattr('group_names', 'contains', X)
+ */
+import { oncePerObject } from '../../base/data/memo.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import { stringOf, partsOf } from '../../formats/jinja/expressions.js';
+import {
+  walkExpressions,
+  walkStatements,
+  type JinjaNode,
+  type JinjaStatement,
+} from '../../formats/jinja/template-files.js';
+import {
+  patternOfNode,
+  anyName,
+  patternsOfRegex,
+  wildcard,
+  type NamePattern,
+} from './name-pattern.js';
+import { findLookup, readAccess } from './read-access.js';
+export interface GroupOperand {
+  /** The node that reads the groups. */
+  readonly reader: JinjaNode;
+  /** The expression that gives the names, or a pattern of hosts. Undefined if the read takes all groups that fit. */
+  readonly operand?: JinjaNode;
+  /** Any group that is read fits one of these. */
+  readonly patterns: readonly NamePattern[];
+}
+
+/** Only a text that matches has such reads. */
+export const mayReadGroups = /\bgroup(?:s|_names)\b|inventory_(?:hostnames|tags)/;
+
+export const listGroupOperands = oncePerObject(
+  (statements: readonly JinjaStatement[]): readonly GroupOperand[] => {
+    const parents = new Map<JinjaNode, JinjaNode | undefined>();
+    walkExpressions(statements, (node, parent) => parents.set(node, parent));
+    /** The expression around a node, beyond those that keep its members, such as `| list` and `.keys()`. */
+    const climb = (node: JinjaNode): readonly [inner: JinjaNode, outer: JinjaNode | undefined] => {
+      const parent = parents.get(node);
+      return parent && keepsMembers(parent, node) ? climb(parent) : [node, parent];
+    };
+    return [...parents.keys()].flatMap((reader): readonly GroupOperand[] => {
+      const toNames = (operand: JinjaNode): GroupOperand => ({
+        reader,
+        operand,
+        patterns: listBranches(operand).map(patternOfNode),
+      });
+      const args = reader.type === 'call' || reader.type === 'filter' ? reader.args.positional : [];
+      if (findLookup(reader) === 'inventory_hostnames')
+        return args.slice(1).map((operand) => ({
+          reader,
+          operand,
+          patterns: splitHostPattern(describeHostPattern(operand)),
+        }));
+      if (/(?:^|\.)group_names,(?:contains|superset)$/.test(args.slice(0, 2).map(stringOf).join()))
+        return args.slice(2).map(toNames);
+      const list = findListOfGroups(reader, statements);
+      if (list === undefined) return [];
+      const [inner, outer] = climb(reader);
+      if (
+        outer?.type === 'attribute' &&
+        list === 'groups' &&
+        !/^(?:items|values)$/.test(outer.name)
+      )
+        return [toNames({ ...outer, type: 'constant', value: outer.name })];
+      const compared = outer && listCompared(outer, inner, list);
+      if (compared) return compared.map(toNames);
+      const selected = outer && readSelection(outer);
+      // A host's own list of groups has no group without hosts.
+      return selected || list === 'groups' ? [{ reader, patterns: selected ?? [anyName] }] : [];
+    });
+  },
+);
+
+/** The name of the list of groups that a node gives, or `item` for a name that loops over one. */
+function findListOfGroups(
+  node: JinjaNode,
+  statements: readonly JinjaStatement[],
+): string | undefined {
+  const [only, second] = readAccess(node)?.steps ?? [];
+  if (only === undefined || second !== undefined) return undefined;
+  if (/^(?:groups|group_names|inventory_tags)$/.test(only.word ?? '')) return only.word;
+  return node.type === 'name' && listLoopsOverGroups(statements).has(node.name)
+    ? 'item'
+    : undefined;
+}
+
+const listLoopsOverGroups = oncePerObject(
+  (statements: readonly JinjaStatement[]): ReadonlySet<string | undefined> => {
+    const names = new Set<string | undefined>();
+    walkStatements(statements, (loop) => {
+      if (loop.type === 'for' && findListOfGroups(loop.iterable, []))
+        names.add(loop.targets.names[0]);
+    });
+    return names;
+  },
+);
+
+function keepsMembers(outer: JinjaNode, inner: JinjaNode): boolean {
+  if (outer.type === 'attribute') return outer.name === 'keys' || outer.name === 'get';
+  if (outer.type === 'call') return outer.callee === inner && outer.args.positional.length === 0;
+  return (
+    outer.type === 'filter' && outer.value === inner && /^(?:list|sort|d|default)$/.test(outer.name)
+  );
+}
+
+const comparesMembers =
+  /^(?:intersect|difference|extract|in|eq|equalto|==|contains|subset|superset)$/;
+
+/** What an expression looks up in a list of groups, or compares with it. */
+function listCompared(
+  outer: JinjaNode,
+  list: JinjaNode,
+  name: string,
+): readonly JinjaNode[] | undefined {
+  const others = partsOf(outer).filter((part) => part !== list);
+  if (outer.type === 'compare') return others;
+  if (name === 'item') return [];
+  const isKey =
+    (outer.type === 'item' && outer.object === list) ||
+    (outer.type === 'call' && outer.callee === list);
+  if (isKey) return name === 'groups' ? others.slice(0, 1) : undefined;
+  if (outer.type !== 'filter' && outer.type !== 'test') return undefined;
+  const naming = /^(?:map|select|reject)$/.test(outer.name) ? outer.args.positional[0] : undefined;
+  return comparesMembers.test(shortPluginName(stringOf(naming) ?? outer.name))
+    ? others.filter((part) => part !== naming).slice(0, 1)
+    : undefined;
+}
+
+/** What `| select('match', EXPRESSION)` lets through. */
+function readSelection(node: JinjaNode): readonly NamePattern[] | undefined {
+  const [test, regex, option] =
+    node.type === 'filter' && node.name === 'select' ? partsOf(node).slice(1) : [];
+  if (regex === undefined || !/^(?:match|search|regex)$/.test(stringOf(test) ?? ''))
+    return undefined;
+  return option ? [anyName] : patternsOfRegex(patternOfNode(regex));
+}
+
+/** The expressions that `A if CONDITION else B`, `A or B` and `[A, B]` choose from. */
+export function listBranches(node: JinjaNode): readonly JinjaNode[] {
+  if (node.type === 'conditional')
+    return [node.then, node.otherwise ?? []].flat().flatMap(listBranches);
+  const isChoice =
+    node.type === 'list' ||
+    node.type === 'tuple' ||
+    (node.type === 'logic' && node.operator === 'or');
+  return isChoice ? partsOf(node).flatMap(listBranches) : [node];
+}
+
+/** The pattern of hosts that an expression gives, with `wildcard` for what is computed. The members of a group are hosts. */
+export function describeHostPattern(expression: JinjaNode): string {
+  return listBranches(expression)
+    .filter((branch) => !givesMembers(branch))
+    .map((branch) => patternOfNode(branch).join(wildcard))
+    .join(',');
+}
+
+function givesMembers(node: JinjaNode): boolean {
+  if (node.type === 'filter') return givesMembers(node.value);
+  const { root, steps = [] } = readAccess(node) ?? {};
+  return root === 'groups' && steps.length > 1;
+}
+
+/** Brackets hold a subscript or a choice of characters. */
+export function splitHostPattern(text: string): readonly NamePattern[] {
+  if (text.includes('~')) return [anyName];
+  return text
+    .replaceAll(/\[[^[\]]*\]/g, '*')
+    .split(/[\s,:&!]+/)
+    .filter((part) => part !== '' && part !== '*')
+    .map((part) => part.replaceAll(/[*?]/g, wildcard).split(wildcard));
+}

@@ -1,0 +1,49 @@
+/** The expressions that give a name of a template its value: through `set`, `for`, or the calls of a macro. */
+import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
+import {
+  walkStatements,
+  type JinjaNode,
+  type JinjaStatement,
+} from '../../formats/jinja/template-files.js';
+import { collectFromExpressions } from './parse-code.js';
+export interface Binding {
+  readonly value: JinjaNode;
+  /** What the name gets of each entry in `{% for name, value in map.items() %}`. */
+  readonly part: ValueKeys;
+}
+
+/** Every `set` before the name counts, back to the loop or macro that binds it, since each may stand in a branch. */
+export function listBindings(
+  statements: readonly JinjaStatement[],
+  { name, start }: JinjaNode & { type: 'name' },
+): readonly Binding[] {
+  let bindings: Binding[] = [];
+  walkStatements(statements, (outer) => {
+    if (outer.type === 'for' || outer.type === 'set') {
+      const { names } = outer.targets;
+      const value = outer.type === 'for' ? outer.iterable : outer.value;
+      if (!names.includes(name) || value.end > start) return;
+      if (outer.type === 'for') bindings = [];
+      bindings.push({
+        value,
+        part: names.length === 1 ? [] : [names[0] === name ? 'key' : 'value'],
+      });
+    }
+    const macro =
+      outer.type === 'of file' && outer.statement.type === 'macro' ? outer.statement : undefined;
+    const position = macro?.parameters.findIndex((parameter) => parameter.name === name) ?? -1;
+    if (macro === undefined || position < 0) return;
+    if (!collectFromExpressions(macro.body, (node) => node.start).includes(start)) return;
+    const passed = collectFromExpressions(statements, (node) =>
+      node.type === 'call' && node.callee.type === 'name' && node.callee.name === macro.name
+        ? (node.args.positional[position] ??
+          node.args.named.find((argument) => argument.name === name)?.value ??
+          [])
+        : [],
+    );
+    bindings = [macro.parameters[position]?.fallback ?? [], passed]
+      .flat()
+      .map((value) => ({ value, part: [] }));
+  });
+  return bindings;
+}

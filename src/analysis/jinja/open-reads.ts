@@ -1,0 +1,75 @@
+/** The variables that a text may read without spelling out their names, as `lookup('vars', 'port_' ~ stage)` does. Nothing is evaluated. */
+import { oncePerObject } from '../../base/data/memo.js';
+import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-files.js';
+import { describeLookup } from './lookup-plugins.js';
+import { anyName, patternOfNode, patternsOfRegex, type NamePattern } from './name-pattern.js';
+import { collectFromExpressions } from './parse-code.js';
+import { findLookup, readAccess } from './read-access.js';
+export interface OpenRead {
+  /** The expression that gives the name, or else the whole read. */
+  readonly node: JinjaNode;
+  readonly pattern: NamePattern;
+  /**
+   * - `key`: the node gives the name, for `vars` or the lookup `vars`. `hostvars`: it does so for an entry of `hostvars`.
+   * - `selection`: all variables that fit are read. `option`: it is a setting of a lookup.
+   * - `file`: a template file reads it, and may also read groups and other hosts. `plugin`: so may a lookup that is not known.
+   */
+  readonly through: 'key' | 'hostvars' | 'selection' | 'option' | 'file' | 'plugin';
+}
+
+/** Only a text that matches has such reads. */
+export const mayReadOpenly = /\b(?:lookup|query|q)\s*\(|\b(?:host)?vars\b/;
+
+export const listOpenReads = oncePerObject(
+  (statements: readonly JinjaStatement[]): readonly OpenRead[] =>
+    collectFromExpressions(statements, (node, parent): readonly OpenRead[] => {
+      const lookup = findLookup(node);
+      if (lookup !== undefined && node.type === 'call')
+        return listReadsOfLookup(lookup, node, node.args.positional.slice(1));
+      if (node.type === 'name')
+        return node.name === 'vars' && !takesOneKey(parent)
+          ? [{ node, pattern: anyName, through: 'selection' }]
+          : [];
+      const { steps = [], through } = readAccess(node) ?? {};
+      const [only, second] = steps;
+      if (only === undefined || only.word !== undefined || second !== undefined) return [];
+      return [
+        {
+          node: only.node,
+          pattern: patternOfNode(only.node),
+          through: through === 'hostvars' ? through : 'key',
+        },
+      ];
+    }),
+);
+
+function takesOneKey(node: JinjaNode | undefined): boolean {
+  if (node?.type === 'attribute') return !/^(?:keys|items|values)$/.test(node.name);
+  return node !== undefined && readAccess(node)?.root === 'vars';
+}
+
+function listReadsOfLookup(
+  plugin: string,
+  call: JinjaNode,
+  terms: readonly JinjaNode[],
+): readonly OpenRead[] {
+  const { variables } = describeLookup(plugin);
+  if (typeof variables !== 'string')
+    return variables.map((pattern) => ({ node: call, pattern, through: 'option' }));
+  if (variables === 'rendered' || variables === 'unknown')
+    return [
+      { node: call, pattern: anyName, through: variables === 'rendered' ? 'file' : 'plugin' },
+    ];
+  const spread = call.type === 'call' ? call.args.star : undefined;
+  // The inner call of `lookup('vars', *q('varnames', …))` says which names these are.
+  const all = spread && findLookup(spread) !== 'varnames' ? [...terms, spread] : terms;
+  return all.flatMap((node): readonly OpenRead[] => {
+    const pattern = patternOfNode(node);
+    if (variables === 'named') return pattern.length > 1 ? [{ node, pattern, through: 'key' }] : [];
+    return patternsOfRegex(pattern).map((fitting) => ({
+      node,
+      pattern: fitting,
+      through: 'selection',
+    }));
+  });
+}
