@@ -12,7 +12,7 @@ import { plain, type Finding } from './finding.js';
 import { inventoryOf, type Linted } from './linted.js';
 import { textsIn } from './texts.js';
 
-export interface ConsumerUsage {
+interface ConsumerUsage {
   readonly exports: ReadonlySet<string>;
   readonly types: ReadonlySet<string>;
 }

@@ -12,7 +12,7 @@ import type { RuleFinding } from './finding.js';
 import { recordOf } from './records/all-records.js';
 import type { Subject } from './records/record.js';
 
-export interface FindingNames {
+interface FindingNames {
   /** The name that it is about, or else the text at its place, which may be a secret. */
   readonly text: string;
   readonly isName: boolean;

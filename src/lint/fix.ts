@@ -43,7 +43,7 @@ type FixableFinding = Finding & { readonly fix: Fix };
 const maxRounds = 50;
 
 /** The state of a run over several inventories, including the edits made for earlier ones. */
-export interface FixRun {
+interface FixRun {
   readonly peers: RelatedInventories;
   readonly edited: EditedFiles;
 }

@@ -33,7 +33,7 @@ export interface LintedFiles {
   readonly scanned: readonly LintedFile[];
   /** Playbooks, files of tasks, and the variables files of plays and roles. Only their ignore comments matter. */
   readonly scanTasks: () => readonly LintedFile[];
-  /** What they set for the known hosts. If an inventory is missing or unread, all variables files count. */
+  /** The maps of variables that the known hosts get. If an inventory is missing or unread, all variables files count. */
   readonly listLayers: () => readonly Layer[];
   /** Warnings about the files and settings that were not read. */
   readonly listUnread: () => readonly Diagnostic[];
@@ -47,8 +47,8 @@ export interface LintedHosts {
   readonly listOverrides: () => Overrides;
   /** Names what was not read and may add hosts, groups and values, such as "`aws_ec2.yml`". */
   readonly unread: string | undefined;
-  /** The same one by one, with what each can change. */
+  /** The sources that were not read, each with what it can change. */
   readonly gaps: readonly UnreadSource[];
-  /** The part of that which may provide this group or host. */
+  /** Names the unread sources that may define this group or host. */
   readonly findUnread: (kind: VarsFolder['kind'], name: string) => string | undefined;
 }

@@ -58,7 +58,7 @@ interface Survivors {
 /**
  * Marks the entries that set one variable on one host. `orders` groups them by order, lowest first.
  */
-export type MarkValues = (orders: readonly (readonly Entry[])[], host: string) => void;
+type MarkValues = (orders: readonly (readonly Entry[])[], host: string) => void;
 
 /** Returns a `MarkValues` function that records its results in `marks`. */
 export function valueMarker(marks: Marks): MarkValues {

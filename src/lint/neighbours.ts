@@ -27,7 +27,7 @@ const maxSearchedEntries = 100_000;
 export const cutShortNote = `skipped included files, because the search for other inventories stopped at its limit of ${maxSearchedEntries} files and folders`;
 
 /** Options for finding neighbours. `parse` lets the caller reuse the trees of unchanged files. */
-export interface NeighbourOptions {
+interface NeighbourOptions {
   /** Absolute paths of folders; empty if the consumers were not specified. */
   readonly consumers: readonly string[];
   readonly parse?: ParseText | undefined;

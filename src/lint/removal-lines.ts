@@ -27,7 +27,7 @@ export interface RangeEdit {
 }
 
 /** A key of a block map, with the end of its value and the next key in the same map. */
-export interface BlockKey {
+interface BlockKey {
   readonly key: Span;
   readonly valueEnd: number;
   readonly nextKey: Span | undefined;

@@ -13,7 +13,7 @@ import type { Rank } from './trace-values.js';
 import { isSameInOrder } from '../inventory/resolve/key-order.js';
 
 /** Removes a value of the variable `name`, or returns false if that would affect a host. */
-export type Remover = (entry: Entry, name: string) => boolean;
+type Remover = (entry: Entry, name: string) => boolean;
 
 /** The value that one layer sets at a merge point. */
 interface RankedEntry {

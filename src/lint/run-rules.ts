@@ -23,7 +23,7 @@ import { createElsewhereTest } from './unchecked-comments.js';
 import { reviseAnsibleWarnings } from './written/ansible-warnings.js';
 import { withoutSecretHosts } from './written/assigned-secrets.js';
 
-export interface RunOptions {
+interface RunOptions {
   readonly settings: LintSettings;
   readonly realPath: (path: string) => string;
   /** The warnings from reading the inventory. They count as findings. */
@@ -33,7 +33,7 @@ export interface RunOptions {
 }
 
 /** The findings of a run before they are folded. */
-export interface Unfolded {
+interface Unfolded {
   readonly findings: readonly RuleFinding[];
   /** The parts of files that no excerpt may show. */
   readonly secrets: readonly Span[];

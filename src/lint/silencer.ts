@@ -17,7 +17,7 @@ import { oncePerObject, memo } from '../base/data/memo.js';
 import type { Silencing } from '../inventory/resolve/add-warnings.js';
 import type { RuleFinding } from './finding.js';
 
-export interface Silencer {
+interface Silencer {
   /** Returns the findings that no comment silences. */
   filter(findings: readonly RuleFinding[]): readonly RuleFinding[];
   /** Adds to a warning how to silence it. */

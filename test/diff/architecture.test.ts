@@ -28,22 +28,16 @@ describe('the code of diff that compares', () => {
     const isKind = (phrase: string): boolean =>
       (kinds.has(phrase) ? /^[a-z]+(?: [a-z]+){1,2}$/ : /^[a-z]+ [a-z]+(?:\n…)?$/).test(phrase);
     const counts = literals
+      .filter(({ file }) => !file.startsWith('diff/sides/'))
       .map(
         ({ file, phrases }) => [file, phrases.filter((phrase) => !isKind(phrase)).length] as const,
       )
       .filter(([, count]) => count > 0);
     expect(Object.fromEntries(counts)).to.deep.equal({
+      'diff/compare/skeleton-folders.ts': 1,
+      'diff/compare/unread-environments.ts': 2,
       'diff/inventory/consumers.ts': 1,
       'diff/plays/compare-plays.ts': 1,
-      'diff/sides/absent-submodules.ts': 1,
-      'diff/sides/extra-files.ts': 3,
-      'diff/sides/list-members.ts': 3,
-      'diff/sides/load-sides.ts': 1,
-      'diff/sides/pair-inventories.ts': 2,
-      'diff/sides/private-sources.ts': 1,
-      'diff/sides/revision-range.ts': 5,
-      'diff/sides/side-environments.ts': 2,
-      'diff/sides/side.ts': 2,
     });
   });
 

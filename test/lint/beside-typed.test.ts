@@ -58,6 +58,14 @@ const rows: readonly LintRow[] = [
     [],
   ],
   [
+    "a host's own value that its host_vars override",
+    {
+      'inventory.yaml': 'hosts: [{name: web1, vars: {workers: 2}}]\n',
+      'host_vars/web1.yml': 'workers: 1\n',
+    },
+    ['inventory.yaml:1 warning import/unused-value: `workers`'],
+  ],
+  [
     'a map whose keys several layers of the inventory repeat',
     {
       ...inventory('web: {vars: {limits: {a: 2}}}', 'vars: {limits: {b: 2}}\n'),

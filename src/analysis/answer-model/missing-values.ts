@@ -54,6 +54,6 @@ export function foldEncryptedFiles(
   );
 }
 
-export function countEncryptedFiles(count: number): string {
+function countEncryptedFiles(count: number): string {
   return `${count} encrypted files were not read, and may override values`;
 }

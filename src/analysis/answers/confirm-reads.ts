@@ -14,7 +14,7 @@ import type { Answer } from '../answer-model/model.js';
 import { createOriginFinder } from './origins.js';
 
 /** Each answer has one place, and the hosts that have the same certain winners there. */
-export type WinnersInPlay = (
+type WinnersInPlay = (
   key: string,
   hosts: readonly ResolvedHost[],
 ) => readonly Pick<Answer, 'places' | 'hosts' | 'winners'>[];

@@ -20,7 +20,7 @@ export interface Secrecy {
 }
 
 /** The part of a variable that has to be evaluated for a path, and the keys that are left for its result. */
-export interface Template {
+interface Template {
   readonly node: Node;
   readonly path: readonly string[];
   readonly rest: readonly string[];

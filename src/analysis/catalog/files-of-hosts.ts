@@ -29,7 +29,7 @@ import { listAssignedServices, listComponents } from './services.js';
 import type { Source } from '../../base/source/source.js';
 import type { ByHost } from '../plays/by-host.js';
 
-export interface FileQuestion extends CatalogQuestion {
+interface FileQuestion extends CatalogQuestion {
   /** Without it, all hosts. */
   readonly host?: string | undefined;
 

@@ -105,9 +105,7 @@ export function wordsOfHosts(text: string): Words {
 }
 
 /** What a text reads of another host: one variable or fact, or any of them. */
-export type ScannedRead =
-  | { readonly kind: 'name'; readonly name: string }
-  | { readonly kind: 'any name' };
+type ScannedRead = { readonly kind: 'name'; readonly name: string } | { readonly kind: 'any name' };
 
 /**
  * Finds the reads of `hostvars` with regular expressions, in a text that cannot be parsed as one template, such as a

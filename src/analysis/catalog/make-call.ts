@@ -33,10 +33,7 @@ export interface CallJob {
 }
 
 /** One pass of a task's loop, with what its loop and conditions have shown. */
-export interface CallPass extends Pick<
-  WriteJob,
-  'scope' | 'locals' | 'conditions' | 'loopFailure'
-> {
+interface CallPass extends Pick<WriteJob, 'scope' | 'locals' | 'conditions' | 'loopFailure'> {
   /** Set if a `when` gives no boolean. */
   readonly refusal?: RefusedCondition | undefined;
   /** Set if the task fails before Ansible has decided its own `when`. */

@@ -24,7 +24,7 @@ import {
 } from './picked-handlers.js';
 
 /** What the steps of a play do on one host. */
-export interface HostSteps {
+interface HostSteps {
   readonly host: string;
   /** All entries of a step. It is asked once for each step that is listed. */
   readonly entriesOf: (step: Step) => readonly Entry[];

@@ -70,7 +70,7 @@ export function isNamed(handler: Step, name: string, notified: readonly string[]
   return notified.some((wanted) => names.some((text) => fits(handler, text, toTemplate(wanted))));
 }
 
-export interface HandlerFacts {
+interface HandlerFacts {
   /** It may have holes. */
   readonly nameOf: (handler: Step) => string;
   /** Whether the play certainly has the handlers of this use of a role, once the task at this time has run. */
@@ -81,7 +81,7 @@ export interface HandlerFacts {
  * Gives the handlers that a name may reach, Ansible's first choice first, each with whether no other may take its place. `time` is that of the
  * notifying task: the oldest versions choose then, and the newer ones choose at the flush, among all that are loaded by then.
  */
-export type Picker = (notified: string, time: number) => ReadonlyMap<Step, boolean>;
+type Picker = (notified: string, time: number) => ReadonlyMap<Step, boolean>;
 
 /** `handlers` are those of one flush, in their order. */
 export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Picker {

@@ -16,7 +16,7 @@ import { findHandler, isNamed, writtenName } from './picked-handlers.js';
 import { listWhens } from './refused-conditions.js';
 import { listNotified, type Stop } from './stops.js';
 
-export interface SwitchedOff {
+interface SwitchedOff {
   /** The names that decide whether the task runs, and that nothing in the project sets. */
   readonly names: readonly string[];
   /** What the task would call. */

@@ -72,7 +72,7 @@ export const unreadCode: Words = [anyVariable, nearFile];
 /** What a template may read that is found only while it is evaluated. */
 export const unknownTemplate: Words = [...unreadCode, ofOtherHost(anyVariable), anyGroup];
 
-export interface WordReader {
+interface WordReader {
   /** Of the templates in a value, and of the files that it names. With `isCode`, its strings need no delimiters. */
   readonly ofValue: (node: Node, isCode?: boolean) => Words;
   /** Of a template file, with those that it includes. */

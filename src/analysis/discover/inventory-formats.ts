@@ -17,7 +17,7 @@ import { expandOperands } from './expand-operands.js';
 import { locateQuietly } from './locate-quietly.js';
 import type { Member } from './member.js';
 
-export interface InventoryFormats {
+interface InventoryFormats {
   /** True if an inventory is typed. */
   readonly hasTyped: boolean;
   /** True if a source is ordinary. */

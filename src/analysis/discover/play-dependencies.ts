@@ -2,7 +2,7 @@
 import { basename, dirname, join } from 'node:path';
 import { isPlaybook, mayBeReached } from '../file-users/may-be-reached.js';
 import { findRoot } from '../playbooks/find-playbooks.js';
-import { isSkippedFolder, outlineProject } from '../playbooks/project-walk.js';
+import { isSkippedFolder, walkOutsideRoles } from '../playbooks/project-walk.js';
 import { listLoadedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
 import { openProject } from '../playbooks/project.js';
@@ -52,7 +52,7 @@ export function playDependencyLister(
   const results = new Map<string, PlayDependencies>();
   const hasChangedVars = (root: string): boolean => {
     const files = openProjectFiles(all, [root]);
-    return outlineProject(all, root)
+    return walkOutsideRoles(all, root)
       .varsParents.flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
       .some((folder) => isChanged(folder) || files.listFiles(folder).some(isChanged));
   };
@@ -104,7 +104,7 @@ export function hasPlaybooks(all: Files, environments: readonly Environment[]): 
     return findRoot(system, folder, all.withConfig(config).config());
   });
   return [...new Set(roots)].some((root) =>
-    outlineProject(all, root).files.some((path) => isPlaybook(all, path)),
+    walkOutsideRoles(all, root).files.some((path) => isPlaybook(all, path)),
   );
 }
 

@@ -20,7 +20,7 @@ import { listRecordFiles } from '../../inventory/model/source-files.js';
 import { stateDeclarationOf } from '../../inventory/state/declaration.js';
 import type { Dependencies } from './dependencies.js';
 
-export interface TypedDependencies {
+interface TypedDependencies {
   readonly own: Dependencies;
   readonly ofUpstreams: Dependencies;
   readonly services: readonly Service[];

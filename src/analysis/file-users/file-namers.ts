@@ -51,7 +51,7 @@ export interface Namer extends Pick<FileName, 'range'> {
 
 type OriginFinder = (file: string) => Origins;
 
-export type NamerSearch = (path: string, originsOf: OriginFinder) => readonly Namer[];
+type NamerSearch = (path: string, originsOf: OriginFinder) => readonly Namer[];
 
 interface Written extends FileName {
   readonly file: string;
@@ -114,7 +114,7 @@ export function listReaders(all: Files, root: string): readonly string[] {
 const includesTemplate = /\{%[-+]?\s*(?:include|import|from|extends)\b/;
 
 /** A template can have any name, and finds the files that it includes below its own folder. */
-export function listTemplatesAround(all: Files, root: string, folder: string): readonly string[] {
+function listTemplatesAround(all: Files, root: string, folder: string): readonly string[] {
   const listIn = (parent: string): readonly string[] =>
     (all.system.listFolder(parent) ?? [])
       .map((name) => join(parent, name))
@@ -129,7 +129,7 @@ export function listTemplatesAround(all: Files, root: string, folder: string): r
     .flatMap((parent) => all.keep(listTemplatesAround, parent, () => listIn(parent)));
 }
 
-export function listNames(place: ProjectPlace, source: Source): readonly FileName[] {
+function listNames(place: ProjectPlace, source: Source): readonly FileName[] {
   const { path, text } = source;
   const isTemplate =
     /\.(?:j2|jinja2?)$/.test(path) ||
@@ -166,7 +166,7 @@ function indexNames(all: Files, root: string, readers: readonly string[]): NameI
 }
 
 /** `root` is the folder of the project. */
-export function indexNamers(all: Files, root: string, readers: readonly string[]): NamerSearch {
+function indexNamers(all: Files, root: string, readers: readonly string[]): NamerSearch {
   const { literal, templated, climbing } = indexNames(all, root, readers);
   const candidates = new Map<string, readonly Written[]>();
   const listCandidates = (name: string): readonly Written[] => [
@@ -239,7 +239,7 @@ function toNamer(written: Written, path: string): Namer {
 }
 
 /** Whether a value such as `../other/ann` can take a computed name out of its folder, and to this path. */
-export function mayClimbTo(value: string, path: string): boolean {
+function mayClimbTo(value: string, path: string): boolean {
   const rest = /^(?:\.\.\/)+(\w.*)/.exec(value)?.[1];
   return rest !== undefined && path.includes(`/${rest}`);
 }
@@ -263,12 +263,12 @@ function lastPartOf(path: string, folders: FileName['folders']): string {
 }
 
 /** Whether a path has fixed text apart from its extension. */
-export function isSpecific(path: string): boolean {
+function isSpecific(path: string): boolean {
   return hasFixedText(path.replace(/(?:\.\w+)+$/, '').split(wildcard));
 }
 
 /** Words such as `docs` or `{{ home }}/scripts` mostly mean something else than a folder of the project. */
-export function mayNameFolder({ path, folders }: FileName): boolean {
+function mayNameFolder({ path, folders }: FileName): boolean {
   return folders !== undefined || (path.includes('/') && !path.startsWith(wildcard));
 }
 

@@ -29,10 +29,10 @@ export function mayBeReached(
   );
   for (const file of chain) {
     const isPlain = system.kindOf(file) === 'file' && system.realPath(file) === file;
-    const isOwn =
-      !liesIn({ files: all, root }, file, 'other') ||
-      ofAnsible.test(file) ||
-      sources.includes(file);
+    const { kind, role, isInRoles } = classifyPath({ files: all, root }, file);
+    // A role also finds files in the roles that call it, which only the plays show.
+    const isOfRole = (isInRoles || role !== undefined) && !/\.(?:md|rst)$/.test(file);
+    const isOwn = kind !== 'other' || isOfRole || ofAnsible.test(file) || sources.includes(file);
     if (!isPlain || !isWithin(root, file) || isOwn || isPlaybook(all, file)) return true;
     if (listLinkedPaths(all, root, file).length > 0) return true;
     for (const namer of listNamers(file)) chain.add(namer.file);

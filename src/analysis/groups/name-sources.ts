@@ -9,7 +9,7 @@ import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import type { JinjaNode } from '../../formats/jinja/template-files.js';
 import { listBranches } from '../jinja/group-operands.js';
 import { anyName, patternOfNode, type NamePattern } from '../jinja/name-pattern.js';
-export type NameSource =
+type NameSource =
   | { readonly kind: 'string'; readonly node: JinjaNode; readonly text: string }
   | {
       readonly kind: 'variable';

@@ -29,7 +29,7 @@ import { matchTerms, splitTerms } from './terms.js';
 import type { ValueFinder } from './variable-values.js';
 
 /** A place at which the name is written, or a wildcard that fits it. */
-export interface Origin {
+interface Origin {
   readonly span: Span;
   readonly isWildcard: boolean;
   /** The variable that holds it. Undefined if it is written in the traced value itself. */
@@ -37,7 +37,7 @@ export interface Origin {
 }
 
 /** `open` stands for a value that only a run knows, and that may be the name. */
-export type Finding = Origin | 'open';
+type Finding = Origin | 'open';
 
 export type Tracer = (name: Expression | Node) => readonly Finding[];
 

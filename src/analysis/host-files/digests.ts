@@ -26,7 +26,7 @@ export interface Digests {
   readonly ofWrite: (write: FileWrite) => string;
 }
 
-export interface DigestOptions {
+interface DigestOptions {
   /** The folders of two copies of a project, which count as the same. */
   readonly roots: readonly string[];
 }

@@ -81,13 +81,13 @@ export interface Engine extends Pick<Evaluator, 'openScope' | 'scopeInHostvars' 
 }
 
 /** The variable, argument or loop that has a template as its value, or as a part of that. */
-export interface TemplateOwner {
+interface TemplateOwner {
   readonly name: string;
   /** True if any value with this text is a secret, or lies under the name of one. */
   readonly isSecret: boolean;
 }
 
-export interface Observed {
+interface Observed {
   /** Why a play may get another result, by the text of each note. */
   readonly notes: Map<string, ResultNote>;
   /** The names and keys that `leniently` has turned into holes. */
@@ -103,7 +103,7 @@ export const givenExpression: Expression = {
   node: { type: 'name', name: givenName, start: 0, end: givenName.length },
 };
 
-export interface EngineOptions extends SecretOptions {
+interface EngineOptions extends SecretOptions {
   readonly controller: Controller;
   readonly isCompared?: boolean | undefined;
 }

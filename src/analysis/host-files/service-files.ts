@@ -18,7 +18,7 @@ import { knownText, notRendered, type Content, type FileWrite, type Segment } fr
 import { createScopes } from './scopes.js';
 import { notReadable, openSources, type Access } from '../plays/sources.js';
 
-export interface ConfigWriter {
+interface ConfigWriter {
   /** The step whose variables the templates of services see. */
   readonly step: Step;
   readonly write: (placed: PlacedConfig, host: string) => FileWrite;
@@ -61,7 +61,7 @@ export function openConfigWriter(
   };
 }
 
-export interface PlacedConfig extends Pick<FileWrite, 'name' | 'path' | 'source' | 'notifies'> {
+interface PlacedConfig extends Pick<FileWrite, 'name' | 'path' | 'source' | 'notifies'> {
   readonly config: Config;
 }
 

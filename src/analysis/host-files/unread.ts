@@ -28,7 +28,7 @@ export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean):
 }
 
 /** The missing roles and unread files of a host, which may set any name. */
-export function listUnreadFiles(viewpoint: Viewpoint, isTask: boolean): Inputs {
+function listUnreadFiles(viewpoint: Viewpoint, isTask: boolean): Inputs {
   const { step, host } = viewpoint;
   const { project } = step.run.interpreter;
   const { files } = project;
@@ -75,7 +75,7 @@ function keepDistinct(gaps: readonly Gap[]): readonly Gap[] {
   return gaps.filter((gap) => gap.kind === 'encrypted' || gap === firstOther);
 }
 
-export function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
+function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
   const { below, above } = listLayers(step, host, [noName]).possible;
   return [...below, ...above].flatMap(({ gap }) => gap ?? []);
 }

@@ -22,7 +22,7 @@ import {
   type NamePattern,
 } from './name-pattern.js';
 import { findLookup, readAccess } from './read-access.js';
-export interface GroupOperand {
+interface GroupOperand {
   /** The node that reads the groups. */
   readonly reader: JinjaNode;
   /** The expression that gives the names, or a pattern of hosts. Undefined if the read takes all groups that fit. */

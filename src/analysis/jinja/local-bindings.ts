@@ -6,7 +6,7 @@ import {
   type JinjaStatement,
 } from '../../formats/jinja/template-files.js';
 import { collectFromExpressions } from './parse-code.js';
-export interface Binding {
+interface Binding {
   readonly value: JinjaNode;
   /** What the name gets of each entry in `{% for name, value in map.items() %}`. */
   readonly part: ValueKeys;

@@ -1,7 +1,7 @@
 /** The one list of lookup plugins: what each reads beside its arguments. */
 import { findSecretStore } from '../../formats/jinja/template-files.js';
 import { anyName, type NamePattern } from './name-pattern.js';
-export interface LookupPlugin {
+interface LookupPlugin {
   /**
    * - `named`: the variables that its terms name. `matched`: those that its terms match, as regular expressions.
    * - `rendered`: whatever a template file reads. `unknown`: any, since the plugin is not known.

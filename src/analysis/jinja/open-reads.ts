@@ -1,10 +1,18 @@
 /** The variables that a text may read without spelling out their names, as `lookup('vars', 'port_' ~ stage)` does. Nothing is evaluated. */
 import { oncePerObject } from '../../base/data/memo.js';
+import { stringOf } from '../../formats/jinja/expressions.js';
 import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-files.js';
 import { describeLookup } from './lookup-plugins.js';
-import { anyName, patternOfNode, patternsOfRegex, type NamePattern } from './name-pattern.js';
+import {
+  anyName,
+  patternOfNode,
+  patternsOfRegex,
+  isTemplated,
+  type NamePattern,
+} from './name-pattern.js';
 import { collectFromExpressions } from './parse-code.js';
 import { findLookup, readAccess } from './read-access.js';
+import { findHostvarsReads } from './read-hostvars.js';
 export interface OpenRead {
   /** The expression that gives the name, or else the whole read. */
   readonly node: JinjaNode;
@@ -21,8 +29,8 @@ export interface OpenRead {
 export const mayReadOpenly = /\b(?:lookup|query|q)\s*\(|\b(?:host)?vars\b/;
 
 export const listOpenReads = oncePerObject(
-  (statements: readonly JinjaStatement[]): readonly OpenRead[] =>
-    collectFromExpressions(statements, (node, parent): readonly OpenRead[] => {
+  (statements: readonly JinjaStatement[]): readonly OpenRead[] => [
+    ...collectFromExpressions(statements, (node, parent): readonly OpenRead[] => {
       const lookup = findLookup(node);
       if (lookup !== undefined && node.type === 'call')
         return listReadsOfLookup(lookup, node, node.args.positional.slice(1));
@@ -30,18 +38,20 @@ export const listOpenReads = oncePerObject(
         return node.name === 'vars' && !takesOneKey(parent)
           ? [{ node, pattern: anyName, through: 'selection' }]
           : [];
-      const { steps = [], through } = readAccess(node) ?? {};
-      const [only, second] = steps;
-      if (only === undefined || only.word !== undefined || second !== undefined) return [];
-      return [
-        {
-          node: only.node,
-          pattern: patternOfNode(only.node),
-          through: through === 'hostvars' ? through : 'key',
-        },
-      ];
+      const { steps: [only, second] = [], root } = readAccess(node) ?? {};
+      return root === 'vars' && only && only.word === undefined && second === undefined
+        ? [readByKey(only.node, 'key')]
+        : [];
     }),
+    ...findHostvarsReads(statements).reads.flatMap(({ name, node }) =>
+      name === undefined && node ? readByKey(node, 'hostvars') : [],
+    ),
+  ],
 );
+
+function readByKey(node: JinjaNode, through: 'key' | 'hostvars'): OpenRead {
+  return { node, pattern: patternOfNode(node), through };
+}
 
 function takesOneKey(node: JinjaNode | undefined): boolean {
   if (node?.type === 'attribute') return !/^(?:keys|items|values)$/.test(node.name);
@@ -64,9 +74,9 @@ function listReadsOfLookup(
   // The inner call of `lookup('vars', *q('varnames', …))` says which names these are.
   const all = spread && findLookup(spread) !== 'varnames' ? [...terms, spread] : terms;
   return all.flatMap((node): readonly OpenRead[] => {
-    const pattern = patternOfNode(node);
-    if (variables === 'named') return pattern.length > 1 ? [{ node, pattern, through: 'key' }] : [];
-    return patternsOfRegex(pattern).map((fitting) => ({
+    if (variables === 'named')
+      return isTemplated(stringOf(node) ?? '{{') ? [readByKey(node, 'key')] : [];
+    return patternsOfRegex(patternOfNode(node)).map((fitting) => ({
       node,
       pattern: fitting,
       through: 'selection',

@@ -25,7 +25,7 @@ export interface Access {
   readonly fallbacks: readonly JinjaNode[];
 }
 
-export interface AccessStep {
+interface AccessStep {
   /** The name or key. Undefined if it is computed. */
   readonly word: string | undefined;
   /** The node that has the word. For an attribute, it is all of `db.port`, with the word at its end. */
@@ -152,7 +152,7 @@ function withoutKeysCall(node: JinjaNode): JinjaNode {
   return isKeys ? node.callee.object : node;
 }
 
-export interface Extraction {
+interface Extraction {
   /** The name `hostvars`. */
   readonly container: JinjaNode;
   readonly keys: JinjaNode | undefined;

@@ -14,7 +14,7 @@ import { partsOf } from '../../formats/jinja/expressions.js';
 import type { JinjaNode } from '../../formats/jinja/template-files.js';
 import { listPaths, readAccess } from './read-access.js';
 
-export interface Tested {
+interface Tested {
   readonly ifTrue: readonly string[];
   readonly ifFalse: readonly string[];
 }

@@ -116,15 +116,22 @@ function visitFallback(node: JinjaNode, scope: ReadScope, outer: Guard): void {
  * Visits a call. The name before `(` is no read: it is a function, a macro or a method, and never a variable or key.
  */
 function visitCall(node: Call, scope: ReadScope, guard: Guard): void {
-  const { callee, args } = node;
+  const { callee } = node;
   if (findLookup(node) !== undefined)
-    for (const term of args.positional) if (term.type === 'constant') scope.visitTerm(term, scope);
+    for (const term of listStrings(node)) scope.visitTerm(term, scope);
   const lookedUp = listLookedUp(node);
   for (const access of lookedUp) visitAccess(access, node, scope, guard);
   if (lookedUp.length > 0) return;
   if (callee.type !== 'name')
     visitExpression(callee.type === 'attribute' ? callee.object : callee, scope, guard);
   for (const argument of partsOf(node).slice(1)) visitExpression(argument, scope, guard);
+}
+
+/** The strings in the arguments of a call, also inside lists and maps. */
+function listStrings(node: JinjaNode): readonly JinjaNode[] {
+  return partsOf(node)
+    .flatMap((part) => (isLiteralCollection(part) ? listStrings(part) : part))
+    .filter(({ type }) => type === 'constant');
 }
 
 function visitPlugin(node: Plugin, scope: ReadScope, guard: Guard): void {

@@ -29,7 +29,7 @@ export interface HostvarsRead {
   readonly isOfSameHost: boolean;
 }
 
-export interface HostvarsReads {
+interface HostvarsReads {
   readonly reads: readonly HostvarsRead[];
   /** True if the template binds a name to an entry, or binds `inventory_hostname`. Another file may see that name. */
   readonly bindsHosts: boolean;

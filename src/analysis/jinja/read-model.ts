@@ -49,7 +49,7 @@ export type Guard =
  * - `condition`: an `if`, `and`, `or` or `when` around the read has tested the name
  * - `fallback`: `y | default(x)`, which needs `x` only if `y` is not set either
  */
-export type OptionalBy = 'default' | 'test' | 'select' | 'condition' | 'fallback';
+type OptionalBy = 'default' | 'test' | 'select' | 'condition' | 'fallback';
 
 export const unguarded: Guard = { kind: 'none' };
 

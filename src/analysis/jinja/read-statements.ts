@@ -2,6 +2,7 @@
  * Finds the reads in the statements of a template, with Jinja's scopes. A name counts as bound from the first place that
  * may bind it, so `{% if a %}{% set b = 1 %}{% endif %}{{ b }}` does not read `b`, and `{% set b = b + 1 %}` does.
  */
+import { oncePerObject } from '../../base/data/memo.js';
 import { walkStatements, type JinjaStatement } from '../../formats/jinja/template-files.js';
 import { findTested } from './read-conditions.js';
 import { afterTests, visitExpression, type ReadScope } from './read-expression.js';
@@ -22,13 +23,16 @@ export function visitTemplate(statements: readonly JinjaStatement[], scope: Read
 }
 
 /** The names that `set`, `for`, `with`, `import`, macros and their parameters bind, anywhere in a template. */
-export function listBoundNames(statements: readonly JinjaStatement[]): ReadonlySet<string> {
-  const names = new Set<string>();
-  walkStatements(statements, (statement) => {
-    for (const name of [...listAssigned(statement), ...listParameters(statement)]) names.add(name);
-  });
-  return names;
-}
+export const listBoundNames = oncePerObject(
+  (statements: readonly JinjaStatement[]): ReadonlySet<string> => {
+    const names = new Set<string>();
+    walkStatements(statements, (statement) => {
+      for (const name of [...listAssigned(statement), ...listParameters(statement)])
+        names.add(name);
+    });
+    return names;
+  },
+);
 
 /** The names that a statement binds for those after it. */
 function listAssigned(outer: JinjaStatement): readonly string[] {

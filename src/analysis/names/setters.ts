@@ -44,7 +44,7 @@ export function listUnsetReads(scope: NameScope, name: string): readonly NameRea
 }
 
 /** The definitions of a name, sorted by how they can reach a host whose layers in the inventory lack it. */
-export interface SettersByOrigin {
+interface SettersByOrigin {
   /** The definitions in a play, a role, a file for `-e`, or a group that tasks may fill. Any host may get these. */
   readonly ofRun: readonly Definition[];
   /** The definitions in this inventory. A host gets them only if they are in its layers. */

@@ -33,7 +33,7 @@ export interface UnseenSetter {
   readonly isLikely: boolean;
 }
 
-export interface UnseenQuestion {
+interface UnseenQuestion {
   readonly name: string;
   readonly read: Span;
   /** False if the hosts are unknown, or a source of the inventory was not read. */
@@ -67,7 +67,7 @@ export function listUnseenSetters(
 }
 
 /** What the inventory or a play loads and could not be read, if it may set the name. */
-export function listGapsInUse(scope: NameScope, name: string): readonly Gap[] {
+function listGapsInUse(scope: NameScope, name: string): readonly Gap[] {
   const { gaps } = findDefinitions(scope.project, name, scope.sources);
   return gaps.filter(({ span }) => isInUse(scope, span.source.path));
 }

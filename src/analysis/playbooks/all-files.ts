@@ -12,7 +12,7 @@ import { walkProject } from './project-walk.js';
 import { findRoleFiles, listPart } from './roles.js';
 import { contentsOf } from './scopes.js';
 
-export interface ProjectRoles {
+interface ProjectRoles {
   /** The roles that a play uses, and the others in the project's folders of roles. */
   readonly installed: readonly Role[];
   /** The names of the roles that a play names but that cannot be read, and of empty folders. */

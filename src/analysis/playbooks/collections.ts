@@ -27,7 +27,7 @@ export function listGalaxyFolders(
   return home ? [resolve(system.cwd, home, kind)] : [];
 }
 
-export const listCollectionFolders = oncePerFolder((system, { path, config, run }) =>
+const listCollectionFolders = oncePerFolder((system, { path, config, run }) =>
   [
     ...[run?.start ?? [], path].flat().map((folder) => join(folder, 'collections')),
     ...listCollectionsPaths(system, config),

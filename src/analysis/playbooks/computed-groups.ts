@@ -2,6 +2,7 @@
  * The groups that plays may read, also without spelling out their names, as in `groups['cache_' ~ site]` or
  * `hosts: "cache_{{ site }}"`. It may find too many, but only the fixed text of a name rules a group out.
  */
+import { findKind } from '../../ansible/files/file-kind.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { JinjaNode } from '../../formats/jinja/template-files.js';
@@ -17,7 +18,7 @@ import {
 import { parseCode, spanOfNode, parseText, type JinjaCode } from '../jinja/parse-code.js';
 import { listProjectFiles } from './all-files.js';
 import { itemsOf, stringsIn } from './fields.js';
-import { listCodesOfFile } from './jinja-codes.js';
+import { listCodesOfFile, listCodesOfInventory } from './jinja-codes.js';
 import type { Project } from './model.js';
 import {
   isTemplated,
@@ -28,7 +29,7 @@ import {
 import { listFilesOfPlays } from './reads.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 
-export interface GroupRead {
+interface GroupRead {
   readonly pattern: NamePattern;
   readonly span: Span;
   /** What gives the name. Undefined if the read takes all groups, or those that a regular expression selects. */
@@ -63,7 +64,11 @@ const listInProject = oncePerObject((project: Project): readonly GroupRead[] => 
 });
 
 function listInFile(project: Project, source: Source): readonly GroupRead[] {
-  const codes = listCodesOfFile(project, source);
+  const parsed = ['typed', 'dynamic'].includes(findKind(source))
+    ? project.files.all.parse(source)
+    : undefined;
+  const codes =
+    parsed?.ok === true ? listCodesOfInventory(parsed.value) : listCodesOfFile(project, source);
   const inCodes = codes.flatMap((code) =>
     (mayReadGroups.test(code.value) ? listGroupOperands(parseCode(code).statements) : []).flatMap(
       ({ reader, operand, patterns }) => {

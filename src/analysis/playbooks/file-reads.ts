@@ -20,6 +20,7 @@ import {
   type JinjaCode,
 } from '../jinja/parse-code.js';
 import type { NameRead } from '../jinja/read-model.js';
+import { listBoundNames } from '../jinja/read-statements.js';
 import { listReadsOfText } from '../jinja/read-text.js';
 import { listCodes, listCodesOfInventory } from './jinja-codes.js';
 /** A place that reads a variable, or may do so. */
@@ -47,7 +48,7 @@ export interface Reads {
 
 export interface PlacedOpenRead extends Omit<OpenRead, 'node'> {
   readonly span: Span;
-  /** A template that gives the name, if one expression does. */
+  /** A template that gives the name, if the variables alone decide it. */
   readonly template: string | undefined;
 }
 
@@ -113,10 +114,12 @@ function openReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = []
   );
   const list = (name: string): readonly Use[] => {
     const byStart = new Map<number, Use>();
-    for (const [code, words] of groupedBy(byWord().get(name) ?? [], (word) => word.code)) {
+    // Only `vars` can read a name such as `app-port`.
+    const [first = ''] = name.split('-', 1);
+    for (const [code, words] of groupedBy(byWord().get(first) ?? [], (word) => word.code)) {
       for (const { through, span } of (parsed.has(code) && indexCertain(code).get(name)) || [])
         byStart.set(span.start, { how: through, span });
-      for (const { start } of words) {
+      for (const { start } of first === name ? words : []) {
         const span = wordSpan(code, { start, end: start + name.length });
         memo(byStart, span.start, (): Use => ({ how: 'word', span }));
       }
@@ -167,8 +170,9 @@ function listOpenInCode(code: JinjaCode): readonly PlacedOpenRead[] {
   return listOpenReads(statements).flatMap((read) => {
     const { node, through } = read;
     const { start, end } = rangeOfNode(code, node);
-    const template =
-      through === 'key' ? (stringOf(node) ?? `{{ ${code.value.slice(start, end)} }}`) : undefined;
+    const written = stringOf(node) ?? `{{ ${code.value.slice(start, end)} }}`;
+    const isLocal = written.split(/\W+/).some((word) => listBoundNames(statements).has(word));
+    const template = through === 'key' && !isLocal ? written : undefined;
     const span = spanOfNode(code, node);
     const bound =
       node.type === 'name' && through !== 'selection' ? listBindings(statements, node) : [];

@@ -74,7 +74,7 @@ function startsPlaybooks(system: System, folder: string): boolean {
   return holdsPlaybook(system, folder) || holdsPlaybook(system, join(folder, 'playbooks'));
 }
 
-export interface PlaybookSearch {
+interface PlaybookSearch {
   readonly root: string;
   /** A folder that holds one of these is searched, whatever its name. */
   readonly ownFolders: readonly string[];

@@ -12,7 +12,7 @@ import { keyOfFiles } from './scope-files.js';
 import { linksOf, contentsOf, isTaskFile, locateTasks } from './scopes.js';
 import { includesTasks, readTasks } from './tasks.js';
 
-export interface Handlers {
+interface Handlers {
   /** Their names and the topics that they listen to, as they are written. */
   readonly names: ReadonlySet<string>;
   readonly mayHave: (name: string) => boolean;
@@ -66,7 +66,7 @@ function listNames(project: Project, { play, use }: TaskScope): readonly string[
   return [...own, ...qualified, ...(isComplete ? [] : [anyName])];
 }
 
-export interface WrittenHandlers {
+interface WrittenHandlers {
   /** Their names and the topics that they listen to. */
   readonly names: readonly Node[];
   /** False if a file with more of them cannot be read. */

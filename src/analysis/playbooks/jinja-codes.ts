@@ -1,5 +1,4 @@
 /** Lists the texts of a file or value that Ansible may pass to Jinja. The keys alone decide, so it may list too many. */
-import { findKind } from '../../ansible/files/file-kind.js';
 import { isTemplateFile } from '../../ansible/files/path-kind.js';
 import { pushAll } from '../../base/data/arrays.js';
 import type { Source } from '../../base/source/source.js';
@@ -45,10 +44,7 @@ function listBareCode(node: Node, key: string): readonly Node[] {
 /** A file that is a template, or is not valid YAML, is one text. */
 export function listCodesOfFile(project: Project, source: Source): readonly JinjaCode[] {
   const parsed = isTemplateFile(project, source.path) ? undefined : project.files.all.parse(source);
-  if (parsed?.ok !== true) return [codeOfFile(source)];
-  return ['typed', 'dynamic'].includes(findKind(source))
-    ? listCodesOfInventory(parsed.value)
-    : listCodes(parsed.value);
+  return parsed?.ok === true ? listCodes(parsed.value) : [codeOfFile(source)];
 }
 
 export function listCodesOfInventory(root: Node): readonly JinjaCode[] {

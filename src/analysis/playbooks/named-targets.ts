@@ -84,7 +84,7 @@ function listInCode(project: Project, source: Source): readonly NamedTarget[] {
       reads.flatMap(({ name: how, keys: [first] }) =>
         (how === 'groups' || how === 'group_names') &&
         first &&
-        /^(?!\d+$)[\p{L}\w.-]+$/u.test(first.key)
+        /^(?!(?:\d+|keys|items|values)$)[\p{L}\w.-]+$/u.test(first.key)
           ? { name: first.key, how, span: first.span }
           : [],
       ),

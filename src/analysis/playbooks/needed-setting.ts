@@ -12,7 +12,7 @@ import { readCollectionName } from './collections.js';
 import type { NeededSetting } from './model.js';
 
 /** A role as a play names it. */
-export interface RoleName {
+interface RoleName {
   readonly name: string;
   readonly config: AnsibleConfig;
   /** Whether a short name may mean a role of this collection, as with the keyword `collections`. */

@@ -4,7 +4,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { Project } from './model.js';
 import { walkProject } from './project-walk.js';
 
-export interface OwnPlugins {
+interface OwnPlugins {
   readonly modules: ReadonlySet<string>;
   /** Unlike a module, these can read any variable. */
   readonly actions: ReadonlySet<string>;

@@ -10,7 +10,7 @@ import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { listRolesPaths } from './locations.js';
 import { maxEntries } from './project-files.js';
 
-export interface ProjectWalk {
+interface ProjectWalk {
   /** Without those in `group_vars` and `host_vars`. */
   readonly files: readonly string[];
   /** The folders that have `group_vars` or `host_vars`. */
@@ -45,8 +45,8 @@ export function walkProject(
 }
 
 /** The view without roles and collections. */
-export function outlineProject(all: Files, root: string): ProjectWalk {
-  return all.keep(outlineProject, root, () =>
+export function walkOutsideRoles(all: Files, root: string): ProjectWalk {
+  return all.keep(walkOutsideRoles, root, () =>
     walkProject(all, root, (folder) => !/^(?:roles|ansible_collections)$/.test(basename(folder))),
   );
 }

@@ -86,7 +86,7 @@ export function exposeRole(
   };
 }
 
-export interface InsideSources extends RoleSources {
+interface InsideSources extends RoleSources {
   /** The parameters of the role, and of those above it. */
   readonly params: readonly VarsSource[];
 }
@@ -160,7 +160,7 @@ export function parameters(use: RoleUse): readonly VarsSource[] {
   return entrySources(use, 'role_params', use.params ? [use.params] : []);
 }
 
-export interface RoleImport {
+interface RoleImport {
   readonly use: RoleUse;
   /** True if the role that has this import was loaded before. Older versions then skip the import. */
   readonly isRepeated: boolean;

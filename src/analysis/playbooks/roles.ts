@@ -128,7 +128,7 @@ function namesOthers(text: string): boolean {
   return /dependencies["']?\s*:(?! *\[\s*\])|collections["']?\s*:/.test(text);
 }
 
-export interface RoleMeta {
+interface RoleMeta {
   readonly dependencies: Node | undefined;
   /** Where its tasks look for a role with a short name. Never empty, since the role does not inherit the list. */
   readonly collections: readonly string[];
@@ -150,7 +150,7 @@ export function readMeta(files: ProjectFiles, role: Role): RoleMeta {
   };
 }
 
-export type RolePart = 'defaults' | 'vars' | 'tasks' | 'handlers' | 'meta' | 'templates';
+type RolePart = 'defaults' | 'vars' | 'tasks' | 'handlers' | 'meta' | 'templates';
 
 const extensions = ['.yml', '.yaml', '.json'];
 

@@ -34,7 +34,7 @@ import {
 import { liesIn } from '../../ansible/files/path-kind.js';
 
 /** A role that a task imports or includes. */
-export interface RoleCall {
+interface RoleCall {
   readonly use: RoleUse;
   /** True if Ansible loads it with the tasks around it, whatever their conditions. */
   readonly isStatic: boolean;
@@ -52,7 +52,7 @@ export interface Links {
   readonly search: RoleSearch;
 }
 
-export interface PlayContents {
+interface PlayContents {
   /** The tasks outside roles come first. */
   readonly scopes: readonly TaskScope[];
   readonly gaps: readonly Gap[];

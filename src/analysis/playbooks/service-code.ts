@@ -15,7 +15,7 @@ import { contentsOf } from './scopes.js';
 import { describeServices } from './service-plays.js';
 import type { Files } from '../../ansible/files/files.js';
 
-export interface ServiceCode {
+interface ServiceCode {
   readonly service: Service;
   readonly roles: readonly (Role & { readonly files: () => readonly string[] })[];
   /** The files outside roles: task files, and what they render or copy. They need not exist. */

@@ -5,7 +5,7 @@ import { spanOf } from '../../base/source/source.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import { decodeEscapes } from '../../ansible/vars-files/extra-vars.js';
 
-export interface SplitLine {
+interface SplitLine {
   readonly entries: readonly Entry[];
   /** The text without the entries. */
   readonly rest: string;

@@ -17,7 +17,7 @@ import { findTested, holds, nest, type Nested } from '../jinja/read-conditions.j
 import { optionalBy, type Guard, type NameRead } from '../jinja/read-model.js';
 import { listReadsOfText } from '../jinja/read-text.js';
 
-export interface YamlReads {
+interface YamlReads {
   readonly reads: readonly NameRead[];
   /** Maps the offset of each task and entry of a role to what its `when` and those of its blocks have tested. */
   readonly testedAt: ReadonlyMap<number, Nested | undefined>;

@@ -116,7 +116,7 @@ export function listLoopVariables(task: Task): readonly string[] {
 }
 
 /** A name that `register` sets. */
-export interface Registered {
+interface Registered {
   readonly name: string;
   readonly span: Span;
   /** Set if `register` is a map, as the newest cores allow: what the name gets of the result, as in `_task.result.rc`. */

@@ -50,7 +50,7 @@ export function mayHaveName(source: Source, name: string): boolean {
   return ['', 'n', 'r', 't'].some((escape) => findWord(source, escape + name).length > 0);
 }
 
-export interface WordSearch {
+interface WordSearch {
   /** The indexes of the texts with a word. Both ways give the same list. */
   readonly search: (name: string) => readonly number[];
   readonly listWords: () => Iterable<string>;

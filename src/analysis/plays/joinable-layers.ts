@@ -14,13 +14,13 @@ export interface JoinableView {
 }
 
 /** A host at one place of a run. */
-export interface JoiningHost extends Membership {
+interface JoiningHost extends Membership {
   readonly name: string;
   /** Its groups in the inventory. */
   readonly groups: readonly string[];
 }
 
-export interface GroupTree {
+interface GroupTree {
   /** Whether a task that adds a host to a group can mean this one. */
   readonly fits: (join: Join, group: string) => boolean;
   readonly listChildren: (group: string) => readonly string[];

@@ -42,7 +42,7 @@ export interface Pass<Item> {
 }
 
 /** How a reader holds values: the interpreter as nodes, and the renderer as values with holes. */
-export interface ItemReader<Item> {
+interface ItemReader<Item> {
   /** Undefined if they are not known. */
   readonly listItems: (
     plugin: string | undefined,

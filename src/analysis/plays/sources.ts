@@ -42,7 +42,7 @@ export interface Access extends SecretOptions {
 }
 
 /** Where a task or a config looks for files. */
-export interface SourceSearch {
+interface SourceSearch {
   /** The first file or folder with that name. */
   readonly locate: (subfolder: 'templates' | 'files', name: string) => string | undefined;
   /** The folders that are searched for a pattern without a folder, until one has a match. */
@@ -84,7 +84,7 @@ export function finderAt(step: Step, access?: Access): NonNullable<HostVariables
     openSources(access ?? withoutSecrets(step.run.interpreter), searchAt(step), note);
 }
 
-export type FileContent = { readonly inputs: Inputs } & (
+type FileContent = { readonly inputs: Inputs } & (
   | { readonly text: string; readonly unknown?: undefined }
   | { readonly unknown: Unknown }
 );

@@ -7,7 +7,7 @@ import type { Join } from './joins.js';
 import type { Match } from './match-hosts.js';
 import { listImpliedGroups } from './open-world.js';
 
-export interface StandInMatch extends Pick<Match, 'appliesTo'> {
+interface StandInMatch extends Pick<Match, 'appliesTo'> {
   /** The groups that a guest counts as a member of, because it joins the play. */
   readonly listBorrowed: (host: string) => readonly string[];
 }

@@ -111,7 +111,7 @@ export interface Step extends TaskScope, Pick<PlayRun, 'hasEnded' | 'mayHaveLeft
 
 export type TaskStep = Step & { readonly task: Task };
 
-export interface Postponed {
+interface Postponed {
   /** The file, and all that it includes. */
   readonly paths: readonly string[];
   readonly listSteps: () => readonly Step[];
@@ -135,7 +135,7 @@ export interface Scope {
   readonly guessed: Set<string> | undefined;
 }
 
-export interface ItemsByHost {
+interface ItemsByHost {
   readonly names: readonly string[];
   readonly sourceOf: ByHost<VarsSource | undefined>;
 }

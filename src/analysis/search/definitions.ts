@@ -22,7 +22,7 @@ import {
 import { listNamedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
 import { distinctGaps, type Gap } from '../playbooks/project-files.js';
-import { outlineProject } from '../playbooks/project-walk.js';
+import { walkOutsideRoles } from '../playbooks/project-walk.js';
 import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { indexNames } from './name-index.js';
 import { listMissing } from './project-gaps.js';
@@ -30,7 +30,7 @@ import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';
 
 export type { Definition };
 
-export interface ProjectDefinitions {
+interface ProjectDefinitions {
   /** In the order of the files. A file with several names counts once. */
   readonly definitions: readonly Definition[];
   /** What could not be read, and may set the variable. */
@@ -74,7 +74,7 @@ export function findDefinitions(
  * Roles and the files of other hosts, of which there may be thousands, are not read.
  */
 export function findSetFor({ files, root }: Project, name: string, host: string): readonly Span[] {
-  const { files: walked, varsParents } = outlineProject(files.all, root);
+  const { files: walked, varsParents } = walkOutsideRoles(files.all, root);
   const inVarsFolders = varsParents
     .flatMap((folder) => varsKinds.map((kind) => join(folder, kind)))
     .filter((folder) => files.system.kindOf(folder) === 'folder' && files.admits(folder))

@@ -12,7 +12,7 @@ import { wordSearcher } from '../playbooks/word-search.js';
 import type { Files } from '../../ansible/files/files.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 
-export interface NameIndex {
+interface NameIndex {
   /** All files that it searches. */
   readonly paths: readonly string[];
   /**

@@ -29,7 +29,7 @@ import { isTemplateFile } from '../../ansible/files/path-kind.js';
 
 export type { Use };
 
-export interface Uses {
+interface Uses {
   /** In the order of the files. */
   readonly uses: readonly Use[];
   /** What could not be read, and may use the variable. */

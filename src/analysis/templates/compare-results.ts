@@ -34,6 +34,6 @@ export function compareResults(
   return isSame ? 'same' : 'different';
 }
 
-export function isPublicResult({ kind, isSecret }: Evaluation): boolean {
+function isPublicResult({ kind, isSecret }: Evaluation): boolean {
   return kind !== 'unknown' && !isSecret;
 }

@@ -14,7 +14,7 @@ import { parseVariable } from '../../formats/jinja/template-files.js';
 import { isTemplate } from './convert-value.js';
 
 /** Evaluates an expression. Undefined if its result is not known, or is no boolean. */
-export type ExpressionTest = (expression: Expression) => boolean | undefined;
+type ExpressionTest = (expression: Expression) => boolean | undefined;
 
 /**
  * Undefined if only a run decides. `a and b` is false if either is, even if the other is not known. A result that

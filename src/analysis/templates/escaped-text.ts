@@ -12,7 +12,7 @@ import {
   type Statement,
 } from '../../formats/jinja/expressions.js';
 
-export interface EscapedUse {
+interface EscapedUse {
   /** True if the result depends on whether some text is escaped. */
   readonly matters: boolean;
   /** True if the result may be escaped text, or contain some. */

@@ -73,7 +73,7 @@ export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'>
 }
 
 /** For a caller that drives the interpreter itself, as the renderer of files does. */
-export interface EvaluatorParts
+interface EvaluatorParts
   extends Pick<State, 'stack' | 'parse' | 'interpreter'>, Pick<Scopes, 'lookUp'> {
   readonly convert: Converter;
   /** Runs the action as one evaluation, whose result gets the position `span`. The others work only during it. */

@@ -49,7 +49,7 @@ interface CommandLine {
 }
 
 /** Undefined if the value is not known, and null if Ansible certainly sets none. */
-export type MagicValue<Names> = Names | readonly string[] | string | boolean | null | undefined;
+type MagicValue<Names> = Names | readonly string[] | string | boolean | null | undefined;
 
 type MagicVariable = <Names>(situation: Situation<Names>) => MagicValue<Names>;
 

@@ -19,7 +19,7 @@ export interface SecretOptions {
   readonly reveals?: boolean | undefined;
 }
 
-export interface SecretReader extends Pick<Placeholders, 'mark' | 'decrypt'> {
+interface SecretReader extends Pick<Placeholders, 'mark' | 'decrypt'> {
   /** Only during an evaluation, before the secret is used. */
   readonly readSecret: () => void;
 }

@@ -107,7 +107,7 @@ function readGroupName(node: ExpressionNode): { readonly name: string | undefine
 }
 
 /** One host that an expression takes from a group by its position. */
-export interface PickedHost {
+interface PickedHost {
   /** Undefined if the name is computed. */
   readonly group: string | undefined;
   /** Counts from the end if it is negative. */

@@ -21,7 +21,7 @@ import type { Plays } from './open-plays.js';
 import { listRounds, type PlayRun, type Step } from './steps.js';
 import { readValue } from './values.js';
 
-export interface HostvarsReader {
+interface HostvarsReader {
   readonly step: Step;
   /** The host that runs the step. */
   readonly runner: string;

@@ -1,7 +1,7 @@
 /** Reads from the text around the word `hostvars` which variable it gives, and of which hosts. */
 import type { Span } from '../../base/source/source.js';
 
-export interface HostvarsRead {
+interface HostvarsRead {
   /** The expression that gives the host. Undefined if it cannot be told from the text. */
   readonly hostCode: string | undefined;
   /** The loops that this expression needs, outermost first, such as `host in groups.web`. */

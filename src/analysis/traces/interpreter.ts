@@ -11,7 +11,7 @@ import type { ParsedTemplates } from '../templates/parse-template.js';
 import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { mergesMaps } from '../../inventory/vars-files/folder-settings.js';
 
-export interface InterpreterOptions extends Partial<Pick<Interpreter, 'takesVisible' | 'flags'>> {
+interface InterpreterOptions extends Partial<Pick<Interpreter, 'takesVisible' | 'flags'>> {
   readonly hosts: Hosts;
   readonly settings?: PlaySettings;
   /** False to compute everything for each host. The answers are the same. */

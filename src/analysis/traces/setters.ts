@@ -11,7 +11,7 @@ import type { Log } from '../plays/trace.js';
 import { endOf, listSteps, type PlayRun } from './steps.js';
 import { listWrittenLayers, type PlayLayer } from './values.js';
 
-export interface Setters {
+interface Setters {
   readonly spans: readonly Span[];
   /** The files with errors that have the name. What else cannot be read is among the gaps of the runs. */
   readonly gaps: readonly Gap[];

@@ -36,7 +36,7 @@ import { variablesOfHost } from '../templates/resolved-variables.js';
 import { viewVariable } from './view-variable.js';
 
 /** For the start of a play, which stands for all its tasks outside roles. */
-export interface WholePlay {
+interface WholePlay {
   readonly plays: Plays;
   readonly notes: PlayNotes;
   /** True to parse only the files that have the name of a variable. Otherwise the notes name each broken file of the play. */

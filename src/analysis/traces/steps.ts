@@ -52,7 +52,7 @@ export function endOf({ steps }: PlayRun): Step {
 }
 
 /** Some steps that a host gets to. Hosts that get to them alike share the object. */
-export interface Way {
+interface Way {
   readonly steps: readonly Step[];
   readonly isCertain: (step: Step) => boolean;
 }

@@ -11,10 +11,7 @@ import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { foldValue } from '../../ansible/layers/fold.js';
 import { listSharedLayers } from '../../ansible/layers/host-layers.js';
-import {
-  listLayersOfAddedHost,
-  type OpenInventory,
-} from '../../ansible/layers/open-inventory.js';
+import { listLayersOfAddedHost, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { listWithIncluded } from '../../inventory/resolve/whole-lists.js';
 import { itemsOf, stringsIn } from '../playbooks/fields.js';
 import type { Play, Project } from '../playbooks/model.js';
@@ -22,7 +19,7 @@ import { keyOfValue } from '../playbooks/nodes.js';
 import { canCreate, readCreated, runsBefore } from '../playbooks/run-time.js';
 import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
 
-export interface Unlisted {
+interface Unlisted {
   readonly label: string;
   readonly tag?: Tag;
   readonly plays: readonly Play[];

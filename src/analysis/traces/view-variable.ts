@@ -13,7 +13,7 @@ import type { Step } from './steps.js';
 import { findMembership, type ScopeLayers } from './values.js';
 
 /** One host at a step. */
-export interface VariableView {
+interface VariableView {
   readonly host: ResolvedHost;
   /** The inventory that has this `host`. */
   readonly resolved: ResolvedInventory;

@@ -14,11 +14,7 @@ import { withWrites, variablesAtStep } from './step-variables.js';
 import type { Step } from './steps.js';
 import { openNamedPlays, type PlaybookOptions } from './named-plays.js';
 import { readController } from '../templates/controller.js';
-import {
-  createEvaluator,
-  type Evaluator,
-  type EvaluatorOptions,
-} from '../templates/evaluator.js';
+import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../templates/evaluator.js';
 import { withVault } from '../templates/open-vault.js';
 import { createPlayNotes } from './play-notes.js';
 import {
@@ -39,7 +35,7 @@ export interface Task {
 }
 
 /** Gives at least one task. A host to which no play applies has the values of the inventory. */
-export type ListTasks = (host: ResolvedHost) => readonly Task[];
+type ListTasks = (host: ResolvedHost) => readonly Task[];
 
 export interface TaskOpener {
   /** Before any play. The host needs its variables files. */

@@ -26,7 +26,7 @@ export interface OtherInventory extends SourceNames {
   readonly folders: readonly string[];
 }
 
-export interface Sharing {
+interface Sharing {
   readonly others: readonly OtherInventory[];
   /** The name of the file or folder that seems to be the source of an import. It is not among `others`. */
   readonly replaced?: string | undefined;

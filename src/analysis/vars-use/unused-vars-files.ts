@@ -20,7 +20,7 @@ import { isNotForAnsible } from './project-text.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 
-export interface OwnerNames {
+interface OwnerNames {
   readonly group_vars: ReadonlySet<string>;
   readonly host_vars: ReadonlySet<string>;
   /** Names a source of the inventory that was not read, and may provide this group or host. */
@@ -29,7 +29,7 @@ export interface OwnerNames {
   readonly isTyped?: boolean;
 }
 
-export interface UnusedFile extends Diagnostic {
+interface UnusedFile extends Diagnostic {
   /** The group or host that the file is for, if it is certain that there is none. */
   readonly missingOwner?: string;
   /** The same, also if it is not certain. */

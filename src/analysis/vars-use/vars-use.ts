@@ -21,7 +21,7 @@ import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import type { Files } from '../../ansible/files/files.js';
 
 /** Why a file may be in use. */
-export interface UseReason {
+interface UseReason {
   readonly isCertain: boolean;
   /** Such as "`group_by` at site.yml:4 may create it". */
   readonly reason: string;
@@ -45,7 +45,7 @@ export interface VarsUse {
   listCreatedNames(kind: VarsFolder['kind']): readonly string[];
   /** Whether the project expects a name from an inventory that is generated, or kept elsewhere. */
   findExpectation(name: string): UseReason | undefined;
-  /** The part of that which the files of tools such as Vagrant and Terraform show. */
+  /** Whether the files of a tool such as Vagrant or Terraform have the name. */
   findProvisioner(name: string): UseReason | undefined;
   /** Whether another inventory that reads the folder has this group or host. */
   findInOthers(folder: string, name: string): UseReason | undefined;

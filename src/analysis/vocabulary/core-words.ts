@@ -10,7 +10,7 @@ import { oldestWords } from './oldest-words.js';
 import { redirectedNames } from './redirected-names.js';
 
 /** Maps each argument to its choices, or to `undefined` if it takes any value. */
-export type ArgumentSpec = ReadonlyMap<string, readonly string[] | undefined>;
+type ArgumentSpec = ReadonlyMap<string, readonly string[] | undefined>;
 
 export interface Words {
   readonly names: (kind: NameKind) => ReadonlySet<string>;

@@ -11,7 +11,7 @@ import type { Owner } from './outline/outline.js';
 export type Variables = ReadonlyMap<string, Node>;
 
 /** One group: its own hosts and children, in Ansible's order. */
-export interface AnsibleGroup {
+interface AnsibleGroup {
   readonly name: string;
   readonly hosts: readonly string[];
   readonly children: readonly string[];

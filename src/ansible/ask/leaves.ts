@@ -3,7 +3,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { Variables } from './ansible-document.js';
 
 /** Returns the replacement for a scalar. `path` looks like `users[0].password`. */
-export type ReplaceLeaf = (leaf: Node, path: string) => Node;
+type ReplaceLeaf = (leaf: Node, path: string) => Node;
 
 /** A copy of the value at `path` with every scalar replaced. */
 export function mapLeaves(node: Node, path: string, replace: ReplaceLeaf): Node {

@@ -25,7 +25,7 @@ import { locateYamlFault } from './yaml-groups.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 
 /** Finds the name that a message is about. */
-export type Locate = (message: string) => Span | undefined;
+type Locate = (message: string) => Span | undefined;
 
 /** Converts the log. Messages that do not concern a particular source are located at `fallback`. */
 export function logDiagnostics(

@@ -60,7 +60,7 @@ export interface PlaysReading {
 }
 
 /** A call by which a source sets a variable. */
-export type Assignment = readonly [
+type Assignment = readonly [
   source: string,
   kind: 'group' | 'host',
   owner: string,
@@ -82,7 +82,7 @@ export interface DriverReading {
   readonly spare?: readonly (readonly [name: string, json: string, names: readonly string[]])[];
 }
 
-export interface LayersRequest {
+interface LayersRequest {
   /** Unlike `--playbook-dir`, this does not load the plugins in the folder. */
   readonly playbook_dir: string;
   /** The hosts whose variables are needed. If no name is that of a host, all are. */
@@ -96,7 +96,7 @@ export interface LayersRequest {
 }
 
 /** What Ansible leaves out when it reads the sources. */
-export interface SourcesScope {
+interface SourcesScope {
   /** The real paths of the variables files that count as empty. */
   readonly hidden?: readonly string[];
   /** The real paths of the files that are not read as sources. */

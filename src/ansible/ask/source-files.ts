@@ -21,7 +21,7 @@ export interface VarsFiles {
   readonly unread: readonly UnreadFile[];
 }
 
-export interface UnreadFile {
+interface UnreadFile {
   readonly path: string;
   readonly of: 'group' | 'host';
   /** The name of the group or host that would use it. */

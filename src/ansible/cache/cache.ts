@@ -56,7 +56,7 @@ import { digestEnvironment } from '../../inventory/host-sources/fetch-environmen
 export type CacheFlag = 'avoid' | 'refresh' | 'renew' | undefined;
 
 /** How a run may use the cache. */
-export interface CachePlan {
+interface CachePlan {
   readonly folder: string;
   readonly reads: boolean;
   /** True if the user enabled the cache, regardless of the inventory. */

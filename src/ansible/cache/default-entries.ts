@@ -11,7 +11,7 @@ import { outputsOf } from './tidy.js';
 const minHosts = 5000;
 
 /** What an output was computed from. */
-export interface OutputOrigin extends Omit<Provenance, 'files'> {
+interface OutputOrigin extends Omit<Provenance, 'files'> {
   /** The number of hosts in the inventory. A selection of a few still has to read them all. */
   readonly hosts: number;
   readonly observations: readonly Observation[];

@@ -22,7 +22,7 @@ import { isPrivate } from '../../base/platform/cache-folder.js';
 import { makeFolders, nodeMachine } from '../../base/platform/machine.js';
 import { writeWhole } from '../../base/platform/write-whole.js';
 
-export interface PrivateFile {
+interface PrivateFile {
   readonly bytes: Buffer;
   /** The time of the last write, in milliseconds since 1970. */
   readonly modifiedAt: number;

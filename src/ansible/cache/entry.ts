@@ -55,7 +55,7 @@ export interface Header {
   readonly sshSettings?: number;
 }
 
-export interface FetchEnvironment extends FetchPlace {
+interface FetchEnvironment extends FetchPlace {
   readonly digest: string | undefined;
 }
 

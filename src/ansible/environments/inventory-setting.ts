@@ -16,7 +16,7 @@ import { isForeignData, isInventoryName } from '../../inventory/load/recognize.j
 import { listTypedSources } from './configured-sources.js';
 import { readLeniently } from './source-format.js';
 
-export type InventorySetting = Setting<readonly string[]>;
+type InventorySetting = Setting<readonly string[]>;
 
 /** Whether one of the sources is the file at `path`, holds it, or stands for it. */
 export function isNamedBy(system: System, sources: readonly string[], path: string): boolean {

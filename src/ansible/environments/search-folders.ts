@@ -15,7 +15,7 @@ import type { Files, WalkOptions } from '../files/files.js';
 import { isReplacedData } from './inventory-setting.js';
 import { listLooseParts } from './loose-parts.js';
 
-export interface SearchResult {
+interface SearchResult {
   /** Absolute paths, sorted by code point. */
   readonly paths: readonly string[];
   /** False if the search stopped at its limit, so that there may be more. */

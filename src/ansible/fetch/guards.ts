@@ -8,7 +8,7 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { HostRename } from './renames.js';
 
 /** The names of a source's hosts, each with the names of its tags. */
-export type SourceHosts = ReadonlyMap<string, readonly { readonly name: string }[]>;
+type SourceHosts = ReadonlyMap<string, readonly { readonly name: string }[]>;
 
 /** Fewer lost hosts are normal for a small fleet, whatever share of it they are. */
 const minLoss = 3;

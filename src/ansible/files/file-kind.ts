@@ -16,7 +16,7 @@ import { sections as ownSections } from '../../inventory/schema/sections.js';
  */
 export type FileKind = 'typed' | 'static' | 'dynamic' | 'encrypted' | 'playbook' | 'other';
 
-export interface Identity {
+interface Identity {
   readonly kind: FileKind;
   /**
    * False if the file has that kind only when the user or a setting calls it an inventory. It may

@@ -12,7 +12,7 @@ import { runFolder } from '../../base/source/display-name.js';
 const parts = ['tasks', 'handlers', 'meta', 'defaults', 'vars', 'templates', 'files'] as const;
 
 /** The folder of Ansible that has the file. `plugins` stands for `library`, `filter_plugins` and the like. */
-export type FolderKind = (typeof parts)[number] | 'plugins' | 'group_vars' | 'host_vars' | 'other';
+type FolderKind = (typeof parts)[number] | 'plugins' | 'group_vars' | 'host_vars' | 'other';
 
 export interface PathKind {
   readonly kind: FolderKind;

@@ -14,7 +14,7 @@ import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/re
 import type { Files } from '../files/files.js';
 import { findConnectionChanges, listJumpHosts } from './connection-changes.js';
 
-export interface ConfiguredLogin {
+interface ConfiguredLogin {
   /** The name of the jump host. */
   readonly span: Span;
   readonly message: string;

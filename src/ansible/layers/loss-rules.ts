@@ -3,7 +3,7 @@ import { formatLocation } from '../../base/source/position.js';
 import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
 import { decidingIn, type Contribution, type Leaf } from './fold.js';
 
-export interface AnsibleRule {
+interface AnsibleRule {
   readonly rule:
     | 'depth'
     | 'priority'

@@ -4,7 +4,7 @@ import type { Inventory } from '../../inventory/model/inventory.js';
 import { variableName } from '../../inventory/model/safe-name.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 
-export interface Spellings {
+interface Spellings {
   readonly nameInAnsible: (name: string) => string;
   readonly nameInInventory: (name: string) => string;
   /**

@@ -19,7 +19,7 @@ import { digestInputs } from './digest-inputs.js';
 /** By request. Analyses that differ only in unsaved texts share one map. */
 export type KeptAnswers = Map<string, KeptAnswer>;
 
-export interface KeptAnswer {
+interface KeptAnswer {
   readonly outcome: Promise<Outcome<AnsibleAnswer>>;
   /** The JSON of the stand-ins that Ansible got. */
   readonly standIns: string;

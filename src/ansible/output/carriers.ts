@@ -12,7 +12,7 @@ import { none, onOneLine, type HostEntries } from './host-entries.js';
 import type { NumberLists } from './number-lists.js';
 
 /** A group that carries values. */
-export interface Carrier {
+interface Carrier {
   readonly name: string;
   /** At least two host names, in file order. */
   readonly hosts: string[];

@@ -108,7 +108,7 @@ function sensitiveNames(hosts: readonly ResolvedHost[]): ReadonlySet<string> {
 }
 
 /** A carrier group without its values. */
-export interface CarrierNames {
+interface CarrierNames {
   readonly name: string;
   readonly hosts: readonly string[];
   /** The names that Ansible receives. */

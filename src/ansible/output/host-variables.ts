@@ -114,7 +114,7 @@ export function interleave<T>(
 }
 
 /** Converts variables to output entries. */
-export interface EntryMakers<T> {
+interface EntryMakers<T> {
   /**
    * Returns the entries of a host's transport, composed and generated variables, sorted by name.
    */

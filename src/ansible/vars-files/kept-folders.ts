@@ -7,7 +7,7 @@ import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 
-export interface WrongFolder {
+interface WrongFolder {
   /** A sentence that names a variables folder which Ansible would lose or gain. */
   readonly message: string;
   /** Says where to write instead. */

@@ -34,7 +34,7 @@ export interface Diagnostic {
  * What `diff --fail-on warning` prints in place of the message, which may quote values and hosts. Without these words, it
  * prints the code's first sentence in the catalogue. So a code with several causes needs them for each.
  */
-export interface GateWords {
+interface GateWords {
   /** One or two full sentences that are true for this finding. They quote no value and no host. */
   readonly cause: string;
   /** The name of the variable, argument or file that it is about, if that is not the text at its place. */

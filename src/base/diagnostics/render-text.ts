@@ -19,7 +19,7 @@ import type { Diagnostic, Related } from './diagnostic.js';
 import { excerptOf, type ExcerptLine } from './excerpt.js';
 import { counted } from '../text/counted.js';
 
-export interface TextOptions {
+interface TextOptions {
   readonly colour: boolean;
   readonly excerpts: boolean;
   /** The maximum number of diagnostics to print. The most severe are kept, and the rest are counted. */

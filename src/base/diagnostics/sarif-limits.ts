@@ -5,7 +5,7 @@
 import { severityRanks, type Diagnostic } from './diagnostic.js';
 
 /** The maximum number of results in a run. GitHub shows the 5,000 most severe. */
-export const maxResults = 25_000;
+const maxResults = 25_000;
 
 /** The maximum number of locations per result. GitHub's hard limit is ten times higher. */
 export const maxLocations = 100;
@@ -14,10 +14,10 @@ export const maxLocations = 100;
  * The maximum total length of all results, in characters. This is well below GitHub's 10 MB limit
  * for the compressed file.
  */
-export const maxText = 6_000_000;
+const maxText = 6_000_000;
 
 /** The diagnostics that fit, in the given order, and the note about omitted ones. */
-export interface LimitedResults {
+interface LimitedResults {
   readonly results: readonly Diagnostic[];
   readonly note: string | undefined;
 }

@@ -7,7 +7,7 @@ import { askStore, type ObjectStore } from './object-stores.js';
 /** What has been fetched, by object ID. Revisions that share it fetch an equal file once. */
 export type Blobs = Map<string, Uint8Array | Unreadable>;
 
-export interface BlobRequest {
+interface BlobRequest {
   readonly store: ObjectStore;
   readonly needed: string;
   /** These may be needed later, and are fetched too if they are small. */

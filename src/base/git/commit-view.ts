@@ -11,7 +11,7 @@ import { isGitCryptFilter, readFilters } from './filters.js';
 import type { GitFailure, Repository } from './repository.js';
 import { openListing } from './revision-tree.js';
 
-export interface CommitView {
+interface CommitView {
   /** It is the disk itself if nothing differs. */
   readonly system: System;
   /** False if Git ignores the executable bits of the disk. */

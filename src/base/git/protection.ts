@@ -10,14 +10,14 @@ import { runGitNow } from './run-git.js';
 import { workTreeOf } from './work-tree.js';
 
 /** A file that is to be written, and those whose text it has. All paths are absolute. */
-export interface Transfer {
+interface Transfer {
   readonly path: string;
   readonly sources: readonly string[];
   /** True if it shows no value of an encrypted source, as in a report. */
   readonly hidesSecrets?: boolean | undefined;
 }
 
-export interface Leak {
+interface Leak {
   readonly message: string;
   readonly help: string;
 }

@@ -31,7 +31,7 @@ export interface Commit {
 }
 
 /** A repository, and a path relative to its root. */
-export interface PathInRepository {
+interface PathInRepository {
   readonly repository: Repository;
   readonly path: string;
 }

@@ -8,7 +8,7 @@ import type { RunOptions, System } from '../platform/system.js';
 
 export type GitOptions = Pick<RunOptions, 'input'>;
 
-export interface GitOutput {
+interface GitOutput {
   readonly stdout: string;
 }
 

@@ -8,7 +8,7 @@ import { once } from '../data/memo.js';
 /** What a command keeps in memory: the inventory alone, what plays do with it, several copies of all its text, or these and Ansible's readings. */
 export type Workload = 'inventory' | 'analysis' | 'copies' | 'conversion';
 
-export interface Capacity {
+interface Capacity {
   /** Keys, scalars, lists and maps. `base/yaml-tokens/count-values.ts` counts them. */
   readonly values: number;
   readonly hosts: number;

@@ -6,7 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { groupedBy } from '../data/grouped-by.js';
 import type { System } from './system.js';
 
-export interface Copy {
+interface Copy {
   readonly path: string;
   /** The start of the name of the file that it was to become. */
   readonly stem: string;

@@ -9,7 +9,7 @@ import { attempt, writeFailureOf } from './machine-files.js';
 /** The bytes of a secret, or the reason why it cannot be read, such as "it is a folder". */
 export type SecretRead = { readonly bytes: Uint8Array } | { readonly reason: string };
 
-export interface SecretProgram {
+interface SecretProgram {
   /** Absolute. */
   readonly path: string;
   readonly args: readonly string[];

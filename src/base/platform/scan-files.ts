@@ -3,13 +3,13 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { maxFileBytes, type System } from './system.js';
 import { isUndecodable } from './undecodable.js';
 
-export interface FolderEntry {
+interface FolderEntry {
   readonly name: string;
   /** Undefined for a link or a special file. */
   readonly kind: 'file' | 'folder' | undefined;
 }
 
-export interface FileScanner {
+interface FileScanner {
   list(folder: string): readonly FolderEntry[] | undefined;
   /** Only for what `list` calls a file. Undefined unless it can be read, is within the size limit, and is valid UTF-8. */
   readText(path: string): string | undefined;

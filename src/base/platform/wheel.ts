@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import type { System } from './system.js';
 
 /** The folder of that environment's commands. The wheel's wrapper passes its own path. */
-export function findWheelCommands(system: System): string | undefined {
+function findWheelCommands(system: System): string | undefined {
   const wrapper = system.env.INVENTORY_SCRIPT_CALLED_AS;
   if (wrapper === undefined) return undefined;
   const folder = dirname(system.realPath(wrapper));

@@ -8,7 +8,7 @@ import { fail, ok, type Result } from '../data/result.js';
 import type { FileContent, Machine, WriteFailure } from './machine.js';
 import type { System } from './system.js';
 
-export interface WholeFile {
+interface WholeFile {
   readonly path: string;
   readonly content: FileContent;
   readonly mode: number;
@@ -17,7 +17,7 @@ export interface WholeFile {
 }
 
 /** A complete copy on disk. `commit` renames it over the file, and `discard` removes it. */
-export interface StagedFile {
+interface StagedFile {
   readonly scratch: string;
   readonly commit: () => WriteFailure | undefined;
   readonly discard: () => void;

@@ -13,7 +13,7 @@ import type { SecretRange } from './redact-text.js';
 import { find, scanCommands, type ScannedCommands, type Word } from './scan-commands.js';
 
 /** A value in a text, with what makes it a secret. */
-export interface NamedValue {
+interface NamedValue {
   /** The offset of its name, or of the program that expects it. */
   readonly name: number;
   /** The offset of the value, or of its opening quote. */

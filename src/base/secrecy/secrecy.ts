@@ -37,7 +37,7 @@ const policies = {
   public: { isRedacted: false, isSensitive: false },
 } as const satisfies Record<string, Policy>;
 
-export type Secrecy = keyof typeof policies;
+type Secrecy = keyof typeof policies;
 
 /** Classifies the value itself, ignoring its children. */
 export function secrecyOf({ kind, sensitive }: InspectedValue): Secrecy {

@@ -8,7 +8,7 @@ import { respell, slipHint } from './misspelled-names.js';
  * `password_of_admin` or `private_key`. `vaulted`: the strings in it are, as in the `vault_x` that
  * Ansible's documentation has `x: "{{ vault_x }}"` read.
  */
-export type SecretName = 'secret' | 'secrets' | 'likely' | 'possible' | 'vaulted';
+type SecretName = 'secret' | 'secrets' | 'likely' | 'possible' | 'vaulted';
 
 const noun =
   '(?:password|passwd|passphrase|(?<![^_])(?:pass|pwd|pw|psk|secret|token|secret_key_base|' +

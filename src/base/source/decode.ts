@@ -4,7 +4,7 @@ import { fail, ok, type Result } from '../data/result.js';
 import { createDecoder } from './code-pages.js';
 import { isGitCrypt, unlockHelp } from './git-crypt.js';
 
-export interface DecodedText {
+interface DecodedText {
   /** The text, without a byte-order mark. */
   readonly text: string;
   /** A byte-order mark breaks a shebang, and Ansible misreads it in an INI file. */

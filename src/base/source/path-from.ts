@@ -11,7 +11,7 @@ export function pathFrom({ path, link }: Source, declaredPath: string): string {
 }
 
 /** Callbacks that resolve symlinks and format paths for messages. */
-export interface LinkNames {
+interface LinkNames {
   readonly realPath: (path: string) => string;
   readonly nameOf: (path: string) => string;
 }

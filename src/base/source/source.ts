@@ -20,7 +20,7 @@ export interface Source {
 }
 
 /** The resolved paths of a symlinked file. */
-export interface SourceLink {
+interface SourceLink {
   /** The file's real path. */
   readonly target: string;
   /** Path as written → absolute path, for files that exist only relative to the link's target. */

@@ -1,6 +1,6 @@
 /** Finds the lines that Git leaves in a file whose merge has a conflict. */
 
-export interface ConflictMarker {
+interface ConflictMarker {
   readonly start: number;
   readonly end: number;
   /** It quotes only the marker, and nothing else of the text. */

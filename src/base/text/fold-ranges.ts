@@ -11,7 +11,7 @@ export interface Foldable {
 }
 
 /** A single host, or a range with the hosts that it covers. */
-export interface Folded<T> {
+interface Folded<T> {
   readonly name: string;
   readonly members: readonly T[];
 }

@@ -3,7 +3,7 @@
  * host of the group `web`, and `⟦web:&prod⟧` one that is also in `prod`. `⟦web⟧db1` is `db1`, if that is in `web`.
  */
 
-export interface StandInName {
+interface StandInName {
   readonly groups: readonly string[];
   /** Empty if the name of the host is not known. */
   readonly host: string;

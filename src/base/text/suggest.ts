@@ -71,7 +71,7 @@ function nearestWithin(
 }
 
 /** The likely corrections for an unknown name. */
-export interface LikelyNames {
+interface LikelyNames {
   readonly name: string;
   /** Another name that is only one edit away too, if there is one. */
   readonly rivals: readonly string[];

@@ -7,7 +7,7 @@ import { isLeaf, isProperty, type Token } from './token.js';
 import { streamTokens } from './tokens.js';
 
 /** What stands below a key at the start of a line. */
-export interface Section {
+interface Section {
   readonly key: string;
   /** Its own keys or items, if they are written in block style. */
   entries: number;

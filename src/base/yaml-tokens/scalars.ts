@@ -77,7 +77,7 @@ export function skipProperties(text: string, start: number): number {
 }
 
 /** The extent of a literal or folded scalar. */
-export interface BlockScalar {
+interface BlockScalar {
   /** Such as `|` or `>2-`. */
   readonly header: string;
   /** The column of its text; -1 if it has neither text nor an indentation indicator. */

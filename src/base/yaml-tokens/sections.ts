@@ -11,7 +11,7 @@ import { tokenIndexAt, type Token } from './token.js';
 import { scanTokens } from './tokens.js';
 
 /** The lines from a key in the first column up to the next one. */
-export interface Section {
+interface Section {
   readonly key: string;
   readonly start: number;
   readonly end: number;

@@ -18,7 +18,7 @@ import {
 import { isColon, plainEnd, propertyEnd, quotedEnd, scanBlockScalar } from './scalars.js';
 import { isLeaf, tokenIndexAt, type Token, type TokenKind } from './token.js';
 
-export interface ScanOptions {
+interface ScanOptions {
   /** Where to start, outside brackets and scalars; 0 by default. */
   readonly start?: number;
   /** Tokens that start here or later are omitted. The last token may reach further. */

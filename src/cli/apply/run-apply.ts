@@ -22,7 +22,7 @@ import { diagnosticsText, failure, failureMessage } from '../terminal/report-fai
 import { appliedJson, appliedText, summaryText } from './print-applied.js';
 
 /** The options of `apply` in addition to the inventory. */
-export interface ApplyOptions extends ApplySettings {
+interface ApplyOptions extends ApplySettings {
   /** Each `NAME=VALUE`. */
   readonly sets: readonly string[];
   /** Each `NAME=VARIABLE`. */

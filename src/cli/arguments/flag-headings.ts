@@ -20,11 +20,11 @@ const namesByHeading = {
   'Ordinary inventories': ['run-sources', 'no-cache'],
 } as const satisfies Record<string, readonly string[]>;
 
-export type FlagHeading = keyof typeof namesByHeading;
+type FlagHeading = keyof typeof namesByHeading;
 
 const headings = Object.keys(namesByHeading) as FlagHeading[];
 
-export interface FlagGroup {
+interface FlagGroup {
   readonly heading: FlagHeading;
   readonly flags: readonly (readonly [name: string, flag: Flag])[];
 }

@@ -22,7 +22,7 @@ import { diagnosticsText } from '../terminal/report-failure.js';
 import { checkFile, checkFolder, listUpTo, notWritten } from './check-output.js';
 import { describeResult, type Written } from './summary.js';
 
-export interface EjectOptions extends CommandRequest {
+interface EjectOptions extends CommandRequest {
   readonly output: string;
   readonly keepsFiles: boolean;
   readonly format: 'text' | 'json';

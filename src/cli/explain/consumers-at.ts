@@ -14,7 +14,7 @@ import { findUses } from '../../diff/inventory/consumers.js';
 import { openFiles } from '../../ansible/files/files.js';
 
 /** An export of the inventory and the references to it, ordered by file and position. */
-export interface ExportConsumers {
+interface ExportConsumers {
   readonly name: string;
   readonly declaration: Span;
   readonly uses: readonly ExportUse[];

@@ -17,7 +17,7 @@ import {
 } from '../../query/explain/group-uses-text.js';
 import { describeNoPlaybooks } from '../../query/explain/no-playbooks.js';
 
-export interface GroupAddition {
+interface GroupAddition {
   /** Whether anything has the name itself. A wildcard also fits a misspelled name. */
   readonly isNamed: boolean;
   readonly text: string;

@@ -3,10 +3,7 @@
  * Loads late: only this form of `explain` needs it.
  */
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import {
-  openExplainedProject,
-  type PlaybookOptions,
-} from '../../analysis/traces/named-plays.js';
+import { openExplainedProject, type PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import {
   projectData,
@@ -17,7 +14,7 @@ import { explainProject } from '../../query/explain/explain-project.js';
 import { describeNoPlaybooks } from '../../query/explain/no-playbooks.js';
 import type { ProjectJson } from '../../query/explain/explain-json.js';
 
-export interface ProjectAddition {
+interface ProjectAddition {
   /** Whether the project sets the path in a place that no host gets it from. */
   readonly isSet: boolean;
   /** Such as `= 80`, or `is set in 3 places`. */

@@ -44,7 +44,7 @@ const inventoryKinds: readonly Definition['kind'][] = [
   'file',
 ];
 
-export interface VariableQuestion {
+interface VariableQuestion {
   readonly keys: readonly string[];
   readonly json: boolean;
   /** The error if no environment has the variable and the word may have meant a host. It gets the names of all variables. */

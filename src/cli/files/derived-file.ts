@@ -28,7 +28,7 @@ export interface DerivedFile extends FileWrite {
   readonly hidesSecrets?: boolean;
 }
 
-export interface DerivedWrite<File> {
+interface DerivedWrite<File> {
   /** The code of the error for text that would lose its protection. */
   readonly leakCode: Diagnostic['code'];
   readonly describeFailure: (failed: FailedWrite<File>) => Diagnostic;

@@ -14,7 +14,7 @@ import { isReadOnly } from '../../base/platform/replace-file.js';
 import { shellWord } from '../../base/text/shell-word.js';
 import { writeDerived, type DerivedFile, type FileOrigin } from './derived-file.js';
 
-export interface OutputRequest {
+interface OutputRequest {
   readonly output: string | undefined;
   readonly force: boolean;
   readonly colour: boolean | undefined;

@@ -42,7 +42,7 @@ interface FormatPlan {
   readonly secrets: Secrets;
 }
 
-export interface FormatOptions extends Pick<CheckFormat, 'format'> {
+interface FormatOptions extends Pick<CheckFormat, 'format'> {
   readonly isCheck: boolean;
   /** Undefined for a single inventory. */
   readonly targets: Targets | undefined;

@@ -10,7 +10,7 @@ import { addToYamlList } from '../../formats/yaml/format/yaml-list.js';
 import type { System } from '../../base/platform/system.js';
 
 /** The settings file, the path to add to it, and the reason if that failed. */
-export interface LintExclusion {
+interface LintExclusion {
   readonly settings: string;
   readonly added: string;
   readonly failure: string | undefined;

@@ -4,7 +4,7 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { searchBelow } from '../../ansible/environments/find-project.js';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
 
-export interface Existing {
+interface Existing {
   /** The absolute paths of the inventories. */
   readonly paths: readonly string[];
   /** True if they are ordinary. */

@@ -16,7 +16,7 @@ import { failureMessage } from '../terminal/report-failure.js';
 import { findExistingInventories } from './find-existing.js';
 
 /** `link`: the link serves an inventory that exists. `sample`: the project has no typed inventory. */
-export type LinkPlan = 'link' | 'sample' | { readonly refusal: TextResult };
+type LinkPlan = 'link' | 'sample' | { readonly refusal: TextResult };
 
 /** `folder` is the absolute path for the link, and `named` the value of `-i`. */
 export function planLink(system: System, folder: string, named: string | undefined): LinkPlan {

@@ -20,7 +20,7 @@ import { starterConfig } from './starter.js';
 import { writeConfig } from './write-config.js';
 import { findInventoryIn, writeStarters } from './write-starters.js';
 
-export interface InitRequest {
+interface InitRequest {
   readonly directory?: string | undefined;
   /** `--plugin`. */
   readonly plugin?: boolean | undefined;

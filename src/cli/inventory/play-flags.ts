@@ -11,7 +11,7 @@ import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import { runFolder } from '../../base/source/display-name.js';
 import { openPasswords, type PasswordFlagValues } from './passwords.js';
 
-export const playbookFlag = {
+const playbookFlag = {
   'playbook-dir': {
     kind: 'text',
     value: 'DIR',

@@ -28,7 +28,7 @@ import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { historyJson, historyText, purgedText } from './print-history.js';
 import { stateJson, stateText } from './show-state.js';
 
-export interface StateFlags extends StateOptions {
+interface StateFlags extends StateOptions {
   readonly action: 'show' | 'history' | 'rollback' | 'pull' | 'push' | 'purge' | 'unlock';
   /** A serial, or a path; `-` is standard input or output. */
   readonly argument: string | undefined;

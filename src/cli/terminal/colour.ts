@@ -4,7 +4,7 @@
  * is coloured only on a terminal. Empty variables count as not set.
  */
 
-export interface ColourRequest {
+interface ColourRequest {
   /** `--color` is true, `--no-color` false, neither undefined. */
   readonly flag: boolean | undefined;
   readonly env: Readonly<Record<string, string | undefined>>;

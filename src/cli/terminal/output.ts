@@ -8,12 +8,12 @@ import { fstatSync, writeSync } from 'node:fs';
 import { escapeForTerminal, escapeLines } from '../../base/text/terminal.js';
 
 /** The result of a write: success, a closed pipe, or the reason for the failure. */
-export type WriteResult = 'written' | 'closed' | { readonly failure: string };
+type WriteResult = 'written' | 'closed' | { readonly failure: string };
 
 /**
  * A piece of output. A buffer is written before the next piece is requested, so it can be reused.
  */
-export type OutputPiece = string | Uint8Array;
+type OutputPiece = string | Uint8Array;
 
 /** The output and exit code of a command (see `docs/commands.md`). */
 export interface CommandResult {

@@ -26,7 +26,7 @@ import { decideColour } from '../terminal/colour.js';
 import { isTerminal, type CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 
-export interface FixRequest extends CommandRequest, CheckFormat {
+interface FixRequest extends CommandRequest, CheckFormat {
   /** Undefined for a single inventory. */
   readonly targets: Targets | undefined;
   readonly isDryRun: boolean;

@@ -3,9 +3,9 @@ import { watch, type FSWatcher } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 
-export type StopWatching = () => void;
+type StopWatching = () => void;
 
-export interface WatchTargets {
+interface WatchTargets {
   /** Files and folders to watch for being changed, replaced, created or removed. */
   readonly paths: readonly string[];
   /** Folders to watch for added or removed entries. */

@@ -24,7 +24,7 @@ import { differs, type ChangedFile } from '../plays/changed-files.js';
 import type { FileReason } from '../model/reasons.js';
 import { explainOwnerless } from './ownerless-files.js';
 
-export interface Surroundings {
+interface Surroundings {
   readonly files: Both<Files>;
   /** The projects of the compared inventories. */
   readonly openProjects: () => readonly Project[];

@@ -18,7 +18,7 @@ import { differs, type ChangedFile } from '../plays/changed-files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { UnfoundRole } from '../model/reasons.js';
 
-export interface UnfoundSearch {
+interface UnfoundSearch {
   readonly files: Both<Files>;
   /** Called only if a file of a role has changed. */
   readonly listProjects: () => readonly Project[];

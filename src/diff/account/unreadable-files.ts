@@ -17,7 +17,7 @@ export interface PlaybookFindings {
   readonly uncompared: readonly UncomparedFile[];
 }
 
-export interface UnreadableFile extends ChangedFile {
+interface UnreadableFile extends ChangedFile {
   readonly reason: FileReason;
 }
 

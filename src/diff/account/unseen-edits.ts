@@ -16,7 +16,7 @@ import { listNamedBySettings } from './named-by-settings.js';
 import type { Claims } from './unclaimed-files.js';
 import type { FileReason } from '../model/reasons.js';
 
-export interface UnseenSearch {
+interface UnseenSearch {
   /** One for each inventory. */
   readonly coverages: readonly { readonly origins: Both<SideOrigin>; readonly claims: Claims }[];
   /** The changed files that nothing is known to use. */

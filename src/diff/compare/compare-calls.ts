@@ -28,7 +28,7 @@ import type { WritePair } from '../files/pair-files.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import { type SkippedTask, findSkippedTasks } from '../tasks/context/skipped-tasks.js';
 
-export interface CallRequest extends EditRequest, WorkRequest {
+interface CallRequest extends EditRequest, WorkRequest {
   /** The changes of the inventory and of the plays' variables. */
   readonly diff: Diff;
   /** All changed files, also those of the inventory. */

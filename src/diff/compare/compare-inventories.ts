@@ -42,7 +42,7 @@ import {
 } from './unread-environments.js';
 import { enterSkeleton, listLoneEdits, mayBeSkeleton } from './skeleton-folders.js';
 
-export type ListSettings = CompareSettings &
+type ListSettings = CompareSettings &
   Pick<ChosenInventories, 'mainSources' | 'areRequired' | 'isSole'>;
 
 /** What has become of one inventory. */

@@ -44,7 +44,7 @@ export interface DiffPlayOptions extends PlaybookOptions {
   readonly failOn?: GateLevel | undefined;
 }
 
-export interface ComparedPlaybooks extends PlaybookFindings {
+interface ComparedPlaybooks extends PlaybookFindings {
   /** `sources` are the changed files that the comparison of the inventories has covered, apart from the `owners`. */
   readonly changed: ChangedFiles & { readonly sources: readonly ChangedFile[] };
   readonly claims: Claims;
@@ -53,7 +53,7 @@ export interface ComparedPlaybooks extends PlaybookFindings {
   readonly omitsTasks: boolean;
 }
 
-export interface InventoryChange {
+interface InventoryChange {
   /** The diff of the inventories. */
   readonly listed: Diff;
   /** The paths that Git shows as changed. */

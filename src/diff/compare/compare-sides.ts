@@ -65,7 +65,7 @@ export interface CompareSettings extends LoadOptions, StandInSettings {
   readonly work?: ReviewWork;
 }
 
-export interface ComparedSides {
+interface ComparedSides {
   /** Undefined if a side has errors. */
   readonly compared: ComparedInventory | undefined;
   /** The old side comes first. */

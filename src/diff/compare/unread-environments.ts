@@ -11,7 +11,7 @@ import type { CompareSettings } from './compare-sides.js';
 
 type Settings = CompareSettings & Pick<ChosenInventories, 'mainSources' | 'areRequired'>;
 
-export interface Obstacle {
+interface Obstacle {
   /** Why the inventory cannot be read; undefined if a side has errors. */
   readonly reason: string | undefined;
   /** True if the command fails because of that. */

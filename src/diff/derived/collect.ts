@@ -23,11 +23,11 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Allowance } from './allowance.js';
 
 /** A value of a host on one side, with its result. */
-export interface EvaluatedValue extends WrittenValue {
+interface EvaluatedValue extends WrittenValue {
   readonly evaluation: Evaluation;
 }
 
-export interface CollectorContext {
+interface CollectorContext {
   readonly allowance: Allowance;
   readonly evaluated: EvaluatedSides;
 }

@@ -2,7 +2,7 @@
 import { isSpecial, type Data } from '../../inventory/model/component-data.js';
 import { identical } from '../../inventory/resolve/unify.js';
 
-export interface DataDifference {
+interface DataDifference {
   readonly keys: readonly string[];
   readonly old: Data | undefined;
   readonly new: Data | undefined;

@@ -40,7 +40,7 @@ type Position = Pick<Candidate, 'variable' | 'path'>;
 /** Names of secrets that are kept elsewhere, as in `{{ vault_password }}` or `{{ secrets.token }}`. */
 const externalSecret = /vault|secret/i;
 
-export type Exposure = Pick<Diff, 'exposedSides' | 'replacedTexts'>;
+type Exposure = Pick<Diff, 'exposedSides' | 'replacedTexts'>;
 
 export const noExposure: Exposure = { exposedSides: [], replacedTexts: [] };
 

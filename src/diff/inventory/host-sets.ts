@@ -3,7 +3,7 @@ import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { memo } from '../../base/data/memo.js';
 
 /** A change, and the hosts that share it. */
-export interface SharedChange<T> {
+interface SharedChange<T> {
   readonly change: T;
   readonly hosts: ResolvedHost[];
 }

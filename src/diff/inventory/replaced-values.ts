@@ -8,7 +8,7 @@ import { otherOf, type Both } from '../model/both.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
 import type { Difference } from '../../inventory/resolve/node-differences.js';
 
-export interface WrittenVariables {
+interface WrittenVariables {
   /** The variables of each layer, in written order. */
   readonly layers: Both<readonly (readonly [name: string, entries: readonly Entry[]])[]>;
   /** How many secrets a value has or reads. */

@@ -41,7 +41,7 @@ import {
 } from './without-hosts.js';
 import { haveSameSettings } from '../model/settings-text.js';
 
-export interface LedgerRequest {
+interface LedgerRequest {
   readonly files: Both<Files>;
   /** The files that may have changed. Those that are equal on both sides are ignored. */
   readonly changed: readonly ChangedFile[];
@@ -57,7 +57,7 @@ export interface LedgerRequest {
   readonly listProjects: () => readonly Project[];
 }
 
-export interface Ledger {
+interface Ledger {
   readonly unexplained: readonly Edit[];
   /** The edits that reach no host for a known reason. */
   readonly idle: readonly Edit[];

@@ -16,7 +16,7 @@ import type { Both } from './both.js';
  * - `equal`: calls were compared, and are the same.
  * - `differs`: a call differs, or may differ.
  */
-export const stages = ['unread', 'skipped', 'overridden', 'traced', 'equal', 'differs'] as const;
+const stages = ['unread', 'skipped', 'overridden', 'traced', 'equal', 'differs'] as const;
 
 export type Stage = (typeof stages)[number];
 

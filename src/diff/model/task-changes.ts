@@ -42,7 +42,7 @@ export type Outcome =
   | PossibleChange;
 
 /** A task that only one side runs. The other fields decide how a page folds it. */
-export interface StartOrStop {
+interface StartOrStop {
   readonly status: 'added' | 'no longer run';
   /** The first of its lines, if it starts or stops because a `when` around it is edited. */
   readonly inheritedCondition: string | undefined;
@@ -54,7 +54,7 @@ export interface StartOrStop {
   readonly textDigest: string | undefined;
 }
 
-export interface Failing {
+interface Failing {
   readonly status: 'fails';
   /** The name that is not defined, if that is why it fails. */
   readonly missingName: MissingName | undefined;
@@ -62,7 +62,7 @@ export interface Failing {
   readonly isNewFailure: boolean;
 }
 
-export interface PossibleChange {
+interface PossibleChange {
   readonly status: 'may change';
   readonly why: Uncertainty;
   /** The role or collection of which both sides have read one version, although they require different ones. */
@@ -70,7 +70,7 @@ export interface PossibleChange {
 }
 
 /** Why a change is only possible. */
-export type Uncertainty =
+type Uncertainty =
   /** The `lines` or the `reason` of the entry say it. */
   | { readonly kind: 'as worded' }
 

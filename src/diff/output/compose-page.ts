@@ -17,7 +17,7 @@ import { openPool, selectDoubts, type Pool } from './pool.js';
 import { listAssumptions, listUnknowns } from './unknowns.js';
 import { listWarningEntries } from './warning-entries.js';
 
-export interface PageOptions {
+interface PageOptions {
   /** True with `-v`. */
   readonly isUnfolded?: boolean;
   /** True with `-r`, which asks for a row for each inventory. */

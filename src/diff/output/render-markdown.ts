@@ -19,7 +19,7 @@ const minSectionLength = 600;
 /** A comment shows about this many columns of a fence, and does not wrap it. */
 const width = 110;
 
-export interface MarkdownOptions {
+interface MarkdownOptions {
   /** The maximum number of characters of the result. */
   readonly limit?: number;
   /** The command line that prints the whole review. */

@@ -6,7 +6,7 @@ import type { Cell, Page, Row, Sign, Prose } from './page.js';
 /** Colours a text as a line with that sign, or makes it bright as a `title`. A space makes it dim. */
 export type DiffPaint = (style: Sign | 'title', text: string) => string;
 
-export interface Screen {
+interface Screen {
   readonly paint: DiffPaint;
   /** Undefined in a pipe, where each row is one line. */
   readonly width?: number | undefined;

@@ -5,7 +5,7 @@ import { decodeLeniently } from '../../base/source/decode.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from './play-side.js';
-import { outlineProject } from '../../analysis/playbooks/project-walk.js';
+import { walkOutsideRoles } from '../../analysis/playbooks/project-walk.js';
 
 /** The files of one group or host in one folder. */
 export interface OwnerFiles {
@@ -53,7 +53,7 @@ function listOwners(side: PlaySide, isShared: boolean): ReadonlyMap<string, Owne
   const { system } = inventory.files;
   const { inventoryFolders, extensions, readsVarsFiles, sops } = inventory.readSettings(undefined);
   const parents = [
-    ...(isShared ? [] : outlineProject(inventory.files, root).varsParents),
+    ...(isShared ? [] : walkOutsideRoles(inventory.files, root).varsParents),
     ...inventoryFolders.map((folder) => system.realPath(folder)),
   ];
   const owners = new Map<string, Owner>();

@@ -20,7 +20,7 @@ export function listInlineVariables({
   return new Map([...byGroup].map(([group, ofGroup]) => [group, ofGroup.map(({ vars }) => vars)]));
 }
 
-export interface EditedGroup {
+interface EditedGroup {
   readonly group: string;
   /** The variables that differ. */
   readonly names: readonly string[];

@@ -1,6 +1,6 @@
 /** Who uses a file on one side of `diff`, and which hosts that means. */
 import { isPlay, type FileUse, type FileUser } from '../../analysis/file-users/file-users.js';
-import { findFileUse, isInUse, type NameScope } from '../../analysis/names/scope.js';
+import { findFileUse, type NameScope } from '../../analysis/names/scope.js';
 import { listHostsOfPlay, type Plays } from '../../analysis/traces/open-plays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Both } from '../model/both.js';
@@ -16,11 +16,6 @@ export function toNameScope({ project, inventory }: Plays): NameScope {
 
 export function findUse(plays: Plays, path: string): FileUse | undefined {
   return findFileUse(toNameScope(plays), path);
-}
-
-/** Quicker than `findUse` for a file that Ansible loads. */
-export function isReached(plays: Plays, path: string): boolean {
-  return isInUse(toNameScope(plays), path);
 }
 
 const hostsOfPlays = oncePerObject((plays: Plays) =>

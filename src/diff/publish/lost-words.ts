@@ -30,7 +30,7 @@ export function losesNoSecret(text: string, successor: Successor): boolean {
 }
 
 /** The words that may be a secret. Even a number may be one if a hidden value takes its place, as in `pin 1234` and `pin {{ vault_pin }}`. */
-export function listLostWords(
+function listLostWords(
   text: string,
   { words, changedWords, labels }: Successor,
 ): readonly string[] {

@@ -25,7 +25,7 @@ import { obstacleOf } from '../../analysis/templates/obstacles.js';
 import type { Publicity } from './publicity.js';
 import { listExposedSides } from './replaced-lines.js';
 
-export interface Published {
+interface Published {
   readonly lines: readonly ChangeLine[];
   /** The inputs that have changed behind what stays as it is written. */
   readonly hiddenChanges: readonly string[];

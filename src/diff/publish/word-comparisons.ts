@@ -10,7 +10,7 @@ import { type Hidden, collectSecrets } from './entries/collect-secrets.js';
 import { describeUncomparedTasks } from './entries/unread-changes.js';
 import { wordCalls } from './entries/word-calls.js';
 
-export interface Worded {
+interface Worded {
   readonly comparison: WordedComparison;
   /** The hosts of its tasks. */
   readonly namedHosts: ReadonlySet<string>;

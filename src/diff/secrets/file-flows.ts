@@ -28,7 +28,7 @@ interface Loop extends Flow {
   readonly fileNames: readonly string[];
 }
 
-export interface FileFlows {
+interface FileFlows {
   readonly secrets: readonly SecretPath[];
   readonly flows: readonly Flow[];
   readonly loops: readonly Loop[];

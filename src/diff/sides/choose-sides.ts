@@ -47,7 +47,7 @@ import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js'
 import { chooseRepository, purposeOf } from './choose-repository.js';
 
 /** The sides, with the machine and the words that have led to them. */
-export interface ChosenSides extends Pick<PairOptions, 'operands' | 'files'> {
+interface ChosenSides extends Pick<PairOptions, 'operands' | 'files'> {
   readonly machine: Machine;
   readonly choice: ChosenInventories | FailedChoice;
 }

@@ -7,7 +7,7 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { looksLikeRole } from '../../ansible/files/role-folder.js';
 import { readThrough, joinNames } from './mixed-files.js';
 
-export interface InstalledRoles {
+interface InstalledRoles {
   readonly tree: RevisionTree;
   /** Whether an absolute path is in one of them. */
   readonly isInstalled: (path: string) => boolean;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
 import { openProject } from '../../analysis/playbooks/project.js';
-import { outlineProject } from '../../analysis/playbooks/project-walk.js';
+import { walkOutsideRoles } from '../../analysis/playbooks/project-walk.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { noInventory } from '../../base/text/stand-in-names.js';
 
@@ -27,7 +27,7 @@ function listPlaybookFolders(files: Files, folder: string): readonly string[] {
 /** A lone `group_vars` that no playbook is beside must be that of the inventory. */
 function findHome(files: Files, folder: string): string {
   const playbookFolders = new Set(listPlaybookFolders(files, folder));
-  const [varsParent, otherParent] = outlineProject(files, folder).varsParents.filter(
+  const [varsParent, otherParent] = walkOutsideRoles(files, folder).varsParents.filter(
     (parent) => isWithin(folder, parent) && (parent === folder || !playbookFolders.has(parent)),
   );
   return otherParent === undefined ? (varsParent ?? folder) : folder;

@@ -61,7 +61,7 @@ export function comparisonOf(
  * Splits `REVISION:PATH`. Ignores colons in braces and a leading colon, which have other meanings
  * in Git.
  */
-export function revisionOf(argument: string): Extract<DiffOperand, { kind: 'revision' }> {
+function revisionOf(argument: string): Extract<DiffOperand, { kind: 'revision' }> {
   const [, revision, path] = /^((?:[^:{}]|\{[^{}]*\}?|\})+):(.*)$/s.exec(argument) ?? [];
   return { kind: 'revision', revision: revision ?? argument, path };
 }

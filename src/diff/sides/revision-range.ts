@@ -15,7 +15,7 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { fileWord } from '../../base/text/shell-word.js';
 import { comparisonOf, type DiffOperand } from './operands.js';
 
-export interface RevisionRange {
+interface RevisionRange {
   readonly repository: Repository;
   readonly old: Commit;
   /** Undefined for the working tree. */

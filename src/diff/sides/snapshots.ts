@@ -42,7 +42,7 @@ export interface Machine {
   readonly analysis: Analysis;
 }
 
-export interface Snapshots extends Both<Snapshot> {
+interface Snapshots extends Both<Snapshot> {
   readonly isIgnored: IgnoreTest;
 }
 

@@ -20,7 +20,7 @@ import { inviteGuests } from './guests.js';
 import { listOwners, type Owner } from './owners.js';
 import { findSwitches } from './switches.js';
 
-export interface StandInPlan extends UnknownHosts {
+interface StandInPlan extends UnknownHosts {
   /** The groups and hosts that would be guests, if there were not too many. */
   readonly leftOut: readonly string[];
 }

@@ -6,7 +6,7 @@ import { readText } from '../../formats/yaml/read/read-text.js';
 import { readLenientJson } from '../../formats/yaml/read/json.js';
 
 /** Gives the offset at which a text stops being valid, or undefined if all of it is. */
-export type FindFault = (text: string) => number | undefined;
+type FindFault = (text: string) => number | undefined;
 
 /** Undefined if the name of a file says neither YAML nor JSON. */
 export function chooseSyntax(path: string): FindFault | undefined {

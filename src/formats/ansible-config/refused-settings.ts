@@ -28,7 +28,7 @@ export const checkedSettings: Readonly<
   'persistent_connection.connect_timeout': ['ANSIBLE_PERSISTENT_CONNECT_TIMEOUT', 'integer'],
 };
 
-export interface RefusedSetting {
+interface RefusedSetting {
   /** The absolute path of the file; undefined for an environment variable. */
   readonly path: string | undefined;
   readonly reason: string;

@@ -33,7 +33,7 @@ export function readsOfTemplate(text: string): readonly VariableRead[] {
 }
 
 /** Undefined unless the whole node is a variable with constant keys. */
-export function asRead(node: JinjaNode): VariableRead | undefined {
+function asRead(node: JinjaNode): VariableRead | undefined {
   if (node.type === 'name') return { name: node.name, keys: [], start: node.start, end: node.end };
   if (node.type !== 'attribute' && node.type !== 'item') return undefined;
   const key =

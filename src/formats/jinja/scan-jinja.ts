@@ -35,7 +35,7 @@ export interface JinjaToken extends TextRange {
 /** An expression is bare code; a template has its code inside `{{ }}` and `{% %}`. */
 export type JinjaForm = 'expression' | 'template';
 
-export interface CodeRange extends TextRange {
+interface CodeRange extends TextRange {
   /** The keyword of a `{% %}` statement. The range starts just after it. */
   readonly statement: string | undefined;
 }

@@ -17,7 +17,7 @@ import { isPlainText, quoted } from './format/scalar-style.js';
  * Spells the name `intended` in the same style in which `text` spells `actual`. Returns undefined
  * if `text` does not spell `actual`.
  */
-export type NameStyle = (text: string, actual: string, intended: string) => string | undefined;
+type NameStyle = (text: string, actual: string, intended: string) => string | undefined;
 
 /** A whole key or value. Existing quotes are kept, and quotes are added if necessary. */
 const asScalar: NameStyle = (text, actual, intended) => {

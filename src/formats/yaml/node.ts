@@ -44,23 +44,23 @@ export interface StringNode extends NodeBase {
 }
 
 /** An integer of any size: a `number` if it is a safe integer, otherwise a `bigint`. */
-export interface IntNode extends NodeBase {
+interface IntNode extends NodeBase {
   readonly kind: 'int';
   readonly value: number | bigint;
 }
 
 /** A float, which is finite except in Ansible's own files; `1.0` is a float, `1` is not. */
-export interface FloatNode extends NodeBase {
+interface FloatNode extends NodeBase {
   readonly kind: 'float';
   readonly value: number;
 }
 
-export interface BoolNode extends NodeBase {
+interface BoolNode extends NodeBase {
   readonly kind: 'bool';
   readonly value: boolean;
 }
 
-export interface NullNode extends NodeBase {
+interface NullNode extends NodeBase {
   readonly kind: 'null';
 }
 
@@ -83,7 +83,7 @@ export interface UnsafeNode extends NodeBase {
 }
 
 /** `!unset`: removes what lower layers set (`docs/format.md`, "How variables merge"). */
-export interface UnsetNode extends Span {
+interface UnsetNode extends Span {
   readonly kind: 'unset';
 }
 
@@ -118,7 +118,7 @@ export interface UnknownNode extends NodeBase {
 }
 
 /** A reference that has no value yet, e.g. `network.vpc_id`, and why. */
-export interface UnknownReference {
+interface UnknownReference {
   readonly name: string;
   readonly reason: string;
 }

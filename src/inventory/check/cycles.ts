@@ -6,7 +6,7 @@ import type { Name } from '../model/inventory.js';
 import { chainOf } from '../../base/text/name-chain.js';
 import type { Span } from '../../base/source/source.js';
 
-export interface Cycle {
+interface Cycle {
   /** The chain of names, starting and ending with the one that was reached first. */
   readonly text: string;
   /** The reference that closes it. */
@@ -14,7 +14,7 @@ export interface Cycle {
 }
 
 /** The names that a name refers to. */
-export type Edges = (name: string) => readonly Name[];
+type Edges = (name: string) => readonly Name[];
 
 interface SearchFrame {
   readonly name: string;

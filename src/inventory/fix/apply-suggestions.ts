@@ -18,7 +18,7 @@ import { editedFiles, type EditedFiles, type FixedFile } from './edited-files.js
 import { safeSubset } from './safe-subset.js';
 
 /** A suggestion that was applied. */
-export interface AppliedFix {
+interface AppliedFix {
   readonly suggestion: Suggestion;
   /** The start of the edit in the original text. */
   readonly originalSpan: Span;

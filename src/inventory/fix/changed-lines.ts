@@ -13,13 +13,13 @@ import type { FixOutcome } from './apply-suggestions.js';
 import type { FixedFile } from './edited-files.js';
 
 /** A file before and after the fixes, each version with its secrets. */
-export interface FileChange {
+interface FileChange {
   readonly before: Source;
   readonly after: Source;
 }
 
 /** A line of a diff, with its sign and without the final line feed. */
-export type DiffLine = readonly [style: 'title' | '@' | ' ' | '-' | '+', text: string];
+type DiffLine = readonly [style: 'title' | '@' | ' ' | '-' | '+', text: string];
 
 const contextLines = 3;
 

@@ -19,7 +19,7 @@ import { compileText, scalarText, type EntryContext, type Fill } from './field-r
 import { alternativesOf } from './field-values.js';
 import type { RecordDefinition } from './unique-names.js';
 
-export interface CompiledEntry {
+interface CompiledEntry {
   readonly selectableTags: readonly Name[];
   readonly fill: Fill<RecordDefinition>;
 }

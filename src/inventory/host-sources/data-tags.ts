@@ -9,7 +9,7 @@ import { findEntry, type MapNode, type Node, type StringNode } from '../../forma
 import { plainType, typeText, type Literal, type Type } from '../types/type.js';
 import { compileText, scalarText, type EntryContext } from './field-references.js';
 
-export interface CompiledTags {
+interface CompiledTags {
   /** Every tag that a record can select, at the reference that selects it. */
   readonly selectable: readonly Name[];
   readonly fill: (record: HostRecord) => NameList;

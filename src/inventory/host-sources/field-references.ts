@@ -34,7 +34,7 @@ export interface EntryContext {
 /** Computes a value for a record. If the record does not fit, adds the reason to `errors`. */
 export type Fill<T = Node> = (record: HostRecord, errors: RecordError[]) => T;
 
-export interface FieldReference {
+interface FieldReference {
   readonly name: string;
   readonly type: Type;
   readonly span: Span;

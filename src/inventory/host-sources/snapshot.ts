@@ -35,7 +35,7 @@ export interface Doubt {
   readonly rows: readonly number[];
 }
 
-export interface SnapshotHead {
+interface SnapshotHead {
   readonly doubts?: readonly Doubt[] | undefined;
   /** Maps former names that the inventory mentions to the present ones. */
   readonly renames?: ReadonlyMap<string, string> | undefined;

@@ -16,7 +16,7 @@ import type {
 } from '../model/inventory.js';
 import { findField } from '../model/transport.js';
 
-export interface DefaultedFiles {
+interface DefaultedFiles {
   /** The files, whose hosts have their default tags. */
   readonly files: readonly FileDefinitions[];
   /** The defaults of each file that has hosts and defaults, nearest first. */

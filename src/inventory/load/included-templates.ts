@@ -11,13 +11,13 @@ import { decodeLeniently } from '../../base/source/decode.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { pathFrom } from '../../base/source/path-from.js';
 
-export interface IncludedTemplate {
+interface IncludedTemplate {
   /** The paths that were tried; the last one is the file, if it exists. */
   readonly paths: readonly string[];
   readonly bytes: Uint8Array | undefined;
 }
 
-export interface ProjectFolders {
+interface ProjectFolders {
   readonly inventoryFolder: string;
   readonly playbookFolder: string | undefined;
 }

@@ -119,7 +119,7 @@ interface Loading {
 }
 
 /** A partly loaded inventory: its upstreams are known, but their states have not been read. */
-export interface PendingWorkspace {
+interface PendingWorkspace {
   /** Undefined if the inventory declares no upstreams. */
   readonly upstreams: PendingUpstreams | undefined;
   /** Finishes loading. Without `states`, values that come from a state are unknown. */

@@ -8,7 +8,7 @@ import type { System } from '../../base/platform/system.js';
 import { isUndecodable } from '../../base/platform/undecodable.js';
 
 /** A file's path and, if that goes through a symlink, its real path. */
-export interface NamedFile {
+interface NamedFile {
   readonly path: string;
   readonly link?: { readonly target: string } | undefined;
 }

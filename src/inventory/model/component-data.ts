@@ -32,7 +32,7 @@ export type Data =
   | SpecialData;
 
 /** A value that is not known yet, a variable of a role, or a template that git-crypt protects. */
-export interface SpecialData {
+interface SpecialData {
   readonly special: Node;
 }
 

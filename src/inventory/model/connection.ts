@@ -133,7 +133,7 @@ export function isConnectionVariable(name: string): boolean {
 }
 
 /** The other names of a variable's setting, each list from the weakest to the strongest. */
-export interface Aliases {
+interface Aliases {
   readonly weaker: readonly string[];
   readonly stronger: readonly string[];
 }

@@ -108,7 +108,7 @@ export interface TagPattern extends Span {
   readonly texts: readonly Spanned<string>[];
 }
 
-export type ServiceState = 'present' | 'absent';
+type ServiceState = 'present' | 'absent';
 
 /** A service that a tag gives to its hosts. */
 export interface TagService extends Name {

@@ -16,7 +16,7 @@ import type { TagSet } from './tag-sets.js';
 import { contradicts, identical, plainMap } from './unify.js';
 
 /** A value at some path, and the tag or other layer that sets it. */
-export interface Setter<By = Tag> {
+interface Setter<By = Tag> {
   readonly by: By;
   readonly value: Node;
 }

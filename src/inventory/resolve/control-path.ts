@@ -26,7 +26,7 @@ export const unsharedPath = 'none';
 /** The settings that hold arguments for ssh, and so may hold a route. ssh gets them in this order. */
 export const argumentSettings = ['sshArgs', 'commonArgs', 'extraArgs'] as const;
 
-export type ArgumentSetting = (typeof argumentSettings)[number];
+type ArgumentSetting = (typeof argumentSettings)[number];
 
 const { ssh } = connectionPlugins;
 

@@ -26,12 +26,12 @@ export interface ExpressionFault {
 }
 
 /** An evaluation that produced no value, or a condition that was neither true nor false. */
-export type Failure =
+type Failure =
   | Exclude<EvalResult, { kind: 'value' }>
   | Extract<ConditionResult, { kind: 'neither' }>;
 
 /** An expression and its name in messages. */
-export interface DescribedExpression {
+interface DescribedExpression {
   readonly subject: string;
   readonly text: Spanned<string>;
 }

@@ -58,7 +58,7 @@ export function findHops(
 }
 
 /** What decides the settings of a jump host besides its layers. */
-export interface JumpContext {
+interface JumpContext {
   /** The names of the computed variables. */
   readonly composed: ReadonlySet<string>;
   /** True if Ansible does not get the disabled hosts, so that no play has their `hostvars`. */

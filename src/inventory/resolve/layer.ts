@@ -16,7 +16,7 @@ export type PlayVarsKind =
   | TaskVarsKind;
 
 /** What a task or a prompt sets. `task vars` are those of tasks, blocks and includes. */
-export type TaskVarsKind =
+type TaskVarsKind =
   | 'task vars'
   | 'loop_var'
   | 'vars_prompt'

@@ -9,7 +9,7 @@ import type { Assignment } from './services.js';
 import type { Variable } from './variables.js';
 
 /** A function that returns the merged variables of a host. */
-export interface ListVariables {
+interface ListVariables {
   (): readonly Variable[];
   /** Returns the value of one variable without merging the others. */
   readonly find?: (name: string) => Node | undefined;

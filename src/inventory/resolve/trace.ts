@@ -24,7 +24,7 @@ export interface Writer<Layer> {
 }
 
 /** Writers of one path whose layers have the same order. */
-export type Peers<Layer> = readonly [Writer<Layer>, ...Writer<Layer>[]];
+type Peers<Layer> = readonly [Writer<Layer>, ...Writer<Layer>[]];
 
 /** A step in which layers of equal order set the path. */
 export interface Write<Layer> {
@@ -48,14 +48,14 @@ export interface Write<Layer> {
  * A writer that is ignored because it conflicts with a peer, or is inside a conflicting map or a
  * duplicate.
  */
-export interface Drop<Layer> {
+interface Drop<Layer> {
   readonly kind: 'drop';
   readonly writer: Writer<Layer>;
   readonly reason: 'identical' | 'conflict';
 }
 
 /** A step in which a value at a parent path hides whatever was set here. */
-export interface Cover<Layer> {
+interface Cover<Layer> {
   readonly kind: 'cover';
   readonly writer: Writer<Layer>;
   readonly effect: Effect;
@@ -63,7 +63,7 @@ export interface Cover<Layer> {
   readonly isCertain: boolean;
 }
 
-export type TraceStep<Layer> = Write<Layer> | Drop<Layer> | Cover<Layer>;
+type TraceStep<Layer> = Write<Layer> | Drop<Layer> | Cover<Layer>;
 
 /** The history of one path. */
 export interface Trace<Layer> {

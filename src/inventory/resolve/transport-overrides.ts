@@ -29,7 +29,7 @@ import { identical } from './unify.js';
 import type { Node } from '../../formats/yaml/node.js';
 
 /** A variable that Ansible prefers to one of the transport. */
-export interface Alias {
+interface Alias {
   readonly name: string;
   readonly of: WrittenVariable;
 }

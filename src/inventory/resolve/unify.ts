@@ -17,7 +17,7 @@ import { keyIndexer, withValue, type Path } from './overlay.js';
 import { agreesWithUnknown, isSameUnknown, unifyUnknown } from './unknown.js';
 
 /** Two values of equal order that contradict each other, and the path at which they do. */
-export interface Clash {
+interface Clash {
   readonly path: Path;
   readonly first: Node;
   readonly second: Node;

@@ -37,7 +37,7 @@ export interface VariableMerger {
 }
 
 /** Callbacks for events during a merge. */
-export interface MergeListener extends OverlayListener {
+interface MergeListener extends OverlayListener {
   readonly duplicate: DuplicateListener;
 }
 

@@ -11,7 +11,7 @@
 export type FieldRole = 'variables' | 'options' | 'setting' | 'text' | 'free' | FieldRoles;
 
 /** Roles by key. `*` matches any other key, or any list item. */
-export interface FieldRoles {
+interface FieldRoles {
   get(key: string): FieldRole | undefined;
 }
 

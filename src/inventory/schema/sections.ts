@@ -4,7 +4,7 @@
  */
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 
-export interface Section {
+interface Section {
   /** Set if it can define names or hosts, which an error in it may hide: the kind of its value. */
   readonly definesNamesIn?: 'list' | 'map';
   /** True if an error in it can leave hosts without some of their variables. */

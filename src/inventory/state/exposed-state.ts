@@ -8,7 +8,7 @@ import { readEnvelope, type ExportContent } from './envelope.js';
 import { fileBackend } from './file-state.js';
 import { exposesSecrets } from './protection.js';
 
-export interface Exposure {
+interface Exposure {
   /** False if the state is in a work tree, but it is unknown whether Git ignores it. */
   readonly isCertain: boolean;
   readonly message: string;

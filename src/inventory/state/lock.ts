@@ -23,7 +23,7 @@ export interface Lock {
   readonly text: string;
 }
 
-export interface LockRequest {
+interface LockRequest {
   /** The operation that needs the lock, e.g. `apply`. */
   readonly operation: string;
   /** The name of the state in messages. */

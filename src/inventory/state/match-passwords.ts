@@ -19,7 +19,7 @@ import { mapScalars } from '../../formats/yaml/walk.js';
 
 type Exports = ReadonlyMap<string, ExportContent>;
 
-export interface PasswordCheck {
+interface PasswordCheck {
   readonly keyring: Keyring;
   readonly declared: readonly PublishableExport[];
   /** The position for an export that is not declared. */

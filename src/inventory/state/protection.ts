@@ -6,7 +6,7 @@ import { markSecrets, type Sensitivity } from '../types/sensitive-fields.js';
 import { parseVaultText } from '../../formats/vault/vault-text.js';
 import { findApplied, type State } from './state.js';
 
-export interface Protection {
+interface Protection {
   /** The labels of its intact vault values, in code point order. */
   readonly vaultIds: readonly string[];
   readonly isDamaged: boolean;

@@ -33,7 +33,7 @@ export interface PublishableExport extends Span {
   readonly sensitive: boolean;
 }
 
-export interface Publication {
+interface Publication {
   readonly declared: readonly PublishableExport[];
   readonly suppliedValues: readonly SuppliedValue[];
   /** The exports whose values are removed with `--unset`. */

@@ -58,7 +58,7 @@ export function parseUnset(name: string): WithdrawnValue {
   return { name, source, start: 0, end: name.length };
 }
 
-export interface ValueFile extends Outcome<SuppliedValue[]> {
+interface ValueFile extends Outcome<SuppliedValue[]> {
   /** The names in the file, if it lists the outputs of Terraform or OpenTofu, or nothing at all. */
   readonly outputs?: readonly string[] | undefined;
 }

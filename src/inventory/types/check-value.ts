@@ -33,7 +33,7 @@ import {
 } from './type.js';
 
 /** How messages refer to the value. */
-export interface ValueContext {
+interface ValueContext {
   /** Its name, e.g. `vmango.listen`. The default is "the value". */
   readonly name?: string | undefined;
   /** The key of the value, empty for an item of a list; by default the last part of `name`. */

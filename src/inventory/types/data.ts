@@ -19,7 +19,7 @@ import {
 /**
  * The JSON form of a type: the name of a built-in type, or an object whose key identifies its kind.
  */
-export type TypeData =
+type TypeData =
   | string
   | { readonly list: TypeData }
   | { readonly map: TypeData }
@@ -37,7 +37,7 @@ export type TypeData =
   | { readonly named: string; readonly shown?: string; readonly type: TypeData };
 
 /** `["int", "12"]`: kind and text, so that `1`, `1.0` and `"1"` stay different and integers keep their digits. */
-export type LiteralData = readonly [string, string];
+type LiteralData = readonly [string, string];
 
 type ConstraintData =
   | string

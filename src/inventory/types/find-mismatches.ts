@@ -33,7 +33,7 @@ export interface TypeMismatch {
 }
 
 /** Whether a value whose content is not known yet can have a type; undefined for a known value. */
-export type JudgeUnknown = (node: Node, type: Type) => boolean | undefined;
+type JudgeUnknown = (node: Node, type: Type) => boolean | undefined;
 
 type Mismatches = readonly TypeMismatch[];
 

@@ -7,7 +7,7 @@ import type { BuiltInName } from './type.js';
 import { isIPv4 } from '../../base/text/address.js';
 
 /** A built-in type whose values are strings of some form. */
-export interface Format {
+interface Format {
   readonly accepts: (text: string) => boolean;
   /** "an IPv4 address such as `192.0.2.1`". */
   readonly phrase: string;

@@ -30,7 +30,7 @@ const noNames: readonly string[] = [];
 export const noTypes: TypeScope = { find: () => undefined, names: () => noNames };
 
 /** An error, with its offsets in the expression. */
-export interface TextFault {
+interface TextFault {
   readonly code: Extract<Code, 'types/syntax' | 'types/unknown-type'>;
   readonly start: number;
   readonly end: number;
@@ -38,7 +38,7 @@ export interface TextFault {
   readonly help?: Help | undefined;
 }
 
-export interface ParsedType {
+interface ParsedType {
   readonly type: Type;
   readonly faults: readonly TextFault[];
 }

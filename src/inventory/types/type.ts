@@ -44,19 +44,19 @@ export const builtIns = {
 
 export type BuiltInName = keyof typeof builtIns;
 
-export interface BuiltInType {
+interface BuiltInType {
   readonly kind: 'built-in';
   readonly name: BuiltInName;
 }
 
 /** `list<T>`. */
-export interface ListType {
+interface ListType {
   readonly kind: 'list';
   readonly item: Type;
 }
 
 /** `map<T>`: any keys, values of one type. */
-export interface MapType {
+interface MapType {
   readonly kind: 'map';
   readonly value: Type;
 }
@@ -84,7 +84,7 @@ export interface UnionType {
 }
 
 /** `enum: [dev, prod]`. */
-export interface EnumType {
+interface EnumType {
   readonly kind: 'enum';
   readonly values: readonly Literal[];
 }
@@ -98,7 +98,7 @@ export type Literal =
   | { readonly kind: 'null' };
 
 /** A base type with additional constraints, which must be applicable to it. */
-export interface RefinedType {
+interface RefinedType {
   readonly kind: 'refined';
   readonly base: Type;
   readonly constraints: Constraints;
@@ -124,7 +124,7 @@ export interface Constraints {
 }
 
 /** A user-defined type. Two of them are the same type if their names and definitions are equal. */
-export interface NamedType {
+interface NamedType {
   readonly kind: 'named';
   /** Its own name, e.g. `VpcId`. */
   readonly name: string;
@@ -139,7 +139,7 @@ export interface NamedType {
 /**
  * A placeholder for an invalid type that was already reported. It is compatible with every type.
  */
-export interface UnknownType {
+interface UnknownType {
   readonly kind: 'unknown-type';
 }
 

@@ -6,7 +6,7 @@ import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { plainType, type Type } from './type.js';
 
-export type ValuePath = readonly (string | number)[];
+type ValuePath = readonly (string | number)[];
 
 /** Truncates `steps` before the first key that must stay hidden. */
 export function visibleSteps(

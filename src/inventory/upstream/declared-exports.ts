@@ -26,16 +26,16 @@ export interface DeclaredExport extends Span {
 }
 
 /** Replaces those references in a value of `peer` that can be resolved without a state. */
-export type SubstituteIn = (peer: Peer, value: Node) => Substituted;
+type SubstituteIn = (peer: Peer, value: Node) => Substituted;
 
 /** A value with its references replaced, and the types of the replacements. */
-export interface Substituted {
+interface Substituted {
   readonly value: Node;
   readonly typeOf: (node: Node) => Type | undefined;
 }
 
 /** Looks up exports and types of inventories, once for each inventory. */
-export interface PeerDeclarations {
+interface PeerDeclarations {
   readonly exportsOf: (peer: Peer) => ReadonlyMap<string, DeclaredExport>;
   readonly typesOf: (peer: Peer) => DeclaredTypes;
 }

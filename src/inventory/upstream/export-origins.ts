@@ -45,7 +45,7 @@ export interface StateOrigin {
 }
 
 /** Reads a state if that is possible without a network request. */
-export type ReadState = (declaration: StateDeclaration) => StateRead | undefined;
+type ReadState = (declaration: StateDeclaration) => StateRead | undefined;
 
 /** Uses the states that were already read, and looks for others on this machine. */
 export function stateReader(system: System, states: UpstreamStates | undefined): ReadState {

@@ -30,7 +30,7 @@ export interface OwnExport extends Span {
 }
 
 /** The types that exports can depend on. */
-export interface ExportContext {
+interface ExportContext {
   /** The types of the inventory and of its upstreams. */
   readonly types?: TypeScope | undefined;
   /** The types of values that came from references. */

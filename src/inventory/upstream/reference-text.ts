@@ -30,14 +30,14 @@ export interface Reference {
 }
 
 /** A name and its position in the text. */
-export interface Word {
+interface Word {
   readonly name: string;
   readonly start: number;
   readonly end: number;
 }
 
 /** Text between references, with escapes resolved. */
-export interface TextPiece {
+interface TextPiece {
   readonly kind: 'text';
   readonly text: string;
 }
@@ -45,14 +45,14 @@ export interface TextPiece {
 export type Piece = TextPiece | Reference;
 
 /** Why something that starts like a reference is not valid. */
-export interface ReferenceFault {
+interface ReferenceFault {
   readonly message: string;
   readonly help: string | undefined;
   readonly start: number;
   readonly end: number;
 }
 
-export interface ParsedText {
+interface ParsedText {
   /** In order. Text pieces are never empty or adjacent, and invalid references are omitted. */
   readonly pieces: readonly Piece[];
   readonly faults: readonly ReferenceFault[];

@@ -7,7 +7,7 @@ import { markerOf, type Node } from '../../formats/yaml/node.js';
 import { effectOf } from '../resolve/overlay.js';
 
 /** An `!append` or `!unset` that was meant for a value outside the inventory. */
-export interface BareMarker {
+interface BareMarker {
   readonly marker: Node;
   readonly keys: readonly string[];
 }

@@ -35,7 +35,7 @@ interface Contest {
 }
 
 /** What the search adds to. */
-export interface Losses {
+interface Losses {
   readonly warn: Warn;
   /** The markers that concern a value outside the inventory, and so are not idle. */
   readonly markers: Set<Node>;

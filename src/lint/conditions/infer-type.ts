@@ -46,7 +46,7 @@ export function inferTemplate(body: readonly Statement[], context: Context): rea
     : unknown;
 }
 
-export function infer(node: ExpressionNode, context: Context): readonly Possible[] {
+function infer(node: ExpressionNode, context: Context): readonly Possible[] {
   const path = pathOf(node);
   if (path !== undefined) return guard(context.lookUp(path), path, context);
   switch (node.type) {

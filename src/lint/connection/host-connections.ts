@@ -18,7 +18,7 @@ export interface ConnectionValue {
   readonly precedence: number;
 }
 
-export interface HostConnection extends Connection<ConnectionValue> {
+interface HostConnection extends Connection<ConnectionValue> {
   /** Maps the names of the connection variables to their values. Those that are null or unset are omitted. */
   readonly values: ReadonlyMap<string, ConnectionValue>;
 }

@@ -11,7 +11,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { parseTaskSources } from '../conditions/written-conditions.js';
 
-export interface LoadedForm {
+interface LoadedForm {
   readonly root: Node;
   readonly form: Form;
 }

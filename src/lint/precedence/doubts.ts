@@ -12,7 +12,7 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { Override } from './overrides.js';
 
 /** Each answer names the source, or is undefined if there is none. */
-export interface Doubts {
+interface Doubts {
   /** What may provide this host, or add hosts to this group. */
   ofMembers(kind: VarsKind, name: string): string | undefined;
   /** What may change the order of the two groups, or give the hosts a third value. */

@@ -47,7 +47,13 @@ export function collectOverrides(
       const id = [identify(high), identify(low), ...lost.keys].join('\n');
       contest.overrides.push(memo(overrides, id, () => ({ ...lost, high, low, hosts: [] })));
 
-      if (lost.keys.length > 1 || (isTypedLayer(low.layer) && isReadInside(variable))) continue;
+      // The value of a tag is a default for the hosts that have no `host_vars`.
+      const isDefault = low.layer.kind !== 'host' && high.layer.kind === 'host_vars';
+      if (
+        lost.keys.length > 1 ||
+        (isTypedLayer(low.layer) && (isDefault || isReadInside(variable)))
+      )
+        continue;
       contest.lostWhole.push(low.entry);
       const { replacements } = memo(unused, identify(low), () => ({ ...low, replacements: [] }));
       replacements.push(listReplacements(layers, low));

@@ -34,7 +34,7 @@ export type Need =
   | 'another command';
 
 /** What kind of thing a finding says. */
-export type Topic =
+type Topic =
   /** What is written there is wrong. */
   | 'mistake'
   /** What is written there has no effect. An editor greys it out. */

@@ -13,14 +13,14 @@ export interface DeadKey {
   readonly since?: Minor;
 }
 
-export interface Deprecation {
+interface Deprecation {
   /** The first release without it, with the name of its package. */
   readonly droppedBy: string;
   readonly help: string;
 }
 
 /** A key of `[defaults]`. */
-export interface DeprecatedSetting extends Deprecation {
+interface DeprecatedSetting extends Deprecation {
   readonly key: string;
   /** Undefined if every value is deprecated. */
   readonly values?: readonly string[];

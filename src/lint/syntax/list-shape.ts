@@ -8,7 +8,7 @@ import { bodiesOf } from '../../formats/jinja/expressions.js';
 import type { JinjaStatement } from '../../formats/jinja/template-files.js';
 
 /** `bare` is one expression between brackets, which may as well be an IPv6 address or a label. */
-export type ListShape = 'list' | 'bare';
+type ListShape = 'list' | 'bare';
 
 /** Undefined if the output is text on every core. Of the branches of an `if` around everything, one list is enough. */
 export function findListShape(statements: readonly JinjaStatement[]): ListShape | undefined {

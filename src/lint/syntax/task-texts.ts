@@ -23,7 +23,7 @@ import type { Node, MapNode } from '../../formats/yaml/node.js';
 import { listValueTexts, readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
 import type { Variable } from './variable-texts.js';
 
-export interface TaskTexts {
+interface TaskTexts {
   readonly texts: readonly JinjaText[];
   /** The `vars` of tasks and blocks. Ansible evaluates a variable only if something reads it. */
   readonly variables: readonly Variable[];

@@ -17,7 +17,7 @@ export interface TemplatedValue {
   readonly listHosts: () => readonly HostLayers[];
 }
 
-export interface TemplatedValues {
+interface TemplatedValues {
   readonly values: readonly TemplatedValue[];
   /** The entry that gives a host its value, if there is one. */
   readonly findWinner: (host: HostLayers, name: string) => Entry | undefined;

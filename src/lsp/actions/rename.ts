@@ -26,7 +26,7 @@ export function renameableAt(located: LocatedDocument, offset: number): Mention 
   return mention !== undefined && isExact(mention) ? mention : undefined;
 }
 
-export interface Renaming {
+interface Renaming {
   readonly edits: readonly Edit[];
   /** The places that may still mean the old name, and have to be checked by hand. */
   readonly remainingUses: readonly string[];

@@ -20,7 +20,7 @@ import type { Edit } from './edits.js';
 import { listDefaults } from '../../inventory/resolve/defaults.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 
-export interface PlannedRename {
+interface PlannedRename {
   readonly mention: Mention;
   readonly name: string;
   readonly edits: readonly Edit[];

@@ -1,6 +1,6 @@
 /** The variables that tell Ansible how to work with a host. */
 
-export interface AnsibleVariable {
+interface AnsibleVariable {
   readonly description: string;
   /** Common values, as YAML. Others may be valid too. */
   readonly values?: readonly string[];

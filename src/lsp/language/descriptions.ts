@@ -42,7 +42,7 @@ function refinementDescription(type: Node | undefined): string | undefined {
 }
 
 /** The description of a named type, or of the one that it refines. */
-export function typeDescription(
+function typeDescription(
   type: Type | undefined,
   inventories: readonly InventoryIndex[],
 ): string | undefined {
@@ -117,7 +117,7 @@ export function variableDescription(
   );
 }
 
-export interface PluginDescription {
+interface PluginDescription {
   readonly name: string;
   /** Such as `default(default_value?, boolean?)`. */
   readonly signature: string;

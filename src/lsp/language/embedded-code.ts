@@ -23,7 +23,7 @@ export interface JinjaText {
   readonly form: JinjaForm;
 }
 
-export interface EmbeddedCode {
+interface EmbeddedCode {
   readonly jinja: readonly JinjaText[];
   /** Strings that may contain references. Relevant only if the inventory has upstreams. */
   readonly references: readonly StringNode[];

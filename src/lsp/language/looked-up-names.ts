@@ -2,7 +2,7 @@
 import type { Span } from '../../base/source/source.js';
 import { tokensWithSpans, type JinjaText } from './embedded-code.js';
 
-export interface LookedUpName {
+interface LookedUpName {
   readonly kind: 'group' | 'host';
   readonly name: string;
   readonly span: Span;

@@ -50,7 +50,7 @@ import type { LocatedDocument } from '../session/session.js';
 import { typeFieldsAt } from '../complete/type-fields.js';
 import { yamlTags } from '../complete/yaml-tags.js';
 
-export interface Hover {
+interface Hover {
   readonly text: string;
   readonly span: Span;
 }

@@ -21,7 +21,7 @@ import { embeddedCode, tokensWithSpans } from '../language/embedded-code.js';
 import { scopeOfUpstream, type KeyMention, type KeyPath } from './mentions.js';
 import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 
-export interface KeySearch {
+interface KeySearch {
   /** Whether a key or string could contain a match. */
   readonly mayContain: (text: string, span: Span) => boolean;
   readonly onMention: (mention: KeyMention) => void;

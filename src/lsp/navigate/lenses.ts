@@ -21,7 +21,7 @@ export interface Lens {
 }
 
 /** A lens's title and the locations that it links to. */
-export interface LensContent {
+interface LensContent {
   readonly title: string;
   readonly targets: readonly { readonly label: string; readonly span: Span }[];
 }

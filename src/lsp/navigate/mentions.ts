@@ -92,7 +92,7 @@ export function spanKey({ source, start, end }: Span): string {
 }
 
 /** The inventory that the file belongs to. */
-export interface MentionContext {
+interface MentionContext {
   readonly kind: FileKind;
   /** The entry file of its inventory. */
   readonly inventory: string;

@@ -154,7 +154,7 @@ function filesOf(system: System, { source }: Draft, declaredPath: string): reado
 }
 
 /** A path in the source and the file that it refers to. */
-export interface FileLink {
+interface FileLink {
   readonly span: Span;
   readonly target: string;
 }

@@ -92,7 +92,7 @@ export function isDirectEntry(entry: Entry, map: Span): boolean {
   return entry.start >= map.start && entry.end <= map.end;
 }
 
-export interface Hint {
+interface Hint {
   readonly span: Span;
   readonly text: string;
   readonly kind: 'type' | 'order';

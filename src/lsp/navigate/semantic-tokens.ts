@@ -23,7 +23,7 @@ export const tokenTypes = [
 ] as const;
 type TokenType = (typeof tokenTypes)[number];
 
-export interface SemanticToken {
+interface SemanticToken {
   readonly span: Span;
   readonly type: TokenType;
   readonly isDeclaration: boolean;

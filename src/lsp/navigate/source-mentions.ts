@@ -7,7 +7,7 @@ import { spanInScalar } from '../../inventory/upstream/span-in-scalar.js';
 import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 
 /** Fits `Mention`. */
-export interface SourceMention {
+interface SourceMention {
   readonly kind: 'host source' | 'source field';
   readonly name: string;
   readonly scope: string;

@@ -31,7 +31,7 @@ export interface Wording {
 const maxPlaces = 4;
 
 /** A hover sorts hosts by what it prints, so it takes each host of an answer alone. */
-export interface HostRow {
+interface HostRow {
   readonly host: string;
   readonly answer: Answer;
 }

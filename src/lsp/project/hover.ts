@@ -21,7 +21,7 @@ import type { Answer } from '../../analysis/answer-model/model.js';
 import { type Completeness, isInDefinition } from '../../analysis/answers/in-file.js';
 import { askAtVariable } from './ask-at-cursor.js';
 
-export interface ProjectHover {
+interface ProjectHover {
   readonly span: Span;
   readonly text: string;
 }

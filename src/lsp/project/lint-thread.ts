@@ -7,7 +7,7 @@ import { openLinter, type LintAnswer, type LintRequest } from './lint-worker.js'
 declare const inventoryScriptBuild: string | undefined;
 
 /** Call it only after the last answer has come. `undefined` means that the thread has ended, and all is to be sent again. */
-export type Linter = (request: LintRequest) => Promise<LintAnswer | undefined>;
+type Linter = (request: LintRequest) => Promise<LintAnswer | undefined>;
 
 const start = "require(require('node:worker_threads').workerData).serveLint()";
 

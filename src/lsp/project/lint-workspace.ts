@@ -24,7 +24,7 @@ import {
 import type { Snapshot } from './workspace.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 
-export interface ProjectFinding extends Diagnostic {
+interface ProjectFinding extends Diagnostic {
   /** What `lint --fix` would do. */
   readonly removals: readonly QuickFix[];
 }

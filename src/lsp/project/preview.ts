@@ -9,7 +9,7 @@ import { contentsText, listRemarks } from '../../query/render/render-text.js';
 import { noKeyring } from './no-keyring.js';
 import { lacksAnsible, type OpenEnvironment, type ProjectView } from './open-environment.js';
 
-export interface TemplateHost {
+interface TemplateHost {
   readonly environment: string;
   readonly host: string;
   /** The destinations. */

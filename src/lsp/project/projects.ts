@@ -13,7 +13,7 @@ import {
   type WorkspaceSettings,
 } from './workspace.js';
 
-export interface ProjectListener {
+interface ProjectListener {
   onFindings(): void;
   /** Called once, unless the folder of Ansible changes. */
   onMissingAnsible(): void;

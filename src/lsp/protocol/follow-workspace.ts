@@ -12,7 +12,7 @@ import type { Paths } from './paths.js';
 import type { Projects } from '../project/projects.js';
 import type { Session } from '../session/session.js';
 
-export interface WorkspaceContext {
+interface WorkspaceContext {
   readonly connection: Connection;
   readonly client: Client;
   readonly session: Session;

@@ -5,7 +5,7 @@
 import { lineIndex } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 
-export interface UnitPosition {
+interface UnitPosition {
   readonly line: number;
   readonly character: number;
 }

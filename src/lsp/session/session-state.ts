@@ -19,7 +19,7 @@ import type { FindInventories } from './find-inventories.js';
 import type { Linting } from './linting.js';
 import { overlaySystem, type Buffer } from './overlay.js';
 
-export interface Root<T extends InventoryIndex = Analysis> {
+interface Root<T extends InventoryIndex = Analysis> {
   analysis: T;
   isStale: boolean;
 }

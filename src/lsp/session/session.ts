@@ -27,7 +27,7 @@ import {
   type SessionState,
 } from './session-state.js';
 
-export interface SessionOptions {
+interface SessionOptions {
   /** The inventory, if the user specified one. */
   readonly inventory?: string | undefined;
   /**

@@ -15,7 +15,7 @@ import { fitRow, partAt } from './short-rows.js';
 import type { PlaysReport } from './plays-report.js';
 import type { PossibleValue } from '../../analysis/answer-model/model.js';
 
-export interface Doubts {
+interface Doubts {
   readonly leaves: readonly Leaf[];
   /** Those of the results of its templates. */
   readonly notes: readonly ResultNote[];

@@ -18,7 +18,7 @@ import type { AlikeHosts } from './explain-hosts.js';
 import { explainText, nodeText } from './explain-text.js';
 import { hasValue } from './list-values.js';
 
-export type HostValue =
+type HostValue =
   /** Two of these are equal exactly if they have the same `identity`. */
   | { readonly status: 'known'; readonly node: Node; readonly identity: string }
   /** A part of it is secret or not known, so it is equal to no other value. */

@@ -29,7 +29,7 @@ export interface EnvironmentValues {
   readonly context: ExplainContext;
 }
 
-export interface VariableInEnvironments {
+interface VariableInEnvironments {
   readonly keys: readonly string[];
   readonly environments: readonly EnvironmentValues[];
   readonly unread: readonly UnreadEnvironment[];

@@ -22,7 +22,7 @@ interface GroupReason {
 }
 
 /** The hosts that are in a group for one reason. */
-export interface Members extends GroupReason {
+interface Members extends GroupReason {
   readonly hosts: readonly string[];
 }
 
@@ -51,7 +51,7 @@ export function listMembers(
   ].map((sameReason) => ({ ...sameReason[0], hosts: sameReason.map(({ name }) => name) }));
 }
 
-export interface MembersJson {
+interface MembersJson {
   readonly hosts: readonly string[];
   readonly reason: string;
   readonly place: PlaceJson;

@@ -1,4 +1,5 @@
 /** Prints all that plays add to an explanation: as text below it for `--verbose`, or as more fields of its JSON. */
+import { listSome } from './short-rows.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import { describeGaps, gapsData } from '../../analysis/playbooks/gap-messages.js';
 import { describePlay, lineOf, type Play } from '../../analysis/playbooks/model.js';
@@ -7,7 +8,6 @@ import { formatLocation } from '../../base/source/position.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { listSome } from '../../diff/model/change-line.js';
 import type { Node } from '../../formats/yaml/node.js';
 import {
   explainData,

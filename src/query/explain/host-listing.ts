@@ -38,7 +38,7 @@ import {
   type ExplainContext,
 } from './explain-text.js';
 
-export interface HostListing {
+interface HostListing {
   readonly host: string;
   readonly leaves: readonly Leaf[];
   /** All layers of the host, lowest first. */

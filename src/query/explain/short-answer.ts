@@ -2,6 +2,7 @@
  * The text of `explain HOST VARIABLE`. Its first line is the answer. Then come the places that set the
  * value, a task that reads it, and the doubts that can affect it.
  */
+import { listSome } from './short-rows.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import type { DroppedValue } from '../../ansible/layers/dropped-values.js';
 import {
@@ -16,7 +17,6 @@ import { counted } from '../../base/text/counted.js';
 import { pathText } from '../../base/text/path-text.js';
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { listSome } from '../../diff/model/change-line.js';
 import { aliasHeadline, aliasLines } from './alias-text.js';
 import { doubtLines } from './doubt-rows.js';
 import { droppedLines } from './dropped-rows.js';

@@ -27,7 +27,7 @@ import { buildGroups } from '../../inventory/resolve/groups.js';
 /** The kinds of elements in the tree, for colouring. */
 export type TreePart = 'frame' | 'group' | 'host' | 'variable';
 
-export interface TreeOptions {
+interface TreeOptions {
   /** The group to begin with. */
   readonly group: string;
   /** The hosts with their variables, if these are shown. */
@@ -40,7 +40,7 @@ export interface TreeOptions {
 }
 
 /** A part of the tree. */
-export interface Branches {
+interface Branches {
   readonly groups: ReadonlySet<string>;
   /** Groups whose hosts are all shown. */
   readonly wholeGroups: ReadonlySet<string>;

@@ -5,7 +5,7 @@
  */
 import type { ArrowKind, PictureKind } from './picture.js';
 
-export interface NodeStyle {
+interface NodeStyle {
   readonly fill: string;
   readonly line: string;
   /** For Graphviz. */
@@ -28,7 +28,7 @@ export const quietColour = '#4a525c';
 export const lineColour = '#7a828c';
 export const absentColour = '#d1495b';
 
-export interface ArrowStyle {
+interface ArrowStyle {
   /** For Graphviz. */
   readonly style: 'solid' | 'dashed' | 'dotted';
   readonly head: string;

@@ -78,7 +78,7 @@ function withCommas(count: number): string {
 }
 
 /** The text of a node: a title, details, and names if it represents several things. */
-export interface NodeText {
+interface NodeText {
   readonly title: string;
   readonly about: string;
   readonly names: string;

@@ -4,7 +4,7 @@
  */
 
 /** The elements of a tree; groups never contain themselves. */
-export interface TreeOfGroups {
+interface TreeOfGroups {
   readonly children: (group: string) => readonly string[];
   /** The number of lines in a group, without those of its children. */
   readonly linesInside: (group: string) => number;

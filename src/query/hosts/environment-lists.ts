@@ -17,7 +17,7 @@ import { prometheusTargets } from './hosts-prometheus.js';
 import { sshConfigText, sshEntries } from './hosts-ssh-config.js';
 import { hostsTable } from './hosts-table.js';
 
-export interface EnvironmentHosts extends Pick<
+interface EnvironmentHosts extends Pick<
   HostListRequest,
   'resolved' | 'read' | 'resolveAll' | 'hosts'
 > {

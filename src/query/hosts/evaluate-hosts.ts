@@ -33,7 +33,7 @@ export interface HostsEvaluation {
   readonly variables: boolean;
 }
 
-export interface EvaluatedHosts {
+interface EvaluatedHosts {
   readonly hosts: readonly ResolvedHost[];
   readonly diagnostics: readonly Diagnostic[];
   readonly notes: readonly ResultNote[];

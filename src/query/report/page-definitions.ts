@@ -36,7 +36,7 @@ import { overlayAlone } from '../../inventory/resolve/overlay.js';
 import { listKeptTransports } from '../../inventory/resolve/transport-kinds.js';
 
 /** The context needed to convert definitions. */
-export interface DefinitionContext {
+interface DefinitionContext {
   readonly ledger: Ledger;
   readonly documents: readonly Document[];
   /** The displayed name of a file. */

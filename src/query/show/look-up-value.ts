@@ -23,7 +23,7 @@ export interface NoValue {
   readonly isMissing?: boolean;
 }
 
-export interface Evaluating {
+interface Evaluating {
   readonly reveals: boolean;
   /** Gives a value with the results of its templates; undefined for `omit`. */
   readonly evaluate: (value: Node, keys: readonly string[]) => Node | undefined;

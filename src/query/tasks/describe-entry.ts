@@ -47,7 +47,7 @@ export interface Display {
   readonly reveals: boolean;
 }
 
-export function statusOf(entry: Entry): TaskStatus {
+function statusOf(entry: Entry): TaskStatus {
   if (entry.kind !== 'call') return entry.kind;
   if (entry.conditions.length > 0) return 'may_run';
   return alwaysFails(entry.fault) ? 'fails' : 'runs';

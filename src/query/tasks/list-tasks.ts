@@ -38,7 +38,7 @@ import { describeTraps } from './describe-traps.js';
 import { findRefusedPlaybooks, type RefusedPlaybooks } from './refused-playbooks.js';
 import { shownText, showArgument } from './show-arguments.js';
 
-export interface TasksRequest extends Pick<CatalogQuestion, 'explainsSkips' | 'flags'> {
+interface TasksRequest extends Pick<CatalogQuestion, 'explainsSkips' | 'flags'> {
   readonly host: string;
   readonly reveals: boolean;
   readonly openKeyring: () => Keyring;

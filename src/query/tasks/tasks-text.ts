@@ -10,7 +10,7 @@ import { pipeLines } from './pipe-lines.js';
 import { listRows } from './task-rows.js';
 import { terminalLines } from './terminal-lines.js';
 
-export interface Layout {
+interface Layout {
   /** True to show the skipped tasks too, and all items of a long loop. */
   readonly isVerbose: boolean;
   /** Undefined in a pipe. */

@@ -25,8 +25,7 @@ export interface ApplySettings {
 }
 
 /** The values are for the named inventory. */
-export interface ApplyRun
-  extends ApplySettings, Pick<ApplyRequest, 'supplied' | 'outputs' | 'withdrawn'> {
+interface ApplyRun extends ApplySettings, Pick<ApplyRequest, 'supplied' | 'outputs' | 'withdrawn'> {
   readonly commandFor: (path: string) => CommandFor;
 }
 

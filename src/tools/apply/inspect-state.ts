@@ -19,7 +19,7 @@ export interface StateView {
   readonly lock: HeldLock | undefined;
 }
 
-export interface HeldLock {
+interface HeldLock {
   readonly text: string;
   readonly stale: ReturnType<typeof staleness>;
 }

@@ -29,14 +29,14 @@ import { notApplied } from './own-state.js';
 import { reportFault } from '../../inventory/state/slot.js';
 import type { StateContext } from './state-context.js';
 
-export interface Pulled {
+interface Pulled {
   readonly text: string;
   readonly serial: number;
   readonly location: string;
 }
 
 /** Where a pulled state goes: to a new file that only this user can read, or to the caller. */
-export type PullTarget =
+type PullTarget =
   | { readonly kind: 'file'; readonly path: string }
   | { readonly kind: 'terminal' | 'pipe' };
 

@@ -10,7 +10,7 @@ import { nowhere, type Span } from '../../base/source/source.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 
 /** The declarations of exports, and the references to them. */
-export interface ExportComparison {
+interface ExportComparison {
   readonly declared: readonly (Span & { readonly name: string })[];
   /** Undefined if consumers were not searched. */
   readonly uses: readonly ExportUse[] | undefined;

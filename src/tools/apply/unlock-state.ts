@@ -13,7 +13,7 @@ import {
 } from '../../inventory/state/slot.js';
 import { openBackend, type StateContext } from './state-context.js';
 
-export interface Unlocked {
+interface Unlocked {
   readonly location: string;
   /** Who held the lock; undefined if there was none. */
   readonly holder: string | undefined;

@@ -50,7 +50,7 @@ export interface StateVersion {
 
 export type ExportAction = 'added' | 'removed' | 'changed';
 
-export interface StateHistory {
+interface StateHistory {
   readonly location: string;
   /** The newest first. */
   readonly versions: readonly StateVersion[];

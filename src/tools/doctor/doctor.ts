@@ -34,7 +34,7 @@ import { openFiles, type Decrypter, type Files } from '../../ansible/files/files
 import { inspectInventorySetting } from './inventory-setting.js';
 import { inspectRenamedGroups } from './renamed-groups.js';
 
-export interface DoctorRequest {
+interface DoctorRequest {
   /**
    * The absolute path of the inventory, or a sentence that explains why there is none and what to
    * do.

@@ -10,7 +10,7 @@ import { readShebangCommand, withShebangPath } from './shebang.js';
 
 const bareName = 'inventory-script';
 
-export interface ProgramChoices {
+interface ProgramChoices {
   /** The value of the option `executable`. */
   readonly executable: string | undefined;
   /** The program that pip installed together with the collection that Ansible uses. */

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { overlay, type System } from '../../base/platform/system.js';
 
 /** For `#!/usr/bin/env -S A=b with-login inventory-script --tag web`. */
-export interface ShebangCommand {
+interface ShebangCommand {
   /** `A=b`: the assignments and options of `env`. */
   readonly settings: readonly string[];
   /** `with-login`, without its arguments. */

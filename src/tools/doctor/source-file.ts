@@ -19,7 +19,7 @@ import { findBesideWheel } from '../../base/platform/wheel.js';
 import { readShebangCommand, withShebangPath } from './shebang.js';
 
 /** The inventory file and its content. */
-export interface SourceFile {
+interface SourceFile {
   /** The absolute path, without resolving links. */
   readonly path: string;
   /** Its name in messages. */

@@ -9,7 +9,7 @@ import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 
 /** All paths are absolute. */
-export interface SourceOrder {
+interface SourceOrder {
   /** The sources to name, in the order in which Ansible must read them. */
   readonly sources: readonly string[];
   /** The other sources that the inventory would change sides with, if it were read where it is today. */

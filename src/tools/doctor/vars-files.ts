@@ -1,6 +1,5 @@
 /** Checks that Ansible can read the files in `group_vars` and `host_vars`. Which of their values win is a question for `lint`. */
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
-import { ok } from './finding.js';
 import { allVarsFiles } from '../../ansible/ask/source-files.js';
 import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
@@ -18,13 +17,10 @@ export function inspectVarsFiles(
   files: readonly VarsFile[] = [],
 ): readonly CheckResult[] {
   const folders = openPlayFolders(system, settings).all;
-  const findings = [
+  return [
     ...folders.flatMap((folder) => inspectReadable(system, folder)),
     ...files.flatMap((file) => inspectLoaded(system, file)),
   ];
-  return findings.length > 0 || folders.every(({ entries }) => entries.length === 0)
-    ? findings
-    : [ok('group-vars', 'the variables files can be read; `lint` checks their values')];
 }
 
 /** An unreadable file is an error, because Ansible aborts on it. */

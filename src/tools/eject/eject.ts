@@ -34,7 +34,7 @@ import {
   type Verifier,
 } from './verify.js';
 
-export interface EjectRequest {
+interface EjectRequest {
   readonly inventory: OpenInventory;
   /** All its hosts, without errors. */
   readonly resolved: ResolvedInventory;

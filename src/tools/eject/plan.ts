@@ -43,7 +43,7 @@ export interface EjectPlan {
   readonly definitions: WriteInput['definitions'];
 }
 
-export interface PlanInput {
+interface PlanInput {
   readonly inventory: OpenInventory;
   readonly resolved: ResolvedInventory;
   /** Those of our `inventory_…` variables that the hosts must keep. */

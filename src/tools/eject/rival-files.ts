@@ -4,7 +4,7 @@
  */
 import { memo } from '../../base/data/memo.js';
 
-export interface RivalFile {
+interface RivalFile {
   readonly path: string;
   readonly group: string;
   /** The names of the variables that it sets. */

@@ -24,7 +24,7 @@ export interface GroupValue {
  * Hosts that get the same value. `winners` are the groups whose values produce it, by ascending
  * precedence; it is empty if no group explains the value.
  */
-export interface ContestOutcome {
+interface ContestOutcome {
   /** Undefined if the variable is absent although a group sets it. */
   readonly target: Node | undefined;
   readonly hosts: string[];

@@ -7,7 +7,7 @@ import { nodeToJson } from '../../inventory/model/json.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { AnsibleDocument, Variables } from '../../ansible/ask/ansible-document.js';
 
-export interface DistinctValues {
+interface DistinctValues {
   /** Host → its variables, omitting values already seen on an earlier host. */
   readonly hostvars: ReadonlyMap<string, Variables>;
   /** The output of an inventory script with all groups and hosts, in which hosts have only these variables. */

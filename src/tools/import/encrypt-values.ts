@@ -22,7 +22,7 @@ import type { Owner } from '../../ansible/ask/outline/outline.js';
 import type { EncryptedFile } from '../../ansible/ask/outline/read-outline.js';
 import type { Sources } from './read-sources.js';
 
-export interface EncryptedInventory {
+interface EncryptedInventory {
   readonly inventory: AnsibleInventory;
   /** The number of strings that were encrypted again. */
   readonly count: number;

@@ -18,7 +18,7 @@ import type { PlayFolder } from './play-folders.js';
 import { listJoinable, openComparison, type ValueChange } from './play-values.js';
 import type { Sources, SourcesRequest } from './read-sources.js';
 
-export interface Migration {
+interface Migration {
   /** The project as it is before the import. */
   readonly analysis: Analysis;
   readonly request: SourcesRequest;

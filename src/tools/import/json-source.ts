@@ -11,7 +11,7 @@ import { isNotFinite, nowhere, readExactJson } from '../../ansible/ask/exact-jso
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 
-export interface ScriptOutput {
+interface ScriptOutput {
   readonly root: Node;
   /** False if the output has no host variables. */
   readonly hasHostvars: boolean;

@@ -20,7 +20,7 @@ export interface TagLayers {
   isMarked(group: ImportedGroup, variable: string): boolean;
 }
 
-export type Orders = ReadonlyMap<ImportedGroup, number>;
+type Orders = ReadonlyMap<ImportedGroup, number>;
 
 export function computeTagLayers(
   contests: readonly Contest[],

@@ -59,7 +59,7 @@ export interface PlannedHost {
 }
 
 /** A variable that is set on a host although it came from a group, and the reason. */
-export interface MovedVariable {
+interface MovedVariable {
   readonly variable: string;
   readonly host: string;
   /**

@@ -7,7 +7,7 @@ import { resolveSources } from '../../ansible/environments/source-format.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';
-import { outlineProject } from '../../analysis/playbooks/project-walk.js';
+import { walkOutsideRoles } from '../../analysis/playbooks/project-walk.js';
 import { openProject } from '../../analysis/playbooks/project.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { System } from '../../base/platform/system.js';
@@ -85,7 +85,7 @@ function listOtherPlaybooks(
   sourceFiles: readonly string[],
 ): readonly string[] {
   const { system } = files;
-  const outline = outlineProject(files.all, root);
+  const outline = walkOutsideRoles(files.all, root);
   const mayUseSources = (folder: string): boolean => {
     const config = findNearestConfig(system, `${folder}/playbook`);
     if (config === undefined || config === files.all.config().file?.path) return true;

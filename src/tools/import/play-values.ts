@@ -30,7 +30,7 @@ export interface ValueChange {
   readonly group: string | undefined;
 }
 
-export interface FolderChanges {
+interface FolderChanges {
   readonly changes: readonly ValueChange[];
   /** The variables files that may change a value, but cannot be read. */
   readonly unread: readonly Span[];

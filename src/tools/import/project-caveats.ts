@@ -15,7 +15,7 @@ import { reportRetypedVariables, type RetypedVariable } from './retyped-keys.js'
 import type { WrittenInventory } from './write/write-inventory.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 
-export interface Conversion {
+interface Conversion {
   /** With the names that the variables have in the sources. */
   readonly sources: Sources;
   /** The path of the new inventory, if it is known. */

@@ -7,7 +7,7 @@ import type { Plan } from './plan.js';
 import type { Sources } from './read-sources.js';
 
 /** A text that the result has several times. */
-export interface Copies {
+interface Copies {
   /** The file that has the text, or the first of those that have it. */
   readonly file: string;
   readonly count: number;

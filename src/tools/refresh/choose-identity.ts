@@ -18,7 +18,7 @@ import {
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 
-export interface Choice {
+interface Choice {
   readonly key: SurveyedKey;
   readonly type: string;
   /** What the user should know about the choice. */

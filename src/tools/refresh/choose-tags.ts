@@ -11,7 +11,7 @@ import { textOf } from '../../inventory/model/read.js';
 import { isTagName, safeName } from '../../inventory/model/safe-name.js';
 import type { Survey, SurveyedKey } from './survey-records.js';
 
-export interface TagChoice {
+interface TagChoice {
   readonly key: SurveyedKey;
   readonly type: 'enum' | 'list';
   /** The values of the enum. */

@@ -36,7 +36,7 @@ import {
 } from './survey-records.js';
 
 /** The lines below each top-level key. */
-export interface SuggestedSections {
+interface SuggestedSections {
   readonly types: readonly string[];
   readonly host_sources: readonly string[];
   readonly tags: readonly string[];
@@ -44,7 +44,7 @@ export interface SuggestedSections {
 }
 
 /** Names that the inventory or an earlier suggestion already defines. Both sets are extended. */
-export interface DefinedNames {
+interface DefinedNames {
   readonly types: Set<string>;
   readonly tags: Set<string>;
 }

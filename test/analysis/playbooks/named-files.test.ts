@@ -15,7 +15,7 @@ import {
 import { lineOf, type Project } from '../../../src/analysis/playbooks/model.js';
 import { wildcard } from '../../../src/analysis/jinja/name-pattern.js';
 import { maxEntries, openProjectFiles } from '../../../src/analysis/playbooks/project-files.js';
-import { outlineProject, walkProject } from '../../../src/analysis/playbooks/project-walk.js';
+import { walkOutsideRoles, walkProject } from '../../../src/analysis/playbooks/project-walk.js';
 import { openProject } from '../../../src/analysis/playbooks/project.js';
 import { listReadsInFiles } from '../../../src/analysis/playbooks/reads.js';
 import { contentsOf } from '../../../src/analysis/playbooks/scopes.js';
@@ -228,7 +228,7 @@ services: {web: {roles: [{role: app, vars: {b: 1}}]}}`;
   it('are outlined without roles and collections', () => {
     const names = ['ansible_collections', 'old_roles', 'roles', 'roles_old'];
     const { files } = open(Object.fromEntries(names.map((name) => [`${name}/ansible.cfg`, ''])));
-    expect(outlineProject(files.all, '/p').files).to.deep.equal([
+    expect(walkOutsideRoles(files.all, '/p').files).to.deep.equal([
       '/p/old_roles/ansible.cfg',
       '/p/roles_old/ansible.cfg',
     ]);

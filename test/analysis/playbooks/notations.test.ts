@@ -24,7 +24,17 @@ const reads: readonly Row[] = [
     template("{{ a | map('extract', hostvars, b ~ '_port') }}"),
     ['computed'],
   ],
-  ['a computed key', template("{{ hostvars }}{{ a[kind ~ '_port'] }}"), ['word']],
+  ['a computed key', template("{% set a = hostvars[b] %}{{ a[kind ~ '_port'] }}"), ['computed']],
+  [
+    'a name that is put together first',
+    template("{% set n = kind ~ '_port' %}{{ vars[n] }}"),
+    ['computed'],
+  ],
+  [
+    '`merge_variables`',
+    template("{{ lookup('community.general.merge_variables', '_port') }}"),
+    ['computed'],
+  ],
   ['`varnames`', template("{{ query('varnames', '^app_') }}"), ['computed']],
   ['`groups` of a plugin', { 'c.yml': 'plugin: constructed\ngroups: {a: app_port}\n' }, ['name']],
   [
@@ -48,20 +58,16 @@ const reads: readonly Row[] = [
     template("{{ vars['app_port b'] }}{{ vars.a('app_port') }}"),
     ['word', 'word'],
   ],
-  ['a name after a call', template("{{ hostvars }}{{ extract(a) ~ '_port' }}"), ['word']],
+  ['a name after a call', template("{{ hostvars }}{{ extract(a) ~ '_port' }}"), []],
   ['a lookup of several names', template("{{ q('vars', 'a', 'app_port') }}"), ['name']],
-  [
-    'a lookup of joined texts',
-    template("{{ q('vars', 'app_' ~ 'port') }}"),
-    ['word', 'computed', 'computed'],
-  ],
+  ['a lookup of joined texts', template("{{ q('vars', 'app_' ~ 'port') }}"), ['computed']],
   [
     'a computed name in `hostvars`',
     template("{{ hostvars[a]['{0}_port'.format(b[0])] }}"),
     ['computed'],
   ],
   ['a call in `hostvars`', template("{{ hostvars[a][f(b[0]) ~ '_port'] }}"), ['computed']],
-  ['no name after `hostvars`', template("{{ hostvars[a][b] ~ '_port' }}"), ['word']],
+  ['no name after `hostvars`', template("{{ hostvars[a][b] ~ '_port' }}"), []],
   ['`extract` as a filter', template("{{ a | extract(hostvars, b ~ '_port') }}"), ['computed']],
   ['no joined text without a lookup', template("{{ app_port }}{{ a ~ '_port' }}"), ['name']],
   [

@@ -6,7 +6,7 @@ import constructs from '../../data/yaml-constructs.json' with { type: 'json' };
 
 /** Returns both valid and invalid documents. */
 export function yamlSamples(): string[] {
-  const files = ['../../examples', '../fixtures']
+  const files = ['../../../examples', '../../fixtures']
     .map((folder) => fileURLToPath(new URL(folder, import.meta.url)))
     .flatMap((folder) => readdirSync(folder, { recursive: true, withFileTypes: true }))
     .filter((file) => file.isFile() && /\.ya?ml$/.test(file.name))

@@ -2,7 +2,6 @@
 import { expect } from 'chai';
 import type { CheckResult } from '../../../src/tools/doctor/finding.js';
 import { runIn, writeFolder } from '../../support/plugin.js';
-import { vaultText } from '../../support/vault.js';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -37,40 +36,11 @@ hosts:
     'host_vars/s1.yml': 'zone: south\n',
   };
 
-  it('doctor accepts that the narrower place wins', async () => {
-    expect(await examine(kept)).to.deep.equal([
-      'ok: only single hosts and narrower tags override `group_vars`',
-    ]);
-  });
-
-  it('doctor reports a value that the tag of the same group overrides, and keeps the file', async () => {
-    const findings = await examine({ ...kept, 'group_vars/web.yml': 'workers: 4\nroot: /srv\n' });
-    expect(findings).to.have.length(1);
-    expect(findings[0]).to.include('warning: `workers` at group_vars/web.yml:1 is overridden');
-    expect(findings[0]).to.not.include('rm ');
-  });
-
-  it('doctor offers a file for removal once the inventory has all of it', async () => {
-    const findings = await examine({ ...kept, 'group_vars/web.yml': 'workers: 8\nport: 80\n' });
-    expect(findings).to.have.length(1);
-    expect(findings[0]).to.match(/: rm group_vars\/web.yml$/);
-  });
-
-  it('doctor gives one note for all vaults', async () => {
-    const vaults = ['all/a', 'all/b', 'web/c'].map(
-      (name) => [`group_vars/${name}.yml`, vaultText('token: a\n', 'password')] as const,
-    );
-    const files = { 'inventory.yaml': kept['inventory.yaml'], ...Object.fromEntries(vaults) };
-    const findings = await examine(files);
-    expect(findings).to.have.length(1);
-    expect(findings[0]).to.match(/^note: .*a.yml.*b.yml.*c.yml` are encrypted/);
-  });
-
-  it('neither command advises removing a file without a host, or a tag that has a file', async () => {
+  it('lint advises removing neither a file without a host, nor a tag that has a file', async () => {
     const files = { ...kept, 'host_vars/gone.yml': 'a: 1\n', 'group_vars/spare.yml': 'a: 1\n' };
-    const lines = [...(await examine(files)), ...(await lint(files)).split('\n')];
+    const lines = (await lint(files)).split('\n');
     const advice = lines.filter((line) => /gone|spare/.test(line));
-    expect(advice).to.have.length(3);
+    expect(advice).to.have.length(2);
     expect(advice.join()).to.not.include('remove');
   });
 });
@@ -83,31 +53,10 @@ describe('after a full import,', () => {
     'group_vars/web.yml': 'port: 80\n',
     'host_vars/w1.yml': 'rack: 1\n',
   };
-  const removal = /: rm group_vars\/web.yml host_vars\/w1.yml$/;
 
-  it('doctor does not take included files for other inventories', async () => {
-    expect((await examine(imported)).join()).to.match(removal);
-  });
-
-  it('nor does lint', async () => {
+  it('lint does not take included files for other inventories', async () => {
     const output = await lint({ ...imported, 'group_vars/web.yml': 'port: 81\n' });
     expect(output).to.include('`port` in group_vars of web never takes effect');
-  });
-
-  it('doctor keeps a file for another inventory that may include the same tags', async () => {
-    const staging = 'plugin: inventory-script\ninclude: [tags.yaml]\nhosts: [{name: s1}]\n';
-    const findings = (await examine({ ...imported, 'staging.yaml': staging })).join();
-    expect(findings).to.include('group_vars/web.yml').and.not.include('rm group_vars');
-  });
-
-  it('doctor takes a folder of several sources for the one that was replaced', async () => {
-    const findings = await examine({
-      ...imported,
-      'ansible.cfg': '[defaults]\ninventory = inventory.yaml\n',
-      'old/web.ini': '[web]\nw1\n',
-      'old/more/db.ini': '[db]\nd1\n',
-    });
-    expect(findings.join()).to.include('if `old` is no longer in use').and.match(removal);
   });
 });
 

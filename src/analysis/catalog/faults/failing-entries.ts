@@ -32,7 +32,7 @@ type Job = TaskJob & { readonly host: string };
  * What a broken entry does to a loop. An entry of `hostvars` is broken if one of its variables needs something
  * undefined.
  */
-export type EntryInLoop =
+type EntryInLoop =
   | { readonly kind: 'loop fails'; readonly fault: Fault }
   /** The item of one pass is undefined for the task that reads it. */
   | { readonly kind: 'item fails'; readonly pass: Pass<Raw>; readonly fault: Fault };

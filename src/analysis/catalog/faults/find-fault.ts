@@ -16,7 +16,7 @@ import { findMissingHandler } from './missing-handlers.js';
 import { toFault, type Fault } from './model.js';
 
 /** What was found while the parts of a call were evaluated. */
-export interface Signs {
+interface Signs {
   /** A fault of `delegate_to`, the loop or the first open `when`. Ansible meets it whatever the other conditions say. */
   readonly beforeConditions: Fault | undefined;
   /** That of a condition which gives no boolean. */

@@ -7,7 +7,7 @@ import type { Gap } from '../../playbooks/project-files.js';
 import type { WrongWord } from '../../vocabulary/model.js';
 
 /** What is wrong. No `message` quotes a value. */
-export type Cause =
+type Cause =
   /** Jinja fails on a loop, a condition, an argument or a template file. */
   | { readonly kind: 'expression'; readonly message: string }
   /** It reads a variable whose value Jinja cannot parse, such as `"{{ port }"`. `reader` is the expression that does. */

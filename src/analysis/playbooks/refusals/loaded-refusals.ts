@@ -20,13 +20,13 @@ import { checkFile } from './check-file.js';
 import type { Form, Refusal } from './model.js';
 
 /** A file, with what is needed to follow its imports. */
-export interface LoadedFile {
+interface LoadedFile {
   readonly place: SearchStart;
   readonly search: RoleSearch;
   readonly form: Form;
 }
 
-export interface Loaded {
+interface Loaded {
   readonly refusals: readonly Refusal[];
   /** The files that are no valid YAML, or no list of tasks. */
   readonly gaps: readonly Gap[];

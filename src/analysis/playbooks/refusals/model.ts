@@ -29,7 +29,7 @@ export type Form =
   | 'tasks or handlers';
 
 /** An `import_playbook`, an `import_tasks`, an `import_role`, an `include`, or an entry in a list of roles. */
-export interface Import {
+interface Import {
   readonly node: Node;
   /** For a task, the form of the list that holds it. Otherwise `playbook` for a playbook, and `tasks` for a role. */
   readonly form: Form;

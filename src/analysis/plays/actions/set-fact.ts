@@ -39,7 +39,7 @@ export function setFact(step: TaskStep): void {
 }
 
 /** Sets each key to the result of its value. The keys and the values may be templates. */
-export function setFacts(step: TaskStep, entries: readonly Entry[]): void {
+function setFacts(step: TaskStep, entries: readonly Entry[]): void {
   const { keep } = step.run.interpreter;
   const guesses = keep(step.node, setFacts, () =>
     entries.map((entry) => guessLayer(step, 'set_fact', entry)),
@@ -66,7 +66,7 @@ export function register(step: TaskStep): void {
   }
 }
 
-export interface Assignment {
+interface Assignment {
   readonly entry: Entry;
   /** A template, if it is not known. */
   readonly name: string;

@@ -37,7 +37,7 @@ export interface EncryptedFile {
   readonly variables: ReadonlySet<string | undefined> | undefined;
 }
 
-export interface OutlineReading {
+interface OutlineReading {
   readonly files: OutlinedFile[];
   readonly encrypted: EncryptedFile[];
   /** The comments that are not in `files`. */

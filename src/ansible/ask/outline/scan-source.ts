@@ -5,7 +5,7 @@ import type { ScannedFile } from '../../../formats/inventory-text/item.js';
 import { scanIni } from '../../../formats/inventory-text/scan-ini.js';
 import { scanYaml } from '../../../formats/inventory-text/scan-yaml.js';
 
-export interface ScannedSource extends ScannedFile {
+interface ScannedSource extends ScannedFile {
   readonly content: 'ini' | 'yaml';
 }
 

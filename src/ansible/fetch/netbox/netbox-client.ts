@@ -17,7 +17,7 @@ import { reportExceeded, reportFailedFetch } from '../read-input.js';
 
 export type Query = readonly (readonly [name: string, value: string])[];
 
-export interface Page {
+interface Page {
   readonly results: readonly Node[];
   readonly hasNext: boolean;
 }

@@ -21,7 +21,7 @@ import { createFolder } from '../../stand-ins/fold-hosts.js';
 import type { FileChange } from '../../model/file-changes.js';
 import type { CallChange } from '../../model/task-changes.js';
 
-export interface WordedCalls extends Entries {
+interface WordedCalls extends Entries {
   readonly warnings: readonly DescribedWarning[];
   /** The hosts of the `tasks`, with the names that stand-ins had in the comparison. */
   readonly namedHosts: ReadonlySet<string>;

@@ -31,7 +31,7 @@ import type { EditedFile, Edits } from '../reach/edits.js';
 import { findingOf, judgeVisits, listVisits } from './visits.js';
 import { followCauses } from './follow-causes.js';
 
-export interface EvidenceRequest {
+interface EvidenceRequest {
   readonly edits: Edits;
   readonly compared: CatalogDiff;
   /** The changed files that are the inventory's own, and its changed `group_vars` and `host_vars`. */

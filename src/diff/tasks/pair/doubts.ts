@@ -28,7 +28,7 @@ import { findGivenValue } from '../../../analysis/traces/given-value.js';
 import { fitsPattern, hasFixedText } from '../../../analysis/jinja/name-pattern.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 
-export interface Surroundings {
+interface Surroundings {
   readonly catalogs: Both<Catalog>;
   readonly origins: Origins;
   readonly spread: Spread;

@@ -89,7 +89,7 @@ function whenOf({ node }: Step): string {
 }
 
 /** Outermost first. */
-export const listWhenNodes = oncePerObject((step: Step): readonly Node[] =>
+const listWhenNodes = oncePerObject((step: Step): readonly Node[] =>
   listChain(step).flatMap(({ scope, task }) => [
     ...scope.conditions.flatMap(({ when = [] }) => when),
     ...itemsOf(nodeAt(task?.node, 'when')),
@@ -98,6 +98,6 @@ export const listWhenNodes = oncePerObject((step: Step): readonly Node[] =>
 
 export const listConditions = oncePerObject((step: Step) => codesOf(listWhenNodes(step), step));
 
-export function codesOf(nodes: readonly Node[], step: Step): readonly string[] {
+function codesOf(nodes: readonly Node[], step: Step): readonly string[] {
   return [...new Set(nodes.map((node) => fromWhen(node, step).written))];
 }

@@ -10,7 +10,7 @@ import type { Difference } from '../differences.js';
 const maxLookupRows = 500;
 
 /** The rows of one playbook, for one host. */
-export interface LookupRequest {
+interface LookupRequest {
   readonly causesAt: (row: number) => Causes;
   readonly isOnlyThroughLookup: (row: number) => boolean;
   readonly compare: (row: number) => readonly Difference[];

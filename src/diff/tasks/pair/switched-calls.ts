@@ -22,7 +22,7 @@ interface Request {
   readonly result: Pick<CatalogDiff, 'touched'>;
 }
 
-export interface SwitchedPair extends CallPair {
+interface SwitchedPair extends CallPair {
   /** The names that nothing in the project sets. */
   readonly switches: readonly string[];
 }

@@ -9,7 +9,7 @@ import type { PlayRun, Step } from '../../../analysis/traces/steps.js';
 import { reachableFrom } from '../../../base/data/reachable.js';
 import { compileGlob } from '../../../inventory/hosts/patterns/glob.js';
 
-export interface CreatedHost {
+interface CreatedHost {
   /** Its name and its groups, as the task writes them. */
   readonly written: readonly Created[];
   /** The groups that have no template in their name. */

@@ -13,7 +13,7 @@ import {
 import { commentIndent, enterToken, indentOf, valueIndent, type Nesting } from './indentation.js';
 
 /** A half-open range of UTF-16 offsets, and its new text. */
-export interface LayoutEdit {
+interface LayoutEdit {
   readonly start: number;
   readonly end: number;
   readonly text: string;

@@ -1,7 +1,7 @@
 /** Adds an item to a list in another program's YAML settings, preserving comments and style. */
 import { loadYaml } from '../lazy-yaml.js';
 
-export type ListChange = { readonly text: string } | 'present' | 'invalid';
+type ListChange = { readonly text: string } | 'present' | 'invalid';
 
 /**
  * Adds `item` to the top-level list `key`, creating the list if needed. Returns `present` if `has`

@@ -15,12 +15,12 @@ import { listDemandedTags } from './demanded-tags.js';
 import type { Term } from './terms.js';
 
 /** The name of the tag that is needed, with the span of the term or of the item of `includes`. */
-export interface Dependency extends Name {
+interface Dependency extends Name {
   readonly dependent: string;
   readonly field: 'match' | 'includes';
 }
 
-export type DependenciesOf = (tag: string) => readonly Dependency[];
+type DependenciesOf = (tag: string) => readonly Dependency[];
 
 export interface Dependencies {
   readonly dependenciesOf: DependenciesOf;

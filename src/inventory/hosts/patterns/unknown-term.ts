@@ -8,7 +8,7 @@ import { indexTagsByGroup } from '../../model/tag-groups.js';
 import { adviseOnLostHost } from '../named-hosts.js';
 import type { Term } from './terms.js';
 
-export interface NameContext {
+interface NameContext {
   readonly inventory: Inventory;
   /** The names of all tags and hosts. */
   readonly names: ReadonlyMap<string, unknown>;

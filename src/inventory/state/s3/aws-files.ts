@@ -15,7 +15,7 @@ export interface AwsFile {
   readonly flaw: string | undefined;
 }
 
-export interface Section {
+interface Section {
   readonly settings: Settings;
   /** A line that leaves the login of this profile in doubt. */
   flaw?: string;

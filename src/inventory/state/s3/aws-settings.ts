@@ -18,7 +18,7 @@ interface LocatedFile extends AwsFile {
   readonly readFailure?: string;
 }
 
-export interface AwsProfile {
+interface AwsProfile {
   readonly name: string;
   /** Undefined if nothing names the profile, so that it is `default`. */
   readonly namedBy: 'state' | 'environment' | undefined;

@@ -11,7 +11,7 @@ import type { S3ClientConfig } from './sdk-exports.js';
 import type { AwsSession } from './session.js';
 import { NoResponseError, type Transport } from './transport.js';
 
-export type Credentials = NonNullable<S3ClientConfig['credentials']>;
+type Credentials = NonNullable<S3ClientConfig['credentials']>;
 
 /** A custom endpoint has no variants for FIPS or IPv6. The AWS CLI ignores these settings then, but the SDK fails. */
 export const withoutVariants = { useFipsEndpoint: false, useDualstackEndpoint: false };

@@ -5,7 +5,7 @@
 import type { System } from '../../../base/platform/system.js';
 import { readAwsSettings } from './aws-settings.js';
 
-export interface LoginDifference {
+interface LoginDifference {
   readonly message: string;
   readonly help: string;
 }

@@ -9,7 +9,7 @@ import { RE2JS } from 're2js';
 import { fail, ok, type Failure, type Result } from '../../../base/data/result.js';
 import { toRe2 } from './to-re2.js';
 
-export interface Pattern {
+interface Pattern {
   /** True if the pattern matches somewhere in `text`. */
   test(text: string): boolean;
 }

@@ -27,7 +27,7 @@ import type { SourceComments } from './source-comments.js';
 import type { OutputVariable, VariableWriter } from './variable-fields.js';
 import { valueKey } from '../values.js';
 
-export interface HostsFileInput {
+interface HostsFileInput {
   readonly typed: TypedValues;
   /** With `all`, and with the priorities. */
   readonly groups: readonly GroupLinks[];

@@ -18,7 +18,7 @@ import { fail, ok } from '../../../base/data/result.js';
 import type { VarsFile } from '../../../inventory/resolve/host-files.js';
 
 /** What the plays of one folder read. */
-export interface FolderOfPlays {
+interface FolderOfPlays {
   /** An absolute path. */
   readonly path: string;
   readonly varsFolders: PlayFolders;

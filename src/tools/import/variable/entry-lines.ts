@@ -18,7 +18,7 @@ import { editsFor } from '../../../lint/removal-edits.js';
 import { withoutDoubleBlanks, type RangeEdit } from '../../../lint/removal-lines.js';
 
 /** An entry as it would stand in the first column of a block map. */
-export interface EntryLines {
+interface EntryLines {
   readonly comments: readonly string[];
   readonly lines: readonly string[];
 }
@@ -53,7 +53,7 @@ export function findBlockEnd(span: Span): number {
   return text.length;
 }
 
-export function isInFlow(span: Span): boolean {
+function isInFlow(span: Span): boolean {
   return (tokensIn(span).next().value?.depth ?? 0) > 0;
 }
 

@@ -20,7 +20,7 @@ import { readEntryLines, splitLines, withoutEntries } from './entry-lines.js';
 import type { RaisedOrder } from './raise-orders.js';
 import { refuse } from './refusal.js';
 
-export interface RewritePlan {
+interface RewritePlan {
   readonly inventory: Inventory;
   /** The files of the inventory that no other one reads, the main file first. */
   readonly ownFiles: readonly [Source, ...Source[]];

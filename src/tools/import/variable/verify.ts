@@ -25,7 +25,7 @@ import { isSameInOrder } from '../../../inventory/resolve/key-order.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { writeJsonScript } from '../serve-json.js';
 
-export interface Comparison {
+interface Comparison {
   readonly before: ResolvedInventory;
   readonly after: ResolvedInventory;
   /** Maps the real path of each changed variables file to its new text. */

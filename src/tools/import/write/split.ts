@@ -19,7 +19,7 @@ export function chooseFolders(isTaken: (name: string) => boolean): SplitFolders 
   return { tags: choose(usualFolders.tags), hosts: choose(usualFolders.hosts) };
 }
 
-export interface TagFiles {
+interface TagFiles {
   readonly pathsByTag: ReadonlyMap<PlannedTag, string>;
   /** The items of `include` for them. */
   readonly includes: readonly string[];

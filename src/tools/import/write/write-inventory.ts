@@ -17,7 +17,7 @@ import { commentFields, varsFields, type ValueWriter } from './values.js';
 import { edited } from '../../../base/source/edits.js';
 import { formatDocument } from '../../../formats/yaml/format/format-document.js';
 
-export interface OutputLayout {
+interface OutputLayout {
   /** The sources as the command line names them. */
   readonly sources: readonly string[];
   /** Write tags and hosts to files of their own. */

@@ -1,0 +1,1 @@
+/** What `lint` says about variables files that a typed inventory overrides. */
