@@ -1,8 +1,7 @@
 /**
- * Uses a variable's trace to decide which source values are needed. A value is needed if removing
- * it would change what a host gets. Such a value is either part of the result or hides another
- * value that would otherwise appear.
- * So is a value that is not known yet, or that a YAML alias copies to a place where it wins. Of several equal
+ * Uses a variable's trace to decide which source values are needed. A value is needed if removing it would change what a host gets: it is part of the result, or hides another value that would
+ * otherwise appear. It is also needed if it is not known yet, or if a YAML alias copies it to a place where it wins.
+ * Of several equal
  * values, one that is needed for another reason is kept, or else the lowest.
  */
 import {
@@ -51,7 +50,7 @@ interface Survivors {
   /**
    * Whether removing these entries would expose a lower value that a higher one could merge with.
    */
-  hides: boolean;
+  blocksLowerMerge: boolean;
   isSet: boolean;
 }
 
@@ -63,7 +62,7 @@ type MarkValues = (orders: readonly (readonly Entry[])[], host: string) => void;
 /** Returns a `MarkValues` function that records its results in `marks`. */
 export function valueMarker(marks: Marks): MarkValues {
   let host = '';
-  const beat = (losers: Survivors, span: Span): void => {
+  const markOverridden = (losers: Survivors, span: Span): void => {
     for (const entry of entriesOf(losers))
       if (!marks.overriddenBy.has(entry)) marks.overriddenBy.set(entry, { span, host });
   };
@@ -76,13 +75,13 @@ export function valueMarker(marks: Marks): MarkValues {
         return lower;
       }
       if (step.keepsLower) return extended(lower, step);
-      if (step.lowerKind !== undefined) beat(lower, step.writers[0].entry);
+      if (step.lowerKind !== undefined) markOverridden(lower, step.writers[0].entry);
       return replaced(lower, step);
     },
     cover(lower, { writer, isCertain }) {
-      if (isCertain) beat(lower, writer.entry);
-      else win(entriesOf(lower), marks);
-      return { ...noSurvivors(), hides: !isCertain };
+      if (isCertain) markOverridden(lower, writer.entry);
+      else markNeeded(entriesOf(lower), marks);
+      return { ...noSurvivors(), blocksLowerMerge: !isCertain };
     },
   };
   return (orders, hostName) => {
@@ -92,7 +91,7 @@ export function valueMarker(marks: Marks): MarkValues {
 }
 
 function noSurvivors(): Survivors {
-  return { needed: [], redundant: [], choice: undefined, hides: false, isSet: false };
+  return { needed: [], redundant: [], choice: undefined, blocksLowerMerge: false, isSet: false };
 }
 
 function entriesOf({ needed, redundant, choice }: Survivors): Entry[] {
@@ -129,7 +128,7 @@ function extended(lower: Survivors, step: Write<undefined>): Survivors {
   pushAll(lower.needed, entries);
   pushAll(lower.redundant, lower.choice?.repeaters ?? []);
   lower.choice = isLeaf(step) ? { node, writers: entries, repeaters: [] } : undefined;
-  lower.hides = true;
+  lower.blocksLowerMerge = true;
   return lower;
 }
 
@@ -143,14 +142,16 @@ const mergingKinds: ReadonlySet<Node['kind'] | undefined> = new Set([
 function replaced(lower: Survivors, step: Write<undefined>): Survivors {
   const { node, effect, lowerKind, duplicates } = step;
   const entries = ownEntries(step);
-  const hasLower = lowerKind !== undefined || lower.hides;
+  const hasLower = lowerKind !== undefined || lower.blocksLowerMerge;
   const couldMerge =
     node.kind === 'unknown' ? node.mayBeMap : effect !== 'replace' && effect !== 'unset';
   const survivors: Survivors = {
-    needed: couldMerge && lower.hides ? lower.needed.concat(lower.choice?.writers ?? []) : [],
+    needed:
+      couldMerge && lower.blocksLowerMerge ? lower.needed.concat(lower.choice?.writers ?? []) : [],
     redundant: [],
     choice: isLeaf(step) ? { node, writers: entries, repeaters: [] } : undefined,
-    hides: effect === 'unset' ? hasLower : lower.hides || mergingKinds.has(lowerKind),
+    blocksLowerMerge:
+      effect === 'unset' ? hasLower : lower.blocksLowerMerge || mergingKinds.has(lowerKind),
     isSet: effect !== 'unset',
   };
   if (survivors.choice !== undefined) return survivors;
@@ -177,18 +178,18 @@ function markPath(
   let hasContent = needed.length > 0 || choice !== undefined;
   for (const child of path.children.values())
     if (markPath(child, marks, algebra)) hasContent = true;
-  win(needed, marks);
+  markNeeded(needed, marks);
   if (hasContent) for (const entry of redundant) marks.repeats.add(entry);
-  else win(redundant, marks);
+  else markNeeded(redundant, marks);
   if (choice === undefined) return isSet;
   const { node, writers, repeaters } = choice;
   for (const entry of repeaters) marks.repeats.add(entry);
   if (node.kind !== 'unknown' && writers.length + repeaters.length > 1) marks.choices.push(choice);
-  else win(writers, marks);
+  else markNeeded(writers, marks);
   return isSet;
 }
 
-function win(entries: readonly Entry[], { wins, nodes }: Marks): void {
+function markNeeded(entries: readonly Entry[], { wins, nodes }: Marks): void {
   for (const entry of entries) {
     wins.add(entry);
     nodes.add(entry.value);
@@ -203,7 +204,7 @@ export function choose(marks: Marks): void {
   for (const { writers, repeaters } of marks.choices) {
     if ([...writers, ...repeaters].some((entry) => marks.wins.has(entry)))
       for (const writer of writers) marks.repeats.add(writer);
-    else win(writers, marks);
+    else markNeeded(writers, marks);
   }
 }
 

@@ -19,7 +19,7 @@ import { createEngine, type Engine } from '../host-files/engine.js';
 import { listApplying, type Plays } from '../traces/open-plays.js';
 import { listCalls, type CallOptions } from './calls.js';
 import { listEncryptedPlaybooks } from './encrypted-playbooks.js';
-import { checkArguments, startPlay } from './implicit-calls.js';
+import { checkArguments, makePlayStartCall } from './implicit-calls.js';
 import type { Entry, PlayEntries, Unknown } from './model.js';
 import { withNotified } from './notified.js';
 import { writtenName } from './picked-handlers.js';
@@ -74,7 +74,7 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
       const renderer = open();
       return step.task
         ? listCalls(renderer, step as TaskStep, host, question)
-        : [startPlay(renderer, step, host)];
+        : [makePlayStartCall(renderer, step, host)];
     };
     const callsOf = oncePerObject((step: Step) =>
       interpreter.sharing.share((host) => list(step, host)),

@@ -18,7 +18,7 @@ import type { Call } from './model.js';
 import { entryPointOf, findSpec, traceArguments } from './role-arguments.js';
 
 /** Its arguments are the keywords of the play, such as `serial`. */
-export function startPlay(renderer: Renderer, step: Step, host: string): Call {
+export function makePlayStartCall(renderer: Renderer, step: Step, host: string): Call {
   const { read } = openArguments(renderer, renderer.scopes.open({ step, host }));
   const evaluate = (key: string): Argument | undefined => {
     const node = nodeAt(step.node, key);

@@ -50,7 +50,7 @@ export function locate(place: SearchStart, subfolder: string, name: string): Loc
     const base = bases.find((one) => project.files.system.kindOf(resolve(one, path)) !== undefined);
     return { paths: base === undefined ? [] : [resolve(base, path)], isTemplated: false };
   }
-  const starts = bases.filter((base) => !isOpenName(path) || basename(base) === subfolder);
+  const starts = bases.filter((base) => !lacksFixedName(path) || basename(base) === subfolder);
   const fitting = (isAbsolute(path) ? ['/'] : starts).map((base) =>
     expandPattern(project.files, base, path),
   );
@@ -59,14 +59,14 @@ export function locate(place: SearchStart, subfolder: string, name: string): Loc
       fitting.push(expandPattern(project.files, base, path.slice(2)));
   const paths = fitting.flatMap((each) => each.paths);
   const isCut = fitting.some((each) => each.isCut);
-  const isHidden = (other: string): boolean =>
+  const isShadowed = (other: string): boolean =>
     role !== undefined &&
     callers.some(
       (caller) =>
         other.startsWith(caller) && paths.includes(role.path + other.slice(caller.length)),
     );
   const isCandidate = (other: string): boolean =>
-    !isHidden(other) && !(subfolder === 'vars' && holdsTasks(project, other));
+    !isShadowed(other) && !(subfolder === 'vars' && holdsTasks(project, other));
   return {
     paths: [...new Set(paths)].filter(isCandidate),
     isTemplated: true,
@@ -177,7 +177,7 @@ function listNestedPaths(place: SearchStart, subfolder: string, name: string): r
 function listBeside(place: SearchStart, subfolder: string, name: string): readonly string[] {
   const { project, folder, role, file } = place;
   const path = replaceTemplates(name, () => wildcard);
-  if (!isOpenName(path)) return [];
+  if (!lacksFixedName(path)) return [];
   const fits = (text: string): boolean =>
     subfolder === 'vars' ? !/^- /m.test(text) : /^- /m.test(text) && !looksLikePlaybook(text);
   // Facts are capitalized, or are named after the few systems that there are.
@@ -195,7 +195,7 @@ export function mayBeFact(name: string): boolean {
 }
 
 /** A name without fixed text would match every playbook and task file beside it. */
-function isOpenName(path: string): boolean {
+function lacksFixedName(path: string): boolean {
   return /^(?:\.ya?ml)?$/.test(path.replaceAll(wildcard, ''));
 }
 
@@ -230,20 +230,20 @@ export function listSpellings(name: string, task: Task): readonly string[] {
   return inputs.length === 0 ? [name] : inputs;
 }
 
-interface Fitting {
+interface PatternMatches {
   readonly paths: readonly string[];
   readonly isCut: boolean;
 }
 
 /** Many plays name the same `vars/{{ stage }}.yml`, in a folder that grows with the project. */
-const expansions = oncePerObject((_files: ProjectFiles) => new Map<string, Fitting>());
+const expansions = oncePerObject((_files: ProjectFiles) => new Map<string, PatternMatches>());
 
 /** The existing paths below `base` that fit a path with wildcards. */
-export function expandPattern(files: ProjectFiles, base: string, path: string): Fitting {
+export function expandPattern(files: ProjectFiles, base: string, path: string): PatternMatches {
   return memo(expansions(files), `${base}\n${path}`, () => listFitting(files, base, path));
 }
 
-function listFitting(files: ProjectFiles, base: string, path: string): Fitting {
+function listFitting(files: ProjectFiles, base: string, path: string): PatternMatches {
   let paths = [base];
   let isCut = false;
   const segments = path.split('/');

@@ -21,7 +21,7 @@ const maxImports = 2000;
 
 /** The plays of a playbook, and Ansible's default collection after it has read them. */
 interface ReadPlays extends Omit<Playbook, 'path'> {
-  readonly last: string | undefined;
+  readonly defaultCollection: string | undefined;
 }
 
 type FolderOpener = (path: string, run?: RunCollections) => PlaybookFolder;
@@ -37,11 +37,18 @@ export function playReader(
     const folder = folderOf(path);
     const hasCollections =
       system.kindOf(join(folder.path, 'collections', 'ansible_collections')) === 'folder';
-    const own = findCollectionAround(system, folder, path);
-    const run = { atLoad: own, atEnd: own, start: hasCollections ? folder.path : undefined };
+    const enclosing = findCollectionAround(system, folder, path);
+    const run = {
+      atLoad: enclosing,
+      atEnd: enclosing,
+      start: hasCollections ? folder.path : undefined,
+    };
     const first = read(path, [], run);
+    // An import can change the default collection for the whole run. If one does, the plays are read again with the final value.
     const { paths, plays, imports } =
-      first.last === own ? first : read(path, [], { ...run, atEnd: first.last });
+      first.defaultCollection === enclosing
+        ? first
+        : read(path, [], { ...run, atEnd: first.defaultCollection });
     return { paths, plays, imports };
   };
 }
@@ -52,17 +59,17 @@ function importReader(
 ): (path: string, importVars: readonly MapNode[], run: RunCollections) => ReadPlays {
   const { system } = files;
   const results = new Map<PlaybookFolder, Map<string, ReadPlays>>();
-  const open = new Set<string>();
-  const follow = importFollower(files, open);
+  const importing = new Set<string>();
+  const follow = importFollower(files, importing);
   const read = (path: string, importVars: readonly MapNode[], run: RunCollections): ReadPlays => {
     const varsKey = importVars.map(({ source, start }) => `${source.path}:${start}`);
     const ofFolder = memo(results, folderOf(path, run), () => new Map<string, ReadPlays>());
     return memo(ofFolder, [system.realPath(path), ...varsKey].join('\n'), () => {
-      open.add(system.realPath(path));
-      let last = run.atLoad;
+      importing.add(system.realPath(path));
+      let defaultCollection = run.atLoad;
       const paths = new Set([path]);
       const plays = listEntries(files, path).flatMap((node): readonly ImportedPlay[] => {
-        const folder = folderOf(path, { ...run, atLoad: last });
+        const folder = folderOf(path, { ...run, atLoad: defaultCollection });
         const target = node.entries.find(
           (entry) => shortPluginName(entry.key) === 'import_playbook',
         );
@@ -74,9 +81,9 @@ function importReader(
         const vars = [...mapsOf(nodeAt(node, 'vars')), ...importVars];
         const next = follow(target.value, folder, vars);
         if (next === undefined) return [];
-        const atLoad = findCollectionAround(system, folder, next) ?? last;
+        const atLoad = findCollectionAround(system, folder, next) ?? defaultCollection;
         const imported = read(next, vars, { ...run, atLoad });
-        last = imported.last;
+        defaultCollection = imported.defaultCollection;
         for (const other of imported.paths) paths.add(other);
         const keywords = keywordsOf(node);
         return imported.plays.map((play, index) => ({
@@ -84,13 +91,13 @@ function importReader(
           imports: [...keywords, ...itemAt(imported.imports, index)],
         }));
       });
-      open.delete(system.realPath(path));
+      importing.delete(system.realPath(path));
       const kept = limitRepeats(files, plays);
       return {
         paths: [...paths],
         plays: kept.map(({ play }) => play),
         imports: kept.map(({ imports }) => imports),
-        last,
+        defaultCollection,
       };
     });
   };
@@ -116,10 +123,10 @@ function listEntries(files: ProjectFiles, path: string): readonly MapNode[] {
   return entries;
 }
 
-/** Returns a function that gives the path of an import, unless it must not be followed. `open` has the playbooks around it. */
+/** Returns a function that gives the path of an import, unless it must not be followed. `importing` has the playbooks around it. */
 function importFollower(
   files: ProjectFiles,
-  open: ReadonlySet<string>,
+  importing: ReadonlySet<string>,
 ): (target: Node, folder: PlaybookFolder, vars: readonly MapNode[]) => string | undefined {
   const { system } = files;
   let importsWithVars = 0;
@@ -127,9 +134,9 @@ function importFollower(
     const path = locatePlaybook(files, target, folder, vars);
     if (path === undefined) return undefined;
     const name = displayName(system, path);
-    if (open.has(system.realPath(path)))
+    if (importing.has(system.realPath(path)))
       files.note('cycle', name, target, `the playbook \`${name}\` imports itself`);
-    else if (open.size >= maxDepth || (vars.length > 0 && ++importsWithVars > maxImports))
+    else if (importing.size >= maxDepth || (vars.length > 0 && ++importsWithVars > maxImports))
       files.note('limit', 'imports', target, `there are too many imports to follow \`${name}\``);
     else return path;
     return undefined;

@@ -1,4 +1,4 @@
-/** Looks at the result of a template for what the engine does not model: escaped text, and old cores. */
+/** Looks at the result of a template for what the engine does not model: escaped text, and older versions of ansible-core. */
 import { stopAt } from '../../formats/jinja/expressions.js';
 import type { OldCore } from './controller.js';
 import { unknownBecause } from './convert-value.js';
@@ -12,8 +12,12 @@ const escapedUses = /* @__PURE__ */ oncePerObject(({ statements }: Rendered['tem
   withVariables: findEscapedUse(statements, true),
 }));
 
-/** Marks the frame, or ends the evaluation. */
-export function assess(frame: Frame, rendered: Rendered, oldCore: OldCore | undefined): void {
+/** Stops the evaluation if escaping may change the result. Otherwise, notes whether the result is escaped, or differs before ansible-core 2.19. */
+export function checkUnmodelled(
+  frame: Frame,
+  rendered: Rendered,
+  oldCore: OldCore | undefined,
+): void {
   const { template, value } = rendered;
   const use = escapedUses(template)[frame.readsEscaped ? 'withVariables' : 'own'];
   if (use.matters || (use.occurs && typeof value === 'string' && mayPrintContainer(value)))

@@ -17,7 +17,7 @@ import {
   type Converter,
   type Path,
 } from './convert-value.js';
-import { assess } from './assess.js';
+import { checkUnmodelled } from './assess.js';
 import type { OldCore } from './controller.js';
 import { finderOf } from './finder.js';
 import { addOldCoreNote, isNumberOrNull, type LookedUp } from './old-cores.js';
@@ -380,6 +380,6 @@ function render(state: State, scope: TemplateScope, node: StringNode, frame: Fra
   });
   if (parsed.inspectsTypes && frame.hasOpaqueType)
     stopAt(unknownBecause({ kind: 'unsupported', message: 'only Ansible knows this type' }));
-  assess(frame, { scope, node, template: parsed.template, value, asked }, state.oldCore);
+  checkUnmodelled(frame, { scope, node, template: parsed.template, value, asked }, state.oldCore);
   return value;
 }

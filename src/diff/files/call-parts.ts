@@ -11,12 +11,7 @@ import { spellingOf } from '../../analysis/host-files/trace-writers.js';
 import { takesCommand, findModule } from '../../analysis/playbooks/written-call.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { inputsOf, type Segment } from '../../formats/jinja/template-files.js';
-import {
-  segmentsOf,
-  isOn,
-  textArgument,
-  listLeaves,
-} from '../../analysis/host-files/arguments.js';
+import { segmentsOf, isOn, textArgument, listLeaves } from '../../analysis/host-files/arguments.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { pairBy } from '../plays/pair-plays.js';
 import { isBooleanKeyword, isBooleanOption } from '../model/boolean-options.js';
@@ -116,14 +111,14 @@ export function digestArgument(digests: Digests, argument: Argument): string {
     .join()}}`;
 }
 
-/** A value that only one side has, or two that differ and have no parts in common. */
+/** One difference between two calls, at the deepest key at which they differ. */
 export interface PartChange extends Both<Argument | undefined> {
   readonly keys: readonly string[];
   readonly isKeyword: boolean;
 }
 
 export function listChangedParts(digests: Digests, calls: Both<Call>): readonly PartChange[] {
-  const isShort = [calls.old, calls.new].some(
+  const usesKeyValueSyntax = [calls.old, calls.new].some(
     ({ step: { task } }) => task && findModule(task.node)?.value.kind !== 'map',
   );
   return (['args', 'keywords'] as const).flatMap((part) => {
@@ -135,7 +130,7 @@ export function listChangedParts(digests: Digests, calls: Both<Call>): readonly 
     const takesBoolean = (keys: readonly string[]): boolean =>
       leadsToBoolean(calls.new, isKeyword, keys);
     const change = { ...maps, keys: [], isKeyword };
-    return compare(digests, change, { isSpelled: isShort || isKeyword, takesBoolean });
+    return compare(digests, change, { isSpelled: usesKeyValueSyntax || isKeyword, takesBoolean });
   });
 }
 

@@ -64,7 +64,7 @@ export interface Entries {
   readonly tasks: readonly CallChange[];
   readonly taskNotices: readonly TaskNotice[];
   /** The sides on which a line, or a part of one, was hidden because it may be a secret. */
-  readonly hiddenSides: Diff['exposedSides'];
+  readonly redactedSides: Diff['exposedSides'];
   /** The words in the lines, by which the ledger knows that an edit is shown. */
   readonly printedWords: ReadonlySet<string>;
 }
@@ -73,7 +73,7 @@ export const noEntries: Entries = {
   files: [],
   tasks: [],
   taskNotices: [],
-  hiddenSides: [],
+  redactedSides: [],
   printedWords: new Set(),
 };
 
@@ -225,6 +225,6 @@ export function isLacking(entry: InventoryEntry<unknown>): boolean {
 }
 
 /** A script or plugin that is not run is a gap in a sound project. Any other unread source may be a mistake. */
-export function areNotRun(sources: readonly Pick<UnreadSource, 'cause'>[]): boolean {
+export function areSourcesSkipped(sources: readonly Pick<UnreadSource, 'cause'>[]): boolean {
   return sources.length > 0 && sources.every(({ cause }) => cause === 'not run');
 }

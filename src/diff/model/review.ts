@@ -28,7 +28,7 @@ export {
   type MissingName,
 } from './task-changes.js';
 export {
-  areNotRun,
+  areSourcesSkipped,
   isAffected,
   isLacking,
   listResults,
@@ -104,7 +104,7 @@ export interface InventoryReview<Changes = ChangesForPeople>
   /** The hosts of `files` and `tasks` that neither inventory has, such as the target of a `delegate_to`. */
   readonly outsideHosts: readonly string[];
   /** The sides on which values are hidden because the other side has a secret of its own. */
-  readonly hiddenSides: readonly SideKey[];
+  readonly redactedSides: readonly SideKey[];
 }
 
 /** The parts of a change that hold no value. */

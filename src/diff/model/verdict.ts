@@ -1,7 +1,7 @@
 /** Judges a comparison. The exit code, the field `equal` and the first line all come from here. */
 import { oncePerObject } from '../../base/data/memo.js';
 import {
-  areNotRun,
+  areSourcesSkipped,
   listResults,
   isLacking,
   isAffected,
@@ -102,7 +102,8 @@ export function judge(comparison: Remainder & Findings, failOn?: GateLevel): Ver
     comparison.mayReachCreatedHosts !== true;
   const quiet = isNoteworthy ? 'noteworthy' : 'equal';
   const unknownHosts = findUnknownHosts(doubts);
-  const lacksSource = unknownHosts?.isAccepted === false && !areNotRun(unknownHosts.sources);
+  const lacksSource =
+    unknownHosts?.isAccepted === false && !areSourcesSkipped(unknownHosts.sources);
   const ofDifferences = isDifferent ? 1 : 0;
   const givesUp = tasks.some((task) => findUncertainty(task, 'over limit')?.gate === 'gave up');
   const fails =

@@ -14,13 +14,13 @@ export interface VersionChange {
   readonly hosts: readonly string[];
   /** True if other hosts may use it too, as through the short name of a module. */
   readonly mayHaveMoreHosts: boolean;
-  readonly copy: ReadCopy;
+  readonly copy: CopyStatus;
   /** True if the comparison has seen both versions, because the change edits a copy in the project. */
   readonly isCompared: boolean;
 }
 
 /** The copy of a role or collection that the comparison has read. */
-export type ReadCopy =
+export type CopyStatus =
   /** Both sides have read the same one, from outside Git. `fits` names the sides that ask for its version. */
   | {
       readonly kind: 'installed';

@@ -87,7 +87,7 @@ function describeGaps(pool: Pool): string {
 }
 
 function explainHidden({ reviews }: Pool): string {
-  const sides = unite(reviews, ({ hiddenSides }) => hiddenSides).join(' and ');
+  const sides = unite(reviews, ({ redactedSides }) => redactedSides).join(' and ');
   return sides && `Some ${sides} values are hidden because they may be the plain text of a secret`;
 }
 

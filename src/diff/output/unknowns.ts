@@ -2,7 +2,12 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
-import { areNotRun, findUncertainty, type ShownDoubt, type ShownTask } from '../model/review.js';
+import {
+  areSourcesSkipped,
+  findUncertainty,
+  type ShownDoubt,
+  type ShownTask,
+} from '../model/review.js';
 import { wordAssumption } from './assumptions.js';
 import { listUnexplainedEdits } from './edit-entries.js';
 import { at, nameSome, row, showLine, toFindOut, type Entry } from './page.js';
@@ -173,7 +178,7 @@ const adviceByCause = [
 /** The first line says why the hosts are not known. This is for a source whose lack gives the exit code 2. */
 function listMissingSources(pool: Pool): readonly Entry[] {
   const open = selectDoubts(pool, 'unknown-hosts').filter(
-    ({ isAccepted, sources }) => !isAccepted && !areNotRun(sources),
+    ({ isAccepted, sources }) => !isAccepted && !areSourcesSkipped(sources),
   );
   if (open.length === 0) return [];
   const causes = new Set(open.flatMap(({ sources }) => sources.map(({ cause }) => cause)));

@@ -1,6 +1,7 @@
 /**
- * Hides the plain side of what a change encrypts or decrypts: each value with a copy of a text that a secret replaces,
- * and on a side that lacks encrypted text of the other one, each variable that only it has.
+ * When a change encrypts or decrypts a value, one side has the secret in plain text. This file hides every value that contains
+ * that text. If a side lacks encrypted text that the other side has, it is *exposed*: the variables that only this side has are
+ * hidden too, because they may be the same secrets.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { tagGroup } from '../../inventory/model/safe-name.js';
@@ -27,16 +28,16 @@ import type { SecretTest } from '../model/secret-paths.js';
 import { readsHiddenValue } from './hidden-reads.js';
 import { createCopyHiders, type HideCopies } from './replaced-text.js';
 
-/** Formats the values of a diff. `hiddenSides` are those of its exposed sides that had something to hide. */
+/** Formats the values of a diff. `redactedSides` are those of its exposed sides that had something to hide. */
 export function hidePlainText({ changes, sides, exposedSides: exposed, replacedTexts }: Diff): {
   readonly changes: readonly DisplayedChange[];
-  readonly hiddenSides: readonly SideKey[];
+  readonly redactedSides: readonly SideKey[];
 } {
-  const hiddenSides: SideKey[] = [];
+  const redactedSides: SideKey[] = [];
   let shown: readonly DisplayedChange[] = changes.map(displayChange);
   for (const key of exposed) {
     const hidden = hideSide(shown, sides[key], key);
-    if (shown.some((change, index) => change !== hidden[index])) hiddenSides.push(key);
+    if (shown.some((change, index) => change !== hidden[index])) redactedSides.push(key);
     shown = hidden;
   }
   const hiders = createCopyHiders(replacedTexts);
@@ -44,10 +45,10 @@ export function hidePlainText({ changes, sides, exposedSides: exposed, replacedT
     const hidden = shown.map((change) => hideCopiesIn(change, key, hiders[key]));
     const isReplacedSide = replacedTexts.some(({ side }) => side === key);
     if (isReplacedSide && shown.some((change, index) => change !== hidden[index]))
-      hiddenSides.push(key);
+      redactedSides.push(key);
     shown = hidden;
   }
-  return { changes: shown, hiddenSides: [...new Set(hiddenSides)] };
+  return { changes: shown, redactedSides: [...new Set(redactedSides)] };
 }
 
 /** A change with nothing to hide is returned as the same object. */

@@ -16,7 +16,7 @@ export interface Publicity {
   /** For a name such as a path, which has no side: also true if either side hides a copy in the value. */
   readonly isSecretInName: (input: Input) => boolean;
   /** The sides of the task at hand that may have the plain text of a secret of the other one. */
-  readonly hiddenSides: ReadonlySet<SideKey>;
+  readonly redactedSides: ReadonlySet<SideKey>;
   /** Hides the copies of what a secret replaces. */
   readonly hideCopies: Both<HideCopies>;
   /** Records that a line of this side was hidden because it may be a secret, so that the review can say so. */
@@ -58,7 +58,7 @@ export function openPublicity(
     isSecret: oncePerObject(test),
     isSecretInName: (input) =>
       test(input) || hideCopies.new(hideCopies.old(input.text)) !== input.text,
-    hiddenSides: new Set(),
+    redactedSides: new Set(),
     hideCopies,
     noteHidden: (key) => noted.add(key),
 

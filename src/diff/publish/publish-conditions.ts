@@ -19,10 +19,10 @@ const maxShort = 90;
 export function publishCondition(
   code: string,
   key: SideKey,
-  { hiddenSides, hideCopies }: Publicity,
+  { redactedSides, hideCopies }: Publicity,
 ): string {
   const shown = hideCopies[key](showCondition(code));
-  return hiddenSides.has(key) ? showCode(shown, true) : shown;
+  return redactedSides.has(key) ? showCode(shown, true) : shown;
 }
 
 /** The conditions that only one side has. */
@@ -45,13 +45,13 @@ export function publishWhen(
 ): string | undefined {
   // A string of a `when` may be the plain text of a secret only if a variable has taken its place.
   const names = mapBoth(conditions, (codes) => new Set(codes.join(' ').match(stringOrName)));
-  const hiddenSides = new Set(
-    [...publicity.hiddenSides].filter((key) =>
+  const redactedSides = new Set(
+    [...publicity.redactedSides].filter((key) =>
       [...names[otherOf(key)]].some((name) => /^\w/.test(name) && !names[key].has(name)),
     ),
   );
   const { old, new: current } = mapBoth(
-    publishEdited(conditions, { ...publicity, hiddenSides }),
+    publishEdited(conditions, { ...publicity, redactedSides }),
     (codes) =>
       codes
         .map((code) => (codes.length > 1 && code.includes(' or ') ? `(${code})` : code))

@@ -55,12 +55,12 @@ export function publishLines(
   maxWhole = maxWidth,
 ): Published {
   const exposed = listExposedSides(mapBoth(contents, inputsOf));
-  const publicity = { ...given, hiddenSides: new Set([...given.hiddenSides, ...exposed]) };
+  const publicity = { ...given, redactedSides: new Set([...given.redactedSides, ...exposed]) };
   const sides = mapBoth(contents, (segments) => openSide(segments, publicity.isCommand));
   // Where a secret comes or goes, a line that only moves may hold its plain text.
   const all = compareLines(
     mapBoth(sides, ({ lines }) => lines),
-    publicity.hiddenSides.size > 0,
+    publicity.redactedSides.size > 0,
   );
   const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
   const [hiddenChanges, joined] = [new Set<string>(), new Set<string>()];
@@ -110,7 +110,7 @@ function createLinePrinter(
   sides: Both<FileSide>,
   changed: readonly ChangedLine[],
   shows: Both<ValueTest>,
-  { hiddenSides, hideCopies, noteHidden }: Publicity,
+  { redactedSides, hideCopies, noteHidden }: Publicity,
 ): (line: ChangedLine) => ShownLine {
   const successors = mapBoth(sides, ({ lines }, key) =>
     once(() => {
@@ -123,7 +123,7 @@ function createLinePrinter(
     const { text: withCopies, hidden } = hideValues(fileLine, shows[key]);
     const text = hideCopies[key](withCopies);
     const mayBeSecret =
-      hiddenSides.has(key) &&
+      redactedSides.has(key) &&
       /\w/.test(fileLine.text) &&
       !sides[otherOf(key)].outlines().has(outlineOf(fileLine)) &&
       !onlyLacksValue(fileLine, sides[otherOf(key)]) &&
@@ -237,7 +237,7 @@ function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): V
     publicity.isSecret(input) ||
     (isWritten(input) &&
       (publicity.hideCopies[key](input.text) !== input.text ||
-        (publicity.hiddenSides.has(key) && !other.read().has(input.text))));
+        (publicity.redactedSides.has(key) && !other.read().has(input.text))));
   const isShown = oncePerObject(
     (value: Value) => !readsSecret(value) && !listInputs(value.inputs).some(isHidden),
   );
@@ -252,11 +252,11 @@ function isWritten({ kind }: Input): boolean {
 /** Returns a function that gives what is printed above a changed line. Call it with rising indexes. */
 function createContextFinder(
   lines: readonly FileLine[],
-  { namesBranches, hiddenSides }: Publicity,
+  { namesBranches, redactedSides }: Publicity,
 ): (index: number) => Context {
   const findHeading = createHeadingFinder(lines);
   const findBranch =
-    namesBranches === true && hiddenSides.size === 0 ? createBranchFinder(lines) : () => '';
+    namesBranches === true && redactedSides.size === 0 ? createBranchFinder(lines) : () => '';
   return (index) => ({ heading: findHeading(index), branch: shorten(findBranch(index), maxWidth) });
 }
 

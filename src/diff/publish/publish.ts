@@ -72,7 +72,7 @@ function publishInventory<Reader extends Audience>(
   failOn: GateLevel | undefined,
 ): InventoryReview<ChangesFor<Reader>> {
   const { names, hosts, isOrdinary, files, tasks, taskNotices } = comparison;
-  const { changes, hiddenSides } = hidePlainText(comparison);
+  const { changes, redactedSides } = hidePlainText(comparison);
   const hideCopies = createCopyHiders(comparison.replacedTexts).new;
   const withoutCopies = <Entry extends Record<'conditions' | 'guards', readonly string[]>>(
     entry: Entry,
@@ -86,8 +86,8 @@ function publishInventory<Reader extends Audience>(
     names,
     hosts,
     isOrdinary,
-    hiddenSides: (['old', 'new'] as const).filter(
-      (key) => hiddenSides.includes(key) || comparison.hiddenSides.includes(key),
+    redactedSides: (['old', 'new'] as const).filter(
+      (key) => redactedSides.includes(key) || comparison.redactedSides.includes(key),
     ),
     changes: publishers[audience](changes, comparison.notices.map(displayChange), shared),
     files: files

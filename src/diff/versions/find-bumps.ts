@@ -9,7 +9,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import type { UncomparedFile } from '../model/model.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { ReadCopy, VersionChange } from '../model/version-changes.js';
+import type { CopyStatus, VersionChange } from '../model/version-changes.js';
 import { isCollectionName, listAllCollections, listCopies, type Copy } from './find-copy.js';
 import { findUsers } from './find-users.js';
 import { fitsVersion } from './fits-version.js';
@@ -21,7 +21,7 @@ export interface Bump {
   readonly folders: readonly string[];
 }
 
-/** Also returns what is left of `uncompared`. A file leaves it if all its edits are bumps whose files the change has too. */
+/** A file of requirements is removed from `uncompared` if only versions have changed in it, and the change also updates the repository's copies. */
 export function findBumps(
   sides: Both<PlaySide>,
   changed: readonly ChangedFile[],
@@ -69,7 +69,7 @@ function describeBump(
     side.isInstalled(path) || !(files.isOwn(path) || isEdited({ path }));
   const copies = listCopies(project, pair.new);
   const identity = { type: pair.new.type, name: copies[0]?.name ?? pair.new.name };
-  const toBump = (copy: ReadCopy, candidates: readonly Pick<Copy, 'path'>[] = copies): Bump => ({
+  const toBump = (copy: CopyStatus, candidates: readonly Pick<Copy, 'path'>[] = copies): Bump => ({
     change: {
       ...identity,
       ...findUsers(side, identity),
@@ -92,7 +92,7 @@ function describeBump(
   return toBump({ kind: others.length === 0 ? 'missing' : 'unknown' }, others);
 }
 
-function describeInstalled({ version }: Copy, pair: Both<Requirement>): ReadCopy {
+function describeInstalled({ version }: Copy, pair: Both<Requirement>): CopyStatus {
   const copy = { kind: 'installed', version } as const;
   if (version === undefined) return { ...copy, fits: 'unknown' };
   const fits = mapBoth(pair, (requirement) => fitsVersion(version, requirement));

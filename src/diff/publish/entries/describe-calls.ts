@@ -193,8 +193,8 @@ function comparePair(
       ? undefined
       : { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };
   // A secret may take the place of another argument.
-  const hiddenSides = new Set(listExposedSides(mapBoth(calls, inputsOfArguments)));
-  return describeUnequal(difference, calls, isInFiles, { ...publicity, hiddenSides });
+  const redactedSides = new Set(listExposedSides(mapBoth(calls, inputsOfArguments)));
+  return describeUnequal(difference, calls, isInFiles, { ...publicity, redactedSides });
 }
 
 function findOpenSource(

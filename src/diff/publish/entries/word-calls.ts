@@ -64,7 +64,7 @@ export function wordCalls(
     ...entries,
     taskNotices: [...listTaskNotices(compared), ...skipped.notices],
     warnings: warnings ? describeWarnings(sides, warnings, entries, showPath) : [],
-    hiddenSides: [...noted],
+    redactedSides: [...noted],
     printedWords: new Set(
       [...lines, ...files.flatMap(({ remarks }) => remarks)].join(' ').match(/\w+/g),
     ),
