@@ -84,7 +84,10 @@ export function openInputs(
       listUnread: () => [
         ...ownViews
           .flatMap((view) => view.listUnread())
-          .filter(({ code }) => !isTyped || code === 'ansible/unread-vars-file'),
+          .filter(
+            ({ code }) =>
+              !isTyped || code === 'ansible/unread-vars-file' || code === 'syntax/too-large',
+          ),
         ...others().flatMap((file) => file.unread ?? []),
       ],
     },

@@ -73,7 +73,10 @@ const places: readonly (readonly [title: string, files: Files, kept: readonly st
   ],
   [
     'a template of a role',
-    { ...play({ roles: ['app'] }), 'roles/app/templates/a.j2': '{% for name in groups %}' },
+    {
+      ...play({ roles: ['app'] }),
+      'roles/app/templates/a.j2': '{% for name in groups %}{% endfor %}',
+    },
     both,
   ],
   ['a variables file', { 'group_vars/all.yml': `peers: "{{ groups['cache_' ~ site] }}"` }, cache],

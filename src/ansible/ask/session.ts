@@ -67,19 +67,22 @@ type Assignment = readonly [
   variable: string,
 ];
 
+/** Some of the `members` of a reading. */
+export type Ranges = readonly (readonly [start: number, end: number])[];
+
 export interface DriverReading {
   readonly groups: readonly OrdinaryGroup[];
-  /** Each host with the JSON of its final variables; null if they were not asked for. */
-  readonly hosts: readonly (readonly [name: string, json: string | null])[];
-  /** The names of all final variables. */
-  readonly names: readonly string[];
+  /** Each host with its final variables; null if they were not asked for. */
+  readonly hosts: readonly (readonly [name: string, finals: Ranges | null])[];
+  /** The final variables of all hosts. One that several have stands once. */
+  readonly members: readonly (readonly [name: string, json: string])[];
   readonly assignments: readonly Assignment[];
   /** JSON whose `values` has an item for each assignment. */
   readonly values: string;
   /** The sources whose plugin has read an encrypted file. */
   readonly secretSources: readonly string[];
   /** The hosts about which a request would get this same reading and log, apart from their own variables. */
-  readonly spare?: readonly (readonly [name: string, json: string, names: readonly string[]])[];
+  readonly spare?: readonly (readonly [name: string, finals: Ranges])[];
 }
 
 interface LayersRequest {

@@ -8,7 +8,7 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Source } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { parseDocument, type ParseText } from '../../formats/yaml/read/parse.js';
-import { parseAsAnsible } from '../../inventory/vars-files/file-text.js';
+import { createAnsibleParser } from '../../inventory/vars-files/file-text.js';
 
 export interface ParsedTexts {
   /** An earlier source that is equal to this one, or else this one. */
@@ -37,6 +37,6 @@ export function createParsedTexts(parseText: ParseText = parseDocument): ParsedT
     share,
     // Comparing two equal texts reads both to their end.
     parseTyped: oncePerObject((source: Source) => parseOnce(share(source))),
-    parse: oncePerObject((source: Source) => parseAsAnsible(source, parseText)),
+    parse: createAnsibleParser(parseOnce),
   };
 }

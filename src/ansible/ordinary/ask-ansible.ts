@@ -176,7 +176,7 @@ function answerNothing({ files, play }: Setup): AnsibleAnswer {
   return {
     files,
     play,
-    reading: { groups, hosts: [], names: [], assignments: [], values: '{}', secretSources: [] },
+    reading: { groups, hosts: [], members: [], assignments: [], values: '{}', secretSources: [] },
     varsFiles: new Map(),
     positions: new Positions(new Set()),
     inventoryFiles: [],

@@ -4,7 +4,6 @@
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { asSensitive, holdsSensitive } from '../../base/secrecy/secrecy.js';
-import { entriesOf } from '../../formats/yaml/look-up.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import { sopsKey } from '../../formats/yaml/read/sops-values.js';
 import { listFiles } from '../../inventory/resolve/host-files.js';
@@ -12,12 +11,12 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { nowhere } from '../ask/exact-json.js';
-import { foldValue, spelledKeys } from '../layers/fold.js';
+import { foldValue } from '../layers/fold.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay, type PlayLayers } from '../layers/play-view.js';
 import type { AnsibleAnswer, OrdinaryRequest } from './ask-ansible.js';
-import { certainlyAgrees } from './plain-agreement.js';
-import { isSameData, parseJson } from './host-layers.js';
+import { openFinalValues, type FinalValue } from './final-values.js';
+import { isSameData } from './host-layers.js';
 
 /** Ansible has read the inventory without `-e`. The layers of a play, here none, take the place of those of `-e`. */
 const noPlayLayers: PlayLayers = { below: [], above: [] };
@@ -33,12 +32,11 @@ export function createCrossCheck(
   written: OpenInventory,
   edited?: OpenInventory,
 ): (host: string) => readonly Layer[] {
-  const finals = new Map(answer.reading.hosts);
+  const listFinals = openFinalValues(answer.reading);
   const predict = oncePerObject((inventory: OpenInventory) => predictHosts(answer, inventory));
   const findLast = (name: string): readonly Layer[] => {
     const host = predict(written).get(name);
-    const surplus =
-      host === undefined ? [] : findUnattributed(host, finals.get(name) ?? '{}', runsSources);
+    const surplus = host === undefined ? [] : findUnattributed(host, listFinals(name), runsSources);
     const now = surplus.length === 0 ? undefined : edited && predict(edited).get(name);
     const entries = host && now ? dropOutdated(surplus, host, now) : surplus;
     const vars = { ...nowhere, kind: 'map', entries } as const;
@@ -54,7 +52,7 @@ export function predictHosts(
   { reading }: AnsibleAnswer,
   inventory: OpenInventory,
 ): ReadonlyMap<string, ResolvedHost> {
-  const names = new Set(reading.hosts.flatMap(([name, json]) => (json === null ? [] : name)));
+  const names = new Set(reading.hosts.flatMap(([name, finals]) => (finals ? name : [])));
   const { value } = inventory.select(everything);
   const hosts = value.hosts.filter(({ host }) => names.has(host.name));
   const view = viewAsPlay(inventory, { ...value, hosts }, { playLayers: () => noPlayLayers }).value;
@@ -85,21 +83,26 @@ function isSameValue(left: Node | undefined, right: Node | undefined): boolean {
   return left === undefined ? right === undefined : isSameData(left, right);
 }
 
-/** The entries that turn the values of `host` into those of Ansible's `json`. */
+/** The entries that turn the values of `host` into those of Ansible. */
 function findUnattributed(
   { files }: ResolvedHost,
-  json: string,
+  finals: readonly FinalValue[],
   runsSources: boolean,
 ): readonly Entry[] {
   const layers = files?.listLayers() ?? [];
-  if (certainlyAgrees(layers, json)) return [];
-  const final = new Map(entriesOf(parseJson(json)).map(({ key, value }) => [key, value]));
+  const differing = new Map<string, Node | undefined>();
+  const lacking = new Set<string>();
+  for (const { vars } of layers) for (const { key } of vars.entries) lacking.add(key);
+  for (const { name, parse, equals } of finals) {
+    lacking.delete(name);
+    if (!equals(foldValue(layers, name))) differing.set(name, parse());
+  }
+  for (const name of lacking) if (foldValue(layers, name)) differing.set(name, undefined);
+  if (differing.size === 0) return [];
   const mayBeSecret = listFiles(files).some(({ isEncrypted }) => isEncrypted);
   const sopsNames = listSopsNames(listFiles(files));
   const entries: Entry[] = [];
-  for (const key of new Set([...final.keys(), ...spelledKeys(layers, [])])) {
-    const [actual, expected] = [final.get(key), foldValue(layers, key)];
-    if (isSameValue(actual, expected)) continue;
+  for (const [key, actual] of differing) {
     // Unless the plugin of SOPS has run, Ansible has skipped its files, or taken them for plain ones.
     if (sopsNames.has(key) && (!runsSources || key === sopsKey)) continue;
     const sets = ({ vars }: Layer): boolean => holdsSensitive(findEntry(vars, key)?.value ?? unset);

@@ -1,13 +1,12 @@
 /** Puts what the vars plugin of SOPS has decrypted for Ansible back into its files, where it is sensitive. */
 import { asSensitive, holdsRedacted } from '../../base/secrecy/secrecy.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import { listFiles, type VarsFile } from '../../inventory/resolve/host-files.js';
 import { foldValue } from '../layers/fold.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import type { AnsibleAnswer } from './ask-ansible.js';
 import { predictHosts } from './cross-check.js';
-import { parseJson } from './host-layers.js';
+import { openFinalValues } from './final-values.js';
 import { place } from './used-files.js';
 
 /** Ansible only gives final values, so one that wins on no host stays encrypted. */
@@ -28,7 +27,7 @@ export function withDecryptedValues(answer: AnsibleAnswer, written: OpenInventor
 
 /** Maps the encrypted value of a variable to the one that Ansible has for it. */
 function findDecrypted(answer: AnsibleAnswer, written: OpenInventory): ReadonlyMap<Node, Node> {
-  const finals = new Map(answer.reading.hosts);
+  const listFinals = openFinalValues(answer.reading);
   const decrypted = new Map<Node, Node>();
   for (const [name, { files }] of predictHosts(answer, written)) {
     const layers = files?.listLayers() ?? [];
@@ -36,9 +35,10 @@ function findDecrypted(answer: AnsibleAnswer, written: OpenInventory): ReadonlyM
       .flatMap(({ vars }) => (vars.isFromSops ? vars.entries : []))
       .filter(({ value }) => !decrypted.has(value) && holdsRedacted(value))
       .filter(({ key, value }) => foldValue(layers, key) === value);
-    const final = winners.length === 0 ? undefined : parseJson(finals.get(name) ?? '{}');
     for (const { key, value } of winners) {
-      const actual = nodeAt(final, key);
+      const actual = listFinals(name)
+        .findLast((final) => final.name === key)
+        ?.parse();
       if (actual !== undefined) decrypted.set(value, actual);
     }
   }

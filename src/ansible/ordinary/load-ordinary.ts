@@ -18,6 +18,7 @@ import { compareVarsFiles, reportUnsaved, type VarsFileChanges } from './changed
 import { nameIdlePlugins } from './confine.js';
 import { createCrossCheck } from './cross-check.js';
 import { withDecryptedValues } from './decrypted-by-sops.js';
+import { listFinalNames } from './final-values.js';
 import { createInlineLister } from './host-layers.js';
 import { askUnlessKept, type KeptAnswers } from './kept-answers.js';
 import { createSelector } from './members.js';
@@ -91,11 +92,11 @@ function openWritten(
 }
 
 function isWhole({ reading }: AnsibleAnswer): boolean {
-  return reading.hosts.every(([, json]) => json !== null);
+  return reading.hosts.every(([, finals]) => finals !== null);
 }
 
 function listNames(answer: AnsibleAnswer, { present, before, after }: VarsFileChanges): string[] {
-  const { names: finals, assignments } = answer.reading;
+  const { assignments } = answer.reading;
   const listKeys = (varsFiles: Iterable<VarsFile>): string[] =>
     [...varsFiles].flatMap(({ vars }) => vars.entries.map(({ key }) => key));
   const ofSops = [...present.values()].filter(({ vars }) => vars.isFromSops);
@@ -108,7 +109,7 @@ function listNames(answer: AnsibleAnswer, { present, before, after }: VarsFileCh
     .map(([, , , name]) => name)
     .filter((name) => needsAll || outdated.has(name));
   const names = [
-    ...finals.filter((name) => !outdated.has(name)),
+    ...listFinalNames(answer.reading).filter((name) => !outdated.has(name)),
     ...inline,
     ...listKeys(isEdited ? present.values() : ofSops),
   ];

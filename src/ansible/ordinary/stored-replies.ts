@@ -48,7 +48,7 @@ async function askUnlessStored(files: Files, request: OrdinaryRequest, inputs: I
   const { reply } = answer.value;
   if (reply !== undefined && mayStore(store, files, request, inputs)) {
     const { spare, hosts } = reply.result;
-    const servesOthers = spare !== undefined || hosts.every(([, json]) => json !== null);
+    const servesOthers = spare !== undefined || hosts.every(([, finals]) => finals !== null);
     store.write(keyOf(servesOthers ? [] : asked), JSON.stringify(reply));
   }
   return answer;
@@ -59,16 +59,11 @@ function narrow(reply: Reply, asked: readonly string[]): Reply | undefined {
   const { hosts, spare = [] } = reply.result;
   const listed = hosts.filter(([name]) => asked.includes(name));
   const isNeeded = (name: string): boolean => listed.length === 0 || asked.includes(name);
-  if (hosts.every(([name, json]) => isNeeded(name) === (json !== null))) return reply;
-  const finals = spare.filter(([name]) => isNeeded(name));
-  if (finals.length < (listed.length > 0 ? listed : hosts).length) return undefined;
-  const jsonOf = new Map(finals.map(([name, json]) => [name, json]));
-  const result = {
-    ...reply.result,
-    hosts: hosts.map(([name]) => [name, jsonOf.get(name) ?? null] as const),
-    names: [...new Set(finals.flatMap(([, , names]) => names))],
-  };
-  return { ...reply, result };
+  if (hosts.every(([name, own]) => isNeeded(name) === (own !== null))) return reply;
+  const finals = new Map(spare.filter(([name]) => isNeeded(name)));
+  if (finals.size < (listed.length > 0 ? listed : hosts).length) return undefined;
+  const narrowed = hosts.map(([name]) => [name, finals.get(name) ?? null] as const);
+  return { ...reply, result: { ...reply.result, hosts: narrowed } };
 }
 
 function mayStore(

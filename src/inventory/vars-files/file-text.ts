@@ -1,5 +1,5 @@
 /** Turns the bytes of one of Ansible's own files into its text, and the text into a syntax tree. */
-import { oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, memo } from '../../base/data/memo.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { FileRead, Unreadable } from '../../base/platform/system.js';
@@ -11,6 +11,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
 import type { ParseText } from '../../formats/yaml/read/parse.js';
 import { readSopsValues } from '../../formats/yaml/read/sops-values.js';
+import { startTally, refuseTooLarge } from '../../formats/yaml/read/too-large.js';
 
 export type NotRead = Unreadable | { readonly failure: 'not-text'; readonly detail: string };
 
@@ -27,8 +28,18 @@ export function textOfFile(read: FileRead): Result<string, NotRead> {
     : fail({ failure: 'not-text', detail: 'it is not UTF-8 text' });
 }
 
-/** Parses a file as Ansible does, and one of SOPS as its plugins do. The error may quote the file. */
-export function parseAsAnsible(source: Source, parseText?: ParseText): Result<Node, Diagnostic> {
-  const root = parseAnsibleYaml(source, parseText);
-  return root.ok ? ok(readSopsValues(root.value)) : root;
+/**
+ * Returns a function that parses a file as Ansible does, and one of SOPS as its plugins do. The error may quote the file.
+ * Each path counts against the heap. Once a file does not fit, all further ones get its error.
+ */
+export function createAnsibleParser(
+  parseText?: ParseText,
+): (source: Source) => Result<Node, Diagnostic> {
+  const [tally, refusals] = [startTally(), new Map<string, Diagnostic | undefined>()];
+  let first: Diagnostic | undefined;
+  return oncePerObject((source: Source) => {
+    const refusal = memo(refusals, source.path, () => (first ??= refuseTooLarge(source, tally)));
+    const root = refusal ? fail(refusal) : parseAnsibleYaml(source, parseText);
+    return root.ok ? ok(readSopsValues(root.value)) : root;
+  });
 }

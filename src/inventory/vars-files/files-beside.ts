@@ -14,7 +14,7 @@ import type { Source } from '../../base/source/source.js';
 import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
 import type { VarsFile } from '../resolve/host-files.js';
 import type { VarsKind } from '../resolve/layer.js';
-import { parseAsAnsible, textOfFile } from './file-text.js';
+import { textOfFile, createAnsibleParser } from './file-text.js';
 import { readFolderSettings, type FolderSettings } from './folder-settings.js';
 import { readVarsFile, type VarsReader } from './read-vars-file.js';
 import { openVarsFolders, type VarsFolder } from './vars-folder.js';
@@ -99,7 +99,7 @@ function createReader(system: System, sources: Set<Source>): VarsReader {
       sources.add(source);
       return ok(source);
     },
-    parse: (source) => parseAsAnsible(source),
+    parse: createAnsibleParser(),
     isUnlocked: () => false,
   };
 }

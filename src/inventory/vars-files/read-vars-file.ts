@@ -46,6 +46,9 @@ export function readVarsFile(files: VarsReader, { kind, owner, path }: VarsPath)
     return asUnread(file, empty, reasons[read.error.failure] ?? 'cannot be opened');
   }
   if (file.isEncrypted) return asUnread(file, read.value, 'is encrypted', adviseToOpen(read.value));
+  const root = files.parse(read.value);
+  if (!root.ok && root.error.code === 'syntax/too-large')
+    return { ...file, vars: emptyMap(read.value), unread: root.error };
   const vars = parseVars(files, read.value);
   if (!vars.ok) return asUnread(file, read.value, vars.error);
   return files.isUnlocked(path)

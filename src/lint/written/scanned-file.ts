@@ -102,7 +102,9 @@ function withoutItems(source: Source, content: LintedFile['content']): LintedFil
  * get no items: scanning would parse them a second time. Our own parser complains of a repeated key.
  */
 function scanVarsFile(files: Files, source: Source): LintedFile | undefined {
-  if (files.isUnlocked(source.path)) return undefined;
+  const root = files.parse(source);
+  if (files.isUnlocked(source.path) || (!root.ok && root.error.code === 'syntax/too-large'))
+    return undefined;
   const hasNothing =
     !/inventory-script:|ansible_group_priority/.test(source.text) &&
     files.texts.parseTyped(source).diagnostics.length === 0;

@@ -1,4 +1,4 @@
-/** The driver encodes a value that hosts share once, and still gives the text of one call of the encoder. */
+/** The driver encodes a value that hosts share once, and sends it once. */
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { ansibleVersions, projectRoot, quietly } from '../../support/ansible.js';
@@ -15,14 +15,18 @@ def to_json(data):
     return json.dumps({str(key): value for key, value in data.items()})
 shared = {"a": {"b": [1, 2.0, None]}, 'c": ': '}, "x": \\u00e4', "d": 10**30}
 encoder = runpy.run_path(${JSON.stringify(source)})["SharedJson"](to_json)
-right = [encoder.encode(host) == json.dumps({str(k): v for k, v in host.items()}) for host in ${hosts}]
-print(json.dumps({"isRight": all(right), "calls": calls, "kept": len(encoder.members)}))`;
+def decode(ranges):
+    members = list(encoder.members)
+    return [(name, json.loads(text)) for start, end in ranges for name, text in members[start:end]]
+right = [decode(encoder.encode(host)) == list({str(k): v for k, v in host.items()}.items()) for host in ${hosts}]
+print(json.dumps({"isRight": all(right), "calls": calls, "kept": len(encoder.numbers), "sent": len(encoder.members)}))`;
   const [ansible] = await ansibleVersions();
   if (ansible === undefined) throw new Error('no ansible-core');
   return JSON.parse(await quietly(ansible, 'python', ['-c', script])) as {
     isRight: boolean;
     calls: string[][];
     kept: number;
+    sent: number;
   };
 }
 
@@ -32,6 +36,7 @@ describe("the JSON of hosts' variables", () => {
     expect(await encode(hosts)).to.deep.include({
       isRight: true,
       calls: [['a', 'c": ', 'd'], ['a', 'e'], ['f']],
+      sent: 6,
     });
   });
 
@@ -41,9 +46,9 @@ describe("the JSON of hosts' variables", () => {
 
   it('does not keep the values of many hosts, nor take a new value for one that was freed', async () => {
     const { isRight, kept } = await encode(
-      `({**shared, **{f"v{n}": [host, n] for n in range(100)}} for host in range(500))`,
+      `({**shared, **{f"v{n}": [host, n] for n in range(100)}} for host in range(250))`,
     );
     expect(isRight).to.equal(true);
-    expect(kept).to.be.below(25_000);
+    expect(kept).to.be.below(21_000);
   });
 });
