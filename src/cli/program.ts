@@ -2,6 +2,7 @@
  * The full command line: parses the arguments as `commands.ts` defines them, runs the command and
  * returns its result. Incorrect usage exits with code 2.
  */
+import { withSharedSessions } from '../ansible/ask/shared-sessions.js';
 import { includingDisabled } from '../base/platform/include-disabled.js';
 import { collectNotices } from '../base/platform/notices.js';
 import type { System } from '../base/platform/system.js';
@@ -167,13 +168,10 @@ async function runWithNotices(
   const notices = new Set<string>();
   const system = command.name === '' ? context.system : collectNotices(context.system, notices);
   const options = readOptions(command, parsed);
-  const result = await command.run(
-    {
-      ...context,
-      system: await addExtraVars(addReplyStore(addDisabled(system, options), options), options),
-    },
-    options,
-  );
+  const own = await addExtraVars(addReplyStore(addDisabled(system, options), options), options);
+  const run = async (forCommand: System): Promise<CommandResult> =>
+    await command.run({ ...context, system: forCommand }, options);
+  const result = await ('run-sources' in options ? withSharedSessions(own, run) : run(own));
   const lines = [...notices].map((notice) => `inventory-script: ${notice}\n`);
   return { ...result, stderr: lines.join('') + result.stderr };
 }

@@ -153,7 +153,7 @@ export function missesFact(call: Call): boolean {
 
 const inputsOfHole = oncePerObject((segment: Segment) => inputsOf([segment]));
 
-const readsAnything = createInputTest(({ kind }) => kind === 'anything');
+export const readsAnything = createInputTest(({ kind }) => kind === 'anything');
 const readsAnyVariable = createInputTest((input) => input === anything);
 const picksVariables = createInputTest(isPicking);
 

@@ -213,7 +213,7 @@ function traceConditions(tools: Tools, viewpoint: Viewpoint): Inputs {
 }
 
 /** Of the hosts that may run a task for all, this many are followed. */
-const maxRunners = 4;
+export const maxRunners = 4;
 
 export function traceVariable(tools: Tools, viewpoint: Viewpoint, name: string): Inputs {
   const { step, host } = viewpoint;

@@ -86,6 +86,8 @@ export interface DriverReading {
 }
 
 interface LayersRequest {
+  /** In place of those among the arguments. Any number of such requests may follow, also after an error, but no other. */
+  readonly sources?: readonly string[];
   /** Unlike `--playbook-dir`, this does not load the plugins in the folder. */
   readonly playbook_dir: string;
   /** The hosts whose variables are needed. If no name is that of a host, all are. */
@@ -143,6 +145,7 @@ export interface AnsibleSession {
   readonly settings: AnsibleSettings;
   /** A private folder that is removed with the session. */
   readonly folder: string;
+  close(): Promise<void>;
   /** Reads the sources as `--list` and `--list --export` do. */
   readSources(args: readonly string[], scope?: SourcesScope): Promise<DriverAnswer<AnsibleReading>>;
   /** Runs `--list` with variables files, after `readSources` has hidden some. Returns the JSON. */
@@ -173,37 +176,51 @@ export interface AnsibleSession {
   ): Promise<DriverAnswer<readonly string[]>>;
 }
 
-/**
- * Runs `work` with a session, or returns why Ansible cannot be started. `environment` gets the
- * session's folder, which has an `empty.cfg`.
- */
+/** Runs `work` with a session of its own, or returns why Ansible cannot be started. */
 export async function withAnsible<T>(
   system: System,
   work: (session: AnsibleSession) => Promise<T>,
-  environment: (folder: string) => System['env'] = () => system.env,
+  environment: Environment = () => system.env,
 ): Promise<Result<T, Diagnostic>> {
+  const session = await startSession(system, environment);
+  try {
+    return session.ok ? ok(await work(session.value)) : session;
+  } finally {
+    if (session.ok) await session.value.close();
+  }
+}
+
+/** Gets the session's folder, which has an `empty.cfg`. */
+export type Environment = (folder: string) => System['env'];
+
+export async function startSession(
+  system: System,
+  environment: Environment,
+): Promise<Result<AnsibleSession, Diagnostic>> {
   const folder = system.makeTemporaryFolder();
   if ('failure' in folder) return fail(temporaryFileFault(folder));
-  try {
-    const script = join(folder.path, 'ansible.py');
-    for (const [name, text] of [...driverFiles, ['empty.cfg', ''] as const]) {
-      const path = name === 'start.py' ? script : join(folder.path, name);
-      const failure = system.makeFolder(dirname(path)) ?? system.createFile(path, text, 0o600);
-      if (failure !== undefined) return fail(temporaryFileFault(failure));
-    }
-    const env = { ...environment(folder.path), ANSIBLE_LOCAL_TEMP: join(folder.path, 'tmp') };
-    const forAnsible = overlay(system, { env });
-    const start = await startDriver(forAnsible, script);
-    if (!('connection' in start)) return fail(startFault(forAnsible, start));
-    const { result: settings } = JSON.parse(start.greeting) as { result: AnsibleSettings };
-    try {
-      return ok(await work(createSession(start.connection, settings, folder.path)));
-    } finally {
-      await start.connection.close();
-    }
-  } finally {
+  const refuse = (fault: Diagnostic): Result<never, Diagnostic> => {
     system.removeFolder(folder.path);
+    return fail(fault);
+  };
+  const script = join(folder.path, 'ansible.py');
+  for (const [name, text] of [...driverFiles, ['empty.cfg', ''] as const]) {
+    const path = name === 'start.py' ? script : join(folder.path, name);
+    const failure = system.makeFolder(dirname(path)) ?? system.createFile(path, text, 0o600);
+    if (failure !== undefined) return refuse(temporaryFileFault(failure));
   }
+  const env = { ...environment(folder.path), ANSIBLE_LOCAL_TEMP: join(folder.path, 'tmp') };
+  const forAnsible = overlay(system, { env });
+  const start = await startDriver(forAnsible, script);
+  if (!('connection' in start)) return refuse(startFault(forAnsible, start));
+  const { result: settings } = JSON.parse(start.greeting) as { result: AnsibleSettings };
+  return ok({
+    ...createSession(start.connection, settings, folder.path),
+    async close() {
+      await start.connection.close();
+      system.removeFolder(folder.path);
+    },
+  });
 }
 
 /** Reports a failure to write to the session's temporary folder. */
@@ -215,7 +232,7 @@ function createSession(
   connection: DriverConnection,
   settings: AnsibleSettings,
   folder: string,
-): AnsibleSession {
+): Omit<AnsibleSession, 'close'> {
   const ask = async <T>(request: object): Promise<DriverAnswer<T>> => {
     const line = await connection.ask(JSON.stringify(request));
     if (line !== undefined) return JSON.parse(line) as DriverAnswer<T>;

@@ -3,6 +3,9 @@
  * Ansible gets a private copy of the files.
  */
 import { isAbsolute, join, resolve } from 'node:path';
+import { memo } from '../../base/data/memo.js';
+import { ok, type Result } from '../../base/data/result.js';
+import type { System } from '../../base/platform/system.js';
 import { settings as ansibleSettings } from '../../formats/ansible-config/settings.js';
 import {
   diagnostic,
@@ -13,10 +16,12 @@ import {
 import {
   temporaryFileFault,
   withAnsible,
+  startSession,
   type LayersSession,
   type DriverAnswer,
   type DriverReading,
   type StandIn,
+  type AnsibleSession,
 } from '../ask/session.js';
 import {
   fileStart,
@@ -25,6 +30,7 @@ import {
   logDiagnostics,
 } from '../ask/log-diagnostics.js';
 import { failureDiagnostics } from '../ask/failure-diagnostics.js';
+import { findSharedSessions } from '../ask/shared-sessions.js';
 import { skippedFiles } from '../ask/unused-files.js';
 import { findSourceFiles } from '../ask/source-files.js';
 import { defaultIgnoredNames, type IgnoredNames } from '../environments/source-folders.js';
@@ -104,8 +110,8 @@ export async function askAnsible(
   request: OrdinaryRequest,
   { reply, spareSeconds = 0 }: { readonly reply?: Reply; readonly spareSeconds?: number } = {},
 ): Promise<Outcome<AnsibleAnswer>> {
-  const { machine, revision } = files;
-  const { sources, runsSources } = request;
+  const { machine } = files;
+  const { sources } = request;
   const config = files.config();
   const play = readSettings(files, request);
   const setup = { files, request, play, spareSeconds };
@@ -115,21 +121,7 @@ export async function askAnsible(
   if (unreadSources.length === new Set(sources).size)
     return { value: { ...answerNothing(setup), unreadSources }, diagnostics: [] };
   if (reply !== undefined) return await ask(setup, replay(reply), '');
-  const answer = await withAnsible(
-    machine,
-    async (session) => {
-      const copied = revision?.system ?? (request.emptiedFiles && files.system);
-      const prefix = copied ? join(session.folder, 'revision') : '';
-      const failure = copied && copyRevision(machine, copied, { ...request, play, prefix });
-      return failure
-        ? refuse(setup, [temporaryFileFault(failure)])
-        : await ask(setup, session, prefix);
-    },
-    (folder) => ({
-      ...(runsSources ? machine.env : confineEnvironment(machine, config, folder)),
-      ...describeSettings(config, play),
-    }),
-  );
+  const answer = await askInSession(setup);
   if (answer.ok) return answer.value;
   const { error } = answer;
   const message = 'this inventory is read with Ansible, but `ansible-inventory` is not on the PATH';
@@ -138,11 +130,41 @@ export async function askAnsible(
   ]);
 }
 
+/** Without a password, nothing of the project runs, so one session serves all readings. */
+async function askInSession(setup: Setup): Promise<Result<Outcome<AnsibleAnswer>, Diagnostic>> {
+  const { files, request, play } = setup;
+  const [{ machine, revision }, config] = [files, files.config()];
+  const environment = (folder: string): System['env'] => ({
+    ...(request.runsSources ? machine.env : confineEnvironment(machine, config, folder)),
+    ...describeSettings(config, play),
+  });
+  const work = async (
+    session: LayersSession & Pick<AnsibleSession, 'folder'>,
+  ): Promise<Outcome<AnsibleAnswer>> => {
+    const copied = revision?.system ?? (request.emptiedFiles && files.system);
+    const prefix = copied ? join(session.folder, `revision-${++copyCount}`) : '';
+    const failure = copied && copyRevision(machine, copied, { ...request, play, prefix });
+    return failure
+      ? refuse(setup, [temporaryFileFault(failure)])
+      : await ask(setup, session, prefix);
+  };
+  const sessions = hasPassword(request) ? undefined : findSharedSessions(machine);
+  if (sessions === undefined) return await withAnsible(machine, work, environment);
+  const key = JSON.stringify([machine.cwd, environment('')]);
+  const session = await memo(sessions, key, () => startSession(machine, environment));
+  return session.ok ? ok(await work({ ...session.value, decrypt: decryptNothing })) : session;
+}
+
+let copyCount = 0;
+
+const decryptNothing: LayersSession['decrypt'] = (texts) =>
+  Promise.resolve({ result: texts.map(() => null), log: [] });
+
 function replay({ settings, result, log }: Reply): LayersSession {
   return {
     settings,
     readLayers: () => Promise.resolve({ result, log }),
-    decrypt: (texts) => Promise.resolve({ result: texts.map(() => null), log: [] }),
+    decrypt: decryptNothing,
   };
 }
 
@@ -242,25 +264,26 @@ async function ask(
 }
 
 function readLayers(
-  { request: { sources, runsSources, vault, hosts = [] }, play, spareSeconds }: Setup,
+  { request, play, spareSeconds }: Setup,
   session: LayersSession,
   { prefix, standIns }: { prefix: string; standIns: ReadonlyMap<string, StandIn> },
 ): Promise<DriverAnswer<DriverReading>> {
   const playbookDir = prefix + play.playbookFolder;
-  return session.readLayers(
-    [
-      ...sources.map((source) => `--inventory=${isAbsolute(source) ? prefix : ''}${source}`),
-      ...(runsSources ? [`--playbook-dir=${playbookDir}`] : []),
-      ...vault,
-    ],
-    {
-      playbook_dir: playbookDir,
-      only_hosts: hosts,
-      copy_root: prefix,
-      spare_seconds: spareSeconds,
-      ...(standIns.size > 0 && { stand_ins: Object.fromEntries(standIns) }),
-    },
-  );
+  const { runsSources, vault, hosts = [] } = request;
+  const sources = request.sources.map((source) => (isAbsolute(source) ? prefix : '') + source);
+  const args = [
+    ...sources.map((source) => `--inventory=${source}`),
+    ...(runsSources ? [`--playbook-dir=${playbookDir}`] : []),
+    ...vault,
+  ];
+  return session.readLayers(hasPassword(request) ? args : [], {
+    ...(!hasPassword(request) && { sources }),
+    playbook_dir: playbookDir,
+    only_hosts: hosts,
+    copy_root: prefix,
+    spare_seconds: spareSeconds,
+    ...(standIns.size > 0 && { stand_ins: Object.fromEntries(standIns) }),
+  });
 }
 
 function isAboutSkipping({ code }: Diagnostic): boolean {

@@ -1,5 +1,6 @@
 /** What a side of `diff` reads: a revision, the working tree or the whole disk. Each has one analysis. */
 import { createAnalysis, openAnalysis, type Analysis } from '../../analysis/analysis.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { Blobs } from '../../base/git/blobs.js';
 import { openCommitView } from '../../base/git/commit-view.js';
@@ -74,11 +75,25 @@ export function snapshotOfDisk({ analysis }: Machine, kind: SideName['kind'], na
  * A side without a commit is the working tree. It lacks the files that Git ignores, and has the others as Git
  * would commit them, so that a clean one has no differences.
  */
-export async function openSnapshots(
+export function openSnapshots(
   machine: Machine,
   repository: Repository,
   commits: Both<Commit | undefined>,
-): Promise<Result<Snapshots, GitFailure>> {
+): Opened {
+  const key = JSON.stringify([repository.root, commits.old, commits.new]);
+  return memo(openedOn(machine), key, () => readSnapshots(machine, repository, commits));
+}
+
+type Opened = Promise<Result<Snapshots, GitFailure>>;
+
+/** The search for environments and the choice of a single one read the same sides. */
+const openedOn = oncePerObject((_machine: Machine) => new Map<string, Opened>());
+
+async function readSnapshots(
+  machine: Machine,
+  repository: Repository,
+  commits: Both<Commit | undefined>,
+): Opened {
   const { system } = machine;
   const disk = machine.analysis.files.system;
   const blobs: Blobs = new Map();

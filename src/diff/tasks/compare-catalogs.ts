@@ -15,6 +15,7 @@ import { listSuspects } from './pair/doubts.js';
 import type { Edits } from './reach/edits.js';
 import { createAligner, type Row } from './reach/align-stops.js';
 import { openCatalogs, pairPlaybooks, type PlaybookPair } from './reach/pair-playbooks.js';
+import { createCauseFilter } from './reach/passed-causes.js';
 import { findReach, type Reach } from './reach/reach.js';
 import { findMoves, pairCalls } from './pair/pair-calls.js';
 import { listCallsAt } from '../../analysis/catalog/stops.js';
@@ -103,11 +104,12 @@ export function compareCatalogs(
     result.work.countStops(pair.stops.old.length + pair.stops.new.length);
     const alignment = align(pair.stops);
     const { rows } = alignment;
+    const filter = createCauseFilter(pair, rows, edits.origins, digests);
     const job: Job = {
       ...pair,
-      ...findReach(sides, edits, pair, { rows, isOverLimit: result.work.isOverLimit }),
+      ...findReach(sides, edits, pair, { rows, filter, isOverLimit: result.work.isOverLimit }),
       reachWithoutLookups: once(() =>
-        findReach(sides, edits, pair, { rows, ignoredWord: anyByLookup }),
+        findReach(sides, edits, pair, { rows, filter, ignoredWord: anyByLookup }),
       ),
       edits,
       result,

@@ -1,0 +1,59 @@
+/** What decides the outcome of a task for later ones: the values that it sets or registers, or the items of its include. */
+import { oncePerObject } from '../../base/data/memo.js';
+import { anything, decisive, type Inputs } from '../../formats/jinja/template-files.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { openRenderer, type Renderer } from '../host-files/contents.js';
+import { itemsOf } from '../playbooks/fields.js';
+import { findLoop } from '../playbooks/tasks.js';
+import { findEntryDoubts } from '../plays/conditions.js';
+import { listLoopNames } from '../plays/loops.js';
+import type { Step, TaskStep } from '../plays/trace.js';
+import { unknownFor } from '../templates/convert-value.js';
+import { steers } from './calls.js';
+import type { Catalog } from './catalog.js';
+import { wordsOfLookup } from './words.js';
+
+const tracersOf = oncePerObject(({ access, engineOf, interpreter }: Catalog) =>
+  oncePerObject((step: TaskStep) =>
+    interpreter.sharing.share((host): Inputs | undefined => {
+      if (findEntryDoubts(step, host) === undefined) return undefined;
+      const renderer = openRenderer(access, engineOf(step.run), step);
+      return (
+        renderer.engine.evaluate(() => [
+          renderer.scopes.traceTask({ step, host }),
+          traceAnyItem(renderer, step, host),
+        ]) ?? [anything]
+      );
+    }),
+  ),
+);
+
+/** Undefined if the host does not get to the task. Hosts with the same outcome often share the list. */
+export function traceOutcome(catalog: Catalog, step: Step, host: string): Inputs | undefined {
+  return catalog.hasHost(host) ? tracersOf(catalog)(step as TaskStep)(host) : undefined;
+}
+
+/** In a loop, the conditions and arguments may read something else for each item. */
+function traceAnyItem({ scopes }: Renderer, step: TaskStep, host: string): Inputs {
+  const { task } = step;
+  const plugin = findLoop(task)?.key.replace(/^(?:with_|loop$)/, '');
+  if (plugin === undefined) return [];
+  // The files that an include or `include_vars` finds are compared as such.
+  const isPlain = plugin === '' || (plugin === 'first_found' && steers(step));
+  if (!isPlain && wordsOfLookup(plugin, false).length > 0) return [anything];
+  const item = unknownFor('run-time', 'it stands for each item');
+  const scope = scopes.open(
+    { step, host },
+    new Map(listLoopNames(task).map((name) => [name, item])),
+  );
+  const conditions = [...step.scope.keywords, task.node].flatMap((node) =>
+    itemsOf(nodeAt(node, 'when')),
+  );
+  return [
+    scopes.traceValue(scope, '', task.args),
+    ...conditions.map((node) => {
+      const verdict = scopes.decide(scope, node);
+      return typeof verdict === 'object' ? verdict : decisive('', String(verdict));
+    }),
+  ];
+}
