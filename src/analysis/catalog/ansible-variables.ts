@@ -15,10 +15,11 @@ import type { PlayRun, Step, Viewpoint } from '../plays/trace.js';
 import type { Stack } from '../plays/written-layers.js';
 import type { ArgumentReader } from '../host-files/arguments.js';
 import type { Argument } from '../host-files/model.js';
+import { isCommonFact } from '../templates/run-time-names.js';
 
-/** Only templates read `ansible_managed`, and only the inventory reads `ansible_group_priority`. */
+/** Only templates read `ansible_managed` and the facts, and only the inventory reads `ansible_group_priority`. */
 export function isReadByAnsible(name: string): boolean {
-  return /^ansible_(?!(?:managed|group_priority)$)\w+$/.test(name);
+  return /^ansible_(?!(?:managed|group_priority)$)\w+$/.test(name) && !isCommonFact(name);
 }
 
 /** With `skipsInherited`, only those that the step does not have from the start of its play. */

@@ -23,7 +23,7 @@ const openOthers = oncePerObject((project: Project) => {
     ...['.gitlab-ci.yml', '.travis.yml', '.circleci/config.yml'].map((name) => join(root, name)),
   ]);
   const key = sources.map(({ path }) => path).join('\n');
-  return files.all.keep(wordSearcher, key, () => ({
+  return files.all.keepForAll(wordSearcher, key, () => ({
     sources,
     ...wordSearcher(sources.map(({ text }) => text)),
   }));

@@ -39,8 +39,8 @@ export const indexNames = oncePerObject((project: Project): NameIndex => {
     (path) => !documentation.test(basename(path)) || liesIn(project, path, 'templates'),
   );
   const { all } = project.files;
-  // The environments of a project mostly have the same files.
-  return all.keep(createIndex, paths.join('\n'), () => createIndex(all, paths));
+  // The environments and projects of a repository mostly have the same files.
+  return all.keepForAll(createIndex, paths.join('\n'), () => createIndex(all, paths));
 });
 
 function createIndex(all: Files, paths: readonly string[]): NameIndex {

@@ -80,6 +80,7 @@ export function confineEnvironment(
     // Without a PATH, the system would search its default folders. `home` has no programs.
     PATH: withoutProject(searchPathOf(env)) ?? home,
     PYTHONSAFEPATH: '1',
+    PWD: undefined,
     ANSIBLE_CONFIG: join(folder, 'empty.cfg'),
     ANSIBLE_HOME: home,
     ANSIBLE_INVENTORY_PLUGINS: home,

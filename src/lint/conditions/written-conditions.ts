@@ -1,5 +1,5 @@
 /** The conditions in all playbooks and roles of a project, whether or not a play reaches them. */
-import { basename } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { findDirectUse } from '../../analysis/file-users/loaded-places.js';
 import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
 import { itemsOf, mapsOf } from '../../analysis/playbooks/fields.js';
@@ -7,7 +7,9 @@ import type { Project } from '../../analysis/playbooks/model.js';
 import type { Gap, TextTest } from '../../analysis/playbooks/project-files.js';
 import { readTasks, listTaskLists, type Task } from '../../analysis/playbooks/tasks.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
+import { findHome } from '../../formats/ansible-config/read-config.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
@@ -22,16 +24,36 @@ export interface Conditions {
 
 const keywords = ['when', 'changed_when', 'failed_when', 'until'];
 
-/** The files that may have plays, tasks or the dependencies of a role. */
+/** The files that may have plays, tasks or the dependencies of a role. Those of another project count only if a play loads them. */
 export const listTaskSources = oncePerObject((project: Project): readonly Source[] => {
   const { files } = project;
+  const isOfOther = createProjectTest(project);
   const paths = listProjectFiles(project).filter(
-    (path) => /\.ya?ml$/.test(path) && !liesIn(project, path, 'files', 'templates'),
+    (path) =>
+      /\.ya?ml$/.test(path) &&
+      !liesIn(project, path, 'files', 'templates') &&
+      (!isOfOther(dirname(path)) || findDirectUse(project, files.system.realPath(path))),
   );
   return [...new Set(paths.map((path) => files.system.realPath(path)))].flatMap(
     (path) => files.readIf(path, (text) => startsWithItem(text) || isOfRole(project, path)) ?? [],
   );
 });
+
+/** Returns a test for the folders whose nearest `ansible.cfg` is that of another project. A role may have one for its own tests. */
+function createProjectTest({ files, root }: Project): (folder: string) => boolean {
+  const home = findHome(files.all.config());
+  const answers = new Map<string, boolean>();
+  const isOfOther = (folder: string): boolean =>
+    memo(answers, folder, () => {
+      if (home === undefined || !isWithin(root, folder) || files.system.realPath(home) === folder)
+        return false;
+      const isProject =
+        files.system.kindOf(join(folder, 'ansible.cfg')) === 'file' &&
+        basename(dirname(folder)) !== 'roles';
+      return isProject || (folder !== root && isOfOther(dirname(folder)));
+    });
+  return isOfOther;
+}
 
 function isOfRole(project: Project, path: string): boolean {
   const { kind, inner } = classifyPath(project, path);

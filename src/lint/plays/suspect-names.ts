@@ -8,6 +8,7 @@ import { isMistyped, openNearNames, type NearName } from '../../analysis/names/n
 import type { Project } from '../../analysis/playbooks/model.js';
 import { listFilesOfPlays } from '../../analysis/playbooks/reads.js';
 import { listRegistered } from '../../analysis/playbooks/tasks.js';
+import { memo } from '../../base/data/memo.js';
 import { classifySpelledName } from '../../base/secrecy/secret-names.js';
 import { walkExpressions, type JinjaStatement } from '../../formats/jinja/template-files.js';
 import type { LintedFiles } from '../inputs.js';
@@ -73,14 +74,21 @@ function readTexts({ files }: Project, paths: readonly string[]): readonly strin
   return paths.flatMap((path) => files.readIf(path, () => true)?.text ?? []);
 }
 
+const keysOfFiles = new WeakMap<readonly string[], ReadonlySet<string>>();
+
+function listKeys(texts: readonly string[]): ReadonlySet<string> {
+  return new Set(texts.flatMap((text) => text.match(/\b\w+\b(?=:\s|=(?!=))/g) ?? []));
+}
+
 /** All keys, whether or not they are variables, and all results. */
 function listSetNames(project: Project, inventories: readonly string[]): ReadonlySet<string> {
-  const paths = indexNames(project).paths.filter(
-    (path) => /\.ya?ml$/.test(path) || findVarsParent(project, path) !== undefined,
+  const { paths } = indexNames(project);
+  const mayHaveKeys = (path: string): boolean =>
+    /\.ya?ml$/.test(path) || findVarsParent(project, path) !== undefined;
+  const ofFiles = memo(keysOfFiles, paths, () =>
+    listKeys(readTexts(project, paths.filter(mayHaveKeys))),
   );
-  const names = new Set<string>();
-  for (const text of [...inventories, ...readTexts(project, paths)])
-    for (const key of text.match(/\b\w+\b(?=:\s|=(?!=))/g) ?? []) names.add(key);
+  const names = new Set([...listKeys(inventories), ...ofFiles]);
   for (const { node } of listWrittenTasks(project, (text) => text.includes('register')).flat())
     for (const { name } of listRegistered(node)) names.add(name);
   return names;

@@ -18,7 +18,7 @@ import type { Row } from './align-stops.js';
 import { noCauses, type Causes, type Origins } from './causes.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 
-/** Gives those of the causes that reach a step which may also change its outcome. */
+/** Gives those of the causes that reach a step which may also change its outcome. They count for all hosts if all get that. */
 export type CauseFilter = (step: Step, causes: Causes) => Causes;
 
 export function createCauseFilter(
@@ -33,44 +33,42 @@ export function createCauseFilter(
     const steps = { old: old.step, new: current.step };
     partners.set(old.step, steps).set(current.step, steps);
   }
+  const ofEdit = origins.add({ kind: 'task', name: '' });
   const filter = (steps: Both<Step>, causes: Causes): Causes => {
-    const { task } = steps.new;
-    // A host that only one side has is no reason to look at the others.
-    const ofSingleHosts = ~origins.fromOthers() & ~origins.select(({ kind }) => kind === 'group');
-
-    let passed =
-      causes &
-      origins.select(
-        ({ kind, name }) =>
-          kind === 'task' && (name === '' || (name === playHosts && haveOtherRunners(steps))),
-      );
-    let isReached = false;
+    if (haveOtherRunners(steps)) return spreadFrom(steps.new, causes);
+    const ofGroups = origins.select(({ kind, name }) => kind === 'group' || name === playHosts);
+    let [passed, isReached] = [noCauses, false];
     for (const host of hosts) {
-      const own = causes & origins.ofHost(host) & ~passed;
-      if (own === noCauses) continue;
+      const own = causes & origins.ofHost(host);
+      if ((spreadFrom(steps.new, own) & ~passed) === noCauses) continue;
       const { old, new: current } = mapBoth(steps, (step, key) =>
         traceOutcome(catalogs[key], step, host),
       );
-      isReached ||= (old ?? current) !== undefined;
       if (old === undefined && current === undefined) continue;
+      isReached = true;
+      // A host that only one side has is no reason to look at the others.
       if (steps.old.run.listHosts().has(host) !== steps.new.run.listHosts().has(host))
-        passed |= own & ofSingleHosts;
+        passed |= own & ~origins.fromOthers() & ~ofGroups;
       else if (
         !old ||
         !current ||
         readsAnything(current) ||
         digests.ofInputs(old) !== digests.ofInputs(current)
       )
-        passed |= own;
+        passed |= spreadFrom(steps.new, own);
     }
     // The tasks of an include that no host gets to are still compared, as if they ran.
-    return !isReached && task && isInclude(task) ? causes : passed;
+    return !isReached && steps.new.task && isInclude(steps.new.task) ? causes : passed;
   };
+  const spreadFrom = (step: Step, causes: Causes): Causes =>
+    listWrites(step).isShared ? origins.widen(causes & ~ofEdit) | causes : causes;
   const answers = oncePerObject((_steps: Both<Step>) => new Map<Causes, Causes>());
   return (step, causes) => {
-    const steps = causes === noCauses ? undefined : partners.get(step);
-    if (steps === undefined || hasFlag(step, 'delegate_facts')) return causes;
-    return memo(answers(steps), causes, () => filter(steps, causes));
+    if (causes === noCauses) return causes;
+    const steps = partners.get(step);
+    return steps === undefined || (causes & ofEdit) !== noCauses || hasFlag(step, 'delegate_facts')
+      ? spreadFrom(step, causes)
+      : memo(answers(steps), causes, () => filter(steps, causes));
   };
 }
 
