@@ -90,6 +90,9 @@ const keywordReader = oncePerObject((project: Project) =>
           (key === 'register' && value.kind === 'map') ||
           nodeAt(value, 'apply') !== undefined,
       );
+      // These files are compared as variables.
+      if (key === 'vars_files')
+        return words.filter((word) => !/^(?:file|folder|near|far) /.test(word));
       // The result of a template in a condition is evaluated once more, as in `changed_when: "{{ check }}"`.
       const condition = /(?:when|until)$/.test(key) ? value : nodeAt(value, 'that');
       if (condition && containsTemplate(condition) && computesCode(condition))

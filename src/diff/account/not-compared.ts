@@ -46,18 +46,28 @@ export function listNotCompared(
       const open = reaches.flatMap((reach) =>
         reach.users.flatMap((user) => (isCovered(reach, user) ? [] : { reach, user })),
       );
-      const hosts = new Set(
-        open.flatMap(({ reach, user }) => listReachedHosts(sides[reach.key], reach.plays, user)),
+      // To know the hosts of a play, the plays before it must be followed. Most files are then compared, and need none.
+      const listHosts = once(() =>
+        sortHosts(
+          sides.new,
+          new Set(
+            open.flatMap(({ reach, user }) =>
+              listReachedHosts(sides[reach.key], reach.plays, user),
+            ),
+          ),
+        ),
       );
       const isPartlyCovered = open.length < reaches.flatMap(({ users }) => users).length;
-      if (hosts.size === 0 && isPartlyCovered) return [];
+      if (isPartlyCovered && listHosts().length === 0) return [];
       const reason = first.role && explainNamesake(first.plays.project, first.role);
       return {
         ...own,
         ...(reason && { reason, isUncertain: true }),
         kind: first.kind,
         role: first.role && displayName(system, first.role),
-        hosts: sortHosts(sides.new, hosts),
+        get hosts() {
+          return listHosts();
+        },
         isStillNamed,
       };
     })

@@ -124,11 +124,11 @@ function followVariable(
 /** Whether a file of variables has one that is the cause of a difference. The ledger cannot look into an encrypted one. */
 function setsAny(
   sides: Both<PlaySide>,
-  { kind, paths }: EditedFile,
+  { hasVariables, paths }: EditedFile,
   variables: Evidence['variables'],
 ): boolean {
   return (
-    kind === 'variables' &&
+    hasVariables &&
     (['old', 'new'] as const).some(
       (key) =>
         paths[key] !== '' &&

@@ -38,7 +38,7 @@ interface Surroundings {
   readonly rows: readonly Row[];
 }
 
-/** The most variables that are evaluated in the search for one that differs. The next one counts as changed. */
+/** The most variables that are evaluated in the search for one that differs. Beyond them, the edited ones are suspects. */
 const maxEvaluated = 300;
 /** So many edited variables are evaluated even if one is known to differ, in order to name them. */
 const maxNamed = 4;
@@ -234,8 +234,8 @@ function findDiffering(
   const first = listValid(edited).slice(0, maxNamed);
   const differing = first.filter(differs);
   if (differing.length > 0) return differing;
-  const next = listValid([...edited, ...listReaders()])
-    .slice(first.length)
-    .find((name, index) => index >= maxEvaluated || differs(name));
-  return next === undefined ? [] : [next];
+  const rest = listValid([...edited, ...listReaders()]).slice(first.length);
+  const next = rest.slice(0, maxEvaluated).find(differs);
+  if (next !== undefined) return [next];
+  return rest.length > maxEvaluated ? first : [];
 }

@@ -41,10 +41,7 @@ import { isPlay, type FileUse } from '../../../analysis/file-users/file-users.js
 import type { Change, SideKey } from '../../model/model.js';
 import { readInventory, type PlaySide } from '../../plays/play-side.js';
 import { listEditedGroups } from '../../plays/inline-variables.js';
-import {
-  listComputedWords,
-  type Distance,
-} from '../../../analysis/catalog/computed-files.js';
+import { listComputedWords, type Distance } from '../../../analysis/catalog/computed-files.js';
 import { listLinkedPaths } from '../../../analysis/file-users/linked-paths.js';
 
 export interface EditRequest {
@@ -62,6 +59,8 @@ export interface EditedFile extends FileUse {
   readonly name: string;
   /** The hosts that the file may reach, through a play or through the inventory. */
   readonly listHosts: () => readonly string[];
+  /** True if Ansible loads it as variables, although a task may read its text too. */
+  readonly hasVariables: boolean;
   /** Set for a file of variables that a side cannot read: the names that the other side sets. */
   readonly hidden: readonly string[] | undefined;
 }
@@ -105,7 +104,9 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
       spread.addWord(word, origins.widen(origins.add({ kind: 'group', name })));
   for (const file of files.filter(({ hidden }) => hidden?.length !== 0)) {
     const reachesAll = reachesAllTasks(sides, file);
-    if (file.kind === 'settings' && !reachesAll) continue;
+    if (changesSetting(sides, file, /^ansible_managed.*/gm))
+      spread.addWord('ansible_managed', origins.add({ kind: 'file', name: file.name }));
+    else if (file.kind === 'settings' && !reachesAll) continue;
     addFile(sides, origins, spread, file);
     for (const play of file.users.filter(isPlay))
       plays.set(play, reachesAll || plays.get(play) === true);
@@ -168,21 +169,20 @@ function listAliases(sides: Both<PlaySide>, paths: Both<string>): readonly strin
   return [...new Set([...old, ...current])];
 }
 
-/**
- * Whether a changed path may affect every task. That is so for a submodule or a link to a folder, and for a `.cfg` file
- * in which a setting that we follow has changed.
- */
-function reachesAllTasks(sides: Both<PlaySide>, { paths }: EditedFile): boolean {
-  const { old, new: current } = mapBoth(sides, ({ inventory: { files } }, key) => {
-    if (files.system.kindOf(paths[key]) === 'folder') return key;
-    const source = paths[key].endsWith('.cfg') ? files.read(paths[key]) : undefined;
-    return source?.ok
-      ? source.value.text
-          .match(
-            /^\w*(?:managed|hash_|role|collections|jinja2|precedence|inject_facts|gathering|broken_cond).*/gm,
-          )
-          ?.join()
-      : undefined;
+/** Whether a changed path may affect every task, as a submodule, a link to a folder and some settings do. */
+function reachesAllTasks(sides: Both<PlaySide>, file: EditedFile): boolean {
+  const isFolder = (key: SideKey): boolean =>
+    file.paths[key] !== '' &&
+    sides[key].inventory.files.system.kindOf(file.paths[key]) === 'folder';
+  const lines =
+    /^\w*(?:hash_|role|collections|jinja2|precedence|inject_facts|gathering|broken_cond).*/gm;
+  return isFolder('old') || isFolder('new') || changesSetting(sides, file, lines);
+}
+
+function changesSetting(sides: Both<PlaySide>, { paths }: EditedFile, lines: RegExp): boolean {
+  const { old, new: current } = mapBoth(paths, (path, key) => {
+    const source = path.endsWith('.cfg') ? sides[key].inventory.files.read(path) : undefined;
+    return source?.ok ? source.value.text.match(lines)?.join() : undefined;
   });
   return old !== current;
 }
@@ -233,6 +233,7 @@ function listEditedFiles(
           users.flatMap((user) => listReachedHosts(sides[key], plays, user)),
         ),
       ),
+      hasVariables: maps.length > 0,
       hidden: maps.includes(undefined)
         ? maps.flatMap((one) => one ?? []).flatMap(({ entries }) => entries.map(({ key }) => key))
         : undefined,

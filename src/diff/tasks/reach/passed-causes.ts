@@ -15,7 +15,8 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { listWrites } from '../../../analysis/catalog/flows.js';
 import type { Row } from './align-stops.js';
-import { noCauses, type Causes, type Origins } from './causes.js';
+import { noCauses, type Causes } from './causes.js';
+import type { Edits } from './edits.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 
 /** Gives those of the causes that reach a step which may also change its outcome. They count for all hosts if all get that. */
@@ -24,7 +25,7 @@ export type CauseFilter = (step: Step, causes: Causes) => Causes;
 export function createCauseFilter(
   { catalogs, hosts }: PlaybookPair,
   rows: readonly Row[],
-  origins: Origins,
+  { origins, files }: Edits,
   digests: Digests,
 ): CauseFilter {
   const partners = new Map<Step, Both<Step>>();
@@ -33,6 +34,7 @@ export function createCauseFilter(
     const steps = { old: old.step, new: current.step };
     partners.set(old.step, steps).set(current.step, steps);
   }
+  const taskFiles = new Set(files.flatMap(({ kind, name }) => (kind === 'tasks' ? name : [])));
   const ofEdit = origins.add({ kind: 'task', name: '' });
   const filter = (steps: Both<Step>, causes: Causes): Causes => {
     if (haveOtherRunners(steps)) return spreadFrom(steps.new, causes);
@@ -66,9 +68,16 @@ export function createCauseFilter(
   return (step, causes) => {
     if (causes === noCauses) return causes;
     const steps = partners.get(step);
-    return steps === undefined || (causes & ofEdit) !== noCauses || hasFlag(step, 'delegate_facts')
-      ? spreadFrom(step, causes)
-      : memo(answers(steps), causes, () => filter(steps, causes));
+    if (steps === undefined || (causes & ofEdit) !== noCauses || hasFlag(step, 'delegate_facts'))
+      return spreadFrom(step, causes);
+    return memo(answers(steps), causes, () => {
+      // An equal value may name a changed file. What a task only loads is compared as tasks or variables.
+      const ofFiles =
+        step.task?.action === 'include_vars'
+          ? noCauses
+          : origins.select(({ kind, name }) => kind.endsWith('file') && !taskFiles.has(name));
+      return spreadFrom(step, causes & ofFiles) | filter(steps, causes & ~ofFiles);
+    });
   };
 }
 
