@@ -36,7 +36,8 @@ export function listPatternWords(name: string): Words {
     name.slice(0, index + 1) + anyVariable,
     anyVariable + name.slice(index),
   ]);
-  return [anyVariable, ...cuts.flat()];
+  // In `vars['app-port']`, only the first word of the name is seen.
+  return [anyVariable, ...cuts.flat(), ...(/^\w+(?=\W)/.exec(name) ?? [])];
 }
 
 export function groupWord(name: string): string {

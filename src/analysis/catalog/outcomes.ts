@@ -4,7 +4,7 @@ import { anything, decisive, type Inputs } from '../../formats/jinja/template-fi
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { openRenderer, type Renderer } from '../host-files/contents.js';
 import { itemsOf } from '../playbooks/fields.js';
-import { findLoop } from '../playbooks/tasks.js';
+import { findLoop, listRegistered } from '../playbooks/tasks.js';
 import { findEntryDoubts } from '../plays/conditions.js';
 import { listLoopNames } from '../plays/loops.js';
 import type { Step, TaskStep } from '../plays/trace.js';
@@ -20,7 +20,12 @@ const tracersOf = oncePerObject(({ access, engineOf, interpreter }: Catalog) =>
       const renderer = openRenderer(access, engineOf(step.run), step);
       return (
         renderer.engine.evaluate(() => [
-          renderer.scopes.traceTask({ step, host }),
+          [
+            undefined,
+            ...listRegistered(step.node).flatMap(({ name, expression }) =>
+              expression ? name : [],
+            ),
+          ].map((name) => renderer.scopes.traceTask({ step, host }, name)),
           traceAnyItem(renderer, step, host),
         ]) ?? [anything]
       );

@@ -163,7 +163,7 @@ describe('the files that diff does not compare, with Git', () => {
     const { stdout } = await runCommandLine(system(), ['diff', 'HEAD~1', 'HEAD']);
     expect(stdout)
       .to.match(/^\? templates\/motd\.j2 .*: it becomes executable$/m)
-      .and.include('Also changed: roles/app/templates/b.yml');
+      .and.include('Also changed: roles/app/templates/app.yml and roles/app/templates/b.yml');
   });
 
   it('are found in two folders', async () => {

@@ -87,7 +87,7 @@ describe('diff, with names of templates that take long to evaluate', function ()
     'roles/app/files/motd': 'Hello\n',
     'roles/app/tasks/main.yml': `- copy: {src: motd, dest: /etc/motd}
 - template: {src: "page{{ ${names.join(' ~ ')} }}{{ '' if item >= 0 else 'x' }}.j2", dest: /page}
-  loop: "{{ range(200) | list }}"
+  loop: "{{ range(500) | list }}"
 - command: reload
 `,
     'site.yml': '- {hosts: all, vars: {word: hunter2}, roles: [app]}\n',

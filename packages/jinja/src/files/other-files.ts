@@ -94,7 +94,7 @@ export function renderWhole(frame: Frame, file: NamedText, use: Use): readonly S
     return only === undefined ? [] : withLastNewlines(output, file.text);
   if (use !== 'argument' || !(isDict(only.value) || isSequence(only.value))) return output;
   const options = { indent: undefined, sortKeys: false, ascii: true, separators: undefined };
-  return [{ ...only, text: dumpJson(run, only.value, options) }];
+  return [{ ...only, text: dumpJson(run, only.value, options), typedText: only.text }];
 }
 
 /** Renders a file into the output of the frame, and sets its names there. */

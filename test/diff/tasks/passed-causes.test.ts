@@ -1,0 +1,134 @@
+/** A task whose outcome stays the same passes no cause on. That saves work, and never hides a change. */
+import { expect } from 'chai';
+import { runCommandLine } from '../../support/command-line.js';
+import { diffFolders, systemWithSides } from '../../support/diff/diff-edits.js';
+
+type Files = Record<string, string>;
+
+const inventory = 'hosts: [{name: a}, {name: b}]\n';
+const play = (...tasks: readonly string[]): string =>
+  `- hosts: all\n  tasks:\n${tasks.map((task) => `  - ${task}\n`).join('')}`;
+const vars = (old: string, current: string): readonly [Files, Files] => [
+  { 'group_vars/all.yml': `${old}\n` },
+  { 'group_vars/all.yml': `${current}\n` },
+];
+const usePick = 'command: "use {{ pick }}"';
+
+const rows: readonly (readonly [string, Files, readonly [Files, Files], RegExp])[] = [
+  [
+    'a condition that picks another item of a loop',
+    {
+      'site.yml': play(
+        '{set_fact: {pick: "{{ item }}"}, loop: [x, y], when: item == wanted}',
+        usePick,
+      ),
+    },
+    vars('wanted: x', 'wanted: y'),
+    /use x → use y/,
+  ],
+  [
+    'a value that is read only if there is an item',
+    {
+      'site.yml': play(
+        '{set_fact: {pick: "{{ wanted if item is defined else 0 }}"}, loop: [1]}',
+        usePick,
+      ),
+    },
+    vars('wanted: x', 'wanted: y'),
+    /use x → use y/,
+  ],
+  [
+    'the `vars` of an include, which read a fact that is set later',
+    {
+      'site.yml': play('{include_tasks: inner.yml, vars: {pick: "{{ late | default(0) }}"}}'),
+      'inner.yml': `- set_fact: {late: "{{ wanted }}"}\n- ${usePick}\n`,
+    },
+    vars('wanted: x', 'wanted: y'),
+    /use x → use y/,
+  ],
+  [
+    'the items of an include',
+    {
+      'site.yml': play('{include_tasks: inner.yml, loop: "{{ [wanted] }}"}'),
+      'inner.yml': '- command: "use {{ item }}"\n',
+    },
+    vars('wanted: x', 'wanted: y'),
+    /use x → use y/,
+  ],
+  [
+    'a value that one host sets for all',
+    { 'site.yml': play('{set_fact: {pick: "{{ wanted }}"}, run_once: true}', usePick) },
+    [{ 'host_vars/a.yml': 'wanted: x\n' }, { 'host_vars/a.yml': 'wanted: y\n' }],
+    /all 2 hosts[^]*use x → use y/,
+  ],
+  [
+    'a file that an equal fact names',
+    {
+      'site.yml': play('set_fact: {pick: conf/motd.txt}', 'copy: {src: "{{ pick }}", dest: /motd}'),
+    },
+    [{ 'conf/motd.txt': 'Hello\n' }, { 'conf/motd.txt': 'Welcome\n' }],
+    /Welcome/,
+  ],
+];
+
+describe('diff follows', () => {
+  for (const [title, files, [old, current], expected] of rows)
+    it(title, async () => {
+      const project = { 'inventory.yaml': inventory, ...files };
+      const system = systemWithSides({ ...project, ...old }, { ...project, ...current });
+      const diff = async (value: string): Promise<string> => {
+        const env = { ...system.env, INVENTORY_SCRIPT_COMPARE_ALL: value };
+        return (await runCommandLine({ ...system, env }, ['diff', '/old', '/new', '--tasks']))
+          .stdout;
+      };
+      const text = await diff('');
+      expect(text).to.match(expected);
+      expect(text).to.equal(await diff('1'));
+    });
+});
+
+describe('diff, within the lower limit on the work,', () => {
+  const costly =
+    '{command: "{{ pick }} {{ item }} {{ inventory_hostname }}", loop: "{{ range(1000) | list }}"}';
+  const project = {
+    'inventory.yaml': 'hosts: [{name: "web[1:20]"}]\n',
+    'group_vars/all.yml': 'ports: {web: 80, db: 1}\n',
+    'inner.yml': `- ${costly}\n- command: reload\n`,
+    'play-vars.yml': 'pick: 1\nword: reload\n',
+    'other.yml': '- {hosts: web1, tasks: [command: first]}\n',
+  };
+  const ofMap = { 'group_vars/all.yml': 'ports: {web: 80, db: 2}\n' };
+  const saved: readonly (readonly [string, string, Files])[] = [
+    ['a fact that reads another key', play('set_fact: {pick: "{{ ports.web }}"}', costly), ofMap],
+    [
+      'an include with the same items',
+      play('{include_tasks: inner.yml, loop: "{{ [ports.web] }}", loop_control: {loop_var: pick}}'),
+      ofMap,
+    ],
+    [
+      'another task of an included file',
+      play('{include_tasks: inner.yml, vars: {pick: 1}}'),
+      { 'inner.yml': project['inner.yml'].replace('reload', 'restart') },
+    ],
+    [
+      'another variable in `vars_files`',
+      `${play(costly, 'command: "{{ word }}"')}  vars_files: [play-vars.yml]\n`,
+      { 'play-vars.yml': 'pick: 1\nword: restart\n' },
+    ],
+    [
+      'a new file in `group_vars`',
+      play(costly.replace('pick', '1')),
+      { 'group_vars/ungrouped.yml': 'size: 1\n' },
+    ],
+  ];
+  for (const [title, site, edit] of saved)
+    it(`does not evaluate the tasks behind ${title}`, async () => {
+      const other = { 'other.yml': project['other.yml'].replace('first', 'second') };
+      const { stdout } = await diffFolders(
+        { ...project, 'site.yml': site },
+        { ...edit, ...other },
+        [],
+      );
+      expect(stdout).to.include('first → second').and.not.include('too many tasks');
+    });
+});
