@@ -29,6 +29,7 @@ import { measureProjectEditor } from './project-editor.mjs';
 import { measureReclass } from './reclass.mjs';
 import { measureRecursive } from './recursive.mjs';
 import { measureServices } from './services.mjs';
+import { measureSharing } from './sharing.mjs';
 import { measureSmallEdit } from './small-edit.mjs';
 import { measureSources } from './sources.mjs';
 import { measureStart } from './start.mjs';
@@ -76,6 +77,7 @@ const parts = {
   'start-up': () => measureStartUp(bench),
   binary: () => measureBinary(bench),
   commands: commandsTable,
+  sharing: () => measureSharing(bench, rounds),
   limits: () => measureLimits(bench, rounds),
   sites: () => measureSites(bench, rounds),
   lists: () => measureLists(bench, rounds),

@@ -134,12 +134,6 @@ function leavesBelow(path: Trace<Layer>, keys: readonly string[]): Leaf[] {
 /** The writers that set one variable, grouped by order, lowest first. */
 type WritersByOrder = Writer<Layer>[][];
 
-const variablesByLayers = new WeakMap<readonly Layer[], ReadonlyMap<string, WritersByOrder>>();
-
-function variablesOf(layers: readonly Layer[]): ReadonlyMap<string, WritersByOrder> {
-  return memo(variablesByLayers, layers, groupWriters);
-}
-
 /** Maps each variable that the layers set to its writers. */
 export function groupWriters(layers: readonly Layer[]): ReadonlyMap<string, WritersByOrder> {
   const variables = new Map<string, WritersByOrder>();
@@ -235,7 +229,9 @@ export function findLostValues(layers: readonly Layer[], name: string): LostValu
 }
 
 function variableNames(layers: readonly Layer[]): string[] {
-  return [...variablesOf(layers).keys()].sort(byCodePoint);
+  return [...new Set(layers.flatMap(({ vars }) => vars.entries.map(({ key }) => key)))].sort(
+    byCodePoint,
+  );
 }
 
 /**
@@ -247,10 +243,13 @@ function traceAt(
   [name = '', ...keys]: readonly string[],
   depth = Infinity,
 ): Trace<Layer> | undefined {
-  const orders = variablesOf(layers).get(name);
+  const orders = listWriters(layers, name);
   return keys
     .slice(0, depth - 1)
-    .reduce((path, key) => path?.children.get(key), orders && traceWriters(orders, keys));
+    .reduce(
+      (path, key) => path?.children.get(key),
+      orders.length === 0 ? undefined : traceWriters(orders, keys),
+    );
 }
 
 /** Whether the path of a leaf may be shown: at least one layer states it explicitly. */

@@ -16,14 +16,20 @@ import {
   type Difference,
 } from '../../inventory/resolve/node-differences.js';
 
+/** Many hosts may have the same large list or map. */
+const equalValues = new WeakMap<Node, Node>();
+
 /** The differences of two values, followed by the maps that are only in another order. */
 export function compareValues(
   old: Node | undefined,
   current: Node | undefined,
   keys: readonly string[],
 ): readonly Difference[] {
+  if (old && current && equalValues.get(old) === current) return [];
   const changed = differences(old, current, keys);
   const reorders = listReorders(old, current, keys);
+  if (old && current && !('value' in old) && changed.length + reorders.length === 0)
+    equalValues.set(old, current);
   if (reorders.length === 0) return changed;
   // A list that differs is shown whole.
   const shown = new Set(changed.map((each) => each.keys.join('\n')));

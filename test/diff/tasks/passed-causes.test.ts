@@ -59,7 +59,7 @@ const rows: readonly (readonly [string, Files, readonly [Files, Files], RegExp])
     'a value that one host sets for all',
     { 'site.yml': play('{set_fact: {pick: "{{ wanted }}"}, run_once: true}', usePick) },
     [{ 'host_vars/a.yml': 'wanted: x\n' }, { 'host_vars/a.yml': 'wanted: y\n' }],
-    /all 2 hosts[^]*use x → use y/,
+    /2 of 2 hosts[^]*use x → use y/,
   ],
   [
     'a file that an equal fact names',

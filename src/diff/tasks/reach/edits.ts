@@ -18,7 +18,7 @@ import { listExtraVars } from '../../../ansible/vars-files/extra-vars.js';
 import { memo, once } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { displayName } from '../../../base/source/display-name.js';
-import type { MapNode } from '../../../formats/yaml/node.js';
+import type { MapNode, Entry, Node } from '../../../formats/yaml/node.js';
 import type { Play } from '../../../analysis/playbooks/model.js';
 import { otherHost } from '../../../analysis/traces/steps.js';
 import { dirname, join } from 'node:path';
@@ -334,11 +334,16 @@ function indexInventory(side: PlaySide, namesFiles: boolean): Readers {
       files.readIf(path, (text) => !isVaultText(text) && (namesFiles || isTemplated(text))),
     )
     .flatMap((path) => readVariables(side, path) ?? []);
-  const ofHosts = new Set(side.side.resolved.hosts.flatMap((host) => host.variables()));
-  const all = [
-    ...[...ofFiles, ...listExtraMaps(side)].flatMap(({ entries }) => entries),
-    ...Array.from(ofHosts, ({ name: key, value }) => ({ key, value })),
-  ];
+  const all = [...ofFiles, ...listExtraMaps(side)].flatMap(
+    ({ entries }): readonly Pick<Entry, 'key' | 'value'>[] => entries,
+  );
+  // Hosts share most values, each under the same name.
+  const names = new Map<Node, string>();
+  for (const host of side.side.resolved.hosts)
+    for (const { name: key, value } of host.variables()) {
+      if (names.get(value) !== key) all.push({ key, value });
+      names.set(value, key);
+    }
   return indexReaders(
     project,
     namesFiles ? all : all.filter(({ value }) => containsTemplate(value)),
