@@ -2,6 +2,7 @@
  * The way from comparisons to a review. `publish/` words their tasks and files, the account checks that the words
  * cover every changed file and edit, and `publish/` then hides the secrets in the variables.
  */
+import { listRuns } from './runs/list-runs.js';
 import type { System } from '../base/platform/system.js';
 import { accountForChange, type FileCoverage } from './compare/account-for-change.js';
 import type { ComparedEntry } from './compare/compare-inventories.js';
@@ -15,7 +16,7 @@ import {
 } from './model/comparison.js';
 import { publish, type ChangesFor } from './publish/publish.js';
 import type { Review } from './model/review.js';
-import type { ComparedInventory, Findings, CompareSettings } from './compare/compare-sides.js';
+import type { ComparedInventory, CompareSettings } from './compare/compare-sides.js';
 import { openStandInFilter } from './compare/needless-stand-ins.js';
 import { openWording } from './publish/word-comparisons.js';
 import { doubtOtherHosts } from './account/assumptions.js';
@@ -34,7 +35,7 @@ export function makeReview<Reader extends Audience>(
   audience: Reader,
 ): Review<ChangesFor<Reader>> {
   const compared = coverages.filter((coverage) => 'hosts' in coverage);
-  const word = openEntries(compared);
+  const word = openEntries(system, compared);
   const worded = coverages.map((coverage) =>
     'hosts' in coverage ? { ...coverage, comparison: word(coverage) } : coverage,
   );
@@ -44,17 +45,22 @@ export function makeReview<Reader extends Audience>(
   return publish(entries, { ...rest, doubts: [...rest.doubts, ...doubts] }, audience, failOn);
 }
 
-/** Returns a function that gives one of `all` its entries, and the doubts about the hosts that these do not name. */
-function openEntries(all: readonly Findings[]): (findings: Findings) => WordedComparison {
+/** Returns a function that gives one of `all` its entries, the doubts about the hosts that these do not name, and its runs. */
+function openEntries(
+  system: System,
+  all: readonly ComparedInventory[],
+): (findings: ComparedInventory) => WordedComparison {
   const select = oncePerObject(openStandInFilter(all));
   const word = openWording(all.map(select));
-  return oncePerObject((given: Findings) => {
-    const findings = select(given);
-    const { comparison, namedHosts } = word(findings);
-    if (findings.calls === undefined) return comparison;
-    const { sides, edits, compared } = findings.calls;
-    const doubts = doubtOtherHosts(sides, edits, compared, namedHosts);
-    return { ...comparison, doubts: [...comparison.doubts, ...doubts] };
+  return oncePerObject((given: ComparedInventory) => {
+    const findings = { ...given, ...select(given) };
+    const { comparison, namedHosts } = word(select(given));
+    const { calls } = findings;
+    const doubts = calls
+      ? doubtOtherHosts(calls.sides, calls.edits, calls.compared, namedHosts)
+      : [];
+    const worded = { ...comparison, doubts: [...comparison.doubts, ...doubts] };
+    return { ...worded, runs: listRuns(system, findings, worded) };
   });
 }
 

@@ -80,7 +80,7 @@ function openProject(text: string, parent: string): Runner {
   return async (args) => withoutParent(await runCommandLine(system, args), parent);
 }
 
-/** The output lacks the sentence that names the sides. */
+/** The output lacks the sentence that names the sides, and the affected runs unless the file is about these. */
 function openVersions(text: string, diff: DiffEdit): Runner {
   const version = (part: string) =>
     Object.fromEntries(listFiles(text.replaceAll(/«([^→]*)→([^»]*)»/g, part)));
@@ -89,7 +89,7 @@ function openVersions(text: string, diff: DiffEdit): Runner {
   return async ([command, ...flags]) => {
     expect(command).to.equal('diff');
     const run = await diff(old, { ...removed, ...current }, flags);
-    return { ...run, stdout: withoutSides(run.stdout) };
+    return { ...run, stdout: withoutSides(run.stdout, text.startsWith('The affected runs')) };
   };
 }
 

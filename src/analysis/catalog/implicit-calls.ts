@@ -133,3 +133,9 @@ export function checkArguments(open: () => Renderer, step: Step, host: string): 
     ),
   ];
 }
+
+/** Whether a play gathers facts in any run without options. */
+export function certainlyGathers(step: Step): boolean {
+  const written = nodeAt(step.node, 'gather_facts');
+  return written ? written.kind === 'bool' && written.value : !gathersOnlyIfAsked(step);
+}

@@ -1,11 +1,14 @@
 /** What decides the outcome of a task for later ones: the values that it sets or registers, or the items of its include. */
+import { maxRunners } from '../host-files/trace-writers.js';
+import { findFirstHosts } from '../plays/writes.js';
+import { listWrites } from './flows.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { anything, decisive, type Inputs } from '../../formats/jinja/template-files.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { openRenderer, type Renderer } from '../host-files/contents.js';
 import { itemsOf } from '../playbooks/fields.js';
 import { findLoop, listRegistered } from '../playbooks/tasks.js';
-import { findEntryDoubts } from '../plays/conditions.js';
+import { findEntryDoubts, hasFlag } from '../plays/conditions.js';
 import { listLoopNames } from '../plays/loops.js';
 import type { Step, TaskStep } from '../plays/trace.js';
 import { unknownFor } from '../templates/convert-value.js';
@@ -61,4 +64,13 @@ function traceAnyItem({ scopes }: Renderer, step: TaskStep, host: string): Input
       return typeof verdict === 'object' ? verdict : decisive('', String(verdict));
     }),
   ];
+}
+
+/** For a task that one host runs for all: those of the hosts that may do so which its readers follow. */
+export function listRunners(step: Step): readonly string[] {
+  return listWrites(step).isShared ? findFirstHosts(step).hosts.slice(0, maxRunners + 1) : [];
+}
+
+export function delegatesFacts(step: Step): boolean {
+  return hasFlag(step, 'delegate_facts');
 }

@@ -38,6 +38,8 @@ interface CallRequest extends EditRequest, WorkRequest {
   /** The changed files whose effect is not known so far. */
   readonly uncompared: readonly UncomparedFile[];
   readonly bumps: readonly Bump[];
+  /** False for two inventories of one project, such as staging and production. */
+  readonly isOneInventory: boolean;
   /** True for text and Markdown. */
   readonly isForPeople: boolean;
   /** True for `--fail-on warning`. */

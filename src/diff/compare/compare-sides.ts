@@ -243,6 +243,7 @@ async function compareProjects(
         diff,
         uncompared,
         bumps,
+        isOneInventory,
         isForPeople,
       })
     : { ...noCalls, doubts: doubtUncompared(uncompared) };

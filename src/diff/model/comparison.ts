@@ -1,4 +1,5 @@
 /** All that `diff` has found out about one inventory. It may hold secrets, so no printer imports it. */
+import type { Runs } from './runs.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { Both } from './both.js';
 import type { FileChange } from './file-changes.js';
@@ -78,7 +79,9 @@ export const noEntries: Entries = {
 };
 
 /** Its entries may be published, but its variables still hold secrets. */
-export interface WordedComparison extends Comparison, Entries {}
+export interface WordedComparison extends Comparison, Entries {
+  readonly runs?: Runs;
+}
 
 /** A reason why the differences may not be all. `verdict.ts` weighs each kind, and `output/unknowns.ts` gives it a place. */
 export type Doubt =

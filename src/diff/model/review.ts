@@ -2,6 +2,7 @@
  * What the printers get: plain data that `publish/` has made from a `Comparison`. It has no function, no syntax
  * node, no text of a file, and no secret that its audience may not see.
  */
+import type { Runs } from './runs.js';
 import type { UpstreamJson } from '../../query/explain/explain-json.js';
 import type { Both } from './both.js';
 import type { Doubt, Edit, InventoryEntry, LoadFailure } from './comparison.js';
@@ -36,6 +37,7 @@ export {
   resultOf,
 } from './comparison.js';
 export { isFailingDoubt, isNewFailure } from './verdict.js';
+export type { Run } from './runs.js';
 export type { VersionChange } from './version-changes.js';
 export type { RoleOffPath, UnreadSource } from './comparison.js';
 export type { Action, SideName, Subject } from './model.js';
@@ -97,6 +99,7 @@ export interface InventoryReview<Changes = ChangesForPeople>
   readonly loadFailures: readonly Placed<LoadFailure<string>>[];
   readonly warnings: readonly ShownWarning[];
   readonly taskNotices: readonly ShownNotice[];
+  readonly runs: Runs;
   /** True if arguments of tasks or lines of files are left out, which `--tasks` would show. */
   readonly omitsLines: boolean;
   /** True if the tasks are too many to be compared unasked. */

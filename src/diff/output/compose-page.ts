@@ -1,4 +1,4 @@
-/** Makes the page of a review. After the verdict come the failures and warnings, the inventory's own changes, the changes on hosts, and what is not known. */
+/** Makes the page of a review. After the verdict come the failures and warnings, the inventory's own changes, the changes on hosts, what is not known, and the affected runs. */
 import { fileWord } from '../../base/text/shell-word.js';
 import { resultOf, isLacking } from '../model/review.js';
 import type { Review } from '../model/review.js';
@@ -14,6 +14,7 @@ import { listInventorySections } from './inventory-sections.js';
 import { listTaskNotices } from './notice-entries.js';
 import { keepFirst, row, section, toFindOut, type Entry, type Page } from './page.js';
 import { openPool, selectDoubts, type Pool } from './pool.js';
+import { listRunSections } from './run-section.js';
 import { listAssumptions, listUnknowns } from './unknowns.js';
 import { listWarningEntries } from './warning-entries.js';
 
@@ -72,6 +73,7 @@ export function composePage(review: Review, options: PageOptions = {}): Page {
         ? [[row('?', [ignoredPassword])]]
         : []),
     ]),
+    ...listRunSections(pool, lacking.length > 0),
   ];
   return {
     verdict: (quote) =>

@@ -110,6 +110,16 @@ function inventoryFields(review: JsonReview): object {
       other_tasks: nameTasks(review.tasks, numberOf),
       tasks: review.tasks.map((task) => taskData(task, numberOf)),
     }),
+    runs: review.runs.list.map(
+      ({ playbook, hosts: affected, limit = null, directory, command }) => ({
+        playbook,
+        hosts: affected,
+        limit,
+        directory,
+        command,
+      }),
+    ),
+    runs_complete: review.runs.isComplete,
     assumptions: wordAssumptions(review),
     not_compared: selectDoubts(review, 'uncompared-file').map(({ uncompared }) => ({
       ...uncomparedData(uncompared),

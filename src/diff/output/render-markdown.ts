@@ -95,7 +95,7 @@ function cut(block: Block, room: number): { readonly text: string; readonly omit
 
 /**
  * Small sections get all that they need, and the larger ones share the rest equally. If there are too many, those in
- * the middle get nothing, since the first has the failures and the last what is not known.
+ * the middle get nothing, since the first has the failures, and the last two what is not known and the runs.
  * The first stays whole if it needs at most a quarter of the room.
  */
 function shareRoom(lengths: readonly number[], room: number): readonly number[] {
@@ -103,7 +103,7 @@ function shareRoom(lengths: readonly number[], room: number): readonly number[] 
   const [first = 0] = lengths;
   const reserved = first <= room / 4 ? first : 0;
   let free = room;
-  const admitted = [...all.slice(0, 1), ...all.slice(1).slice(-1), ...all.slice(1, -1)]
+  const admitted = [...all.slice(0, 1), ...all.slice(1).slice(-2), ...all.slice(1, -2)]
     .filter(
       ([index, length]) =>
         (free -= Math.max(index === 0 ? reserved : 0, Math.min(length, minSectionLength))) >= 0 ||

@@ -52,6 +52,8 @@ export type ChangesFor<Reader extends Audience> = {
 interface Shared {
   readonly isSecret: SecretTest;
   readonly allowance: Allowance;
+  /** False if a part of the change that belongs to no inventory is in doubt. */
+  readonly isRestClear?: boolean;
 }
 
 type Publisher<Reader extends Audience> = (
@@ -81,8 +83,11 @@ function publishInventory<Reader extends Audience>(
     conditions: entry.conditions.map(hideCopies),
     guards: entry.guards.map(hideCopies),
   });
+  const verdict = judge(comparison, failOn);
+  const { list = [], isComplete = false } = comparison.runs ?? {};
   return {
-    ...publishRemainder(comparison, judge(comparison, failOn)),
+    ...publishRemainder(comparison, verdict),
+    runs: { list, isComplete: isComplete && verdict.isExhaustive && shared.isRestClear === true },
     names,
     hosts,
     isOrdinary,
@@ -124,11 +129,11 @@ export function publish<Reader extends Audience>(
   audience: Reader,
   failOn?: GateLevel,
 ): Review<ChangesFor<Reader>> {
-  const shared = share(listResults(entries));
+  const rest = publishRemainder(remainder, judgeRemainder(remainder));
+  const shared = { ...share(listResults(entries)), isRestClear: rest.verdict.isExhaustive };
   const inventories = entries.map((entry) =>
     mapResult(entry, (comparison) => publishInventory(comparison, audience, shared, failOn)),
   );
-  const rest = publishRemainder(remainder, judgeRemainder(remainder));
   return { inventories, rest, verdict: joinVerdicts(inventories, rest, failOn) };
 }
 

@@ -77,7 +77,7 @@ const rows: readonly Row[] = [
       /^ +inventories\/prod\/hosts: not affected$/m,
       /^~ inventories\/staging\/hosts: 1 variable changes on 1 of 1/m,
     ],
-    starts: 2,
+    starts: 1,
   },
   {
     title: 'reads each environment with its own ansible.cfg',
@@ -89,7 +89,7 @@ const rows: readonly Row[] = [
     edit: { 'lab/plays/group_vars/all.yml': 'm: {a: 2}\n' },
     exitCode: 1,
     lines: [/m\.a {2}1 → 2/],
-    starts: 2,
+    starts: 1,
   },
   {
     title: 'follows an environment that gains a file, and one that is removed',
@@ -259,7 +259,7 @@ describe('diff with a typed inventory and another source', () => {
         .to.include('1 group and 1 variable change on 2 of 3 hosts')
         .and.include('size  1 → 2');
       expect(stdout).to.include('+ group db  on 1 host: a');
-      expect(starts).to.equal(2);
+      expect(starts).to.equal(1);
     });
 
   it('shows only the new tag of a host that moves into the typed inventory', async () => {

@@ -71,7 +71,11 @@ export function describeBothWays(title: string, define: (diff: DiffEdit) => void
   });
 }
 
-/** A review without the sentence that says what was compared, which depends on the way of comparing. */
-export function withoutSides(review: string): string {
-  return review.replace(/^Compared .*?\.(?: |\n\n?)/m, '').replace(/\n+$/, '\n');
+/** A review without the sentence that says what was compared, which depends on the way of comparing, and without the runs. */
+export function withoutSides(review: string, keepsRuns = false): string {
+  const runs =
+    /^Affected runs .*\n(?: .*\n)+\n?|^\*\*Affected runs .*\n\n```diff\n[^]*?\n```\n\n?/m;
+  return (keepsRuns ? review : review.replace(runs, ''))
+    .replace(/^Compared .*?\.(?: |\n\n?)/m, '')
+    .replace(/\n+$/, '\n');
 }

@@ -3,13 +3,10 @@
  * passes no cause on, neither to the readers of what it sets nor to the tasks that it includes.
  */
 import { playHosts } from '../../../analysis/catalog/host-words.js';
-import { traceOutcome } from '../../../analysis/catalog/outcomes.js';
+import { traceOutcome, listRunners, delegatesFacts } from '../../../analysis/catalog/outcomes.js';
 import { readsAnything } from '../../../analysis/catalog/compared-calls.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
-import { maxRunners } from '../../../analysis/host-files/trace-writers.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
-import { hasFlag } from '../../../analysis/plays/conditions.js';
-import { findFirstHosts } from '../../../analysis/plays/writes.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../../model/both.js';
@@ -37,7 +34,8 @@ export function createCauseFilter(
   const taskFiles = new Set(files.flatMap(({ kind, name }) => (kind === 'tasks' ? name : [])));
   const ofEdit = origins.add({ kind: 'task', name: '' });
   const filter = (steps: Both<Step>, causes: Causes): Causes => {
-    if (haveOtherRunners(steps)) return spreadFrom(steps.new, causes);
+    if (listRunners(steps.old).join() !== listRunners(steps.new).join())
+      return spreadFrom(steps.new, causes);
     const ofGroups = origins.select(({ kind, name }) => kind === 'group' || name === playHosts);
     let [passed, isReached] = [noCauses, false];
     for (const host of hosts) {
@@ -68,7 +66,7 @@ export function createCauseFilter(
   return (step, causes) => {
     if (causes === noCauses) return causes;
     const steps = partners.get(step);
-    if (steps === undefined || (causes & ofEdit) !== noCauses || hasFlag(step, 'delegate_facts'))
+    if (steps === undefined || (causes & ofEdit) !== noCauses || delegatesFacts(step))
       return spreadFrom(step, causes);
     return memo(answers(steps), causes, () => {
       // An equal value may name a changed file. What a task only loads is compared as tasks or variables.
@@ -79,15 +77,4 @@ export function createCauseFilter(
       return spreadFrom(step, causes & ofFiles) | filter(steps, causes & ~ofFiles);
     });
   };
-}
-
-/** The hosts of the play decide who runs a task once for all. Its readers follow only the first few. */
-function haveOtherRunners(steps: Both<Step>): boolean {
-  if (!listWrites(steps.new).isShared) return false;
-  const { old, new: current } = mapBoth(steps, (step) =>
-    findFirstHosts(step)
-      .hosts.slice(0, maxRunners + 1)
-      .join(),
-  );
-  return old !== current;
 }

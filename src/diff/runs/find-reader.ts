@@ -1,0 +1,61 @@
+/** Finds a task that may read certain names, also through variables. It goes by the words of the texts, and evaluates nothing. */
+import { listOwnReads, listReads, listWrites } from '../../analysis/catalog/flows.js';
+import type { Words } from '../../analysis/catalog/host-words.js';
+import type { Stop } from '../../analysis/catalog/stops.js';
+import { anyVariable, ofOtherHost } from '../../analysis/catalog/words.js';
+import { listRegistered } from '../../analysis/playbooks/tasks.js';
+import type { Step } from '../../analysis/traces/steps.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { ComparedCalls } from '../compare/compare-calls.js';
+import { createOrigins, createSpread, noCauses } from '../tasks/reach/causes.js';
+import { listReaders } from '../tasks/reach/reach.js';
+
+interface Wanted {
+  /** The words that count wherever they are read. */
+  readonly anywhere?: (word: string) => boolean;
+  /** The names that count only if they are read from another host, through `hostvars`. */
+  readonly ofOthers?: (name: string) => boolean;
+}
+
+export function findReader(
+  { edits, compared }: ComparedCalls,
+  stops: readonly Stop[],
+  { anywhere, ofOthers }: Wanted,
+): Step | undefined {
+  const readers = listReaders(edits, stops);
+  const origins = createOrigins();
+  const spread = createSpread(origins, readers);
+  const [own, other] = [
+    origins.add({ kind: 'task', name: 'own' }),
+    origins.add({ kind: 'task', name: 'other' }),
+  ];
+  const listWords = (stop: Stop): readonly Words[] =>
+    stop.kind === 'components' ? [listOwnReads(compared.catalogs.new, stop)] : listReads(stop.step);
+  const lists = new Set(stops.flatMap(listWords));
+  for (const word of new Set([
+    ...[...lists].flat(),
+    ...readers.flatMap((index) => [...index.keys()]),
+  ])) {
+    const name = word.replace(ofOtherHost(''), '');
+    if (anywhere?.(word) === true) spread.addWord(word, own);
+    if (name === anyVariable && name !== word && ofOthers)
+      spread.addWord(word, origins.widen(other));
+    else if (ofOthers?.(name) === true) spread.addVariable(name, other);
+  }
+  const counted = origins.widen(own) | origins.fromOthers();
+  const isReached = oncePerObject(
+    (words: Words) => (spread.causesOf(words) & counted) !== noCauses,
+  );
+  return stops.find((stop) => listWords(stop).some(isReached))?.step;
+}
+
+/** The names that the tasks set or register, which last for the rest of a run. */
+export function listSetNames(stops: readonly Stop[]): ReadonlySet<string> {
+  return new Set(
+    stops.flatMap(({ step }) =>
+      step.task
+        ? [...listWrites(step).variables, ...listRegistered(step.node).map(({ name }) => name)]
+        : [],
+    ),
+  );
+}

@@ -1,0 +1,110 @@
+/** Lists the `ansible-playbook` commands that bring a change to the hosts. Too many hosts or plays are safe, and too few are a fault. */
+import { otherHost } from '../../analysis/traces/steps.js';
+import type { Files } from '../../ansible/files/files.js';
+import type { Environment } from '../../ansible/environments/environment.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import { displayName, runFolder } from '../../base/source/display-name.js';
+import { listExtraFiles, listExtraVars } from '../../ansible/vars-files/extra-vars.js';
+import { joinWithAnd } from '../../base/text/some-names.js';
+import { isStandInName, noInventory } from '../../base/text/stand-in-names.js';
+import { findHome } from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { isAbsolute } from 'node:path';
+import type { System } from '../../base/platform/system.js';
+import type { ComparedInventory } from '../compare/compare-sides.js';
+import type { WordedComparison } from '../model/comparison.js';
+import type { Run, Runs } from '../model/runs.js';
+import { inHostOrder } from '../plays/play-side.js';
+import { deployPlaybook, listAffected, type AffectedPlaybook } from './affected-playbooks.js';
+import { chooseLimit } from './choose-limit.js';
+import { narrowPlaybooks } from './narrow-playbooks.js';
+
+/** `system` is this machine. The doubts of the review are weighed later. */
+export function listRuns(
+  system: System,
+  { calls, origins }: ComparedInventory,
+  worded: WordedComparison,
+): Runs {
+  if (calls === undefined || !calls.request.isOneInventory)
+    return {
+      list: [],
+      isComplete: worded.changes.length + worded.tasks.length === 0 && calls === undefined,
+    };
+  const side = calls.sides.new;
+  const { files } = side.inventory;
+  const { isNamed, playbooks } = side.plays().project;
+  const affected = listAffected(calls, worded);
+  const home = system.env.ANSIBLE_CONFIG === undefined ? findHome(files.config()) : undefined;
+  const cwd = files.system.realPath(home ?? runFolder(files.system));
+  const toWord = (path: string): string => {
+    const word = isAbsolute(path) ? relativePath(cwd, path) || '.' : path;
+    return word.startsWith('-') ? `./${word}` : word;
+  };
+  const sources = listSources(files, origins.new.environment).flatMap((source) => [
+    '-i',
+    toWord(source),
+  ]);
+  const extraVars = listExtraFiles(files).flatMap((path) => ['-e', `@${toWord(path)}`]);
+  const lacksValues = listExtraVars(files).length > listExtraFiles(files).length;
+  const toRun = ({ path, stops, plays, needs }: AffectedPlaybook): Run => {
+    const hosts = inHostOrder(
+      side,
+      [...plays.values()].flatMap((own) => [...own]),
+    );
+    const { limit, reason } = chooseLimit(calls, stops, hosts);
+    const paths =
+      isNamed && path !== deployPlaybook ? playbooks.map((playbook) => playbook.path) : [path];
+    const options = [...(lacksValues ? ['the values of -e'] : []), ...needs];
+    return {
+      playbook: isAbsolute(path) ? displayName(files.system, path) : path,
+      hosts: hosts.filter((host) => host !== otherHost && !isStandInName(host)),
+      limit,
+      directory: relativePath(system.realPath(system.cwd), cwd) || '.',
+      command: [
+        'ansible-playbook',
+        ...sources,
+        ...paths.map(toWord),
+        ...extraVars,
+        ...(limit ? ['--limit', limit] : []),
+      ],
+      remarks: [
+        ...(reason ? [`no limit: ${reason}`] : []),
+        ...(options.length > 0 ? [`may need ${joinWithAnd(options.slice(0, 3))}`] : []),
+      ],
+    };
+  };
+  const isUnread = worded.tasks.some(
+    ({ kind, status }) => status === 'may change' && kind !== 'task' && kind !== 'play',
+  );
+  return {
+    list: (isNamed ? joinNamed(affected) : narrowPlaybooks(calls, affected)).map(toRun),
+    isComplete: !isUnread && affected.every(({ needs }) => needs.size === 0),
+  };
+}
+
+/** The playbooks of `--playbook` run one after the other, so they are one command. */
+function joinNamed(affected: readonly AffectedPlaybook[]): readonly AffectedPlaybook[] {
+  return Array.from(groupedBy(affected, ({ path }) => path === deployPlaybook).values(), (all) => ({
+    ...all[0],
+    stops: all.flatMap(({ stops }) => stops),
+    plays: new Map([
+      [
+        undefined,
+        new Set(all.flatMap(({ plays }) => [...plays.values()].flatMap((own) => [...own]))),
+      ],
+    ]),
+    needs: new Set(all.flatMap(({ needs }) => [...needs])),
+  }));
+}
+
+/** Empty if Ansible's settings name the same sources. */
+function listSources(files: Files, environment: Environment | undefined): readonly string[] {
+  const { system } = files;
+  const sources = environment?.sources.filter((source) => !source.endsWith(noInventory)) ?? [];
+  const configured = files.config().get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+  const [own, named] = [sources, configured].map((paths) =>
+    paths.map((path) => system.realPath(path)).join(),
+  );
+  return own === named ? [] : sources;
+}
