@@ -105,6 +105,8 @@ describe('diff', () => {
     {"subject": "variable", "action": "removed", "name": "gone", "keys": ["gone"], "old": {"value": 1.0, "place": {"file": "/fleet/a.yaml", "line": 1, "column": 65}}, "cause": {"kind": "tag", "name": "web", "order": 5, "how": "silent"}, "host_count": 2, "host_set": 1},
     {"subject": "variable", "action": "changed", "name": "n", "keys": ["n"], "old": {"value": 12345678901234567890123, "place": {"file": "/fleet/a.yaml", "line": 1, "column": 34}}, "new": {"value": 12345678901234567890124, "place": {"file": "/fleet/b.yaml", "line": 1, "column": 34}}, "cause": {"kind": "tag", "name": "web", "order": 5, "how": "edited"}, "host_count": 2, "host_set": 1}
   ],
+  "runs": [],
+  "runs_complete": false,
   "assumptions": [],
   "not_compared": [],
   "host_sets": [

@@ -111,10 +111,14 @@ function* searchFiles(
 
 /** What the lookup `template` reads is found in its file. A line that is listed already is not listed again. */
 function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
-  const uses = reads.find(name);
-  const open = reads
-    .listOpen()
-    .filter(({ pattern, through }) => through !== 'file' && fitsPattern(pattern, name));
+  const found = reads.find(name);
+  const uses = found.filter(({ how }) => how !== 'computed');
+  const open = [
+    ...found.filter(({ how }) => how === 'computed'),
+    ...reads
+      .listOpen()
+      .filter(({ pattern, through }) => through !== 'file' && fitsPattern(pattern, name)),
+  ];
   if (open.length === 0) return uses;
   const lineOf = ({ span }: Pick<Use, 'span'>): number => positionAt(span.source, span.start).line;
   const listed = new Set(uses.map(lineOf));

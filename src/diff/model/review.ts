@@ -37,7 +37,7 @@ export {
   resultOf,
 } from './comparison.js';
 export { isFailingDoubt, isNewFailure } from './verdict.js';
-export type { Run } from './runs.js';
+export type { Run, Trap } from './runs.js';
 export type { VersionChange } from './version-changes.js';
 export type { RoleOffPath, UnreadSource } from './comparison.js';
 export type { Action, SideName, Subject } from './model.js';

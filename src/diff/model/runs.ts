@@ -9,8 +9,19 @@ export interface Run {
   /** Where the paths of the command start. It starts at the working directory. */
   readonly directory: string;
   readonly command: readonly string[];
-  /** Why it has no limit, and what it needs to reach the change. */
-  readonly remarks: readonly string[];
+  /** Why it has no limit. */
+  readonly trap: Trap | undefined;
+  /** The options without which it does not reach the change. */
+  readonly needs: readonly string[];
+  /** Whether the review had values of `-e`, which the command leaves out. */
+  readonly lacksValues: boolean;
+}
+
+/** What could give the hosts of a limit something else than a full run. */
+export interface Trap {
+  readonly kind: 'adds' | 'ends' | 'counts' | 'selects' | 'reads' | 'unread';
+  /** The file and line of the task, or the name of what was not read. */
+  readonly place: string;
 }
 
 export interface Runs {

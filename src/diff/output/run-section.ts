@@ -1,6 +1,7 @@
 /** The last section of a review: the commands that it affects, each ready to be pasted. */
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
-import type { Run } from '../model/review.js';
+import { joinWithAnd } from '../../base/text/some-names.js';
+import type { Run, Trap } from '../model/review.js';
 import { row, section, value, type Entry, type Section } from './page.js';
 import type { Pool } from './pool.js';
 
@@ -23,7 +24,21 @@ export function listRunSections(
   );
 }
 
-function describeRun({ directory, command, remarks }: Run): Entry {
+const wordsOfTrap: Readonly<Record<Trap['kind'], string>> = {
+  adds: 'adds hosts, or sets their facts',
+  ends: 'may end the play for all hosts',
+  counts: 'depends on which hosts are in the play',
+  selects: 'reads the limit, or a group that the run fills',
+  reads: 'may read the facts or results of other hosts',
+  unread: 'was not read, and may depend on other hosts',
+};
+
+function describeRun({ directory, command, trap, needs, lacksValues }: Run): Entry {
+  const options = [...(lacksValues ? ['the values of -e'] : []), ...needs].slice(0, 3);
+  const remarks = [
+    ...(trap ? [`no limit: ${trap.place} ${wordsOfTrap[trap.kind]}`] : []),
+    ...(options.length > 0 ? [`may need ${joinWithAnd(options)}`] : []),
+  ];
   const words = command.map(shellWord).join(' ');
   const line = directory === '.' ? words : `(cd ${fileWord(directory)} && ${words})`;
   return [row(' ', [value(remarks.length === 0 ? line : `${line}    # ${remarks.join('; ')}`)])];

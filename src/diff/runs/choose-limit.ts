@@ -1,4 +1,5 @@
 /** Chooses the `--limit` of a run. It must not change what the run does on the affected hosts. */
+import type { Trap } from '../model/runs.js';
 import { delegatesFacts } from '../../analysis/catalog/outcomes.js';
 import type { Stop } from '../../analysis/catalog/stops.js';
 import { anyGroup, groupWord, playHosts } from '../../analysis/catalog/words.js';
@@ -16,10 +17,10 @@ const maxListed = 20;
 /** A name with another character would be read as a pattern. */
 const plainName = /^\w[\w.-]*$/;
 
-/** Without a `limit` and a `reason`, none is needed or possible. */
+/** Without a `limit` and a `trap`, none is needed or possible. */
 interface Limit {
   readonly limit?: string;
-  readonly reason?: string;
+  readonly trap?: Trap;
 }
 
 /** `affected` is in the order of the inventory. */
@@ -53,12 +54,12 @@ export function chooseLimit(
   if (all.every((host) => hosts.has(host)) || !names.every((name) => plainName.test(name)))
     return {};
   const kept = new Set(runs.filter(hasHost));
-  const reason = findTrap(
+  const trap = findTrap(
     calls,
     stops,
     stops.filter(({ kind, step }) => kind === 'components' || kept.has(step.run)),
   );
-  return reason === undefined ? { limit: names.join() } : { reason };
+  return trap ? { trap } : { limit: names.join() };
 }
 
 function isLocal(run: PlayRun): boolean {
@@ -84,7 +85,7 @@ function findTrap(
   calls: ComparedCalls,
   all: readonly Stop[],
   kept: readonly Stop[],
-): string | undefined {
+): Trap | undefined {
   const setNames = listSetNames(all.filter(({ step }) => !isLocal(step.run)));
   const joins = [...new Set(all.map(({ step }) => step.run))]
     .flatMap((run) => run.joins)
@@ -96,37 +97,34 @@ function findTrap(
         join.isOpen || word === anyGroup || canCreate(join, word.replace(groupWord(''), '')),
     );
   const ofOthers = kept.filter(({ step }) => !isLocal(step.run));
-  const traps: readonly (readonly [what: string, find: () => Step | undefined])[] = [
+  const traps: readonly (readonly [kind: Trap['kind'], find: () => Step | undefined])[] = [
     [
-      'adds hosts, or sets their facts',
+      'adds',
       () => all.find(({ step }) => step.task?.action === 'add_host' || delegatesFacts(step))?.step,
     ],
     [
-      'may end the play for all hosts',
+      'ends',
       () =>
         ofOthers.find(
           ({ step }) =>
             step.task?.action === 'meta' && /end_(?:play|batch)|\{/.test(step.task.operand ?? ''),
         )?.step,
     ],
+    ['counts', () => findReader(calls, ofOthers, { anywhere: (word) => word === playHosts })],
     [
-      'depends on which hosts are in the play',
-      () => findReader(calls, ofOthers, { anywhere: (word) => word === playHosts }),
-    ],
-    [
-      'reads the limit, or a group that the run fills',
+      'selects',
       () =>
         findReader(calls, kept, { anywhere: (word) => word === 'ansible_limit' || isFilled(word) }),
     ],
     [
-      'may read the facts or results of other hosts',
+      'reads',
       () => findReader(calls, kept, { ofOthers: (name) => isFact(name) || setNames.has(name) }),
     ],
   ];
-  for (const [what, find] of traps) {
+  for (const [kind, find] of traps) {
     const step = find();
-    if (step) return `${lineOf(step.node)} ${what}`;
+    if (step) return { kind, place: lineOf(step.node) };
   }
   const gap = kept.find(({ missed }) => missed && missed.gap.kind !== 'encrypted')?.missed?.gap;
-  return gap && `\`${gap.name}\` was not read, and may depend on other hosts`;
+  return gap && { kind: 'unread', place: gap.name };
 }

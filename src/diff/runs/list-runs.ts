@@ -6,7 +6,6 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { listExtraFiles, listExtraVars } from '../../ansible/vars-files/extra-vars.js';
-import { joinWithAnd } from '../../base/text/some-names.js';
 import { isStandInName, noInventory } from '../../base/text/stand-in-names.js';
 import { findHome } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
@@ -52,10 +51,10 @@ export function listRuns(
       side,
       [...plays.values()].flatMap((own) => [...own]),
     );
-    const { limit, reason } = chooseLimit(calls, stops, hosts);
+    const { limit, trap } = chooseLimit(calls, stops, hosts);
     const paths =
       isNamed && path !== deployPlaybook ? playbooks.map((playbook) => playbook.path) : [path];
-    const options = [...(lacksValues ? ['the values of -e'] : []), ...needs];
+
     return {
       playbook: isAbsolute(path) ? displayName(files.system, path) : path,
       hosts: hosts.filter((host) => host !== otherHost && !isStandInName(host)),
@@ -68,10 +67,9 @@ export function listRuns(
         ...extraVars,
         ...(limit ? ['--limit', limit] : []),
       ],
-      remarks: [
-        ...(reason ? [`no limit: ${reason}`] : []),
-        ...(options.length > 0 ? [`may need ${joinWithAnd(options.slice(0, 3))}`] : []),
-      ],
+      trap,
+      needs: [...needs],
+      lacksValues,
     };
   };
   const isUnread = worded.tasks.some(

@@ -18,7 +18,7 @@ const rows: readonly Row[] = [
       'files/one.conf': 'content: a',
       'inventory/one.conf': 'content: a',
       'vars/one.conf': '',
-      'other/one.conf': '',
+      'other/one.conf': ruledOut,
       'conf/two/deep/any': 'content: b',
       'conf/twofold': ruledOut,
       'three.conf': 'content: c',
@@ -90,7 +90,7 @@ const rows: readonly Row[] = [
     inRole('copy: {src: "{{ role_path }}/extra/a", dest: /a}'),
     {
       'roles/app/extra/a': 'content: a',
-      'extra/a': '',
+      'extra/a': ruledOut,
     },
   ],
   [
@@ -133,8 +133,8 @@ const rows: readonly Row[] = [
     {
       'one.conf': 'content: a',
       'conf/any.conf': 'content: b',
-      'other/two.conf': '',
-      'two.conf': '',
+      'other/two.conf': ruledOut,
+      'two.conf': ruledOut,
     },
   ],
   [
