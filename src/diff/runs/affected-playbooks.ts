@@ -49,9 +49,9 @@ export function listAffected(
   const rewritten = new Set(writes.flatMap(({ writes: { new: write } }) => write?.path ?? []));
   for (const difference of compared.differences.filter(isShown)) {
     const { old, new: current } = difference.calls;
-    // Without the later of two writes, the earlier one decides the file.
-    const step =
-      current?.step ?? (old?.files.some(({ path }) => rewritten.has(path)) ? old.step : undefined);
+    // The host goes on where a skipped task stopped it. Without the later of two writes, the earlier one decides the file.
+    const hasEffect = old?.isIdle === true || old?.files.some(({ path }) => rewritten.has(path));
+    const step = current?.step ?? (hasEffect ? old?.step : undefined);
     for (const path of step ? playbooksOf(step, difference.standIn) : [])
       add(path, current?.step.play, [difference.host], listNeeds(difference));
   }

@@ -14,7 +14,7 @@ const reads: readonly Row[] = [
   ['`vars.get`', template("{{ vars.get('app_port') }}{{ a.get('app_port') }}"), ['name', 'word']],
   [
     'a formatted name',
-    template("{{ vars['%s_port' % a] }}{{ vars['{}_port'.format(a)] }}"),
+    template("{{ vars['%s_port' % a] }}\n{{ vars['{}_port'.format(a)] }}"),
     ['computed', 'computed'],
   ],
   ['a name with a call', template("{{ vars[f(a[0]) ~ '_port'] }}"), ['computed']],
