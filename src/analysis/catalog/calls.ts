@@ -34,7 +34,7 @@ import {
 import type { Fault } from './faults/model.js';
 import { findUnknownModule } from './faults/wrong-words.js';
 
-export interface CallOptions extends Pick<CallJob, 'isWanted'> {
+export interface CallOptions extends Pick<CallJob, 'isWanted' | 'onlyArguments'> {
   /** True to look up the values of the conditions that skip a task. */
   readonly explainsSkips?: boolean | undefined;
 }

@@ -30,6 +30,8 @@ export interface CallJob {
   readonly named: Named;
   /** Only these files are rendered. */
   readonly isWanted?: FileFilter | undefined;
+  /** If set, only these arguments are evaluated, and no keyword. */
+  readonly onlyArguments?: RegExp;
 }
 
 /** One pass of a task's loop, with what its loop and conditions have shown. */
@@ -74,10 +76,16 @@ interface EvaluatedCall {
 }
 
 function evaluateCall(job: CallJob, pass: CallPass): EvaluatedCall {
-  const { renderer, step, named, isWanted = () => true } = job;
+  const { renderer, step, named, onlyArguments, isWanted = () => true } = job;
   const { scope, locals, conditions, loopFailure } = pass;
   const { read, failures, wholeEntries } = openArguments(renderer, scope);
   const module = readModule(step, read);
+  if (onlyArguments) {
+    const args = readArguments(step, module, (node, path) =>
+      onlyArguments.test(path.join()) ? read(node, path) : undefined,
+    );
+    return { call: madeUpCall(named, { args }), inArguments: undefined, lackedNames: [] };
+  }
   const ofArguments = renderer.engine.observe(() => readArguments(step, module, read));
   const args = ofArguments.result;
   const [message] = failures;

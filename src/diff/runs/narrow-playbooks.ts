@@ -160,8 +160,8 @@ function selectOnHosts(stops: readonly Stop[], hosts: ReadonlySet<string>): read
 /** Beyond this many tasks times hosts, the search is not worth its time. */
 const maxVisits = 3000;
 
-/** The catalog without the contents of files. */
-const ofPaths = { isWanted: (): boolean => false };
+const pathKeys = ['dest', 'path', 'destfile'];
+const ofPaths = { onlyArguments: /^(?:dest|path|state$|_)/ };
 
 /** Whether a later play may change a path that the import changes, other than with the same call. */
 function isTouchedLater(
@@ -209,8 +209,6 @@ function isTouchedLater(
     });
   });
 }
-
-const pathKeys = ['dest', 'path', 'destfile'];
 
 function namesPath(task: Task): boolean {
   const { module, entries } = callOf(task);
