@@ -251,6 +251,7 @@ export function resolveHosts(
     sound,
     lacksLayer,
     declared,
+    closedBy: declarations?.variables.closedBy,
     referenceTypeOf: workspace.upstreams?.referenceTypeOf,
     isStatic: workspace.upstreams?.isStatic ?? false,
     ssh: loaded.ssh,

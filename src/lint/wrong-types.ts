@@ -15,7 +15,7 @@ export function findWrongTypesInFiles(
   // The folder that `validate` reads counts even if it has no playbook.
   const folders = new Set([playbookDir, ...views.all.map(({ folder }) => folder)]);
   const violations = [...folders].flatMap(
-    (folder) => findWrongTypes(inventory.files, resolution, folder).violations,
+    (folder) => findWrongTypes(inventory, resolution, folder).violations,
   );
   return Array.from(groupedBy(violations, identify).values(), ([diagnostic]) => ({
     diagnostic,

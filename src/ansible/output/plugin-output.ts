@@ -3,7 +3,7 @@
  * value printed once. The format is private. Each line is a JSON object:
  *
  *   {"format": 2}
- *   {"groups": {NAME: {"children", "hosts", "vars"}}, "copied": {GROUP: [NAME]}, "second_names": [GROUP]}
+ *   {"groups": {NAME: {"children", "hosts", "vars"}}, "copied": {GROUP: [NAME]}, "second_names": [GROUP], "disabled": [HOST]}
  *   {"parts": [VALUE], "entries": [{NAME: VALUE}], "models": {HOST: [ENTRY]}, "copies": [[HOST, MODEL, {NAME: VALUE}]]}   repeated
  *
  * The groups are as in `--list`, and `copied` names those of their variables that `group_variables` has put there.
@@ -12,6 +12,7 @@
  * A model is a host with the list of its entries. A copy has the variables of a model, with other values for some.
  */
 import { memo } from '../../base/data/memo.js';
+import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
 import type { JsonStyle } from '../../inventory/model/json.js';
 import { indexSecondNames } from '../../inventory/model/tag-groups.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
@@ -40,9 +41,10 @@ export function* emitForPlugin(resolved: ResolvedInventory): Generator<ListChunk
   const copied = resolved.inventory.ansible.groupVariables
     ? listCopiedVariables(plan.resolved)
     : [];
+  const disabled = JSON.stringify(listLeftOut(resolved.inventory).map(({ name }) => name));
   const secondNames = JSON.stringify([...indexSecondNames(resolved.inventory).keys()]);
   yield {
-    text: `}, "copied": ${JSON.stringify(Object.fromEntries(copied))}, "second_names": ${secondNames}}\n`,
+    text: `}, "copied": ${JSON.stringify(Object.fromEntries(copied))}, "second_names": ${secondNames}, "disabled": ${disabled}}\n`,
   };
   yield* emitHosts(plan);
 }

@@ -6,6 +6,7 @@
 import { dirname } from 'node:path';
 import { fail, ok, type Result } from '../data/result.js';
 import { pathAndParents } from '../source/path-and-parents.js';
+import { someNames } from '../text/some-names.js';
 import { listAbandoned, nameCopy } from './file-copies.js';
 import { prepareReplacement, type StagedCopy } from './replace-file.js';
 import { withSignalsHeld } from './signals.js';
@@ -16,8 +17,10 @@ export interface FileWrite {
   readonly text: string;
   /** True to replace the file if it exists. A link is followed. */
   readonly replaces?: boolean;
+  /** True to remove the file instead. It needs `before`. */
+  readonly removes?: boolean;
   /** The content that the file must still have. It is put back if a later file fails. */
-  readonly before?: Uint8Array;
+  readonly before?: Uint8Array | undefined;
   /** The permissions of a new file, before the umask; by default 0644. */
   readonly mode?: number;
   /** The only group that may read a new file. */
@@ -34,6 +37,8 @@ export interface FileWrite {
 
 export interface FailedWrite<File> extends WriteFailure {
   readonly file: File;
+  /** True if an earlier file could not be put back. `detail` names it. */
+  readonly isPartial?: boolean;
 }
 
 interface Staged<File> extends StagedCopy {
@@ -96,6 +101,15 @@ async function stage<File extends FileWrite>(
   file: File,
   newFolders: string[],
 ): Promise<Result<Staged<File>, WriteFailure>> {
+  if (file.removes === true) {
+    const commit = (): WriteFailure | undefined => system.machine().remove(file.path);
+    return ok({
+      file: { mode: system.modeOf(file.path), ...file },
+      path: file.path,
+      commit,
+      discard: () => undefined,
+    });
+  }
   const isNew = file.replaces !== true || system.kindOf(file.path) === undefined;
   const path = isNew ? file.path : system.realPath(file.path);
   if (file.makesFolders === true && system.kindOf(dirname(path)) !== 'folder') {
@@ -147,23 +161,33 @@ async function commitAll<File extends FileWrite>(
   // A second run of the same command may have written the same text, which is no conflict.
   const isOvertaken = ({ path, file: { before, text } }: Staged<File>): boolean =>
     before !== undefined && !holds(system, path, before) && !holds(system, path, text);
-  const changed = staged.find(isOvertaken);
-  if (changed !== undefined) return { ...overtaken, file: changed.file };
+  const edited = staged.find(isOvertaken);
+  if (edited !== undefined) return { ...overtaken, file: edited.file };
   for (const [index, { commit, file }] of staged.entries()) {
     const failure = commit();
     if (failure === undefined) continue;
-    for (const done of staged.slice(0, index).reverse()) await undo(system, done);
-    return { ...failure, file };
+    const changed: string[] = [];
+    for (const done of staged.slice(0, index).reverse())
+      if (await undo(system, done)) changed.push(done.path);
+    if (changed.length === 0) return { ...failure, file };
+    const detail = `${failure.detail}; ${someNames(changed)} had changed by then, and cannot be put back`;
+    return { ...failure, detail, file, isPartial: true };
   }
   return undefined;
 }
 
-async function undo(system: System, { path, file }: Staged<FileWrite>): Promise<void> {
-  if (!holds(system, path, file.text)) return;
+async function undo(
+  system: System,
+  { path, file }: Staged<FileWrite>,
+): Promise<WriteFailure | undefined> {
+  const { before, replaces, removes, mode = 0o644 } = file;
+  if (removes !== true && !holds(system, path, file.text)) return undefined;
+  if (before !== undefined)
+    return await writeFiles(system, [
+      { path, mode, text: Buffer.from(before).toString(), replaces: true },
+    ]);
   // Where a file may be replaced, the same text may be that of another run.
-  if (file.replaces !== true) system.machine().remove(path);
-  else if (file.before !== undefined)
-    await writeFiles(system, [{ path, text: Buffer.from(file.before).toString(), replaces: true }]);
+  return replaces === true ? undefined : system.machine().remove(path);
 }
 
 function holds(system: System, path: string, content: string | Uint8Array): boolean {

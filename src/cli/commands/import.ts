@@ -1,15 +1,9 @@
-/**
- * `import`: converts an ordinary inventory to a typed one and verifies the result. With `--output`,
- * the result is written to a new file and the report to standard output. Otherwise, the result
- * itself goes to standard output.
- */
-import { resolve } from 'node:path';
-import { isWithin } from '../../base/source/relative-path.js';
+/** `import`: converts an ordinary inventory to a typed one and verifies the result, or moves variables into typed ones. */
+import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { passPipes } from '../../formats/vault/pass-pipes.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat, vaultArguments, vaultFlags } from '../flags.js';
-import { findDefaultSources } from '../import/default-sources.js';
 import { startMove } from '../import/move-request.js';
 import type { ImportOptions } from '../import/request.js';
 import { runImport } from '../import/run-import.js';
@@ -56,7 +50,25 @@ export const importCommand = defineCommand({
     'ask-vault-pass': vaultFlags['ask-vault-pass'],
     output: {
       ...flags.output,
-      description: 'write the result to this new file; existing files are never replaced',
+      description:
+        'write the result to this new file, or print it with -; defaults to a file beside the sources, and with --all-variables to standard output',
+    },
+    switch: {
+      kind: 'boolean',
+      description:
+        'also make the project use the result: edit ansible.cfg, and remove an old source that Ansible would go on reading',
+    },
+    recursive: {
+      kind: 'boolean',
+      short: 'r',
+      description: 'convert each environment of the project',
+    },
+    shared: {
+      kind: 'text',
+      value: 'FILE',
+      description:
+        'move the definitions that all typed environments repeat into the defaults of this file, which each then includes',
+      offers: 'files',
     },
     split: {
       kind: 'boolean',
@@ -66,7 +78,7 @@ export const importCommand = defineCommand({
     check: {
       kind: 'boolean',
       description:
-        'compare the --output file (default: inventory.yaml) with the sources instead of writing it',
+        'compare the --output file (default: the result of an import) with the sources instead of writing it',
     },
     report: {
       kind: 'text',
@@ -99,7 +111,7 @@ export const importCommand = defineCommand({
     'keep-files': {
       kind: 'boolean',
       description:
-        'convert only the inventory sources, and leave all group_vars and host_vars in place; the default if there are any',
+        'convert only the inventory sources, and leave all group_vars and host_vars in place; this is the default',
     },
     'keep-encrypted': {
       kind: 'boolean',
@@ -112,42 +124,50 @@ export const importCommand = defineCommand({
     },
   },
   examples: [
-    'inventory-script import -i hosts -o inventory.yaml',
+    'inventory-script import --switch',
+    'inventory-script import -r --switch',
+    'inventory-script import --shared inventories/shared.yaml',
     'inventory-script import --all-variables -i hosts -o inventory.yaml',
     'inventory-script import --variable timezone --variable nginx',
     'inventory-script import --check -i hosts -o inventory.yaml',
   ],
-  prints: [...printsByFormat({ json: 'json' }), { flag: 'output', is: false, kind: 'verbatim' }],
+  prints: [
+    ...printsByFormat({ json: 'json' }),
+    { flag: 'output', is: '-', kind: 'verbatim' },
+    { flag: 'output', is: false, kind: 'verbatim' },
+  ],
   isAboutInventory: false,
   run(context, options) {
-    if (options.variable.length > 0) return startMove(context, options);
+    if (options.variable.length > 0 || options.shared !== undefined)
+      return startMove(context, options);
     const { system, scriptPath, colour } = context;
-    const sources =
-      options.inventory.length > 0 || options.json !== undefined
-        ? options.inventory
-        : findDefaultSources(system);
-    const output = options.output ?? (options.check ? 'inventory.yaml' : undefined);
     const impliesAll =
       options.json !== undefined ||
       options['keep-encrypted'] ||
       options['drop-losing'] ||
       options['rename-variables'];
+    if (options['keep-files'] && options['all-variables'])
+      throw new Misuse('--keep-files and --all-variables exclude each other; remove one of them');
+    const keepFiles = options['keep-files'] || !(impliesAll || options['all-variables']);
+    const named = options.output === '-' ? undefined : options.output;
+    const output = named ?? (options.check && !keepFiles ? 'inventory.yaml' : undefined);
     const request: ImportOptions = {
       ...options,
       colour,
-      sources,
+      sources: options.inventory,
       output,
-      enclosingSource: sources.find(
-        (source) =>
-          output !== undefined &&
-          isWithin(resolve(system.cwd, source), resolve(system.cwd, output)),
-      ),
+      prints: options.output === '-' || (output === undefined && !keepFiles),
+      typedFlags: [
+        ...(options.recursive ? ['-r'] : []),
+        ...options.inventory.flatMap((source) => ['-i', fileWord(source)]),
+        ...(named === undefined ? [] : ['-o', fileWord(named)]),
+        ...vaultArguments(options).map(shellWord),
+      ],
       playbookDir: options['playbook-dir'],
       vault: vaultArguments(options),
       renameVariables: options['rename-variables'],
       allowDecrypted: options['allow-decrypted'],
-      allVariables: options['all-variables'] || (impliesAll && !options['keep-files']),
-      keepFiles: options['keep-files'],
+      keepFiles,
       // With --keep-files, the encrypted files stay in place like all others.
       keepEncrypted: options['keep-encrypted'] && !options['keep-files'],
       dropLosing: options['drop-losing'],
@@ -168,16 +188,25 @@ function misuseOf(options: ImportOptions): string | undefined {
   if (names.some((name) => name?.includes('\0'))) return 'a name cannot contain a NUL character';
   if (options.check && (split || options.dropLosing))
     return `--check does not write an inventory; remove ${split ? '--split' : '--drop-losing'}`;
-  if (options.keepFiles && options.allVariables)
-    return '--keep-files and --all-variables exclude each other; remove one of them';
+  const forAll = options.switch ? '--switch' : options.recursive && '-r';
+  const [unfit] = Object.entries({
+    '--all-variables': !options.keepFiles,
+    '--check': options.check && options.switch,
+    '--force': options.force && options.switch,
+    '--format json': options.format === 'json',
+    '-o': options.prints || (options.recursive && output !== undefined),
+    '-i': options.recursive && sources.length > 0,
+    '--report': options.recursive && report !== undefined,
+  }).find(([, isGiven]) => isGiven) ?? [undefined];
+  if (forAll && unfit) return `${forAll} and ${unfit} exclude each other; remove one of them`;
   if (options.keepFiles && json !== undefined)
     return '--keep-files converts only static files, and not the output of a script; remove --json or --keep-files';
   if (options.keepFiles && options.renameVariables)
     return '--rename-variables cannot rename the variables in kept files; remove it or --keep-files';
-  if (output !== undefined)
-    return output === report ? '--report and --output must be different files' : undefined;
-  if (options.keepFiles)
-    return '--keep-files requires --output FILE, because Ansible looks for group_vars and host_vars beside it';
+  if (output !== undefined && output === report)
+    return '--report and --output must be different files';
+  if (!options.prints) return undefined;
+  if (options.check) return '--check prints no inventory; remove -o -';
   if (options.keepEncrypted)
     return '--keep-encrypted requires --output FILE, because Ansible looks for the encrypted files beside it';
   if (split) return '--split requires --output FILE, because it writes several files';

@@ -1,6 +1,8 @@
 /** `validate`: reports the errors and warnings of inventories, with a summary line for each. */
 import { findNameClashes } from '../../ansible/output/name-clashes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { someNames } from '../../base/text/some-names.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import { validatePath, type Resolution } from '../../inventory/pipeline.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
 import type { System } from '../../base/platform/system.js';
@@ -181,7 +183,17 @@ function validateTyped(
 
 function reportOf(file: string, resolution: Resolution, strict: boolean): InventoryReport {
   const diagnostics = strict ? resolution.diagnostics.map(asError) : resolution.diagnostics;
-  return { file, diagnostics, lines: [`${file}: ${summary(resolution, diagnostics)}`] };
+  const { unverified } = resolution.resolved.withDisabled ?? resolution.resolved;
+  const ofVaults = unverified
+    ? [
+        `${file}: required, and left to a vault that was not read: ${escapeControls(someNames(unverified))}; \`lint --vault-id\` checks that`,
+      ]
+    : [];
+  return {
+    file,
+    diagnostics,
+    lines: [...ofVaults, `${file}: ${summary(resolution, diagnostics)}`],
+  };
 }
 
 function summary({ resolved, loaded }: Resolution, diagnostics: readonly Diagnostic[]): string {

@@ -4,31 +4,40 @@ import type { FixedFile } from '../../inventory/fix/edited-files.js';
 import type { FileRead, System } from '../../base/platform/system.js';
 import { decodeText } from '../../base/source/decode.js';
 import { startOf } from '../../base/source/source.js';
-import { writeFiles } from '../../base/platform/write-files.js';
+import { writeFiles, type FailedWrite } from '../../base/platform/write-files.js';
 
-/**
- * Writes the files, and returns undefined on success. On failure, returns the reason and leaves all
- * files unchanged.
- */
+/** Returns undefined on success. Creates a file that is missing, and removes those whose paths are in `removed`. */
 export async function writeFixed(
   system: System,
   files: readonly FixedFile[],
+  removed: ReadonlySet<string> = new Set(),
 ): Promise<Diagnostic | undefined> {
   const writes = files.map((fixed) => {
-    const mark = byteOrderMarkOf(system.readFile(fixed.path));
+    const { path, after } = fixed;
+    if (fixed.before === '' && !system.kindOf(path))
+      return { fixed, path, text: after, makesFolders: true };
+    const mark = byteOrderMarkOf(system.readFile(path));
     const before = Buffer.from(mark + fixed.before);
-    return { fixed, path: fixed.path, text: mark + fixed.after, before, replaces: true };
+    return { fixed, path, text: mark + after, before, replaces: true, removes: removed.has(path) };
   });
   const failed = await writeFiles(system, writes);
-  return failed && notWritten(failed.file.fixed, failed.detail);
+  return failed && notWritten(failed.file.fixed, failed);
 }
 
-function notWritten({ path, name }: FixedFile, detail: string): Diagnostic {
+function notWritten(
+  { path, name }: FixedFile,
+  { detail, isPartial, isTorn }: FailedWrite<unknown>,
+): Diagnostic {
   return diagnostic(
     'lint/not-written',
     startOf({ path, name, text: '' }),
     `\`${name}\` cannot be written: ${detail}`,
-    { help: 'fix the cause and run the command again; no file was changed' },
+    {
+      help:
+        isPartial || isTorn
+          ? 'restore the changed files before you run the command again'
+          : 'fix the cause and run the command again; no file was changed',
+    },
   );
 }
 

@@ -3,13 +3,15 @@
  * pull request.
  */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
 import type { ImportResult } from '../../tools/import/import.js';
 import type { Plan } from '../../tools/import/plan.js';
 import { formatLocation } from '../../base/source/position.js';
 import { isNowhere, type Span } from '../../base/source/source.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import { listNextSteps } from './next-steps.js';
 import type { ImportOptions } from './request.js';
-import { nextSteps, summaryOf } from './summary.js';
+import { summaryOf } from './summary.js';
 
 /** Warnings that the "Not imported" section already lists individually. */
 const omissionCodes = new Set([
@@ -19,13 +21,17 @@ const omissionCodes = new Set([
 ]);
 
 /** Renders the report, omitting empty sections. */
-export function markdownReport(options: ImportOptions, result: ImportResult): string {
+export function markdownReport(
+  system: System,
+  options: ImportOptions,
+  result: ImportResult,
+): string {
   const { inventory, plan, omissions, diagnostics } = result;
   const errors = diagnostics.filter(({ severity }) => severity === 'error');
   const warnings = diagnostics.filter(
     ({ severity, code }) => severity !== 'error' && !omissionCodes.has(code),
   );
-  const steps = nextSteps(options, result);
+  const steps = options.check ? [] : listNextSteps(system, options, result);
   return [
     `# Import of ${escapeMarkup(listOf(options.sources.concat(options.json ?? [])))}\n`,
     ...section('Result', summaryOf(options, result)),

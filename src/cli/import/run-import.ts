@@ -1,6 +1,6 @@
 /**
- * Runs an import, writes its files and prints its result. Either all files are written or none, and existing
- * files are never replaced.
+ * Runs the import of each environment, writes the files and prints the results. Either all files are written or none, and no
+ * inventory is ever replaced.
  * Loads late: only `import` needs it.
  */
 import { dirname, join, resolve } from 'node:path';
@@ -18,43 +18,105 @@ import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { nowhere } from '../../base/source/source.js';
 import { writeDerived, type DerivedFile } from '../files/derived-file.js';
-import type { CommandResult } from '../terminal/output.js';
-import { diagnosticsText } from '../terminal/report-failure.js';
+import { joinReports, nothingDone } from '../init/report.js';
+import type { CommandResult, TextResult } from '../terminal/output.js';
+import { diagnosticsText, failureMessage } from '../terminal/report-failure.js';
+import { chooseSources } from './choose-sources.js';
+import { planConversion, isVacant } from './conversion.js';
 import { markdownReport } from './markdown-report.js';
+import { closeSummary } from './next-steps.js';
+import { planSwitch } from './plan-switch.js';
 import type { ImportOptions } from './request.js';
-import { nextSteps, summaryOf } from './summary.js';
+import { summaryOf } from './summary.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { shellWord } from '../../base/text/shell-word.js';
 
-/** The exit code is 0 if the inventory matches the sources and all files are written, otherwise 1. */
-export async function runImport(system: System, options: ImportOptions): Promise<CommandResult> {
+/** An import whose files are not written yet. */
+interface Prepared {
+  readonly options: ImportOptions;
+  readonly result: ImportResult;
+  readonly files: readonly DerivedFile[];
+}
+
+/** The exit code is 0 if each inventory matches its sources and all files are written, otherwise 1. */
+export async function runImport(system: System, request: ImportOptions): Promise<CommandResult> {
+  const { lists, ordinary, notes } = chooseSources(system, request);
+  const all: Prepared[] = [];
+  for (const sources of lists) {
+    const options = { ...request, sources };
+    all.push(
+      await (request.keepFiles
+        ? prepareKept(system, planConversion(system, options, ordinary))
+        : prepare(system, options)),
+    );
+  }
+  const failed = all.filter(({ result }) => !result.isEqual || hasErrors(result.diagnostics));
+  if (request.switch && failed.length > 0)
+    return joinReports(...failed.map((one) => print(system, one)));
+  const conversions = all.flatMap(({ options }) => options.conversion ?? []);
+  const planned = request.switch
+    ? planSwitch(system, conversions, ordinary.length <= lists.length)
+    : undefined;
+  if (planned?.ok === false)
+    return failureMessage(escapeControls(`nothing was changed: ${planned.error}`));
+  const ofSwitch = (planned?.value.writes ?? []).map((file) => ({
+    ...file,
+    origin: { files: [] },
+  }));
+  const errors = await writeDerived(system, [...all.flatMap(({ files }) => files), ...ofSwitch], {
+    leakCode: 'import/not-written',
+    describeFailure: ({ file, detail }) => notWritten(system, file.path, detail),
+  });
+  const [first] = all;
+  if (first && errors.length > 0) {
+    const { options, result } = first;
+    const inventory = options.prints ? result.inventory : undefined;
+    return print(system, {
+      options,
+      result: { ...result, inventory, diagnostics: [...result.diagnostics, ...errors] },
+    });
+  }
+  const reports = all.map((one) => print(system, one));
+  if (request.prints || request.format === 'json' || request.check || failed.length === all.length)
+    return joinReports(...reports);
+  const done = all.filter((one) => !failed.includes(one));
+  const stdout = await closeSummary(system, { done, notes, planned: planned?.value });
+  return joinReports(...reports, { ...nothingDone, stdout });
+}
+
+/** Checks the result of an earlier import, if there is one. Unless that is asked for, a result that differs only takes the name. */
+async function prepareKept(system: System, options: ImportOptions): Promise<Prepared> {
+  const { conversion, check, prints } = options;
+  const isNamed = options.typedFlags.includes('-o') && !options.switch;
+  if (conversion?.existing === undefined || prints || isNamed)
+    return await prepare(system, options);
+  const checked = await prepare(system, {
+    ...options,
+    check: true,
+    output: displayName(system, conversion.existing),
+  });
+  return check || options.switch || checked.result.isEqual
+    ? checked
+    : await prepare(system, options);
+}
+
+async function prepare(system: System, options: ImportOptions): Promise<Prepared> {
   const target = resolve(system.cwd, options.output ?? '');
   if (options.report !== undefined) undoKilledWrite(system, resolve(system.cwd, options.report));
-  if (options.output !== undefined && !options.check) undoKilledWrite(system, target);
+  if (!options.prints && !options.check) undoKilledWrite(system, target);
   const folders = options.split ? findFreeFolders(system, target) : undefined;
   const obstacles = findObstacles(system, options, target, folders);
-  if (obstacles.length > 0) return print(system, options, failedImport(obstacles));
+  if (obstacles.length > 0) return { options, result: failedImport(obstacles), files: [] };
   const result = await importInventory(system, {
     ...options,
     folders,
     check: options.check ? target : undefined,
   });
-  const inventoryFiles = options.output === undefined ? [] : listInventoryFiles(target, result);
-  const files = [...inventoryFiles, ...listReport(system, options, result)];
-  const errors = await writeDerived(
-    system,
-    files.map((file) => ({ ...file, makesFolders: true })),
-    {
-      leakCode: 'import/not-written',
-      describeFailure: ({ file, detail }) => notWritten(system, file.path, detail),
-    },
-  );
-  if (errors.length === 0) return print(system, options, result);
-  return print(system, options, {
-    ...result,
-    inventory: inventoryFiles.length === 0 ? result.inventory : undefined,
-    diagnostics: [...result.diagnostics, ...errors],
-  });
+  const files = [
+    ...(options.prints ? [] : listInventoryFiles(system, target, result)),
+    ...listReport(system, options, result),
+  ];
+  return { options, result, files: files.map((file) => ({ ...file, makesFolders: true })) };
 }
 
 function findFreeFolders(system: System, target: string): SplitFolders {
@@ -70,7 +132,7 @@ function isTaken(system: System, folder: string): boolean {
 
 function findObstacles(
   system: System,
-  { output, check, report }: ImportOptions,
+  { prints, check, report }: ImportOptions,
   target: string,
   folders: SplitFolders | undefined,
 ): Diagnostic[] {
@@ -78,7 +140,7 @@ function findObstacles(
     system.kindOf(path) === undefined ? [] : [notWritten(system, path, 'it already exists', help)];
   const rename = 'choose another name, or move the existing file';
   return [
-    ...(output === undefined || check ? [] : ifExisting(target, rename)),
+    ...(prints || check || isVacant(system, target) ? [] : ifExisting(target, rename)),
     ...(report === undefined ? [] : ifExisting(resolve(system.cwd, report), rename)),
     ...(folders ? [folders.tags, folders.hosts] : [])
       .filter((name) => isTaken(system, join(dirname(target), name)))
@@ -92,7 +154,11 @@ function findObstacles(
 }
 
 /** The main file comes last, so that it never exists without the files that it includes. */
-function listInventoryFiles(target: string, { inventory, origin }: ImportResult): DerivedFile[] {
+function listInventoryFiles(
+  system: System,
+  target: string,
+  { inventory, origin }: ImportResult,
+): DerivedFile[] {
   if (inventory === undefined) return [];
   const included = [...inventory.included].map(([name, text]) => ({
     path: join(dirname(target), name),
@@ -100,14 +166,16 @@ function listInventoryFiles(target: string, { inventory, origin }: ImportResult)
     origin,
   }));
   const main = { path: target, text: inventory.text, mode: 0o755, origin };
-  return [...included, main];
+  // An empty file gives way, and with it its permissions.
+  const empty = { ...main, text: '', before: new Uint8Array(), removes: true };
+  return [...included, ...(system.kindOf(target) ? [empty] : []), main];
 }
 
 /** There is no report if the import writes nothing, so that the same command can be run again. */
 function listReport(system: System, options: ImportOptions, result: ImportResult): DerivedFile[] {
   if (options.report === undefined || (result.inventory === undefined && !options.check)) return [];
   const path = resolve(system.cwd, options.report);
-  const text = markdownReport(options, result);
+  const text = markdownReport(system, options, result);
   return [{ path, text, origin: result.origin }];
 }
 
@@ -118,7 +186,7 @@ function notWritten(system: System, path: string, detail: string, help?: string)
   });
 }
 
-function print(system: System, options: ImportOptions, result: ImportResult): CommandResult {
+function print(system: System, { options, result }: Omit<Prepared, 'files'>): TextResult {
   const { inventory, isEqual, hosts, tags, encrypted, omissions, diagnostics } = result;
   const exitCode = isEqual && !hasErrors(diagnostics) ? 0 : 1;
   if (options.format === 'json') {
@@ -142,28 +210,21 @@ function print(system: System, options: ImportOptions, result: ImportResult): Co
   }
   const messages = diagnosticsText(system, diagnostics, options.colour, Infinity);
   const summary = `${summaryOf(options, result).join('\n')}\n`;
-  if (options.output === undefined || (inventory === undefined && exitCode !== 0))
+  if (options.prints || (inventory === undefined && exitCode !== 0))
     return {
       exitCode,
       stdout: inventory?.text ?? '',
       stderr: `${messages}inventory-script: ${summary}${exitCode === 0 ? '' : adviseOnTable(options)}`,
     };
-  const steps = nextSteps(options, result)
-    .map((line) => `  ${line}\n`)
-    .join('');
-  return {
-    exitCode,
-    stdout: summary + (steps === '' ? '' : `\nNext:\n${steps}`),
-    stderr: messages,
-  };
+  return { exitCode, stdout: summary, stderr: messages };
 }
 
 /** Ansible reads each row of a table as the name of a host. */
-function adviseOnTable({ sources, output }: ImportOptions): string {
+function adviseOnTable({ sources, output, prints }: ImportOptions): string {
   const table = sources.find((source) => /\.csv$/i.test(source));
   if (table === undefined) return '';
   const draft = shellWord(`host_sources: {table: {type: csv, file: ${JSON.stringify(table)}}}`);
-  const target = output === undefined ? '' : ` > ${shellWord(output)}`;
+  const target = output === undefined || prints ? '' : ` >  ${shellWord(output)}`;
   const command = `echo ${draft} > draft.yaml && inventory-script -i draft.yaml refresh --suggest${target}`;
   return `inventory-script: a table becomes a host source; run \`${escapeControls(command)}\`\n`;
 }

@@ -1,6 +1,6 @@
 /**
  * Runs `import --variable`: writes all changed files or none, and says what keeps each host's value.
- * Loads late: only this flag needs it.
+ * Loads late: only this flag and `--shared` need it.
  */
 import { dirname } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -11,52 +11,77 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { counted } from '../../base/text/counted.js';
 import { joinWithAnd, someNames } from '../../base/text/some-names.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import type { FixedFile } from '../../inventory/fix/edited-files.js';
 import { identical } from '../../inventory/resolve/unify.js';
-import { describeHolder, type FolderFile } from '../../tools/import/variable/definitions.js';
-import { moveVariables, type Moved } from '../../tools/import/variable/move-variables.js';
-import type { MoveRequest } from '../../tools/import/variable/plan-move.js';
+import { describeHolder } from '../../tools/import/variable/definitions.js';
+import {
+  moveVariables,
+  type Moved,
+  type MovedFiles,
+} from '../../tools/import/variable/move-variables.js';
+import { openScene, type SceneRequest } from '../../tools/import/variable/scene.js';
 import { writeFixed } from '../files/write-fixed.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 
+export interface MoveOptions extends SceneRequest {
+  readonly colour: boolean | undefined;
+}
+
 export async function runMove(
   system: System,
   path: string,
-  request: MoveRequest,
-  colour: boolean | undefined,
+  variables: readonly string[],
+  options: MoveOptions,
 ): Promise<CommandResult> {
-  const moved = await moveVariables(system, path, request);
-  if (!moved.ok) return failure(system, moved.error, colour);
-  return await withSignalsHeld(system.machine(), () => writeMoved(system, moved.value, colour));
+  const scene = await openScene(system, path, options);
+  const moved = scene.ok ? await moveVariables(scene.value, variables) : scene;
+  if (!moved.ok) return failure(system, moved.error, options.colour);
+  return await writeMoved(system, moved.value, summarize(moved.value), options);
 }
 
-async function writeMoved(
+/** Writes the files, and prints `summary` above their names. The folders that are left empty go too. */
+export async function writeMoved(
   system: System,
-  moved: Moved,
-  colour: boolean | undefined,
+  { changed, emptied, formerSources }: MovedFiles,
+  summary: readonly string[],
+  { colour }: MoveOptions,
 ): Promise<CommandResult> {
-  const fault = await writeFixed(system, moved.changed);
+  const removed = new Set(emptied.map(({ path }) => system.realPath(path)));
+  const fault = await withSignalsHeld(system.machine(), async () => {
+    const notWritten = await writeFixed(system, changed, removed);
+    for (const { path, folder } of notWritten ? [] : emptied)
+      for (const parent of pathAndParents(dirname(path)))
+        if (isWithin(folder.path, parent)) system.machine().removeEmptyFolder(parent);
+    return notWritten;
+  });
   if (fault !== undefined)
     return failure(system, [{ ...fault, code: 'import/not-written' }], colour);
-  // An empty file means the same as none, so a failure here loses nothing.
-  const removed = moved.emptied.filter((file) => removeFile(system, file));
-  const lines = summarize(moved, new Set(removed.map((file) => system.realPath(file.path))));
+  const describe = ({ path, before }: FixedFile): string => {
+    if (removed.has(path)) return 'removed';
+    return before === '' ? 'wrote' : 'changed';
+  };
+  const lines = [
+    ...summary,
+    ...section(
+      'Files:',
+      changed.map((file) => `${describe(file)} ${file.name}`),
+    ),
+    ...formerSources.flatMap((name) => [
+      '',
+      `The former source \`${name}\` does not get the moved values; remove it.`,
+    ]),
+  ];
   return { exitCode: 0, stdout: `${lines.map(escapeControls).join('\n')}\n`, stderr: '' };
 }
 
-/** Also removes the folders that are left empty. */
-function removeFile(system: System, { path, folder }: FolderFile): boolean {
-  if (system.machine().remove(path) !== undefined) return false;
-  for (const parent of pathAndParents(dirname(path)))
-    if (isWithin(folder.path, parent)) system.machine().removeEmptyFolder(parent);
-  return true;
+function section(heading: string, lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : ['', heading, ...lines.map((line) => `  ${line}`)];
 }
 
-function summarize(moved: Moved, removed: ReadonlySet<string>): readonly string[] {
-  const { moves, changed, hostCount, activated, formerSource } = moved;
+function summarize(moved: Moved): readonly string[] {
+  const { moves, hostCount, activated } = moved;
   const variables = [...groupedBy(moves, ({ definition }) => definition.entry.key)];
-  const section = (heading: string, lines: readonly string[]): readonly string[] =>
-    lines.length === 0 ? [] : ['', heading, ...lines.map((line) => `  ${line}`)];
   const except = activated.length === 0 ? '' : ', except where a marker takes effect';
   return [
     ...variables.map(([name, ofVariable]) => {
@@ -73,16 +98,9 @@ function summarize(moved: Moved, removed: ReadonlySet<string>): readonly string[
       activated.map(({ entry, place }) => `\`${entry.key}\` of ${describeHolder(place.holder)}`),
     ),
     ...section(
-      'Files:',
-      changed.map(({ path, name }) => `${removed.has(path) ? 'removed' : 'changed'} ${name}`),
-    ),
-    ...section(
       'Left as they are, because they are for other hosts or only for some playbooks:',
       moved.untouched.map(({ vars }) => vars.source.name),
     ),
-    ...(formerSource === undefined
-      ? []
-      : ['', `The former source \`${formerSource}\` does not get the moved values; remove it.`]),
   ];
 }
 

@@ -1,9 +1,7 @@
-/** The summary that `import` prints at the end: its result, and the commands to run next. */
+/** The summary that `import` prints at the end: its result for one environment. */
 import { countCaveats, type ImportResult } from '../../tools/import/import.js';
 import { countOmissions } from '../../ansible/ask/omission.js';
 import { counted } from '../../base/text/counted.js';
-import { commandFor } from '../../base/text/own-command.js';
-import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { ImportOptions } from './request.js';
 import { someNames } from '../../base/text/some-names.js';
@@ -11,7 +9,7 @@ import type { FileStatus } from '../../tools/import/old-files.js';
 
 /** Returns one line for the result, and one for each further thing that the owner should know, such as omissions and old files. */
 export function summaryOf(options: ImportOptions, result: ImportResult): readonly string[] {
-  const { output, check, report } = options;
+  const { output, check, report, prints } = options;
   const { inventory, isEqual, hosts, tags, encrypted, playGroups = [], diagnostics } = result;
   const name = escapeControls(output ?? '');
   const counts = `${counted(hosts, 'host')}, ${counted(tags, 'tag')}`;
@@ -25,12 +23,17 @@ export function summaryOf(options: ImportOptions, result: ImportResult): readonl
         : `${counted(differences, 'difference')} between ${name} and the sources`,
     ];
   }
-  if (inventory === undefined) return ['nothing written'];
+  if (inventory === undefined)
+    return [
+      options.recursive
+        ? escapeControls(`${options.sources.join(', ')} cannot be converted`)
+        : 'nothing written',
+    ];
   const { size } = inventory.included;
   const files = size === 0 ? name : `${name} and ${counted(size, 'included file')}`;
   const omitted = countOmissions(result.omissions);
   return [
-    `${output === undefined ? '' : `wrote ${files}: `}${counts}; ${verdict}`,
+    `${prints ? '' : `wrote ${files}: `}${counts}; ${verdict}`,
     ...(playGroups.length === 0
       ? []
       : [`kept for groups that only group_by or add_host creates: ${someNames(playGroups)}`]),
@@ -44,11 +47,10 @@ export function summaryOf(options: ImportOptions, result: ImportResult): readonl
         ]),
     ...(keepsFiles(result)
       ? describeKeptFiles(result)
-      : describeOldFiles(output === undefined ? 'the new inventory' : name, result)),
+      : describeOldFiles(prints ? 'the new inventory' : name, result)),
     ...describeLocked(result),
     ...describeSideEffects(result),
-    ...describeEnclosingSource(options),
-    ...adviseOnLaterFiles(options, result),
+
     ...suggestSplit(options, inventory.text),
   ];
 }
@@ -93,33 +95,6 @@ function describeSideEffects({ sideEffects }: ImportResult): readonly string[] {
   ].map(escapeControls);
 }
 
-/** Ansible reads every file in a folder of sources, and so the old ones beside the result. */
-function describeEnclosingSource({
-  enclosingSource,
-  output = '',
-}: ImportOptions): readonly string[] {
-  return enclosingSource === undefined
-    ? []
-    : [
-        escapeControls(
-          `Ansible reads both the old sources and the result in \`${enclosingSource}\`, so a host that you disable would come back; in ansible.cfg and after -i, name \`${output}\` instead of the folder`,
-        ),
-      ];
-}
-
-/** A project without variables files gets the values of its groups as `vars`, unasked. */
-function adviseOnLaterFiles(
-  { allVariables }: ImportOptions,
-  { plan }: ImportResult,
-): readonly string[] {
-  if (allVariables || plan?.groupKey !== 'vars') return [];
-  return [plan, ...plan.tags].some(({ vars }) => vars.length > 0)
-    ? [
-        'the values of groups are in `vars`, which beat group_vars; if a later file there should override one, move it to `defaults`',
-      ]
-    : [];
-}
-
 /** Says of each variables file whether editing it still has an effect, and where its values are changed now. */
 function describeOldFiles(
   name: string,
@@ -162,39 +137,4 @@ function suggestSplit({ split }: ImportOptions, text: string): readonly string[]
     : [
         `the result has ${counted(lines, 'line')}; --split writes tags and hosts to files of their own`,
       ];
-}
-
-/**
- * Returns the shell commands to run next, each with a comment above it. Empty unless a verified
- * inventory was written.
- */
-export function nextSteps(options: ImportOptions, result: ImportResult): readonly string[] {
-  const { inventory, plan, isEqual } = result;
-  const { output, json, playbookDir } = options;
-  if (output === undefined || inventory === undefined || !isEqual) return [];
-  const command = commandFor(output);
-  const host = plan?.hosts[0]?.name;
-  const playbookFlag = playbookDir === undefined ? [] : ['--playbook-dir', fileWord(playbookDir)];
-  const sourceFlags = [
-    ...options.sources.flatMap((source) => ['-i', fileWord(source)]),
-    ...(json === undefined ? [] : ['--json', fileWord(json)]),
-    ...playbookFlag,
-    ...options.vault.map(shellWord),
-    ...(options.renameVariables ? ['--rename-variables'] : []),
-    ...(options.keepFiles ? ['--keep-files'] : []),
-    ...(options.allVariables ? ['--all-variables'] : []),
-    ...(options.keepEncrypted ? ['--keep-encrypted'] : []),
-    ...(options.force ? ['--force'] : []),
-  ];
-  return [
-    ...(host === undefined
-      ? ['# check the new file', command('validate')]
-      : ['# see where the values of a host come from', command(`explain ${shellWord(host)}`)]),
-    "# check Ansible's settings, which must now name the new file",
-    command(['doctor', ...playbookFlag, ...options.vault.map(shellWord)].join(' ')),
-    '# then enable the inventory plugin in ansible.cfg, so that plays on many hosts start faster',
-    'inventory-script init --plugin',
-    `# in CI, until you remove the ${keepsFiles(result) ? 'old lists of hosts' : 'sources'}: report drift`,
-    `inventory-script import --check ${sourceFlags.join(' ')} -o ${fileWord(output)}`,
-  ];
 }

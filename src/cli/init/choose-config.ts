@@ -83,7 +83,7 @@ export function warnOfOtherInventory(system: System, path: string): string {
   const config = readAnsibleConfig(overlay(system, { cwd: dirname(path) }));
   const setting = findReplacingSetting(system, config, path);
   if (setting === undefined) return '';
-  const text = `commands without -i now use \`${displayName(system, path)}\`, but Ansible still uses ${describeSetting(system, setting)}; to convert that inventory, remove the new file and run \`inventory-script import -o inventory.yaml\``;
+  const text = `commands without -i now use \`${displayName(system, path)}\`, but Ansible still uses ${describeSetting(system, setting)}; to convert that inventory, remove the new file and run \`inventory-script import\``;
   return `inventory-script: warning: ${escapeControls(text)}\n`;
 }
 

@@ -2,19 +2,14 @@
  * `init --plugin`: enables the inventory plugin in the settings that Ansible reads in a folder, and
  * installs the collection where Ansible looks for it from there. Existing settings are kept.
  */
-import { addOption, prependItem } from '../../formats/ansible-config/add-option.js';
-import {
-  readAnsibleConfig,
-  readSettingsFile,
-  type AnsibleConfig,
-} from '../../formats/ansible-config/read-config.js';
+import { addOption, editOption } from '../../formats/ansible-config/add-option.js';
+import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { writeFiles } from '../../base/platform/write-files.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { enablingLine, pluginName } from '../../base/text/collection-names.js';
 import { enablesPlugin } from '../../ansible/environments/plugin-use.js';
-import { decodeText } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { runInstall } from '../commands/collection.js';
@@ -27,6 +22,7 @@ import {
   explainIgnored,
   type HiddenConfig,
 } from './choose-config.js';
+import { openConfig, withStop } from './edit-config.js';
 import { pluginLines, pluginSettings } from './starter.js';
 
 /** `folder` is the absolute path of the folder in which plays run. A new file of settings starts with `base`. */
@@ -95,25 +91,18 @@ async function createConfig(
 
 /** Adds the settings that the file lacks, and reports them. */
 async function extendConfig(system: System, path: string, name: string): Promise<Result<string>> {
-  const read = system.readFile(path);
-  if ('failure' in read) return fail(read.detail);
-  const decoded = decodeText(read.bytes);
-  if (!decoded.ok) return fail(`it is ${decoded.error.reason}`);
-  const config = readSettingsFile(system, path);
-  if (config.file?.rejection !== undefined) return fail(config.file.rejection);
-  let { text } = decoded.value;
-  let report = '';
-  if (config.get(settings.INVENTORY_ANY_UNPARSED_IS_FAILED) === undefined) {
-    text = addOption(text, 'inventory', 'any_unparsed_is_failed = true');
-    report += `set any_unparsed_is_failed in ${name}\n`;
-  }
+  const draft = openConfig(system, path);
+  if (!draft.ok) return draft;
+  const { config, before } = draft.value;
+  let text = withStop(draft.value);
+  let report = text === draft.value.text ? '' : `set any_unparsed_is_failed in ${name}\n`;
   if (!enablesPlugin(config)) {
     text =
-      prependItem(text, 'inventory', 'enable_plugins', pluginName) ??
-      pluginLines.reduceRight((before, line) => addOption(before, 'inventory', line), text);
+      editOption(text, 'inventory', 'enable_plugins', (names) => `${pluginName}, ${names}`) ??
+      pluginLines.reduceRight((earlier, line) => addOption(earlier, 'inventory', line), text);
     report += `enabled ${pluginName} in ${name}\n`;
   }
   if (report === '') return ok(`${name} already enables the plugin\n`);
-  const failure = await writeFiles(system, [{ path, text, replaces: true, before: read.bytes }]);
+  const failure = await writeFiles(system, [{ path, text, replaces: true, before }]);
   return failure === undefined ? ok(report) : fail(failure.detail);
 }

@@ -1,4 +1,4 @@
-/** Adds to the text of an `ansible.cfg`, and keeps every line that it has. */
+/** Edits the text of an `ansible.cfg`, and keeps its other lines. */
 
 /** Adds `line` at the start of a section, or in a new section at the end. */
 export function addOption(text: string, section: string, line: string): string {
@@ -16,20 +16,21 @@ export function addOption(text: string, section: string, line: string): string {
   return lines.join(end) + end;
 }
 
-/** Puts `item` first in the list that an option has. Undefined if the section lacks the option. */
-export function prependItem(
+/** Changes the first line of an option's value. Undefined if the section lacks the option. */
+export function editOption(
   text: string,
   section: string,
   key: string,
-  item: string,
+  edit: (value: string) => string,
 ): string | undefined {
   const lines = text.split('\n');
   let current: string | undefined;
   for (const [index, line] of lines.entries()) {
     current = readSectionName(line) ?? current;
-    const [start, name] = /^\s*(\w+)\s*[=:][ \t]*/.exec(line) ?? [];
-    if (current === section && start !== undefined && name?.toLowerCase() === key)
-      return lines.with(index, `${start}${item}, ${line.slice(start.length)}`).join('\n');
+    const [, start, name, value = '', end = ''] =
+      /^(\s*(\w+)\s*[=:][ \t]*)(.*?)((?:\s;.*)?\r?)$/.exec(line) ?? [];
+    if (current === section && name?.toLowerCase() === key)
+      return lines.with(index, `${start}${edit(value)}${end}`).join('\n');
   }
   return undefined;
 }

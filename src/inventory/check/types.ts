@@ -4,6 +4,7 @@
  * Loads late: only inventories with declared types or variables need it.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Span } from '../../base/source/source.js';
 import type { FileDefinitions } from '../model/inventory.js';
 import { variableLayers } from '../model/variable-layers.js';
 import { unknownNameHelp } from '../../formats/yaml/advice.js';
@@ -76,13 +77,19 @@ function undeclared(
     for (const entry of layer.entries) {
       if (declared.has(entry.key) || reported.has(entry.key)) continue;
       reported.add(entry.key);
-      diagnostics.push(
-        diagnostic('check/undeclared-variable', entry, `undeclared variable \`${entry.key}\``, {
-          related: [{ span: closedBy, message: 'undeclared variables are forbidden here' }],
-          help: unknownNameHelp(entry.key, declared) ?? 'declare it below `variables`',
-        }),
-      );
+      diagnostics.push(reportUndeclared(entry, declared, closedBy));
     }
   }
   return diagnostics;
+}
+
+export function reportUndeclared(
+  entry: Entry,
+  declared: ReadonlySet<string>,
+  closedBy: Span,
+): Diagnostic {
+  return diagnostic('check/undeclared-variable', entry, `undeclared variable \`${entry.key}\``, {
+    related: [{ span: closedBy, message: 'undeclared variables are forbidden here' }],
+    help: unknownNameHelp(entry.key, declared) ?? 'declare it below `variables`',
+  });
 }

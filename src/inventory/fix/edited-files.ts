@@ -54,7 +54,10 @@ function withTexts(disk: System, texts: ReadonlyMap<string, EditedText>): Edited
       : { bytes: new TextEncoder().encode(text), stamp: { id: `fixed ${path}`, changedAt: 0 } };
   };
   return {
-    system: overlay(disk, { readFile }),
+    system: overlay(disk, {
+      readFile,
+      kindOf: (path) => disk.kindOf(path) ?? (texts.has(disk.realPath(path)) ? 'file' : undefined),
+    }),
     withEdits(edits) {
       const newTexts = new Map(texts);
       for (const [path, round] of groupedBy(edits, ({ source }) => disk.realPath(source.path))) {

@@ -8,9 +8,9 @@ import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { nearestName } from '../../formats/yaml/advice.js';
+import { findEntry } from '../../formats/yaml/node.js';
 import type { FileDefinitions, Inventory, Tag } from '../model/inventory.js';
 import { joinNameLists } from '../model/read.js';
-import { isFixedByDefinition } from '../model/tag-entries.js';
 import {
   findAmendmentClashes,
   findDefaultsClashes,
@@ -29,7 +29,7 @@ export function amendTags(
   isComplete: boolean,
 ): Outcome<Inventory> {
   const amendments = files.flatMap((file) => file.tags.filter(({ amendment }) => amendment));
-  const diagnostics = amendments.flatMap(checkFields);
+  const diagnostics: Diagnostic[] = [];
   const tags = new Map(inventory.tags);
   for (const [name, ofTag] of groupedBy(amendments, (amendment) => amendment.name)) {
     const original = tags.get(name);
@@ -39,7 +39,8 @@ export function amendTags(
   return { value: { ...inventory, tags }, diagnostics };
 }
 
-function amend(original: Tag, entries: readonly Tag[], diagnostics: Diagnostic[]): Tag {
+function amend(definition: Tag, entries: readonly Tag[], diagnostics: Diagnostic[]): Tag {
+  const original = complete(definition, entries, diagnostics);
   const amendments = entries.map((entry) => atOrderOf(original, entry));
   const layers = amendments.flatMap(({ vars }) => vars ?? []);
   const defaults = amendments.flatMap((entry) => entry.defaults ?? []);
@@ -72,18 +73,43 @@ function atOrderOf({ order }: Tag, entry: Tag): Tag {
   };
 }
 
-function checkFields({ name, amendment }: Tag): Diagnostic[] {
-  const refused = amendment?.entries.filter(({ key }) => isFixedByDefinition(key)) ?? [];
-  return refused.map((field) =>
-    diagnostic(
-      'check/amended-tag',
-      field,
-      `an amendment cannot change the \`${field.key}\` of tag \`${name}\``,
-      {
-        help: 'set it where the tag is defined; an amendment can have `vars`, `defaults`, `transport`, `hosts` and `match`',
-      },
-    ),
-  );
+/** The definition with the fields that it leaves to an amendment. Only one entry may set each. */
+function complete(definition: Tag, entries: readonly Tag[], diagnostics: Diagnostic[]): Tag {
+  const chooseOwner = (field: string): Tag => {
+    const setters = [definition, ...entries].flatMap((tag) => {
+      const entry = tag.fields && findEntry(tag.fields, field);
+      return entry ? { tag, entry } : [];
+    });
+    const [first] = setters;
+    for (const { tag, entry } of setters)
+      if (tag !== definition && (tag !== first?.tag || field === 'services'))
+        diagnostics.push(
+          diagnostic(
+            'check/amended-tag',
+            entry,
+            `an amendment cannot change the \`${field}\` of tag \`${tag.name}\``,
+            {
+              help: 'set it only where the tag is defined',
+            },
+          ),
+        );
+    return first?.tag ?? definition;
+  };
+  const { order, orderKnown, hasOrder = false } = chooseOwner('order');
+  const { priority, prioritySpan } = chooseOwner('priority');
+  const { includes } = chooseOwner('includes');
+  for (const field of ['services', 'description']) chooseOwner(field);
+  const transportLayer = definition.transportLayer && { ...definition.transportLayer, order };
+  return {
+    ...definition,
+    order,
+    orderKnown,
+    hasOrder,
+    priority,
+    prioritySpan,
+    includes,
+    transportLayer,
+  };
 }
 
 function reportUnknown(entry: Tag, tags: Inventory['tags']): Diagnostic {

@@ -219,6 +219,7 @@ function buildTag(entry: Entry): Tag {
     defaults: map && childMap(map, 'defaults'),
     transportLayer: transport && buildTagTransport(name, order ?? 0, transport),
     hosts: hosts && (hosts.kind === 'list' ? nameListOf(hosts) : noNames),
+    fields: map,
     hasOnlyHosts: hosts !== undefined && map?.entries.length === 1,
     amendment: amends === undefined || boolOf(amends) === false ? undefined : map,
     patterns: match && [buildPattern(match)],

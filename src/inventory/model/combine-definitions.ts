@@ -71,7 +71,7 @@ function firstOfEach<T extends Name>(
   return first;
 }
 
-/** Maps each name to its tag. A tag keeps the position of its first entry, even if that one only lists hosts. */
+/** Maps each name to its tag. A tag keeps the position of its first entry, even if that one only lists hosts, or, with `child_order: written`, amends it. */
 export function combineTags(
   files: readonly FileDefinitions[],
   diagnostics: Diagnostic[] = [],
@@ -90,7 +90,14 @@ export function combineTags(
       tags.set(name, entry.hasOnlyHosts ? withHostsOf(before, entry) : withHostsOf(entry, before));
     }
   }
-  return tags;
+  if (files[0]?.ansible.childOrder !== 'written') return tags;
+  const names = files.flatMap((file) => file.tags.map(({ name }) => name));
+  return new Map(
+    names.flatMap((name) => {
+      const tag = tags.get(name);
+      return tag ? [[name, tag] as const] : [];
+    }),
+  );
 }
 
 /** The hosts that the definition lists itself come first. */

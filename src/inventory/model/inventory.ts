@@ -90,6 +90,8 @@ export interface Tag extends Name {
   readonly defaults?: MapNode | undefined;
   /** For an amended tag, only the highest layer; `listTagTransports` gives all of them. */
   readonly transportLayer?: TransportLayer | undefined;
+  /** The entry as it is written. */
+  readonly fields?: MapNode | undefined;
   /** Set for an entry with `amends: true`, which defines no tag: its fields. */
   readonly amendment?: MapNode | undefined;
   /** Set if amendments were merged into it: the tag before, and the amendments. */

@@ -11,8 +11,3 @@ export function listTagEntries(tag: Tag): readonly Tag[] {
 export function listTagTransports(tag: Tag): readonly TransportLayer[] {
   return listTagEntries(tag).flatMap(({ transportLayer }) => transportLayer ?? []);
 }
-
-/** Whether a field of a tag is one that no amendment can have. */
-export function isFixedByDefinition(field: string): boolean {
-  return ['order', 'priority', 'includes', 'services', 'description'].includes(field);
-}

@@ -4,13 +4,18 @@
  * values are not retained.
  * Loads late: only inventories with declared variables need it.
  */
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import { reportUndeclared } from '../check/types.js';
 import { describeRecord } from '../model/host-source.js';
 import { findRecordAt } from '../model/host-owner.js';
-import type { Host, HostDefinition } from '../model/inventory.js';
+import type { Host, HostDefinition, Inventory } from '../model/inventory.js';
 import { variableName } from '../model/safe-name.js';
 import { transportNames } from '../model/transport-names.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { listFiles } from './host-files.js';
+import { findBoundHosts } from './required-hosts.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { memo } from '../../base/data/memo.js';
 import { findViolations, type TypeViolation } from '../types/check-value.js';
@@ -20,7 +25,7 @@ import type { LacksLayer } from './broken-layers.js';
 import type { DescribeHosts } from './host-list.js';
 import { asMistakeOn } from './host-warnings.js';
 import type { ComposedVariable, ResolvedHost, ResolvedInventory } from './resolved-host.js';
-import type { ValuesBeside } from './values-beside.js';
+import type { ValuesBeside, HostBeside } from './values-beside.js';
 import type { Variable } from './variables.js';
 
 /** The result of checking one list of variables, which several hosts may share. */
@@ -31,6 +36,10 @@ interface Findings {
 
 interface CheckOptions {
   readonly declared: readonly DeclaredVariable[];
+  readonly closedBy?: Span | undefined;
+  readonly inventory: Inventory;
+  /** Gets each required variable that only a vault which was not read can supply. */
+  readonly onUnverified?: (name: string) => void;
   readonly describeHosts: DescribeHosts;
   readonly referenceTypeOf: ReferenceTypeOf | undefined;
   readonly lacksLayer: LacksLayer;
@@ -50,11 +59,26 @@ interface Fault {
  */
 export function checkDeclaredVariables(
   hosts: readonly ResolvedHost[],
-  { declared, describeHosts, referenceTypeOf, lacksLayer, beside }: CheckOptions,
+  {
+    declared,
+    closedBy,
+    inventory,
+    onUnverified,
+    describeHosts,
+    referenceTypeOf,
+    lacksLayer,
+    beside,
+  }: CheckOptions,
   whole?: ResolvedInventory,
 ): Diagnostic[] {
   const lookUp = variableChecker(declared, referenceTypeOf);
-  const listOutside = whole && beside ? outsideLister(declared, whole, beside) : () => [];
+  const viewOf = whole && beside?.view(whole);
+  const listOutside = viewOf ? outsideLister(declared, inventory, viewOf) : () => [];
+  const bound = findBoundHosts(declared, inventory, hosts);
+  const hasLockedVault = (host: ResolvedHost): boolean =>
+    [viewOf?.(host).findUnread(), ...listFiles(host.files)].some(
+      (file) => file?.isEncrypted && file.unread,
+    );
   const shared = new WeakMap<readonly Variable[], Findings>();
   const faults = new Map<string, Fault>();
   const missing = new Map<DeclaredVariable, Host[]>();
@@ -74,14 +98,27 @@ export function checkDeclaredVariables(
     if (isPartial) continue;
     for (const variable of findings.missing) {
       const isSet = [ofComposed, ofOutside].some((each) => each?.missing.has(variable) === false);
-      if (!isSet && !setByTransport(host, variable)) memo(missing, variable, () => []).push(host);
+      if (
+        isSet ||
+        setByTransport(host, variable) ||
+        bound.value.get(variable)?.has(resolved) === false
+      )
+        continue;
+      if (hasLockedVault(resolved)) onUnverified?.(variable.name);
+      else memo(missing, variable, () => []).push(host);
     }
     for (const variable of ofOutside?.missing ?? [])
-      if (!findings.missing.has(variable) && outside.some(({ name }) => name === variable.keys[0]))
+      if (
+        !findings.missing.has(variable) &&
+        bound.value.get(variable)?.has(resolved) !== false &&
+        outside.some(({ name }) => name === variable.keys[0])
+      )
         memo(dropped, variable, () => []).push(host);
   }
   const help = 'a variables file replaces the whole map: set the key there too';
   return [
+    ...bound.diagnostics,
+    ...(closedBy && beside ? findUndeclared(declared, closedBy, inventory, beside) : []),
     ...[...missing].map(([variable, lacking]) => reportMissing(variable, lacking, describeHosts)),
     ...[...dropped].map(([variable, lacking]) =>
       asFileMistake({ ...reportMissing(variable, lacking, describeHosts), help }, lacking),
@@ -106,18 +143,35 @@ function addFault(faults: Map<string, Fault>, violation: TypeViolation, host: Ho
 /** Returns a function that lists the declared variables which a host gets from `defaults` or from a file. */
 function outsideLister(
   declared: readonly DeclaredVariable[],
-  whole: ResolvedInventory,
-  beside: ValuesBeside,
+  { ansible }: Inventory,
+  viewOf: (host: ResolvedHost) => HostBeside,
 ): (host: ResolvedHost) => readonly ComposedVariable[] {
   const names = [...new Set(declared.map(({ keys }) => keys[0]))];
-  const viewOf = beside.view(whole);
   return (host) => {
     const view = viewOf(host);
     return names.flatMap((name) => {
-      const winner = view.findPossibleWinner(variableName(name, whole.inventory.ansible));
+      const winner = view.findPossibleWinner(variableName(name, ansible));
       return winner ? { name, value: winner.value } : [];
     });
   };
+}
+
+/** With `"*": false`, the variables files may set only declared names too. Each name is reported once. */
+function findUndeclared(
+  declared: readonly DeclaredVariable[],
+  closedBy: Span,
+  { ansible }: Inventory,
+  beside: ValuesBeside,
+): Diagnostic[] {
+  const names = new Set(declared.map(({ keys }) => variableName(keys[0], ansible)));
+  const entries = beside
+    .listFiles()
+    .flatMap(({ vars }) => vars.entries.filter(({ key }) => !names.has(key)));
+  const secrets = [entries.map(({ value }) => spanOf(value))];
+  return Array.from(groupedBy(entries, ({ key }) => key).values(), ([entry]) => ({
+    ...asFileMistake(reportUndeclared(entry, names, closedBy), []),
+    secrets,
+  }));
 }
 
 /** Drops suggested edits, because `--fix` changes only the inventory. */

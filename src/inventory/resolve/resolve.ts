@@ -2,6 +2,7 @@
  * Resolves the tags, merged variables and services of each selected host. Takes a checked inventory
  * and reads none of its files. All errors on the selected hosts are reported in one run, once per cause.
  */
+import type { Span } from '../../base/source/source.js';
 import { isConnectionVariable, isHttpapi } from '../model/connection.js';
 import { textOf } from '../model/read.js';
 import { withDisabled } from '../model/disabled-hosts.js';
@@ -57,6 +58,8 @@ export interface ResolveOptions {
   readonly lacksLayer: LacksLayer;
   /** The variables that the inventory declares. */
   readonly declared: readonly DeclaredVariable[];
+  /** The place of `"*": false`. */
+  readonly closedBy?: Span | undefined;
   /**
    * Looks up the type of a value that came from a reference; undefined if there are no references.
    */
@@ -166,9 +169,19 @@ function resolveSelected(
   // 6. Check the final values against the declared variables, and against `defaults` and the variables files.
   if (options.sound && !hasErrors(diagnostics) && options.beside)
     for (const marker of collect(options.beside.check(value, describeHosts))) effective.add(marker);
-  if (options.declared.length > 0)
-    pushAll(diagnostics, checkDeclaredVariables(value.hosts, { ...options, describeHosts }, value));
-  return { value, diagnostics };
+  if (options.declared.length === 0) return { value, diagnostics };
+  const unverified = new Set<string>();
+  const checking = {
+    ...options,
+    inventory,
+    describeHosts,
+    onUnverified: (name: string) => unverified.add(name),
+  };
+  pushAll(diagnostics, checkDeclaredVariables(value.hosts, checking, value));
+  return {
+    value: unverified.size === 0 ? value : { ...value, unverified: [...unverified] },
+    diagnostics,
+  };
 }
 
 /** Whether Ansible's settings or the variables files may have a jump. */

@@ -62,6 +62,8 @@ export interface ResolvedInventory {
   readonly groups: ConstructedGroups;
   /** The marked values (`!append` …) that had a lower value to act on for at least one host. */
   readonly effective: ReadonlySet<Node>;
+  /** The required variables that only a vault which was not read can supply. */
+  readonly unverified?: readonly string[];
   /** Set if disabled hosts are left out: the same selection with them. */
   readonly withDisabled?: ResolvedInventory;
   /**

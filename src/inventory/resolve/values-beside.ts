@@ -46,6 +46,8 @@ export interface ValuesBeside {
   check(resolved: ResolvedInventory, describeHosts: DescribeHosts): Outcome<ReadonlySet<Node>>;
   /** The first host that gets, or may get, a value which the inventory's `vars` do not show. */
   findHostWithMore(resolved: ResolvedInventory): ResolvedHost | undefined;
+  /** The files of all groups and hosts. */
+  listFiles(): readonly VarsFile[];
   /** Whether any file sets the variable, for whatever host. */
   isInAnyFile(name: string): boolean;
   isVarsFile(source: Source): boolean;

@@ -58,7 +58,7 @@ const fieldAliases: readonly FieldAlias[] = [
   { parentPattern: '/tags/*', names: /^(?:precedence|weight)$/, field: 'order' },
   { parentPattern: '/tags/*', names: /^(?:ansible_)?group_priority$/, field: 'priority' },
   { parentPattern: '/tags/*', names: /^(?:parents?|inherits|extends)$/, field: 'includes' },
-  { parentPattern: '/tags/*', names: /^(?:group_vars|variables)$/, field: 'vars' },
+  { parentPattern: '/tags/*', names: /^group_vars$/, field: 'vars' },
   { parentPattern: '/services/*', names: /^priority$/, field: 'order' },
   { parentPattern: '/services/*', names: /^(?:path|src)$/, field: 'file' },
   { parentPattern: '/secret_sources/*', names: /^(?:path|src)$/, field: 'file' },

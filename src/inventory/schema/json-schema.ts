@@ -149,7 +149,10 @@ function offerTypes(definitions: Definitions, names: readonly string[]): void {
     type: 'object',
     properties: {
       type: expression,
-      required: { description: 'Whether every host must have it.', type: 'boolean' },
+      required: {
+        description: 'Whether every host must have it, or the pattern of those that must.',
+        type: ['boolean', 'string'],
+      },
       description: { type: 'string' },
       enum: { type: 'array' },
       ...constraints,

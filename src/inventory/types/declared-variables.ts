@@ -6,7 +6,7 @@
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { anyOf, nearestKeyword, writeName } from '../../formats/yaml/advice.js';
 import { describeNode } from '../../formats/yaml/describe-node.js';
-import { findEntry, type Entry, type MapNode } from '../../formats/yaml/node.js';
+import { findEntry, type Entry, type MapNode, type StringNode } from '../../formats/yaml/node.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { parsePath, pathText } from '../../base/text/path-text.js';
 import { spanOf, type Span } from '../../base/source/source.js';
@@ -23,8 +23,8 @@ export interface DeclaredVariable {
   /** The path, formatted for messages. */
   readonly name: string;
   readonly type: Type;
-  /** True if every host must have it. */
-  readonly required: boolean;
+  /** True if every host must have it, or the pattern of those that must. */
+  readonly required: boolean | StringNode;
   /** The key that declares it. */
   readonly span: Span;
 }
@@ -117,7 +117,7 @@ function parseVariable(
     keys: [first, ...rest],
     name: pathText([first, ...rest]),
     type,
-    required: value.kind === 'map' && isRequired(value, diagnostics),
+    required: value.kind === 'map' && readRequired(value, scope, diagnostics),
     span: spanOf(entry),
   };
 }
@@ -161,21 +161,26 @@ function lacksType({ entries }: MapNode, scope: TypeScope): boolean {
   return entries.every(
     (entry) =>
       (entry.key === 'required' && entry.value.kind === 'bool') ||
-      (entry.key === 'description' &&
+      (['description', 'required'].includes(entry.key) &&
         entry.value.kind === 'string' &&
         parseTypeText(entry.value.value, scope).faults.length > 0),
   );
 }
 
-function isRequired(map: MapNode, diagnostics: Diagnostic[]): boolean {
+function readRequired(
+  map: MapNode,
+  scope: TypeScope,
+  diagnostics: Diagnostic[],
+): DeclaredVariable['required'] {
   const value = findEntry(map, 'required')?.value;
-  if (value === undefined || (!isRefinement(map) && value.kind !== 'bool')) return false;
-  if (value.kind === 'bool') return value.value;
+  if (value?.kind === 'bool') return value.value;
+  if (value === undefined || !(isRefinement(map) || lacksType(map, scope))) return false;
+  if (value.kind === 'string') return value;
   diagnostics.push(
     diagnostic(
       'types/declaration',
       value,
-      `\`required\`: expected true or false, got ${describeNode(value)}`,
+      `\`required\`: expected true, false or a host pattern, got ${describeNode(value)}`,
     ),
   );
   return false;

@@ -149,7 +149,7 @@ function findReplacedMap(
     message: (hosts) =>
       `the map \`${name}\` replaces the one in ${describePlace(outside)} whole, which drops ${keys} on ${hosts}`,
     related: [note(outside.entry, 'the replaced map')],
-    help: `add the dropped keys to this map, or mark it with \`!replace\`; \`import --variable ${name}\` moves both to \`vars\`, but does not merge them`,
+    help: 'delete the replaced map, after adding the keys that you need to this one; or mark this one with `!replace`',
   };
 }
 

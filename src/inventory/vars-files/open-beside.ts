@@ -33,6 +33,7 @@ export function openBeside(system: System, inventory: string): ValuesBeside {
       const { viewOf } = viewHosts(files, resolved);
       return resolved.hosts.find((host) => getsMore(viewOf(host)));
     },
+    listFiles: () => files.listAll(),
     isInAnyFile: (name) =>
       memo(names, name, () => files.listAll().some(({ vars }) => findEntry(vars, name))),
     isVarsFile: (source) => files.hasRead(source),

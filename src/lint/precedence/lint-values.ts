@@ -1,13 +1,15 @@
 /** Finds the values that lose to others: always, or for a reason that surprises. */
 import { relateGroups } from '../../analysis/vars-use/other-uses.js';
 import { memo } from '../../base/data/memo.js';
-import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
+import { spanOf } from '../../base/source/source.js';
+import { identical } from '../../inventory/resolve/unify.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listWarningsOfCopies } from '../written/duplicate-hosts.js';
 import { openDoubts } from './doubts.js';
 import { typedOverrideChecker } from './overridden-by-typed.js';
-import { identify, type Setting } from './overrides.js';
+import { identify, type Setting, type Override } from './overrides.js';
 import { findReplacedMaps } from './replaced-maps.js';
 import { checkAlphabet } from './alphabetical-order.js';
 import { unusedValueChecker } from './unused-values.js';
@@ -42,5 +44,25 @@ export function findLosingValues(files: LintedFiles, hosts: LintedHosts): readon
         ],
       })),
     );
-  return [...surprises, ...findReplacedMaps(files, hosts, context), ...losses];
+  const ofShared = overrides.filter(({ low }) => mayBeShared(low)).flatMap(checkSharedDefault);
+  return [...surprises, ...findReplacedMaps(files, hosts, context), ...losses, ...ofShared];
+}
+
+/** As a file of its group, the shared value would have won over `group_vars/all`. */
+function checkSharedDefault({ high, low }: Override): readonly Foldable[] {
+  const { entry, layer } = low;
+  const isOfAll = high.layer.kind === 'group_vars' && high.layer.name === 'all';
+  if (!isOfAll || layer.name === 'all' || identical(high.entry.value, entry.value)) return [];
+  const finding = diagnostic(
+    'import/unused-value',
+    high.entry,
+    `\`${entry.key}\` in \`group_vars/all\` overrides the shared default of the narrower group \`${layer.name}\``,
+    {
+      related: [{ span: spanOf(entry), message: 'every variables file overrides `defaults`' }],
+      help: `move this value to the top-level \`defaults\`; if it is meant for these hosts too, also set it in \`group_vars/${layer.name}\``,
+    },
+  );
+  return [
+    { diagnostic: { ...finding, secrets: [[spanOf(entry.value), spanOf(high.entry.value)]] } },
+  ];
 }

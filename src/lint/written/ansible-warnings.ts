@@ -34,6 +34,9 @@ export function reviseAnsibleWarnings(
     if (warning.code !== 'import/ansible-warning') return finding;
     if (files && hosts && isAboutGroups(warning))
       return finding === first ? nameInvalidGroups(warning, files, hosts) : [];
+    // A typed inventory has this code for the same mistake.
+    if (warning.message.includes('both group and host with same name'))
+      return { ...finding, diagnostic: { ...warning, code: 'check/group-like-host' } };
     const invalid = /variable with invalid name '(.+)'/.exec(warning.message)?.[1];
     if (invalid !== undefined)
       return {

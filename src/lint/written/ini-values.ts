@@ -6,6 +6,7 @@ import { shellWords } from '../../base/text/shell-words.js';
 import type { Item } from '../../formats/inventory-text/item.js';
 import { isVersionName } from '../doubtful-values.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
+import { isTypedLayer } from '../precedence/typed-layers.js';
 import { asHint, asWarning } from '../seriousness.js';
 import { type FlagUse, judgeFlagUses } from './flag-uses.js';
 import type { LintedFiles } from '../inputs.js';
@@ -13,7 +14,7 @@ import { memo, once } from '../../base/data/memo.js';
 import { listSections } from './inventory-lines.js';
 
 export function findMisreadLines(files: LintedFiles): readonly Foldable[] {
-  const { scanned, use } = files;
+  const { scanned } = files;
   const ini = scanned.filter(({ content }) => content === 'ini');
   const groupLines = listSections(ini, 'vars').flatMap(({ group, lines }) =>
     lines.map((item) => ({ group, item })),
@@ -25,7 +26,7 @@ export function findMisreadLines(files: LintedFiles): readonly Foldable[] {
       .map((item) => ({ item, text: shellWords(textAt(valueOf(item)))?.[0] ?? '' })),
   ];
   const flags = assignments.filter(isFalseString);
-  const hasUnvault = once(() => use.text.findLines(/\bunvault\b/).length > 0);
+  const hasUnvault = once(() => files.use.text.findLines(/\bunvault\b/).length > 0);
   const judged = new Map<string, FlagUse>();
   const judge = (name: string): FlagUse => judgeFlagUses(files, name);
   return [
@@ -33,6 +34,10 @@ export function findMisreadLines(files: LintedFiles): readonly Foldable[] {
     ...assignments.flatMap(checkVersion),
     ...assignments.flatMap((assignment) => checkVault(assignment, hasUnvault)),
     ...flags.flatMap((flag) => reportFlag(flag, memo(judged, flag.item.key ?? '', judge))),
+    ...listTypedFlags(files).flatMap((flag) => {
+      const use = memo(judged, flag.item.key ?? '', judge);
+      return use.kind === 'tested' ? reportFlag(flag, use, ': false') : [];
+    }),
   ];
 }
 
@@ -100,18 +105,36 @@ function checkVault({ item, text }: Assignment, hasUnvault: () => boolean): read
   return [{ diagnostic: diagnostic('lint/vault-in-ini', item, message, { help: moveVaultHelp }) }];
 }
 
+interface Flag {
+  readonly item: Span & { readonly key?: string | undefined };
+  readonly text: string;
+}
+
+/** `import` keeps such a string. In YAML it has quotes, so it is only a mistake if a condition tests it. */
+function listTypedFlags({ listLayers }: LintedFiles): readonly Flag[] {
+  return listLayers()
+    .filter((layer) => isTypedLayer(layer) || layer.isDefaults)
+    .flatMap(({ vars }) =>
+      vars.entries.map((item) => ({
+        item,
+        text: item.value.kind === 'string' ? item.value.value : '',
+      })),
+    )
+    .filter(isFalseString);
+}
+
 /** Ansible converts its own settings. */
-function isFalseString({ item: { key = '' }, text }: Assignment): boolean {
+function isFalseString({ item: { key = '' }, text }: Flag): boolean {
   return /^(?:false|no|off)$/i.test(text) && text !== 'False' && /^(?!ansible_)\w+$/.test(key);
 }
 
-function reportFlag({ item, text }: Assignment, use: FlagUse): readonly Foldable[] {
+function reportFlag({ item, text }: Flag, use: FlagUse, cure = '=False'): readonly Foldable[] {
   const { key = '' } = item;
   if (use.kind === 'converted') return [];
   const message = `\`${key}\` is the string \`${text}\`, which a condition treats as true`;
   const finding = diagnostic('lint/false-as-string', item, message, {
     related: use.span ? [{ span: use.span, message: 'it is tested here without `| bool`' }] : [],
-    help: `if it is meant as a boolean, write \`${key}=False\``,
+    help: `if it is meant as a boolean, write \`${key}${cure}\``,
   });
   const fold = { key: `${item.source.path} ${key}`, name: key, describe: () => message };
   return [{ diagnostic: use.kind === 'text' ? asHint(finding) : finding, fold }];

@@ -19,7 +19,6 @@ import { completeDefinition, fieldSnippet } from './snippets.js';
 import { typeFieldsAt } from './type-fields.js';
 import { completionTargetAt, type CompletionTarget } from './completion-target.js';
 import { completeYamlTag } from './yaml-tags.js';
-import { isFixedByDefinition } from '../../inventory/model/tag-entries.js';
 
 export function complete(
   context: CompletionContext,
@@ -100,7 +99,7 @@ function fieldCandidates(
   );
   const amendsTag = matches(target.path, ['tags', '*']) && siblings.get('amends') === 'true';
   return [...fields]
-    .filter(([name]) => !amendsTag || !isFixedByDefinition(name))
+    .filter(([name]) => !amendsTag || name !== 'services')
     .filter(([name]) => !siblings.has(name) || name === target.word)
     .map(([name, schema]) =>
       candidate(target, 'field', name, {

@@ -7,7 +7,7 @@ import { describeWaste } from '../../lint/shared-values.js';
 import type { CheckResult } from './finding.js';
 
 /** From this many hosts, the plugin saves noticeable time even if the hosts have few values. */
-const minHosts = 1000;
+export const minHostsForPlugin = 1000;
 
 export function inspectSlowPlays(system: System, resolved: ResolvedInventory): CheckResult[] {
   if (mayUsePlugin(system, resolved.inventory.path)) return [];
@@ -25,7 +25,7 @@ export function inspectSlowPlays(system: System, resolved: ResolvedInventory): C
 
 function explainSlowStart(resolved: ResolvedInventory): string | undefined {
   const { length } = resolved.hosts;
-  if (length >= minHosts) return `Ansible reads ${counted(length, 'host')} from a script`;
+  if (length >= minHostsForPlugin) return `Ansible reads ${counted(length, 'host')} from a script`;
   const steps = describeWaste(resolved, () => false);
   let step = steps.next();
   while (step.done !== true) step = steps.next();

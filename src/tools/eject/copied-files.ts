@@ -21,7 +21,7 @@ import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
 import { readSopsValues, sopsKey } from '../../formats/yaml/read/sops-values.js';
-import { withoutEntries } from './without-entries.js';
+import { withoutVariables } from '../import/variable/entry-lines.js';
 
 export interface CopiedFile {
   readonly owner: Owner;
@@ -151,7 +151,7 @@ function readPlain(source: Source, owner: Owner, isOverridden: IsOverridden): Co
   const overridden = [...variables.values()]
     .filter((entry) => owner.kind === 'group' && isOverridden(owner.name, entry))
     .map(({ key }) => key);
-  const text = overridden.length === 0 ? undefined : withoutEntries(source, new Set(overridden));
+  const text = overridden.length === 0 ? undefined : withoutVariables(source, new Set(overridden));
   // If they cannot be cut out, the file stays whole, and the placement lets the right values win.
   if (text === undefined)
     return { text: source.text, isEncrypted: false, variables, overridden: [] };

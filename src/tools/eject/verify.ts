@@ -4,29 +4,25 @@
  * has decrypted the files.
  */
 import { dirname, join } from 'node:path';
-import {
-  noVariables,
-  parseAnsibleDocument,
-  parsePlayFacts,
-  type AnsibleDocument,
-  type PlayFacts,
-  type Variables,
-} from '../../ansible/ask/ansible-document.js';
-import { failureDiagnostics } from '../../ansible/ask/failure-diagnostics.js';
+import { noVariables, type Variables } from '../../ansible/ask/ansible-document.js';
 import { mapAllLeaves } from '../../ansible/ask/leaves.js';
-import { hasUnreadSource } from '../../ansible/ask/log-diagnostics.js';
 import { temporaryFileFault, type AnsibleSession } from '../../ansible/ask/session.js';
 import { carrierPrefix } from '../../ansible/output/carriers.js';
 import { emitForProof } from '../../ansible/output/list.js';
-import { fail, ok, type Result } from '../../base/data/result.js';
+import { ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { textOf } from '../../inventory/model/read.js';
-import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { readForPlays, type PlayReading } from '../import/read-for-plays.js';
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
-import { findDifferences, ownVariable, type ImportDifference } from '../import/compare.js';
+import {
+  findDifferences,
+  ownVariable,
+  listReordered,
+  type ImportDifference,
+} from '../import/compare.js';
 import { findReorderedGroups } from '../import/host-order.js';
 import { writeJsonScript } from '../import/serve-json.js';
 import type { EjectPlan } from './plan.js';
@@ -56,7 +52,6 @@ export interface Comparison {
   readonly reorderedKeys: readonly string[];
 }
 
-type Reading = AnsibleDocument & PlayFacts;
 type Failure = readonly Diagnostic[];
 
 /** Writes both inventories to the folder of the session, where `compareWithTyped` expects them. */
@@ -130,19 +125,12 @@ async function read(
   copy: string,
   target: string,
   hidden: readonly string[],
-): Promise<Result<Reading, Failure>> {
-  const { result, log } = await session.readMarked({
-    marks: {},
-    hidden,
-    result: { copy, target },
-    playbook_dir: playbookFolder,
-  });
-  const document = hasUnreadSource(system, log) ? undefined : parseAnsibleDocument(result);
-  const plays = document && parsePlayFacts((await session.readPlays()).result);
-  if (document && plays)
-    return ok({ ...document, ...plays, hostvars: mapAllLeaves(document.hostvars, asPlainText) });
-  const request = { sources: [resolved.inventory.path], playbookDir: playbookFolder };
-  return fail(failureDiagnostics(system, session, request, log));
+): Promise<Result<PlayReading, Failure>> {
+  const request = { marks: {}, hidden, result: { copy, target }, playbook_dir: playbookFolder };
+  const reading = await readForPlays(system, session, [resolved.inventory.path], request);
+  return reading.ok
+    ? ok({ ...reading.value, hostvars: mapAllLeaves(reading.value.hostvars, asPlainText) })
+    : reading;
 }
 
 /** The mark of unsafe text makes no difference unless the text could be a template. */
@@ -152,7 +140,7 @@ function asPlainText(leaf: Node): Node {
     : leaf;
 }
 
-function compare(typed: Reading, ejected: Reading, plan: EjectPlan): Comparison {
+function compare(typed: PlayReading, ejected: PlayReading, plan: EjectPlan): Comparison {
   const kept = new Set(plan.typed.groups.get('all')?.settings.keys());
   const isDropped = (name: string): boolean =>
     ownVariable.test(name) && !name.startsWith('inventory_service_') && !kept.has(name);
@@ -173,9 +161,7 @@ function compare(typed: Reading, ejected: Reading, plan: EjectPlan): Comparison 
     { ...ejected, hostvars: actual },
   );
   const reorderedKeys = hosts.flatMap((host) =>
-    [...(expected.get(host) ?? [])]
-      .filter(([name, value]) => !isSameInOrder(value, actual.get(host)?.get(name)))
-      .map(([name]) => name),
+    listReordered(expected.get(host), actual.get(host)),
   );
   return {
     differences,

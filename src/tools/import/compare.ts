@@ -12,6 +12,7 @@ import {
   isSocketVariable,
   looksLikeRouteSocket,
 } from '../../inventory/resolve/control-path.js';
+import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { holdsRedacted } from '../../base/secrecy/secrecy.js';
@@ -93,6 +94,28 @@ export function findDifferences(
   ];
 }
 
+/** The variables that only one side has, or whose values or order of keys differ. Those that this format adds do not count. */
+export function listChanged(
+  before: Variables = noVariables,
+  after: Variables = noVariables,
+): readonly string[] {
+  return [
+    ...[...before].flatMap(([name, value]) => (isSameInOrder(value, after.get(name)) ? [] : name)),
+    ...[...after.keys()].filter((name) => !before.has(name) && !ownVariable.test(name)),
+  ];
+}
+
+/** The variables that are equal except for the order of their keys. */
+export function listReordered(
+  before: Variables = noVariables,
+  after: Variables = noVariables,
+): readonly string[] {
+  return listChanged(before, after).filter((name) => {
+    const [old, current] = [before.get(name), after.get(name)];
+    return old && current && identical(old, current);
+  });
+}
+
 /** The names that only one side has. */
 function oneSided(
   expected: Iterable<string> = [],
@@ -115,19 +138,14 @@ function variableDifferences(
     differences.push({ owner: { kind: 'host', name: host }, variable, text, onlyIn });
   // The socket of a route is meant to replace a path of `group_vars`, and to lie in the folder of the sources.
   const hasRouteFolder = looksLikeRouteSocket(folderVariable, after.get(folderVariable));
-  for (const [name, expected] of before) {
-    const actual = after.get(name);
-    if (hasRouteFolder && isSocketVariable(name) && looksLikeRouteSocket(name, actual)) continue;
-    if (actual === undefined) add(name, `\`${name}\` is only set in the sources`, 'sources');
+  for (const name of listChanged(before, after)) {
+    const [expected, actual] = [before.get(name), after.get(name)];
+    const isSocket = expected === undefined || (hasRouteFolder && isSocketVariable(name));
+    if (isSocket && looksLikeRouteSocket(name, actual)) continue;
+    if (expected === undefined) add(name, `\`${name}\` is only set in the inventory`, 'inventory');
+    else if (actual === undefined) add(name, `\`${name}\` is only set in the sources`, 'sources');
     else if (!identical(expected, actual)) add(name, valueDifference(name, expected, actual));
   }
-  for (const name of after.keys())
-    if (
-      !before.has(name) &&
-      !ownVariable.test(name) &&
-      !looksLikeRouteSocket(name, after.get(name))
-    )
-      add(name, `\`${name}\` is only set in the inventory`, 'inventory');
   return differences;
 }
 

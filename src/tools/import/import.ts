@@ -5,6 +5,9 @@
  * write to the user's files.
  */
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { pluginName } from '../../base/text/collection-names.js';
+import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import type { System } from '../../base/platform/system.js';
 import {
@@ -39,7 +42,7 @@ import { findEncryptedAgain, findMovedPaths } from './play-caveats.js';
 import { findProjectCaveats } from './project-caveats.js';
 import { once } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';
-import { hasVariablesFiles, keepFiles } from './kept/keep-files.js';
+import { keepFiles } from './kept/keep-files.js';
 import { listLocked } from './kept/kept-files.js';
 import { planDefaults } from './kept/plan-defaults.js';
 import { refuseSources } from './kept/refuse-sources.js';
@@ -55,8 +58,7 @@ export interface ImportRequest extends SourcesRequest {
   readonly check: string | undefined;
   /** The path that the result will have, if it is known. */
   readonly output: string | undefined;
-  /** Copy the values of the variables files. Without this and `keepFiles`, the files are kept if there are any. */
-  readonly allVariables: boolean;
+
   readonly allowDecrypted: boolean;
   readonly dropLosing: boolean;
   readonly split: boolean;
@@ -120,16 +122,30 @@ export async function importInventory(
 ): Promise<ImportResult> {
   const { check } = request;
   const ownFiles = check === undefined ? [] : listOwnFiles(system, check);
-  const result = await withAnsible(system, (session) => {
-    const listFiles = (): readonly string[] =>
-      findImportedSources(system, session, { ...request, ownFiles }).read;
-    const playbooks = once(() => openPlaybooks(system, request.sources, listFiles()));
-    const keepsFiles =
-      request.keepFiles === true ||
-      (!request.allVariables && hasVariablesFiles(system, session, request, playbooks));
-    return importWith(system, session, { ...request, ownFiles, keepFiles: keepsFiles }, playbooks);
-  });
+  const result = await withAnsible(
+    system,
+    (session) => {
+      const listFiles = (): readonly string[] =>
+        findImportedSources(system, session, { ...request, ownFiles }).read;
+      const playbooks = once(() => openPlaybooks(system, request.sources, listFiles()));
+      return importWith(system, session, { ...request, ownFiles }, playbooks);
+    },
+    () => ({ ...system.env, ...(request.keepFiles && enableScripts(system)) }),
+  );
   return result.ok ? result.value : failedImport([result.error]);
+}
+
+/** The result runs as a script, which `--switch` enables if the project does not. */
+function enableScripts(system: System): Record<string, string> {
+  const enabled = readAnsibleConfig(system).get(settings.INVENTORY_ENABLED)?.value;
+  return enabled
+    ? {
+        ANSIBLE_INVENTORY_ENABLED: [
+          'script',
+          ...enabled.filter((name) => name !== pluginName),
+        ].join(),
+      }
+    : {};
 }
 
 /** The real paths of an inventory and of the files that it includes. */
@@ -146,8 +162,8 @@ async function importWith(
 ): Promise<ImportResult> {
   const { check, program, renameVariables } = request;
   const target = locateResult(system, request.output);
-  const knownTarget = request.output === undefined ? undefined : target;
-  const obstacles = request.keepFiles ? refuseSources(system, session, request, knownTarget) : [];
+
+  const obstacles = request.keepFiles ? refuseSources(system, session, request, target) : [];
   if (obstacles.length > 0) return failedImport(obstacles);
   const reading = await readWithPlays(system, session, request, playbooks);
   if (reading.value === undefined) return failedImport(reading.diagnostics);

@@ -8,18 +8,17 @@ import { dirname } from 'node:path';
 import {
   noVariables,
   parseAnsibleDocument,
-  parsePlayFacts,
   type AnsibleDocument,
   type PlayFacts,
   type Variables,
 } from '../../ansible/ask/ansible-document.js';
-import { failureDiagnostics, type NamedSources } from '../../ansible/ask/failure-diagnostics.js';
+import type { NamedSources } from '../../ansible/ask/failure-diagnostics.js';
 import { mapAllLeaves } from '../../ansible/ask/leaves.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { MarkedRequest } from '../../ansible/ask/session.js';
 import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { fail, ok, type Result } from '../../base/data/result.js';
+import { ok, type Result } from '../../base/data/result.js';
 import {
   diagnostic,
   hasErrors,
@@ -36,11 +35,8 @@ import { listRedundantNames } from './kept/redundant-names.js';
 import { listFilesBeside } from './old-files.js';
 import { compareAddedHosts, compareKeyOrder } from './play-proof.js';
 import { locateCopy, type Proof } from './proof.js';
+import { readForPlays, type PlayReading } from './read-for-plays.js';
 import type { Sources } from './read-sources.js';
-
-interface MarkedReading extends AnsibleDocument {
-  readonly plays: PlayFacts;
-}
 
 /** What precedes the path of a file in its mark. */
 const markPrefix = 'inventory-script keeps ';
@@ -76,15 +72,15 @@ async function proveInFolder(
     sources.kept.map((path) => [system.realPath(path), markPrefix + path]),
   );
   const locked = listLocked(sources.keptFiles).map((path) => system.realPath(path));
-  const named = { ...request, playbookDir: playbookFolder };
+
   const dropped = sources.keptFiles ? listRedundantNames(sources.inventory, sources.keptFiles) : [];
   const reading = { marks, dropped, hidden: locked, playbook_dir: playbookFolder };
-  const before = await readMarked(proof, named, reading);
+  const before = await readMarked(proof, request, reading);
   if (!before.ok) return before.error;
   const keepsAll = sources.keptFiles !== undefined;
-  const lostOnJoining = keepsAll ? [] : await findLostOnJoining(proof, before.value.plays);
+  const lostOnJoining = keepsAll ? [] : await findLostOnJoining(proof, before.value);
   const imported = keepsAll ? [] : [...listFilesBeside(proof, [dirname(target), playbookFolder])];
-  const after = await readMarked(proof, named, {
+  const after = await readMarked(proof, request, {
     ...reading,
     hidden: [...locked, ...imported.filter((path) => !(path in marks))],
     result: { copy: locateCopy(proof), target },
@@ -100,20 +96,17 @@ async function readMarked(
   proof: Proof,
   request: NamedSources,
   marked: MarkedRequest,
-): Promise<Result<MarkedReading, readonly Diagnostic[]>> {
+): Promise<Result<PlayReading, readonly Diagnostic[]>> {
   const { system, session, sources } = proof;
-  const { result, log } = await session.readMarked(marked);
-  const document = parseAnsibleDocument(result);
-  const plays = document && parsePlayFacts((await session.readPlays()).result);
-  if (!document || !plays) return fail(failureDiagnostics(system, session, request, log));
-  if (sources.encrypted.length === 0) return ok({ ...document, plays });
+  const reading = await readForPlays(system, session, request.sources, marked);
+  if (!reading.ok || sources.encrypted.length === 0) return reading;
   // The strings of an encrypted source are vault values in the result.
-  const [hostvars, added] = await decryptBoth(proof, document.hostvars, plays.added);
+  const [hostvars, added] = await decryptBoth(proof, reading.value.hostvars, reading.value.added);
   const asText = (leaf: Node): Node => (leaf.kind === 'vault' ? { ...leaf, kind: 'string' } : leaf);
   return ok({
-    ...document,
+    ...reading.value,
     hostvars: mapAllLeaves(hostvars, asText),
-    plays: { ...plays, added: mapAllLeaves(added, asText) },
+    added: mapAllLeaves(added, asText),
   });
 }
 
@@ -182,11 +175,11 @@ function reportUnmarked({ span, keptFiles }: Sources, variable: string, hosts: s
 /** Compares the order of keys, and the values of unlisted hosts, for the variables of the kept files. */
 function compareInPlays(
   { sources }: Proof,
-  before: MarkedReading,
-  after: MarkedReading,
+  before: PlayReading,
+  after: PlayReading,
 ): readonly Diagnostic[] {
   const names = new Set(
-    [before.hostvars, before.plays.added, after.plays.added].flatMap((owners) =>
+    [before.hostvars, before.added, after.added].flatMap((owners) =>
       [...owners.values()].flatMap(listKeptNames),
     ),
   );
@@ -201,8 +194,8 @@ function compareInPlays(
   return [
     ...compareAddedHosts(
       sources,
-      { ...before.plays, added: narrow(before.plays.added) },
-      { ...after.plays, added: narrow(after.plays.added) },
+      { ...before, added: narrow(before.added) },
+      { ...after, added: narrow(after.added) },
     ),
     ...compareKeyOrder({ ...sources, inventory }, after),
   ];

@@ -5,7 +5,6 @@
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { identical } from '../../inventory/resolve/unify.js';
 import {
   implicitHost,
   noVariables,
@@ -18,8 +17,7 @@ import { findReorderedGroups } from './host-order.js';
 import type { Sources } from './read-sources.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { hostValueSpan, spanIn } from './source-spans.js';
-import { ownVariable } from './compare.js';
-import { isSameInOrder } from '../../inventory/resolve/key-order.js';
+import { ownVariable, listChanged, listReordered } from './compare.js';
 
 /** Compares what Ansible reports for plays on the sources and on the result. */
 export function comparePlays(sources: Sources, actual: PlayFacts): Diagnostic[] {
@@ -83,22 +81,16 @@ export function compareAddedHosts(
 
 /** Ignores this format's own variables, and a priority, which has no effect on a host. */
 function findChanged(expected: Variables, actual: Variables = noVariables): readonly string[] {
-  return [...new Set([...expected.keys(), ...actual.keys()])].filter((name) => {
-    const [before, after] = [expected.get(name), actual.get(name)];
-    const isSame = before !== undefined && after !== undefined && isSameInOrder(before, after);
-    return !isSame && name !== 'ansible_group_priority' && !ownVariable.test(name);
-  });
+  return listChanged(expected, actual).filter(
+    (name) => name !== 'ansible_group_priority' && !ownVariable.test(name),
+  );
 }
 
 /** Reports the variables of listed hosts that are equal except for the order of their keys. */
 export function compareKeyOrder(sources: Sources, { hostvars }: AnsibleDocument): Diagnostic[] {
-  const changes: { readonly host: string; readonly name: string }[] = [];
-  for (const [host, variables] of sources.inventory.final)
-    for (const [name, before] of variables) {
-      const after = hostvars.get(host)?.get(name);
-      if (after !== undefined && !isSameInOrder(before, after) && identical(before, after))
-        changes.push({ host, name });
-    }
+  const changes = [...sources.inventory.final].flatMap(([host, variables]) =>
+    listReordered(variables, hostvars.get(host)).map((name) => ({ host, name })),
+  );
   if (changes.length === 0) return [];
   const tree = buildGroupTree(sources.inventory);
   return [...groupedBy(changes, ({ name }) => name)].map(([name, cause]) =>

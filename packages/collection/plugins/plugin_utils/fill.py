@@ -13,7 +13,7 @@ from ansible.inventory.host import Host
 
 from .crossing import find_typed_sources
 from .listing import Listing, Variables
-from .namesakes import refuse_namesakes
+from .namesakes import watch_other_sources
 
 
 def read_source_variables(inventory: InventoryData) -> Variables:
@@ -51,7 +51,7 @@ def fill_inventory(inventory: InventoryData, listing: Listing) -> None:
             hosts[name].vars = variables
     remember_members(inventory)
     sources.take_off_crossing()
-    refuse_namesakes(inventory, listing.second_names)
+    watch_other_sources(inventory, listing.second_names, listing.disabled)
 
 
 def combine_with_namesake(

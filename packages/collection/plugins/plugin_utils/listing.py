@@ -44,6 +44,7 @@ class Listing(NamedTuple):
     source_variables: Variables
     # The groups such as `web-eu`, which repeat those with an underscore.
     second_names: list[str]
+    disabled: list[str]
 
 
 def decode_listing(
@@ -83,7 +84,9 @@ def decode_listing(
             variables = hosts[name] = copier()
             for variable, value in own.items():
                 variables[variable] = build(value)
-    return Listing(groups, hosts, source_variables, head.get("second_names", []))
+    return Listing(
+        groups, hosts, source_variables, head.get("second_names", []), head.get("disabled", [])
+    )
 
 
 class SharedEntries:

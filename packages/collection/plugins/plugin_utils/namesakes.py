@@ -1,6 +1,7 @@
 """
-Stops Ansible if a host of another source has the second name of a tag, such as `build-server`.
-Ansible would put that host's variables, with its address, on the group, and so on the tag's hosts.
+Deals with the hosts of other sources whose names the inventory knows. One that is disabled here is
+removed. One with the second name of a tag, such as `build-server`, stops Ansible, which would put
+that host's variables, with its address, on the group, and so on the tag's hosts.
 """
 
 from __future__ import annotations
@@ -9,13 +10,18 @@ from ansible.errors import AnsibleError
 from ansible.inventory.data import InventoryData
 
 
-def refuse_namesakes(inventory: InventoryData, second_names: list[str]) -> None:
-    """Checks once Ansible has read all sources, which is when it reconciles the inventory."""
+def watch_other_sources(
+    inventory: InventoryData, second_names: list[str], disabled: list[str]
+) -> None:
+    """Acts once Ansible has read all sources, which is when it reconciles the inventory."""
     reconcile = inventory.reconcile_inventory
 
     def check_and_reconcile() -> None:
         # Ansible reconciles again after `add_host`, which sets no variable on a group.
         vars(inventory).pop("reconcile_inventory", None)
+        for name in disabled:
+            if name in inventory.hosts:
+                inventory.remove_host(inventory.hosts[name])
         for name in second_names:
             if name in inventory.hosts and name in inventory.groups:
                 raise AnsibleError(
@@ -25,5 +31,5 @@ def refuse_namesakes(inventory: InventoryData, second_names: list[str]) -> None:
                 )
         reconcile()
 
-    if second_names:
+    if second_names or disabled:
         vars(inventory)["reconcile_inventory"] = check_and_reconcile

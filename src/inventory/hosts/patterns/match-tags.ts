@@ -69,7 +69,11 @@ function readPatterns(
     let isBroken = false;
     for (const term of hasAllHosts ? read.value.filter(isUnknown) : []) {
       names ??= new Map<string, unknown>([...tags, ...members]);
-      const report = reportUnknownTerm(tag, term, { inventory, names, hasSources });
+      const report = reportUnknownTerm(`\`match\` of tag \`${tag.name}\``, term, {
+        inventory,
+        names,
+        hasSources,
+      });
       diagnostics.push(report);
       isBroken ||= report.severity === 'error';
     }

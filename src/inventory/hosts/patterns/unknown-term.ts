@@ -2,7 +2,7 @@
 import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { asWord, nearestName, writeName } from '../../../formats/yaml/advice.js';
-import type { Inventory, Tag } from '../../model/inventory.js';
+import type { Inventory } from '../../model/inventory.js';
 import { constructedGroup, serviceGroup } from '../../model/safe-name.js';
 import { indexTagsByGroup } from '../../model/tag-groups.js';
 import { adviseOnLostHost } from '../named-hosts.js';
@@ -19,10 +19,10 @@ interface NameContext {
  * Reports the unknown name. With host sources, it may be a host that is gone. After `!` or `&` it is an error even
  * then, because `!canray` would tag the canaries.
  */
-export function reportUnknownTerm(tag: Tag, term: Term, context: NameContext): Diagnostic {
+export function reportUnknownTerm(field: string, term: Term, context: NameContext): Diagnostic {
   const { value: name, sign, span } = term;
   const { inventory, names, hasSources } = context;
-  const message = `unknown tag or host \`${name}\` in \`match\` of tag \`${tag.name}\``;
+  const message = `unknown tag or host \`${name}\` in ${field}`;
   const tagOfGroup = indexTagsByGroup(inventory).get(name)?.name;
   if (tagOfGroup !== undefined)
     return diagnostic('check/listed-host', span, message, {

@@ -1,30 +1,11 @@
-/** Decides whether an import keeps the variables files, and adds the kept ones to its sources. */
-import { foldersOf } from '../../../ansible/ask/failure-diagnostics.js';
+/** Adds the variables files that an import keeps to its sources. */
 import type { AnsibleSession } from '../../../ansible/ask/session.js';
-import { allVarsFiles } from '../../../ansible/ask/source-files.js';
-import { openVarsFolders } from '../../../inventory/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../../base/diagnostics/diagnostic.js';
-import type { System } from '../../../base/platform/system.js';
 import { isGitCryptText, isVaultText } from '../../../base/secrecy/vault-text.js';
 import { startOf } from '../../../base/source/source.js';
 import type { Playbooks } from '../play-folders.js';
 import type { Sources, SourcesRequest } from '../read-sources.js';
 import { isLocked, readKeptFiles, type KeptFiles } from './kept-files.js';
-
-/** Whether there is a file in `group_vars` or `host_vars` beside the sources, or beside any playbook. */
-export function hasVariablesFiles(
-  system: System,
-  session: AnsibleSession,
-  request: SourcesRequest,
-  playbooks: () => Playbooks,
-): boolean {
-  const hasFiles = (parents: readonly string[]): boolean =>
-    allVarsFiles(openVarsFolders(system, parents, session.settings.varsExtensions)).length > 0;
-  return (
-    hasFiles(foldersOf(system, session, request)) ||
-    hasFiles(playbooks().folders.map(({ path }) => path))
-  );
-}
 
 /** Returns the sources with their kept files. After an error, it returns only diagnostics. */
 export async function keepFiles(

@@ -1,5 +1,4 @@
 /** The reasons to stop an import that keeps the variables files, before Ansible reads anything. */
-import { join } from 'node:path';
 import { fileStart } from '../../../ansible/ask/log-diagnostics.js';
 import type { AnsibleSession } from '../../../ansible/ask/session.js';
 import { refuseRunning } from '../../../ansible/ordinary/confine.js';
@@ -16,28 +15,19 @@ const otherWay = 'or pass `--all-variables` to copy all values into the inventor
 
 /**
  * Reports the sources that are not static, or else a wrong place for `target`. That is the absolute path of the new
- * inventory, or undefined for standard output. Each error names both ways on.
+ * inventory. Each error names both ways on.
  */
 export function refuseSources(
   system: System,
   session: AnsibleSession,
   request: SourcesRequest,
-  target: string | undefined,
+  target: string,
 ): readonly Diagnostic[] {
   const { read } = findImportedSources(system, session, request);
   const dynamic = refuseDynamic(system, read);
   // Ansible names a missing source better than a complaint about its folder would.
   if (dynamic.length > 0 || read.length === 0) return dynamic;
-  const folders = findSourceFolders(system, request.sources);
-  const example = displayName(system, join(folders[0] ?? system.cwd, 'inventory.yaml'));
-  const wrong =
-    target === undefined
-      ? {
-          message:
-            'the import keeps `group_vars` and `host_vars`, so it must know where the inventory will be',
-          help: `write it beside the sources with \`-o ${fileWord(example)}\``,
-        }
-      : checkKeptFolders(system, folders, target);
+  const wrong = checkKeptFolders(system, findSourceFolders(system, request.sources), target);
   if (wrong === undefined) return [];
   const help = `${wrong.help}; ${otherWay}`;
   return [diagnostic('import/wrong-folder', nowhere, wrong.message, { help })];

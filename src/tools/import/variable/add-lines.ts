@@ -29,14 +29,24 @@ interface Member {
   readonly value: Node;
 }
 
-export function withAdditions(source: Source, root: Node, additions: readonly Addition[]): string {
+export function withAdditions(
+  source: Source,
+  root: Node | undefined,
+  additions: readonly Addition[],
+): string {
   const { text } = source;
   const lineBreak = text.includes('\r\n') ? '\r\n' : '\n';
-  const edits = addToBlock(root, additions, true).map((edit) => {
-    const isOnLastLine = edit.start === text.length && !text.endsWith('\n');
-    const added = isOnLastLine ? `\n${edit.text}` : edit.text;
-    return { ...edit, source, text: added.replaceAll('\n', lineBreak) };
-  });
+  const whole = listNewLines([], additions)
+    .last.map((line) => `${line}\n`)
+    .join('');
+  const inEmpty = whole === '' ? [] : [{ start: text.length, end: text.length, text: whole }];
+  const edits = (root && root.kind !== 'null' ? addToBlock(root, additions, true) : inEmpty).map(
+    (edit) => {
+      const isOnLastLine = edit.start === text.length && !text.endsWith('\n');
+      const added = isOnLastLine ? `\n${edit.text}` : edit.text;
+      return { ...edit, source, text: added.replaceAll('\n', lineBreak) };
+    },
+  );
   // The sort is stable, so an inner collection is completed before the outer one.
   return edited(
     text,

@@ -53,16 +53,16 @@ export async function readFolderFiles(
   { extensions, sops }: PlaySettings,
   openKeyring: () => Keyring,
 ): Promise<readonly FolderFile[]> {
-  const listed: FolderFile[] = [];
+  const listed = new Map<string, FolderFile>();
   for (const folder of openVarsFolders(files.system, parents, extensions, sops))
     for (const owner of new Set(folder.entries.flatMap((name) => [folder.findOwner(name), name])))
       for (const path of folder.findFiles(owner)) {
-        if (listed.some((file) => file.path === path)) continue;
+        if (listed.has(path)) continue;
         const read = readVarsFile(files, { kind: folder.kind, owner, path });
         const file = read.isEncrypted ? await decryptVarsFile(files, read, openKeyring()) : read;
-        listed.push({ ...file, path, folder });
+        listed.set(path, { ...file, path, folder });
       }
-  return listed;
+  return [...listed.values()];
 }
 
 /** The places that Ansible loads for the groups and hosts of the inventory, lowest first. */

@@ -12,8 +12,11 @@ import {
 } from '../../../base/yaml-tokens/lines.js';
 import type { Token } from '../../../base/yaml-tokens/token.js';
 import { tokensIn } from '../../../base/yaml-tokens/tokens.js';
+import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Entry, MapNode } from '../../../formats/yaml/node.js';
+import { parseAnsibleYaml } from '../../../formats/yaml/read/ansible-yaml.js';
 import { parseDocument } from '../../../formats/yaml/read/parse.js';
+import { isSameInOrder } from '../../../inventory/resolve/key-order.js';
 import { editsFor } from '../../../lint/removal-edits.js';
 import { withoutDoubleBlanks, type RangeEdit } from '../../../lint/removal-lines.js';
 
@@ -153,4 +156,20 @@ export function withoutEntries(
     text,
     edits.sort((a, b) => a.start - b.start),
   );
+}
+
+/** The text of a variables file without these variables. Undefined if another would change too, as one with an alias of a removed value does. */
+export function withoutVariables(source: Source, names: ReadonlySet<string>): string | undefined {
+  const root = parseAnsibleYaml(source);
+  const map = root.ok ? root.value : undefined;
+  if (map?.kind !== 'map') return undefined;
+  const text = withoutEntries(
+    source,
+    map.entries.flatMap((entry) => (names.has(entry.key) ? { entry, map } : [])),
+  );
+  const rest = text === undefined ? undefined : parseAnsibleYaml({ ...source, text });
+  const expected = { ...map, entries: map.entries.filter(({ key }) => !names.has(key)) };
+  return rest?.ok && isSameInOrder(expected, { ...map, entries: entriesOf(rest.value) })
+    ? text
+    : undefined;
 }

@@ -2,101 +2,110 @@
  * `import --variable`: moves all definitions of some variables from `defaults`, `group_vars` and `host_vars` into `vars`.
  * Returns the new texts once Ansible has confirmed that every host keeps its values. Does not write to the user's files.
  */
-import { openFiles } from '../../../ansible/files/files.js';
-import { openTyped } from '../../../ansible/layers/open-inventory.js';
+import { itemAt } from '../../../base/data/arrays.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import { stopsPlays } from '../../../base/diagnostics/likely-mistakes.js';
 import { findLeaks } from '../../../base/git/protection.js';
 import type { System } from '../../../base/platform/system.js';
-import { nowhere, type Source } from '../../../base/source/source.js';
-import { editedFiles, type FixedFile } from '../../../inventory/fix/edited-files.js';
-import { resolveApplied, type Resolution } from '../../../inventory/pipeline.js';
-import { everything } from '../../../inventory/resolve/select.js';
+import { nowhere } from '../../../base/source/source.js';
+import { someNames } from '../../../base/text/some-names.js';
 import { indexByHost } from './contests.js';
 import type { FolderFile } from './definitions.js';
-import { findExposure, findSharing, type Scene } from './obstacles.js';
-import { planMove, type MovePlan, type MoveRequest } from './plan-move.js';
+import { findExposure, findSharing, listOwnFiles } from './obstacles.js';
+import { planMove, type MovePlan } from './plan-move.js';
 import { refuse } from './refusal.js';
-import { rewriteFiles, type Rewritten } from './rewrite.js';
-import { openSurroundings } from './surroundings.js';
-import { verifyMove } from './verify.js';
+import { moveIntoVars, type Rewritten } from './rewrite.js';
+import { resolveEdited, type Scene } from './scene.js';
+import { listChanges, type Change } from './verify.js';
+import {
+  editedFiles,
+  type EditedFiles,
+  type FixedFile,
+} from '../../../inventory/fix/edited-files.js';
 
-export interface Moved extends MovePlan {
+/** What a move does to the files. */
+export interface MovedFiles {
   readonly changed: readonly FixedFile[];
   /** The changed variables files in which nothing is left. */
   readonly emptied: readonly FolderFile[];
+  /** The names of the ordinary inventories that the typed ones seem to have replaced. They lose the variables. */
+  readonly formerSources: readonly string[];
+}
+
+export interface Moved extends MovePlan, MovedFiles {
   readonly hostCount: number;
-  /** The name of the ordinary inventory that this one seems to have replaced. It loses the variables. */
-  readonly formerSource: string | undefined;
 }
 
 type Failure = readonly Diagnostic[];
 
-/** `path` is the absolute path of a typed inventory. */
 export async function moveVariables(
-  system: System,
-  path: string,
-  request: MoveRequest,
+  scene: Scene,
+  variables: readonly string[],
 ): Promise<Result<Moved, Failure>> {
-  const before = await resolveApplied(system, path);
-  if (!before.valid) return fail(before.diagnostics);
-  const open = openTyped(openFiles(system), before.loaded);
-  const resolved = before.resolved.withDisabled ?? before.resolved;
-  const around = openSurroundings(open, request.playbookDir);
-  const scene = { open, inventory: resolved.inventory, around };
-  const mistakes = before.diagnostics.filter(stopsPlays);
-  const { value: plan, diagnostics } = await planMove(scene, resolved, mistakes, request);
+  const { value: plan, diagnostics } = planMove(scene, variables);
   if (diagnostics.length > 0) return fail(diagnostics);
   const rewritten = rewrite(scene, plan);
   if (!rewritten.ok) return rewritten;
-  const edits = editedFiles(system).withEdits(
-    rewritten.value.map(({ source, text }) => ({
-      source,
-      start: 0,
-      end: source.text.length,
-      text,
-    })),
-  );
-  const after = await resolveApplied(edits.system, path, everything, system);
-  const newErrors = findNewErrors(mistakes, after);
-  if (newErrors.length > 0) return fail(newErrors);
-  const texts = new Map(edits.changed().map((file) => [file.path, file.after]));
-  const findText = (file: FolderFile): string | undefined => texts.get(system.realPath(file.path));
-  const changedFiles = plan.files.filter((file) => findText(file) !== undefined);
-  const listActivated = indexByHost(plan.activated, ({ place }) => place);
-  const hosts = new Map(resolved.hosts.map((host) => [host.host.name, listActivated(host)]));
-  const mismatches = await verifyMove(system, {
-    before: resolved,
-    after: after.resolved.withDisabled ?? after.resolved,
+  const { edits, texts } = applyTexts(scene.open.files.system, rewritten.value);
+  const after = await resolveEdited(scene, edits);
+  if (!after.ok) return fail(after.error.map(reportNewError));
+  const { openGroups } = plan;
+  const changes = await listChanges(scene, {
+    after: after.value,
     texts,
-    hidden: plan.files.flatMap((file) => (file.isEncrypted ? system.realPath(file.path) : [])),
-    playFolders: around.playFolders,
-    openGroups: plan.openGroups,
-    mayChange: (host, name) => hosts.get(host)?.some(({ entry }) => entry.key === name) === true,
+    openGroups,
+    moved: new Set(variables),
   });
-  if (mismatches.length > 0) return fail(mismatches);
-  return ok({
-    ...plan,
-    changed: edits.changed(),
-    emptied: changedFiles.filter((file) => isEmpty(findText(file) ?? '') && !hidesAnother(file)),
-    hostCount: resolved.hosts.length,
-    formerSource: changedFiles
-      .map(({ folder }) => around.use.findReplaced(folder.path))
-      .find(Boolean),
-  });
+  if (!changes.ok) return changes;
+  const listActivated = indexByHost(plan.activated, ({ place }) => place);
+  const hosts = new Map(scene.resolved.hosts.map((host) => [host.host.name, listActivated(host)]));
+  const unmeant = changes.value.filter(
+    ({ name, variable, isListed }) =>
+      !isListed || !hosts.get(name)?.some(({ entry }) => entry.key === variable),
+  );
+  if (unmeant.length > 0) return fail(reportChanges(unmeant));
+  return ok({ ...plan, ...describeFiles([scene], edits), hostCount: hosts.size });
+}
+
+/** `texts` maps the real path of each changed file to its new text. */
+export function applyTexts(
+  system: System,
+  files: readonly Rewritten[],
+): { readonly edits: EditedFiles; readonly texts: ReadonlyMap<string, string> } {
+  const edits = editedFiles(system).withEdits(
+    files.map(({ source, text }) => ({ source, start: 0, end: source.text.length, text })),
+  );
+  return { edits, texts: new Map(edits.changed().map(({ path, after }) => [path, after])) };
+}
+
+export function describeFiles(scenes: readonly Scene[], edits: EditedFiles): MovedFiles {
+  const changed = edits.changed();
+  const texts = new Map(changed.map(({ path, after }) => [path, after]));
+  const edited = scenes.flatMap(({ files, around }) =>
+    files.flatMap((file) => {
+      const text = texts.get(edits.system.realPath(file.path));
+      return text === undefined
+        ? []
+        : { file, text, former: around.use.findReplaced(file.folder.path) };
+    }),
+  );
+  return {
+    changed,
+    emptied: edited.flatMap(({ file, text }) => (isEmpty(text) && !hidesAnother(file) ? file : [])),
+    formerSources: [...new Set(edited.flatMap(({ former }) => former ?? []))],
+  };
 }
 
 function rewrite(scene: Scene, plan: MovePlan): Result<readonly Rewritten[], Failure> {
-  const [main, ...included] = scene.open.sourceFiles;
-  if (main === undefined) throw new Error('a valid inventory has a file');
-  const sharing = findSharing(scene, main);
+  const sharing = findSharing(scene, itemAt(scene.open.sourceFiles, 0));
   if (sharing !== undefined)
     return fail(plan.moves.slice(0, 1).map(({ definition }) => refuse(definition.entry, sharing)));
-  const parts = new Set(scene.open.loaded?.workspace.files.map(({ path }) => path));
-  const isOwn = (source: Source): boolean => parts.has(source.path) && !findSharing(scene, source);
-  const ownFiles = [main, ...included.filter(isOwn)] as const;
-  const files = rewriteFiles({ ...plan, inventory: scene.inventory, ownFiles });
+  const files = moveIntoVars({
+    ...plan,
+    inventory: scene.inventory,
+    ownFiles: listOwnFiles(scene),
+  });
   if (!files.ok) return fail([files.error]);
   const exposures = files.value.flatMap(({ source, received }) =>
     received.flatMap((definition) => {
@@ -116,16 +125,30 @@ function rewrite(scene: Scene, plan: MovePlan): Result<readonly Rewritten[], Fai
   return exposures.length + leaks.length > 0 ? fail([...exposures, ...leaks]) : files;
 }
 
-/** The errors are told without their lines, which are in no file yet. */
-function findNewErrors(earlier: readonly Diagnostic[], after: Resolution): Failure {
-  const messages = new Set(earlier.map(({ code, message }) => `${code} ${message}`));
-  return after.diagnostics
-    .filter((error) => stopsPlays(error) && !messages.has(`${error.code} ${error.message}`))
-    .map(({ code, message, help }) =>
-      diagnostic('import/cannot-move', nowhere, `the move would cause \`${code}\`: ${message}`, {
-        help,
-      }),
-    );
+/** The error is told without its line, which is in no file yet. */
+export function reportNewError({ code, message, help }: Diagnostic): Diagnostic {
+  return diagnostic('import/cannot-move', nowhere, `the move would cause \`${code}\`: ${message}`, {
+    help,
+  });
+}
+
+/** One error for each variable. The hosts that the inventory does not list are only named if no other changes. */
+export function reportChanges(changes: readonly Change[]): Failure {
+  const listed = changes.filter(({ isListed }) => isListed);
+  return [...groupedBy(listed.length > 0 ? listed : changes, ({ variable }) => variable)].map(
+    ([variable, ofVariable]) => {
+      const names = someNames(ofVariable.map(({ name }) => name));
+      const hosts =
+        listed.length > 0 ? names : `a host of ${names} that the inventory does not list`;
+      const help = 'move this variable by hand, and let `diff` show what changes';
+      return diagnostic(
+        'import/cannot-move',
+        nowhere,
+        `the move would change \`${variable}\` on ${hosts}`,
+        { help },
+      );
+    },
+  );
 }
 
 function isEmpty(text: string): boolean {
@@ -134,5 +157,9 @@ function isEmpty(text: string): boolean {
 
 /** Ansible reads only the first of `web`, `web.yml` and `web.yaml`, so removing it would bring the next to life. */
 function hidesAnother({ folder, owner }: FolderFile): boolean {
-  return folder.entries.filter((name) => [name, folder.findOwner(name)].includes(owner)).length > 1;
+  return (
+    folder.entries.filter(
+      (name) => name.startsWith(owner) && [name, folder.findOwner(name)].includes(owner),
+    ).length > 1
+  );
 }

@@ -1,25 +1,17 @@
 /** Finds why a definition must stay where it is. Ansible's comparison covers the listed hosts; these causes lie beyond it. */
 import { dirname } from 'node:path';
 import { lineOf } from '../../../analysis/playbooks/model.js';
-import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import type { Source } from '../../../base/source/source.js';
 import type { Entry } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
-import type { Inventory } from '../../../inventory/model/inventory.js';
 import { listTagGroups } from '../../../inventory/model/tag-groups.js';
 import { holdsAnchor } from '../../../lint/removal-edits.js';
 import type { Definition, FolderFile, Holder } from './definitions.js';
 import { listTokensFrom } from './entry-lines.js';
 import type { Cause } from './refusal.js';
-import type { Surroundings } from './surroundings.js';
-
-export interface Scene {
-  readonly open: OpenInventory;
-  readonly inventory: Inventory;
-  readonly around: Surroundings;
-}
+import type { Scene } from './scene.js';
 
 const leave = 'leave this variable where it is';
 
@@ -38,6 +30,14 @@ export function findObstacle(scene: Scene, { entry, place }: Definition): Cause 
   const ofFile =
     place.kind === 'file' ? findFileObstacle(scene, place.file) : findSharing(scene, entry.source);
   return ofFile ?? findTextObstacle(entry, place.vars.entries);
+}
+
+/** The files of an inventory that no other one reads, the main file first. */
+export function listOwnFiles(scene: Scene): readonly Source[] {
+  const parts = new Set(scene.open.loaded?.workspace.files.map(({ path }) => path));
+  return scene.open.sourceFiles.filter(
+    (source) => parts.has(source.path) && !findSharing(scene, source),
+  );
 }
 
 /** Why a file of the inventory must not be edited. */
@@ -141,7 +141,7 @@ export function findExposure(
   const { system } = open.files;
   const { path } = entry.source;
   if (entry.value.kind === 'vault') return undefined;
-  const readers = (file: string): number => (system.modeOf(file) ?? 0) & 0o044;
+  const readers = (file: string): number => (system.modeOf(file) ?? 0o644) & 0o044;
   const folders = pathAndParents(dirname(path))
     .filter((folder) => place.kind === 'file' && folder.startsWith(place.file.folder.path))
     .map((folder) => ((system.modeOf(folder) ?? 0) & 0o011) << 2);

@@ -1,34 +1,24 @@
 /** Decides what moves where, and collects the causes that prevent it. Changes no text. */
-import { listParentFolders } from '../../../ansible/vars-files/play-settings.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../../base/source/source.js';
 import { didYouMean, nearest } from '../../../base/text/suggest.js';
-import type { Keyring } from '../../../formats/vault/keyring.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { findEntry, markerOf } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
 import { listTagGroups } from '../../../inventory/model/tag-groups.js';
-import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { settleContests, type Move } from './contests.js';
 import {
   listDefinitions,
   listUnplaced,
-  rankPlaces,
-  readFolderFiles,
   type Definition,
   type FolderFile,
   type Place,
 } from './definitions.js';
-import { findObstacle, findOutsiders, findSharing, type Scene } from './obstacles.js';
+import { findObstacle, findOutsiders, findSharing } from './obstacles.js';
 import { raiseOrders, type RaisedOrder } from './raise-orders.js';
 import { refuse } from './refusal.js';
 import { checkOtherFiles, checkUnreadFiles } from './rivals.js';
-
-export interface MoveRequest {
-  readonly variables: readonly string[];
-  readonly playbookDir: string | undefined;
-  readonly openKeyring: () => Keyring;
-}
+import type { Scene } from './scene.js';
 
 export interface MovePlan {
   readonly moves: readonly Move[];
@@ -38,28 +28,18 @@ export interface MovePlan {
   readonly addsGroupVariables: boolean;
   /** The groups whose unlisted hosts must keep their values. */
   readonly openGroups: readonly string[];
-  readonly files: readonly FolderFile[];
+
   /** The files that set one of the variables, but are for no group or host that all plays get from the inventory. */
   readonly untouched: readonly FolderFile[];
 }
 
-/** `mistakes` are the likely mistakes that the inventory has today. */
-export async function planMove(
-  scene: Scene,
-  resolved: ResolvedInventory,
-  mistakes: readonly Diagnostic[],
-  { variables, openKeyring }: MoveRequest,
-): Promise<Outcome<MovePlan>> {
-  const { open, inventory, around } = scene;
-  const settings = open.readSettings(around.playFolders[0]);
-  const parents = [...listParentFolders(settings), ...around.playFolders];
-  const files = await readFolderFiles(open, parents, settings, openKeyring);
-  const places = rankPlaces(open, inventory, settings, files);
+export function planMove(scene: Scene, variables: readonly string[]): Outcome<MovePlan> {
+  const { resolved, mistakes, files, places, mergesMaps } = scene;
   const isActivated = (definition: Definition): boolean => hasIdleMarker(definition, mistakes);
   const plans = variables.map((name) => {
     const definitions = listDefinitions(places, name);
     const { moves, wins } = settleContests(definitions, resolved.hosts, {
-      mergesMaps: settings.mergesMaps,
+      mergesMaps,
       isActivated,
     });
     const taken = moves.flatMap(({ definition, overridden }) => [...overridden, definition]);
@@ -86,7 +66,6 @@ export async function planMove(
       moves,
       orders: orders.ok ? orders.value : [],
       activated: all.flat().filter(isActivated),
-      files,
       untouched: listUnplaced(files, places).filter(({ vars }) =>
         variables.some((name) => findEntry(vars, name)),
       ),

@@ -1,4 +1,4 @@
-/** Computes the new text of each file: takes the definitions out, and writes them into the `vars` of their holders. */
+/** Computes the new text of each file: takes the definitions out, and writes them into the `vars` of their holders, or wherever the caller puts them. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo } from '../../../base/data/memo.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
@@ -23,7 +23,7 @@ import { refuse } from './refusal.js';
 interface RewritePlan {
   readonly inventory: Inventory;
   /** The files of the inventory that no other one reads, the main file first. */
-  readonly ownFiles: readonly [Source, ...Source[]];
+  readonly ownFiles: readonly Source[];
   readonly moves: readonly Move[];
   readonly orders: readonly RaisedOrder[];
   readonly addsGroupVariables: boolean;
@@ -37,15 +37,27 @@ export interface Rewritten {
 }
 
 /** A file of the inventory once the definitions are taken out. */
-interface Draft {
+export interface Draft {
   readonly source: Source;
-  readonly root: Node;
+  /** Undefined for a file that has only comments. */
+  readonly root: Node | undefined;
   readonly additions: Addition[];
   readonly received: Definition[];
 }
 
-export function rewriteFiles(plan: RewritePlan): Result<readonly Rewritten[], Diagnostic> {
+export function moveIntoVars(plan: RewritePlan): Result<readonly Rewritten[], Diagnostic> {
   const taken = plan.moves.flatMap(({ definition, overridden }) => [...overridden, definition]);
+  return rewriteFiles(plan, taken, (drafts) => {
+    fillDrafts(drafts, plan);
+  });
+}
+
+/** `fill` gets a draft of each of `ownFiles`, and adds the definitions to them. */
+export function rewriteFiles(
+  plan: Pick<RewritePlan, 'ownFiles' | 'orders'>,
+  taken: readonly Definition[],
+  fill: (drafts: readonly Draft[]) => void,
+): Result<readonly Rewritten[], Diagnostic> {
   const files = new Map(
     plan.ownFiles.map((source): [string, Rewritten] => [
       source.path,
@@ -61,12 +73,12 @@ export function rewriteFiles(plan: RewritePlan): Result<readonly Rewritten[], Di
       return fail(refuse(first, { reason: 'its text cannot be told from that of others', help }));
     files.set(path, { source: first.source, text, received: [] });
   }
-  const drafts = plan.ownFiles.flatMap((source) => {
+  const drafts = plan.ownFiles.map((source) => {
     const text = files.get(source.path)?.text ?? source.text;
     const orders = plan.orders.filter(({ tag }) => tag.source.path === source.path);
-    return openDraft({ ...source, text }, orders, text !== source.text) ?? [];
+    return openDraft({ ...source, text }, orders, text !== source.text);
   });
-  fillDrafts(drafts, plan);
+  fill(drafts);
   for (const { source, root, additions, received } of drafts) {
     const file = files.get(source.path);
     const text = withAdditions(source, root, additions);
@@ -78,11 +90,7 @@ export function rewriteFiles(plan: RewritePlan): Result<readonly Rewritten[], Di
 }
 
 /** Removes the `defaults` that are left empty, and changes the orders that are written. */
-function openDraft(
-  cut: Source,
-  orders: readonly RaisedOrder[],
-  hasLostEntries: boolean,
-): Draft | undefined {
+function openDraft(cut: Source, orders: readonly RaisedOrder[], hasLostEntries: boolean): Draft {
   const document = parseDocument(cut).value;
   const holders = [document.root, ...entriesOf(nodeAt(document.root, 'tags')).map((e) => e.value)];
   const emptied = (hasLostEntries ? holders.flatMap(entriesOf) : [])
@@ -106,7 +114,7 @@ function openDraft(
       lines: [`order: ${order}`],
       isFirst: true,
     }));
-  return root && { source, root, additions, received: [] };
+  return { source, root, additions, received: [] };
 }
 
 function fillDrafts(drafts: readonly Draft[], plan: RewritePlan): void {

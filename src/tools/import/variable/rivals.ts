@@ -7,8 +7,9 @@ import { findEntry } from '../../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
 import { indexByHost } from './contests.js';
 import type { FolderFile, Place } from './definitions.js';
-import { findOutsiders, type Scene } from './obstacles.js';
+import { findOutsiders } from './obstacles.js';
 import { refuse } from './refusal.js';
+import type { Scene } from './scene.js';
 
 /** Reports the files that cannot be read, if a definition in them would change its rank on some host. */
 export function checkUnreadFiles(

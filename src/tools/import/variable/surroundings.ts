@@ -25,6 +25,8 @@ export interface Surroundings {
   findSharer(source: Source): string | undefined;
   /** The name of a source that Ansible merges with the inventory, and that may have this group. */
   findMergedSource(group: string): string | undefined;
+  /** The name of such a source whose text has this word. */
+  findMergedMention(word: string): string | undefined;
   /** The name of the former source of the inventory, if Ansible's settings still lead to it. */
   findSourceInUse(folder: string): string | undefined;
   /** A task that may put a host into the group. */
@@ -46,7 +48,7 @@ export function openSurroundings(open: OpenInventory, playbookDir?: string): Sur
   ).map((file) => system.realPath(file));
   const merged = (configured.includes(system.realPath(path)) ? configured : [])
     .flatMap((file) => (own.has(file) ? [] : (project.files.readIf(file, () => true) ?? [])))
-    .map((source) => ({ name: source.name, names: readSourceNames(files, source) }));
+    .map((source) => ({ ...source, names: readSourceNames(files, source) }));
   const sharers = indexSharers(open, use, own);
   const groups = new Map(open.listGroups().map((group) => [group.name, group]));
   return {
@@ -56,6 +58,7 @@ export function openSurroundings(open: OpenInventory, playbookDir?: string): Sur
     findSharer: (source) => sharers.get(system.realPath(source.path)),
     findMergedSource: (group) =>
       merged.find(({ names }) => names.mayProvide('group_vars', group))?.name,
+    findMergedMention: (word) => merged.find(({ text }) => text.includes(word))?.name,
     findSourceInUse(folder) {
       const name = use.findReplaced(folder);
       if (name === undefined) return undefined;

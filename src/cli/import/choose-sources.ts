@@ -1,0 +1,91 @@
+/**
+ * The sources of each environment that an import converts.
+ * Loads late: only `import` needs it.
+ */
+import { dirname } from 'node:path';
+import {
+  describeEnvironment,
+  describeSource,
+  isMixed,
+  type Environment,
+} from '../../ansible/environments/environment.js';
+import { exists, searchBelow } from '../../ansible/environments/find-project.js';
+import { describeSetting } from '../../ansible/environments/inventory-setting.js';
+import { listSourceFiles } from '../../ansible/environments/source-folders.js';
+import { findFormat } from '../../ansible/environments/source-format.js';
+import { suggestImports } from '../../ansible/environments/suggest-environments.js';
+import { refuseRunning } from '../../ansible/ordinary/confine.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { Misuse } from '../arguments/misuse.js';
+import type { ImportOptions } from './request.js';
+
+export interface ChosenSources {
+  /** For each environment, the words after `-i`. */
+  readonly lists: readonly (readonly string[])[];
+  /** The environments of the project that are not only typed. */
+  readonly ordinary: readonly Environment[];
+  /** What the user should know about the others. */
+  readonly notes: readonly string[];
+}
+
+/** Takes those of `-i`, or else of Ansible's `inventory` setting, or else the only ones of the project. Throws a `Misuse` without any. */
+export function chooseSources(
+  system: System,
+  { sources, json, recursive }: ImportOptions,
+): ChosenSources {
+  const ordinary = searchBelow(system, system.cwd).environments.filter(isMixed);
+  if (sources.length > 0 || json !== undefined) return { lists: [sources], ordinary, notes: [] };
+  const toWords = (paths: readonly string[]): readonly string[] =>
+    paths.map((path) => describeSource(system, path));
+  const findObstacle = (environment: Environment): string | undefined => {
+    const { config, isOnlyDynamic } = environment;
+    if (config !== undefined && dirname(config) !== system.cwd)
+      return `has other settings; run the command in \`${displayName(system, dirname(config))}\``;
+    if (!exists(system, environment)) return 'does not exist';
+    const files = listSourceFiles(system, environment.sources);
+    return isOnlyDynamic || !files.some((path) => isStatic(system, path))
+      ? 'has no static list of hosts'
+      : undefined;
+  };
+  const usable = ordinary.filter((environment) => findObstacle(environment) === undefined);
+  const notes = ordinary.flatMap((environment) => {
+    const obstacle = findObstacle(environment);
+    return obstacle
+      ? `not converted: \`${describeEnvironment(system, environment)}\` ${obstacle}`
+      : [];
+  });
+  const setting = recursive ? undefined : readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST);
+  if (setting?.value.length) {
+    const files = listSourceFiles(system, setting.value);
+    if (
+      findFormat(system, setting.value) === 'typed' &&
+      !files.some((path) => isStatic(system, path))
+    )
+      throw new Misuse(
+        `import requires -i SOURCE or --json FILE, because Ansible already reads a typed inventory in ${describeSetting(system, setting)}`,
+      );
+    const hint =
+      usable.length > 1
+        ? ['the project has other environments; `inventory-script import -r` converts each']
+        : [];
+    return { lists: [toWords(setting.value)], ordinary, notes: hint };
+  }
+  if (usable.length === 1 || (recursive && usable.length > 0))
+    return { lists: usable.map((environment) => toWords(environment.sources)), ordinary, notes };
+  if (recursive)
+    throw new Misuse(['there is no ordinary inventory to convert', ...notes].join('; '));
+  const all = usable.length > 1 ? '`inventory-script import -r` converts each' : [];
+  throw new Misuse(
+    ['import requires -i SOURCE or --json FILE', suggestImports(system) ?? [], all]
+      .flat()
+      .join('; '),
+  );
+}
+
+/** Whether a file of a source lists hosts in one of Ansible's own formats. */
+export function isStatic(system: System, path: string): boolean {
+  return findFormat(system, [path]) !== 'typed' && refuseRunning(system, [path]).length === 0;
+}

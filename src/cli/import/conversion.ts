@@ -1,0 +1,101 @@
+/**
+ * Decides which files of an environment a plain import converts, and what the new file is called.
+ * Loads late: only `import` needs it.
+ */
+import { dirname, join, parse, resolve } from 'node:path';
+import type { Environment } from '../../ansible/environments/environment.js';
+import { readIgnoredNames, listSourceFiles } from '../../ansible/environments/source-folders.js';
+import { resolveSources, findFormat } from '../../ansible/environments/source-format.js';
+import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
+import { listNamesNow } from '../../base/git/run-git.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { isStatic } from './choose-sources.js';
+import type { ImportOptions } from './request.js';
+
+/** All paths are absolute. */
+export interface Conversion {
+  /** The static files, which the result replaces. */
+  readonly files: readonly string[];
+  /** The scripts, plugins and typed inventories of the environment, which stay. */
+  readonly others: readonly string[];
+  /** The sources as they were named, so with folders. */
+  readonly named: readonly string[];
+  /** Whether the folder of the result has a source of another environment. */
+  readonly sharesFolder: boolean;
+  /** A name for the result that is free, if there is one. */
+  readonly target: string;
+  /** A typed inventory that may be the result of an earlier import. */
+  readonly existing: string | undefined;
+}
+
+/** Returns the options with the sources to read and their conversion. `ordinary` are the environments of the project. */
+export function planConversion(
+  system: System,
+  options: ImportOptions,
+  ordinary: readonly Environment[],
+): ImportOptions {
+  const ignored = readIgnoredNames(readAnsibleConfig(system));
+  const named = resolveSources(system, options.sources);
+  const all = listSourceFiles(system, named, ignored).filter(
+    (path) => named.includes(path) || !path.endsWith('/inventory.yaml') || !isVacant(system, path),
+  );
+  const files = all.filter((path) => isStatic(system, path));
+  const isWhole = (result?: string): boolean =>
+    all.every((path) => path === result || files.includes(path));
+  const [first = 'hosts'] = files;
+  const isInSource = (source: string): boolean => isWithin(source, first);
+  const [folder = system.cwd] = findSourceFolders(system, [named.find(isInSource) ?? first]);
+  const usual = join(folder, 'inventory.yaml');
+  const ofStem = join(folder, `${parse(first).name}.typed.yaml`);
+  const siblings = listSourceFiles(
+    system,
+    ordinary.flatMap(({ sources }) => sources),
+    ignored,
+  ).filter(
+    (path) =>
+      dirname(path) === folder && !all.includes(path) && findFormat(system, [path]) !== 'typed',
+  );
+  const isAlone = siblings.length === 0 && isWhole(usual);
+  const isFree =
+    isAlone && isVacant(system, usual) && !system.kindOf(join(folder, 'inventory.yml'));
+  const chosen = options.output === undefined ? undefined : resolve(system.cwd, options.output);
+  const existing = (
+    chosen ? [chosen] : [ofStem, ...(isAlone || options.check ? [usual] : [])]
+  ).find((path) => system.kindOf(path) === 'file' && findFormat(system, [path]) === 'typed');
+  const target = chosen ?? (isFree || (options.check && !existing) ? usual : ofStem);
+  const others = all.filter((path) => path !== existing && !files.includes(path));
+  const keepsSources =
+    isWhole(existing) || files.length === 0 || (chosen !== undefined && !options.switch);
+  return {
+    ...options,
+    sources: keepsSources ? options.sources : files.map((path) => displayName(system, path)),
+    output: options.output ?? displayName(system, target),
+    conversion: { files, others, named, target, existing, sharesFolder: siblings.length > 0 },
+  };
+}
+
+/** Whether a file is missing or empty. */
+export function isVacant(system: System, path: string): boolean {
+  const read = system.readFile(path);
+  return 'bytes' in read ? read.bytes.length === 0 : system.kindOf(path) === undefined;
+}
+
+/** The files that Git tracks and that name a source, as a README or a CI job does. Their paths start at the working directory. */
+export function listNamers(system: System, { files }: Conversion): readonly string[] {
+  const patterns = files.flatMap((path) => {
+    const name = displayName(system, path);
+    // A name such as `hosts` stands in every playbook.
+    const lead = /[./]/.test(name)
+      ? '(^|[^[:alnum:]_.-])'
+      : `(-i|inventory(-file)?|INVENTORY)[ =:"']+([.]/)?`;
+    return ['-e', `${lead}${name.replace(/[^\w/-]/g, '\\$&')}([^[:alnum:]_./-]|[.]?$|[.] )`];
+  });
+  const names =
+    files.length === 0 ? [] : listNamesNow(system, system.cwd, ['grep', '-IlzE', ...patterns]);
+  return (names ?? []).filter(
+    (name) => name !== 'ansible.cfg' && !files.includes(resolve(system.cwd, name)),
+  );
+}
