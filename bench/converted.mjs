@@ -1,6 +1,6 @@
 /**
  * The start of a play after `import`, against the INI inventory that it was made from. Each of 10,000
- * hosts is in three of 100 groups, and each group has a file with 30 variables. `bench` holds the paths and
+ * hosts is in three of 100 groups, each group has a file with 30 variables, and every fifth host has one too. `bench` holds the paths and
  * environments of `run.mjs`.
  */
 import { execFileSync } from 'node:child_process';
@@ -53,9 +53,15 @@ function writeProject(folder) {
     for (const group of [host % 33, 33 + (Math.floor(host / 33) % 33), 66 + ((7 * host) % 34)])
       members[group].push(`host${host}.example.org`);
   // Without `.git`, the import would take this repository for the project.
-  for (const name of ['group_vars', '.git']) mkdirSync(join(folder, name), { recursive: true });
+  for (const name of ['group_vars', 'host_vars', '.git'])
+    mkdirSync(join(folder, name), { recursive: true });
   const sections = members.map((hosts, group) => `[group${group}]\n${hosts.join('\n')}\n`);
   writeFileSync(join(folder, 'hosts'), sections.join(''));
+  for (let host = 0; host < hostCount; host += 5)
+    writeFileSync(
+      join(folder, 'host_vars', `host${host}.example.org.yml`),
+      `setting_0_0: of ${host}\n`,
+    );
   for (const group of members.keys()) {
     const lines = Array.from(
       { length: variableCount },

@@ -113,6 +113,8 @@ interface SourcesScope {
 }
 
 export interface MarkedRequest {
+  /** If set, only these hosts get their variables. */
+  readonly only_hosts?: readonly string[] | undefined;
   /** Maps the real path of a variables file to the text that replaces each of its values. */
   readonly marks: Readonly<Record<string, string>>;
   /** The real paths of the variables files that count as empty. */

@@ -7,7 +7,6 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import { readIgnoredNames, listSourceFiles } from '../../ansible/environments/source-folders.js';
 import { resolveSources, findFormat } from '../../ansible/environments/source-format.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
-import { listNamesNow } from '../../base/git/run-git.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -81,21 +80,4 @@ export function planConversion(
 export function isVacant(system: System, path: string): boolean {
   const read = system.readFile(path);
   return 'bytes' in read ? read.bytes.length === 0 : system.kindOf(path) === undefined;
-}
-
-/** The files that Git tracks and that name a source, as a README or a CI job does. Their paths start at the working directory. */
-export function listNamers(system: System, { files }: Conversion): readonly string[] {
-  const patterns = files.flatMap((path) => {
-    const name = displayName(system, path);
-    // A name such as `hosts` stands in every playbook.
-    const lead = /[./]/.test(name)
-      ? '(^|[^[:alnum:]_.-])'
-      : `(-i|inventory(-file)?|INVENTORY)[ =:"']+([.]/)?`;
-    return ['-e', `${lead}${name.replace(/[^\w/-]/g, '\\$&')}([^[:alnum:]_./-]|[.]?$|[.] )`];
-  });
-  const names =
-    files.length === 0 ? [] : listNamesNow(system, system.cwd, ['grep', '-IlzE', ...patterns]);
-  return (names ?? []).filter(
-    (name) => name !== 'ansible.cfg' && !files.includes(resolve(system.cwd, name)),
-  );
 }

@@ -8,9 +8,9 @@ import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { minHostsForPlugin } from '../../tools/doctor/slow-plays.js';
 import type { ImportResult } from '../../tools/import/import.js';
+import { listNamers } from '../../tools/import/list-namers.js';
 import { countRepeated } from '../../tools/import/shared/repeated.js';
 import { openPasswords } from '../inventory/passwords.js';
-import { listNamers } from './conversion.js';
 import type { ImportOptions } from './request.js';
 import type { Switch } from './plan-switch.js';
 
@@ -31,7 +31,7 @@ export async function closeSummary(
   { done, notes, planned }: Closing,
 ): Promise<string> {
   const namers = done.flatMap(({ options: { conversion } }) =>
-    conversion ? listNamers(system, conversion) : [],
+    conversion ? listNamers(system, conversion.files) : [],
   );
   const outputs = done.flatMap(({ options }) => options.output ?? []);
   const repeated =

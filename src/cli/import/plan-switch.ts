@@ -2,7 +2,7 @@
  * `import --switch`: the edit of `ansible.cfg` and the removals that make a project use its converted inventories.
  * Loads late: only this flag needs it.
  */
-import { basename, dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { FileWrite } from '../../base/platform/write-files.js';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import { holdsPlaybook } from '../../ansible/environments/find-environments.js';
@@ -19,6 +19,7 @@ import { expandPath } from '../../formats/ansible-config/expand-path.js';
 import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { editedFiles } from '../../inventory/fix/edited-files.js';
+import { listNamers } from '../../tools/import/list-namers.js';
 import { splitLines } from '../../tools/import/variable/entry-lines.js';
 import {
   configName,
@@ -27,7 +28,7 @@ import {
   explainIgnored,
 } from '../init/choose-config.js';
 import { openConfig, withStop, type ConfigDraft } from '../init/edit-config.js';
-import { listNamers, type Conversion } from './conversion.js';
+import type { Conversion } from './conversion.js';
 
 export interface Switch {
   /** They follow the new inventories. */
@@ -53,9 +54,14 @@ export function planSwitch(
   const { before, config } = draft.value;
   const configured = config.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
   // Of several environments, none becomes the default unasked.
+  const [first, second] = conversions;
   const only =
-    isWholeProject && configured.length === 0 && conversions.length === 1
-      ? conversions[0]
+    isWholeProject &&
+    configured.length === 0 &&
+    first &&
+    !second &&
+    !hasNeighbour(system, dirname(first.target))
+      ? first
       : undefined;
   const inFolders = conversions.filter((one) =>
     isReadInFolder(system, one, configured, one === only),
@@ -94,7 +100,9 @@ export function planSwitch(
     report: [
       ...(isEdited ? [`${before ? 'changed' : 'wrote'} ${show(path)}`] : []),
       ...removed.map((file) => `removed ${show(file)}, which Git has`),
-      ...(left.length > 0 ? [`delete ${someNames(left)} once no command passes it to -i`] : []),
+      ...(left.length > 0
+        ? [`delete ${someNames(left)} once no command passes that name to -i`]
+        : []),
       'everyone who runs plays now needs `inventory-script` on the PATH',
     ],
     undo: [
@@ -104,6 +112,14 @@ export function planSwitch(
         : []),
     ],
   });
+}
+
+/** True for `inventories/production` beside `inventories/staging`, even if that has no hosts in Git. */
+function hasNeighbour(system: System, folder: string): boolean {
+  const parent = dirname(folder);
+  const isOther = (name: string): boolean =>
+    name !== basename(folder) && system.kindOf(join(parent, name, 'group_vars')) === 'folder';
+  return folder !== system.cwd && (system.listFolder(parent) ?? []).some(isOther);
 }
 
 /** Why Ansible would not follow the file at `path`, or would lose other settings to it. */
@@ -136,7 +152,7 @@ function isReadInFolder(
   return (
     folder !== system.cwd &&
     !holdsPlaybook(system, folder) &&
-    listNamers(system, conversion).length === 0
+    listNamers(system, files).length === 0
   );
 }
 

@@ -11,7 +11,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
 import { counted } from '../../base/text/counted.js';
-import { joinWithAnd } from '../../base/text/some-names.js';
+import { joinWithAnd, agreeing } from '../../base/text/some-names.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
@@ -111,7 +111,15 @@ function summarize(
     ([help]) => !/^leave/.test(help),
   );
   return [
-    `${counted(moved.length, 'definition')} of ${names} ${moved.length === 1 ? 'is now a default' : 'are now defaults'} in ${file.name}; ${differing} ${differing === 1 ? 'differs, and stays' : 'differ, and stay'}.`,
+    `${
+      moved.length === 0
+        ? `no definition of ${names} moves to`
+        : `${counted(moved.length, 'definition')} of ${names} ${agreeing(
+            moved.map(({ name }) => name),
+            'is now a default',
+            'are now defaults',
+          )} in`
+    } ${file.name}; ${differing} ${differing === 1 ? 'differs, and stays' : 'differ, and stay'}.`,
     ...(moved.length > 0 ? ['verified: every host keeps its values'] : []),
     ...(held.size === 0
       ? []

@@ -18,7 +18,7 @@ import { ofPlaybooks, rule } from '../rule.js';
 import { findDuplicateHosts } from '../written/duplicate-hosts.js';
 import { findDuplicateKeys } from '../written/duplicate-keys.js';
 import { findIneffectiveNames } from '../written/ineffective-names.js';
-import { findMisreadLines } from '../written/ini-values.js';
+import { findMisreadLines, findQuotedFlags } from '../written/ini-values.js';
 import { findLostText } from '../written/lost-text.js';
 import type { LintRecords } from './record.js';
 
@@ -54,7 +54,7 @@ export const lostValues = {
     subject: 'none',
   },
   'lint/false-as-string': {
-    rules: [rule(['files'], findMisreadLines)],
+    rules: [rule(['files'], findMisreadLines), rule(['typed', 'files'], findQuotedFlags)],
     needs: [],
     about: 'mistake',
     subject: 'fold',

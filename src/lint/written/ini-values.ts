@@ -1,12 +1,14 @@
-/** Finds the lines of an INI inventory that Ansible reads differently from how they look. */
+/** Finds the lines of an INI inventory that Ansible reads differently from how they look, and what `import` makes of them. */
 import { moveVaultHelp } from '../../ansible/ask/log-diagnostics.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { shellWords } from '../../base/text/shell-words.js';
 import type { Item } from '../../formats/inventory-text/item.js';
+import { variableLayers } from '../../inventory/model/variable-layers.js';
 import { isVersionName } from '../doubtful-values.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import { isTypedLayer } from '../precedence/typed-layers.js';
+import type { Linted } from '../linted.js';
 import { asHint, asWarning } from '../seriousness.js';
 import { type FlagUse, judgeFlagUses } from './flag-uses.js';
 import type { LintedFiles } from '../inputs.js';
@@ -34,10 +36,6 @@ export function findMisreadLines(files: LintedFiles): readonly Foldable[] {
     ...assignments.flatMap(checkVersion),
     ...assignments.flatMap((assignment) => checkVault(assignment, hasUnvault)),
     ...flags.flatMap((flag) => reportFlag(flag, memo(judged, flag.item.key ?? '', judge))),
-    ...listTypedFlags(files).flatMap((flag) => {
-      const use = memo(judged, flag.item.key ?? '', judge);
-      return use.kind === 'tested' ? reportFlag(flag, use, ': false') : [];
-    }),
   ];
 }
 
@@ -111,16 +109,18 @@ interface Flag {
 }
 
 /** `import` keeps such a string. In YAML it has quotes, so it is only a mistake if a condition tests it. */
-function listTypedFlags({ listLayers }: LintedFiles): readonly Flag[] {
-  return listLayers()
-    .filter((layer) => isTypedLayer(layer) || layer.isDefaults)
-    .flatMap(({ vars }) =>
-      vars.entries.map((item) => ({
-        item,
-        text: item.value.kind === 'string' ? item.value.value : '',
-      })),
-    )
-    .filter(isFalseString);
+export function findQuotedFlags({ resolution }: Linted, files: LintedFiles): readonly Foldable[] {
+  const flags = variableLayers(resolution.loaded.workspace.files).flatMap(({ entries }) =>
+    entries.flatMap((item) =>
+      item.value.kind === 'string' ? { item, text: item.value.value } : [],
+    ),
+  );
+  return [...groupedBy(flags.filter(isFalseString), ({ item }) => item.key)].flatMap(
+    ([name, all]) => {
+      const use = judgeFlagUses(files, name);
+      return use.kind === 'tested' ? all.flatMap((flag) => reportFlag(flag, use, ': false')) : [];
+    },
+  );
 }
 
 /** Ansible converts its own settings. */

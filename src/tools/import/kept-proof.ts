@@ -31,7 +31,7 @@ import { findDifferences } from './compare.js';
 import { decryptBoth } from './decrypt-both.js';
 import { joinedHelp } from './folder-caveats.js';
 import { listLocked } from './kept/kept-files.js';
-import { listRedundantNames } from './kept/redundant-names.js';
+import { listRedundantNames, listSampleHosts } from './kept/redundant-names.js';
 import { listFilesBeside } from './old-files.js';
 import { compareAddedHosts, compareKeyOrder } from './play-proof.js';
 import { locateCopy, type Proof } from './proof.js';
@@ -74,7 +74,15 @@ async function proveInFolder(
   const locked = listLocked(sources.keptFiles).map((path) => system.realPath(path));
 
   const dropped = sources.keptFiles ? listRedundantNames(sources.inventory, sources.keptFiles) : [];
-  const reading = { marks, dropped, hidden: locked, playbook_dir: playbookFolder };
+  const samples =
+    sources.keptFiles && listSampleHosts(sources.inventory, sources.keptFiles, dropped);
+  const reading = {
+    marks,
+    dropped,
+    only_hosts: samples,
+    hidden: locked,
+    playbook_dir: playbookFolder,
+  };
   const before = await readMarked(proof, request, reading);
   if (!before.ok) return before.error;
   const keepsAll = sources.keptFiles !== undefined;

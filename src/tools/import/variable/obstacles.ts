@@ -74,6 +74,12 @@ function findFileObstacle(scene: Scene, file: FolderFile): Cause | undefined {
       reason: `Ansible's \`inventory\` setting still leads to \`${former}\`, which reads that file too`,
       help: `name \`${displayName(system, open.path)}\` in its place`,
     };
+  const [source, namer] = around.findNamedSource(folder.path) ?? [];
+  if (source !== undefined)
+    return {
+      reason: `\`${namer}\` still names \`${source}\`, which reads that file too`,
+      help: 'name the typed inventory there, and delete the old source',
+    };
   const other = around.use.findInOthers(folder.path, owner);
   if (other !== undefined)
     return {

@@ -7,12 +7,14 @@ import { listCreated, listFillers, type Created } from '../../../analysis/playbo
 import { listSourceFiles, readIgnoredNames } from '../../../ansible/environments/source-folders.js';
 import { findKind } from '../../../ansible/files/file-kind.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
+import { memo } from '../../../base/data/memo.js';
 import { isWithin } from '../../../base/source/relative-path.js';
 import { textAt, type Source } from '../../../base/source/source.js';
 import { settings } from '../../../formats/ansible-config/settings.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { editableFiles } from '../../../inventory/fix/editable-files.js';
 import { loadInventory } from '../../../inventory/pipeline.js';
+import { listNamers } from '../list-namers.js';
 import { listPlayFolders, openProjects } from '../play-folders.js';
 
 export interface Surroundings {
@@ -29,6 +31,8 @@ export interface Surroundings {
   findMergedMention(word: string): string | undefined;
   /** The name of the former source of the inventory, if Ansible's settings still lead to it. */
   findSourceInUse(folder: string): string | undefined;
+  /** That source, and a tracked file other than a document that still names it. */
+  findNamedSource(folder: string): readonly [source: string, namer: string] | undefined;
   /** A task that may put a host into the group. */
   findFiller(group: string): Created | undefined;
   isEditable(path: string): boolean;
@@ -50,6 +54,7 @@ export function openSurroundings(open: OpenInventory, playbookDir?: string): Sur
     .flatMap((file) => (own.has(file) ? [] : (project.files.readIf(file, () => true) ?? [])))
     .map((source) => ({ ...source, names: readSourceNames(files, source) }));
   const sharers = indexSharers(open, use, own);
+  const namers = new Map<string, string | undefined>();
   const groups = new Map(open.listGroups().map((group) => [group.name, group]));
   return {
     use,
@@ -66,6 +71,17 @@ export function openSurroundings(open: OpenInventory, playbookDir?: string): Sur
       return configured.some((file) => !own.has(file) && isWithin(replaced, file))
         ? name
         : undefined;
+    },
+    findNamedSource(folder) {
+      const name = use.findReplaced(folder);
+      const namer =
+        name &&
+        memo(namers, name, () =>
+          listNamers(system, [resolve(system.cwd, name)]).find(
+            (one) => !/\.(?:md|rst|txt)$|^\.gitignore$/.test(one),
+          ),
+        );
+      return namer ? [name, namer] : undefined;
     },
     findFiller: (group) =>
       listFillers(project, group, (name) => groups.get(name)?.children).find(
