@@ -6,6 +6,7 @@
 import type { OpenOptions } from '../analysis/analysis.js';
 import { findAnsible } from '../ansible/ask/start-driver.js';
 import type { Environment } from '../ansible/environments/environment.js';
+import { enablesPlugin } from '../ansible/environments/plugin-use.js';
 import type { Files } from '../ansible/files/files.js';
 import { openTyped, type OpenInventory } from '../ansible/layers/open-inventory.js';
 import { loadMixed } from '../ansible/ordinary/load-mixed.js';
@@ -41,7 +42,8 @@ export async function mergeOtherSources(
   };
   const others = describeOtherSources(await merge(withDisabledHosts(resolution)), environment);
   const disabled = listLeftOut(resolution.loaded.inventory);
-  if (others.merged === undefined || disabled.length === 0) return others;
+  if (others.merged === undefined || disabled.length === 0 || enablesPlugin(files.config()))
+    return others;
   const listed = new Set((await merge(resolution)).value.listHosts());
   const stillListed = disabled.filter(({ name }) => listed.has(name)).map(reportStillListed);
   return { ...others, warnings: [...others.warnings, ...stillListed] };

@@ -243,7 +243,7 @@ function ordinarySetting(system: System): Diagnostic | undefined {
   const message = `no inventory given, and this command cannot read an ordinary inventory, as in ${sources}`;
   const command = commandFor(undefined);
   return diagnostic('load/not-found', nowhere, message, {
-    help: `check the inventory as it is with \`${command('lint')}\`, or convert it with \`${command('import -o inventory.yaml')}\``,
+    help: `check the inventory as it is with \`${command('lint')}\`, or convert it with \`${command('import')}\``,
   });
 }
 

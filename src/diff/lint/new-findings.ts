@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { textAt } from '../../base/source/source.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import { differs } from '../plays/changed-files.js';
@@ -26,7 +27,21 @@ export async function findNewFindings(
   const old = await linter.lintOld('all');
   const wasHidden = createHiddenTest(sides, { old, new: linter.current });
   return listUnmatched(sides, { old: old.findings, new: candidates }).filter(
-    (finding) => unmatched.has(finding) && !wasHidden(finding.span.source.path),
+    (finding) =>
+      unmatched.has(finding) &&
+      !wasHidden(finding.span.source.path) &&
+      !isConverted(sides.old, finding),
+  );
+}
+
+/** The checks of a typed inventory also object to names that an ordinary one has had all along. */
+function isConverted({ inventory }: PlaySide, { code, span }: LintFinding): boolean {
+  const name = textAt(span);
+  return (
+    code.startsWith('check/') &&
+    inventory.format !== 'typed' &&
+    /^[\w.-]+$/.test(name) &&
+    inventory.sourceFiles.some(({ text }) => text.split(/[^\w.-]/).includes(name))
   );
 }
 

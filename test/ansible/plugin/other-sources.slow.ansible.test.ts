@@ -38,6 +38,19 @@ for (const ansible of await ansibleVersions())
       expect((await list('sound.ini')).stdout).to.match(/ci1\s+printer/);
     });
 
+    it('a disabled host is removed from an earlier and a later source', async () => {
+      const cwd = writeFolder({
+        'inventory.yaml*': `${head}hosts: [{name: w1}, {name: w2, disabled: true}]\n`,
+        'old.ini': '[web]\nw1\nw2\n',
+      });
+      for (const sources of ['-i old.ini -i inventory.yaml', '-i inventory.yaml -i old.ini']) {
+        const args = `${sources} --list-hosts all,web`.split(' ');
+        expect((await ansible.run('ansible', args, { cwd, env: plugin })).stdout).to.match(
+          /\(1\):\s+w1/,
+        );
+      }
+    });
+
     for (const env of [{}, plugin])
       it(`a group with grandchildren has the order of \`child_order\` through the ${env === plugin ? 'plugin' : 'script'}`, async () => {
         const cwd = writeFolder({ 'inventory.yaml*': nested });

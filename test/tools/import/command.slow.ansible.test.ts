@@ -134,14 +134,14 @@ describe('the import command', () => {
       .to.include('db/vault.yml:1:1`: 1 comment, because the file is encrypted')
       .and.include('- `all` keeps defaults that no host uses yet: `log_level`');
     const commands = stdout.match(/(?<=^ {2}inventory-script ).*/gm) ?? [];
-    expect(commands).to.have.length(4);
+    expect(commands).to.have.length(3);
     const checkWith = async (secret: string): Promise<CommandOutput> => {
       const file = 'inventories/production/group_vars/db/vault.yml';
       writeFileSync(join(folder, file), `vault_pg_password: ${secret}\n`);
       await ansible.run('ansible-vault', ['encrypt', '--vault-id', 'prod@password', file], {
         cwd: folder,
       });
-      return await importIn(server.systemIn(folder), ...(commands[3] ?? '').split(' ').slice(1));
+      return await importIn(server.systemIn(folder), ...(commands[2] ?? '').split(' ').slice(1));
     };
     expect(await checkWith('hunter2')).to.deep.equal({
       exitCode: 0,

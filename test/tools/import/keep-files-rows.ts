@@ -27,7 +27,7 @@ export const accepted: Record<string, Row> = {
     says: [
       'verified',
       'still needed, because their values were not copied: 2 files',
-      'import --check -i hosts -o',
+      'import --switch -i hosts -o',
     ],
   },
   'a priority, with its comment': {
@@ -46,7 +46,7 @@ export const accepted: Record<string, Row> = {
   'with the flag --keep-files': {
     files: { hosts: inline },
     line: `${keep} --keep-files`,
-    says: ['verified', '--check -i hosts --keep-files'],
+    says: ['verified', '--switch -i hosts'],
     has: defaults,
   },
   'an inline value that loses on every host': {
@@ -167,7 +167,6 @@ export const accepted: Record<string, Row> = {
 };
 
 export const refused: Record<string, Row> = {
-  'standard output': { line: '-i hosts', says: ['`-o inventory.yaml`', '`--all-variables`'] },
   'a wrong password': {
     files: { key: 'wrong', 'group_vars/eu.yml': seal('token: zqv\n') },
     line: withKey,

@@ -53,7 +53,8 @@ for (const ansible of await exampleVersions())
       });
 
     for (const [line, text] of [
-      ['--keep-files -i hosts', 'requires --output'],
+      ['--switch --all-variables', 'exclude each other'],
+      ['-r -i hosts', 'exclude each other'],
       [`${keep} --keep-files --json hosts`, 'only static files'],
       [`${keep} --keep-files --rename-variables`, 'cannot rename'],
       [`${keep} --keep-files --all-variables`, 'exclude each other'],
@@ -65,8 +66,8 @@ for (const ansible of await exampleVersions())
     it('writes into a folder of sources, and checks that folder without its own output', async () => {
       const cwd = writeFolder({ 'lists/hosts': inline, 'lists/group_vars/all.yml': 'port: 80\n' });
       const { stdout } = await run(cwd, '--split -i lists -o lists/inventory.yaml');
-      expect(stdout).to.include('name `lists/inventory.yaml` instead of the folder');
-      const [check = ''] = /--check .*/.exec(stdout) ?? [];
+      expect(stdout).to.include('import --switch -i lists -o lists/inventory.yaml');
+      const check = '--check -i lists';
       writeFiles(cwd, { 'lists/group_vars/web.yml': 'later: 1\n' });
       expect(await run(cwd, check)).to.include({ exitCode: 0 });
       writeFiles(cwd, { 'lists/hosts': inline.replace('w2\n', '') });
@@ -84,11 +85,10 @@ for (const ansible of await exampleVersions())
       );
     });
 
-    it('keeps the files beside playbooks, and writes `vars` only if there are none', async () => {
+    it('prints `defaults` also in a project without variables files, and keeps those beside playbooks', async () => {
       const cwd = writeFolder({ hosts: inline, 'plays/site.yml': '- hosts: all\n' });
-      const { stdout, stderr } = await run(cwd, '-i hosts');
-      expect(stdout).to.include('vars:\n      port: 8080');
-      expect(stderr).to.include('move it to `defaults`');
+      expect((await run(cwd, '-i hosts -o -')).stdout).to.include('defaults:\n      port: 8080');
+      expect(readTree(cwd)).not.to.have.property('inventory.yaml');
       writeFiles(cwd, { 'plays/group_vars/all.yml': 'port: 80\n' });
       expect((await run(cwd, keep)).stdout).to.include('still needed');
     });

@@ -244,9 +244,8 @@ describe('`import` without -i', () => {
     expect(stderr).to.contain('already reads a typed inventory in `a.yaml`');
   });
 
-  it('names the environments if none is configured', async () => {
-    const { exitCode, stderr } = await importIn(prepare({ 'inv/group_vars/all': 'a: 1\n' }));
-    expect(exitCode).to.equal(2);
-    expect(stderr).to.contain('this project has `-i inv/main.ini`');
+  it('takes the only environment if none is configured', async () => {
+    const { stdout } = await importIn(prepare({ 'inv/group_vars/all': 'a: 1\n' }));
+    expect(stdout).to.contain('wrote inv/inventory.yaml');
   });
 });

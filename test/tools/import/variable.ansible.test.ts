@@ -67,15 +67,39 @@ for (const ansible of await exampleVersions())
 
     for (const name of ['inventory.yaml', 'web.yml'])
       it(`changes no file if the disk is full at ${name}`, () =>
-        move({ files: {}, says: ['no space left', 'import/not-written'] }, 1, (cwd) => {
-          const system = server.systemIn(cwd);
-          const machine = system.machine();
-          const createDurably: typeof machine.createDurably = (path, content, mode) =>
-            path.includes(name)
-              ? { failure: 'io-error', detail: 'no space left on device' }
-              : machine.createDurably(path, content, mode);
-          return overlay(system, { machine: () => ({ ...machine, createDurably }) });
-        }));
+        move(
+          {
+            files: { 'group_vars/web.yml': 'token: zqv\nother: 1\n' },
+            says: ['no space left', 'import/not-written'],
+          },
+          1,
+          (cwd) => {
+            const system = server.systemIn(cwd);
+            const machine = system.machine();
+            const createDurably: typeof machine.createDurably = (path, content, mode) =>
+              path.includes(name)
+                ? { failure: 'io-error', detail: 'no space left on device' }
+                : machine.createDurably(path, content, mode);
+            return overlay(system, { machine: () => ({ ...machine, createDurably }) });
+          },
+        ));
+
+    it('says which file has changed if that cannot be put back', async () => {
+      const cwd = writeFolder(project);
+      const system = server.systemIn(cwd);
+      const machine = system.machine();
+      const broken = { failure: 'io-error', detail: 'input/output error' } as const;
+      let renames = 0;
+      const rename: typeof machine.rename = (from, to) =>
+        renames++ > 0 ? broken : machine.rename(from, to);
+      const remove: typeof machine.remove = (path) =>
+        path.endsWith('/web.yml') ? broken : machine.remove(path);
+      const failing = overlay(system, { machine: () => ({ ...machine, rename, remove }) });
+      const { stderr } = await importIn(failing, '--variable', 'token');
+      expect(stderr)
+        .to.match(/inventory.yaml` had changed/)
+        .and.not.include('no file was changed');
+    });
 
     for (const [flags, text] of [
       ['-o new.yaml', 'remove --output'],

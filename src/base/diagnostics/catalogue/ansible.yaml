@@ -192,7 +192,7 @@ ansible/unread-vars-file:
 ansible/vars-file-type:
   severity: warning
   cause: >-
-    A host gets a value from `group_vars` or `host_vars` that does not fit the declaration in `variables`. This is a
+    A host gets a value from `group_vars` or `host_vars` that does not fit the declarations in `variables`, or a vault lacks a required one. This is a
     likely mistake if the file is beside the inventory.
   example:
     inventory.yaml: |

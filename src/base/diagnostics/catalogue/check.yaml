@@ -93,9 +93,8 @@ check/amended-host:
 check/amended-tag:
   severity: error
   cause: >-
-    An entry of `tags` with `amends: true` names a tag that no file defines, or has a field that only the definition can have.
-    Such an entry changes a tag that is defined elsewhere, and never creates one. It can have `vars`, `transport`, `hosts` and
-    `match`.
+    An entry of `tags` with `amends: true` names a tag that no file defines, or has `services`, or an `order`, `priority`,
+    `includes` or `description` that another entry of the tag has too. Such an entry never creates a tag.
   example:
     inventory.yaml: |
       include: [tags.yaml]

@@ -180,7 +180,7 @@ import/needs-running:
 import/wrong-folder:
   severity: error
   cause: >-
-    `import` keeps `group_vars` and `host_vars`, but has no `--output`, or would write to a folder where Ansible does not find
+    `import` keeps `group_vars` and `host_vars`, but would write to a folder where Ansible does not find
     the same ones as before. Ansible looks for them beside the inventory, so the hosts would get other values.
   example:
     production/hosts: |

@@ -522,7 +522,8 @@ lint/false-as-string:
   severity: warning
   cause: >-
     In an INI inventory, `false`, `no` and `off` are strings, which conditions treat as true. It is a hint if the project only
-    uses the variable in other ways, and is not reported if every use has `| bool`.
+    uses the variable in other ways, and is not reported if every use has `| bool`. In a typed inventory, such a string is
+    reported if a condition tests it.
   example:
     hosts: |
       web1 use_tls=false
