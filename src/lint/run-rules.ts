@@ -20,6 +20,7 @@ import { levelUnreadSource, type LintSettings } from './settings.js';
 import { sharedRules } from './share-rules.js';
 import { createSilencer } from './silencer.js';
 import { createElsewhereTest } from './unchecked-comments.js';
+import { isKeptOut } from './unread-sources.js';
 import { reviseAnsibleWarnings } from './written/ansible-warnings.js';
 import { withoutSecretHosts } from './written/assigned-secrets.js';
 
@@ -70,10 +71,7 @@ export function* collectFindings(
   const resolution = inputs.typed?.resolution;
   const { files } = inputs;
   const commented = files === undefined ? [] : [...files.scanned, ...files.scanTasks()];
-  const silencer = createSilencer(realPath, commented, {
-    ...resolution?.silencing,
-    sources: resolution?.loaded.workspace.documents.map(({ source }) => source) ?? [],
-  });
+  const silencer = createSilencer(realPath, commented, resolution?.silencing ?? {});
   // The inventory has judged the variables files beside it. Its findings use their comments, and no rule repeats one.
   const ofInventory = resolution?.silencing?.unfiltered ?? [];
   silencer.filter(ofInventory.map(plain));
@@ -90,7 +88,7 @@ export function* collectFindings(
       .map(
         (finding) =>
           asInstalled(finding) ??
-          silencer.advise(files ? adviseOnInstalledWinner(files.use.project, finding) : finding),
+          (files ? adviseOnInstalledWinner(files.use.project, finding) : finding),
       ),
   ];
   const ofSettings = [
@@ -99,9 +97,12 @@ export function* collectFindings(
       .map((finding) => asInstalled(finding) ?? finding),
     ...settings.diagnostics.map(plain),
   ];
-  // A script or plugin that is not run is a limit of this check, and no fault of the project.
+  // A script or plugin that is not run, or a source that is kept out of Git, is a limit of this check, and no fault of the project.
   const unreadSources = (inputs.hosts?.inventory.unreadSources ?? []).map((error) =>
-    error.code === 'import/needs-running' ? asHint(error) : error,
+    error.code === 'import/needs-running' ||
+    (files && isKeptOut(files.use.project.files.all, error.span.source.path))
+      ? asHint(error)
+      : error,
   );
   const levelled = [
     ...unreadSources.flatMap((error) => levelUnreadSource(error, settings)).map(plain),

@@ -10,7 +10,7 @@ import {
   withoutSilenced,
   type IgnoreComment,
 } from '../formats/yaml/ignore-comments.js';
-import { checkIgnoreComments, withSilencingHelp } from './silencing.js';
+import { checkIgnoreComments } from './silencing.js';
 import type { LintedFile } from './written/scanned-file.js';
 import { pathAndParents } from '../base/source/path-and-parents.js';
 import { oncePerObject, memo } from '../base/data/memo.js';
@@ -20,30 +20,20 @@ import type { RuleFinding } from './finding.js';
 interface Silencer {
   /** Returns the findings that no comment silences. */
   filter(findings: readonly RuleFinding[]): readonly RuleFinding[];
-  /** Adds to a warning how to silence it. */
-  readonly advise: (finding: RuleFinding) => RuleFinding;
+
   /** Reports the comments that are invalid, or have silenced nothing so far. */
   checkComments(mayBeUsedElsewhere: (code: Span) => boolean): readonly RuleFinding[];
 }
 
-/** The files of a typed inventory, their comments, and those that `validate` has used. */
-interface TypedComments extends Partial<Silencing> {
-  readonly sources: readonly Source[];
-}
-
-/** Findings and files may reach one file through different links. */
+/** Findings and files may reach one file through different links. `typed` has the comments of a typed inventory. */
 export function createSilencer(
   findTarget: (path: string) => string,
   files: readonly LintedFile[],
-  typed: TypedComments,
+  typed: Partial<Silencing>,
 ): Silencer {
   const realPath = oncePerObject(({ path }: Source) => findTarget(path));
   const sources = new Map(files.map(({ root: { source } }) => [realPath(source), source]));
-  const takingComments = new Set(
-    [...sources.keys(), ...typed.sources.map(realPath)].flatMap((path) =>
-      path.endsWith('.json') ? [] : pathAndParents(path),
-    ),
-  );
+
   const inFiles = files.flatMap(listIgnoreComments);
   const comments = [...(typed.comments ?? []), ...inFiles];
   const named = new Map<string, Span[]>();
@@ -65,14 +55,10 @@ export function createSilencer(
     withoutSilenced(findings, ({ diagnostic }) => relocate(diagnostic), comments, used).filter(
       ({ diagnostic }) => !isSilencedWhole(diagnostic),
     );
-  const takesComment = (span: Span): boolean =>
-    !isNowhere(span) && takingComments.has(realPath(span.source));
+
   return {
     filter,
-    advise: (finding) => ({
-      ...finding,
-      diagnostic: withSilencingHelp(finding.diagnostic, takesComment(finding.diagnostic.span)),
-    }),
+
     checkComments: (mayBeUsedElsewhere) =>
       filter([
         ...checkIgnoreComments(typed.comments ?? [], used, mayBeUsedElsewhere),

@@ -4,20 +4,7 @@ import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { mayBeSilenced, type IgnoreComment } from '../formats/yaml/ignore-comments.js';
 import { spanOf, type Span } from '../base/source/source.js';
 import { plain, type Finding } from './finding.js';
-import { suggestedCode, configSection } from './settings.js';
-
-/** Adds to the help of a warning how to silence it. A JSON file and an encrypted one take no comment. */
-export function withSilencingHelp(finding: Diagnostic, takesComment = true): Diagnostic {
-  const { code, severity, span, help } = finding;
-  if (severity !== 'warning' || !mayBeSilenced(code)) return finding;
-  const advice = takesComment
-    ? `to silence it, add \`# inventory-script: ignore ${code}\` ${span.end === 0 ? 'to the file' : 'above the line'}`
-    : `to silence it, set \`${code} = off\` below \`[${configSection}]\` in ansible.cfg`;
-  return {
-    ...finding,
-    help: help === undefined ? advice : `${help}${help.endsWith('?') ? '' : ';'} ${advice}`,
-  };
-}
+import { suggestedCode } from './settings.js';
 
 /** Checks ignore comments. `used` contains the spans of the codes that silenced a diagnostic. */
 export function checkIgnoreComments(

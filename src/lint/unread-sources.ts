@@ -6,12 +6,14 @@
  * that its file names or gives a prefix. It weakens a winner by the alphabet only if its file names the
  * variable, one of its groups sets it, or its `parent_group` can change the order.
  */
-import { resolve } from 'node:path';
+import { resolve, dirname } from 'node:path';
 import { findOtherSources } from '../ansible/environments/configured-sources.js';
 import { readSourceNames } from '../analysis/vars-use/source-names.js';
 import type { Files } from '../ansible/files/files.js';
+import { isIgnoredByGit } from '../ansible/files/ignore-rules.js';
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
 import { once } from '../base/data/memo.js';
+import { workTreeOf } from '../base/git/work-tree.js';
 import type { Source } from '../base/source/source.js';
 import { someNames } from '../base/text/some-names.js';
 import { constructedGroup } from '../inventory/model/safe-name.js';
@@ -85,6 +87,12 @@ function listUnreadData({ hostSources, inventory, workspace }: LoadedInventory):
     ...(hostSources?.isComplete === false ? [ofSnapshot()] : []),
     ...(inventory.upstreams.length > 0 && groups.length + keyedGroups.length > 0 ? [ofState] : []),
   ];
+}
+
+/** Whether a source is absent, and Git ignores it. */
+export function isKeptOut(files: Files, path: string): boolean {
+  const top = files.system.kindOf(path) ? undefined : workTreeOf(files.system, dirname(path));
+  return top !== undefined && isIgnoredByGit(files, top, path);
 }
 
 export function listSourceTexts({

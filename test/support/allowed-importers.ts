@@ -41,6 +41,7 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   re2js: ['inventory/types/pattern/pattern.ts'],
   '@eslint-community/regexpp': ['inventory/types/pattern'],
   picomatch: ['inventory/load/paths.ts'],
+  unbash: ['analysis/catalog/faults/broken-shell.ts'],
   'fastest-levenshtein': ['base/text/suggest.ts'],
   'node:fs': [
     'base/platform/system.ts',

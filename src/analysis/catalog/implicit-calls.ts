@@ -12,10 +12,11 @@ import { openArguments, isOn, textArgument } from '../host-files/arguments.js';
 import type { Renderer } from '../host-files/contents.js';
 import type { Argument } from '../host-files/model.js';
 import { beforeTasks, readAnsibleVariables } from './ansible-variables.js';
+import { mayGoOn } from './faults/before-skip.js';
 import { madeUpCall } from './make-call.js';
 import { playKeywords } from './keywords.js';
 import type { Call } from './model.js';
-import { entryPointOf, findSpec, traceArguments } from './role-arguments.js';
+import { entryPointOf, findSpec, traceArguments, findRefusedOption } from './role-arguments.js';
 
 /** Its arguments are the keywords of the play, such as `serial`. */
 export function makePlayStartCall(renderer: Renderer, step: Step, host: string): Call {
@@ -112,12 +113,15 @@ export function checkArguments(open: () => Renderer, step: Step, host: string): 
     ...doubt,
     inputs: [decisive('', doubt.written)],
   }));
+  const fault = findRefusedOption({ step, host });
   const name = textArgument(`Validating arguments against arg spec '${entryPointOf(use)}'`);
   return [
     madeUpCall(
       { step, span: spec, role: use.role.name, name, module: 'validate_argument_spec', tags },
       {
         conditions,
+        fault: fault && { ...fault, isConditional: conditions.length > 0, isCaught: mayGoOn(step) },
+        unset: new Set(fault?.missingNames),
         inputs: [
           collectFromNodes([spec], (node, entry) =>
             entry && !entry.key.includes('description')

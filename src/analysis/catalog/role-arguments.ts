@@ -1,21 +1,24 @@
 /**
- * What the check of a role's `argument_specs` depends on. It does not decide that a value is refused: it only leaves out
- * the values that plainly fit, so that the check counts as the same if `port: 80` becomes `port: 81`.
+ * The check of a role's `argument_specs`: what it plainly refuses, and what else it depends on. The values that plainly fit
+ * are left out of that, so that the check counts as the same if `port: 80` becomes `port: 81`.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { anything, decisive, type Inputs } from '../../formats/jinja/template-files.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
+import { hasUnread } from '../host-files/unread.js';
 import { flagOf, itemsOf, textOf } from '../playbooks/fields.js';
 import type { RoleUse } from '../playbooks/model.js';
 import { keyOfValue, templateAt } from '../playbooks/nodes.js';
 import { listPart } from '../playbooks/roles.js';
-import { optionsOf } from '../playbooks/value.js';
+import { optionsOf, type Value } from '../playbooks/value.js';
+import type { Variables } from '../playbooks/variables.js';
 import type { Step, Viewpoint } from '../plays/trace.js';
 import { variablesAt } from '../plays/read.js';
 import type { Cause } from '../templates/causes.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import type { Renderer } from '../host-files/contents.js';
+import { toFault, type Fault } from './faults/model.js';
 
 export function entryPointOf(use: RoleUse): string {
   return textOf(nodeAt(use.args, 'tasks_from')) ?? 'main';
@@ -45,12 +48,7 @@ export function traceArguments({ engine, scopes }: Renderer, viewpoint: Viewpoin
   const variables = variablesAt(viewpoint);
   const trace = ({ key, value: option }: Entry): Inputs => {
     const template = templateAt(option, `{{ ${key} }}`);
-    const written = variables.read(key);
-    const isPlain = (node: Node | undefined): boolean => !node || !containsTemplate(node);
-    const value =
-      written.kind !== 'unknown' && optionsOf(written).every(isPlain)
-        ? written
-        : variables.compute(template);
+    const value = readOption(variables, key, template);
     const fits =
       value.kind === 'unknown'
         ? causesOfSetValues.has(value.cause) && takesAnyValue(option)
@@ -63,6 +61,55 @@ export function traceArguments({ engine, scopes }: Renderer, viewpoint: Viewpoin
     ({ key }) => !options.some((option) => option.key === key),
   );
   return [options.map(trace), strays.map(({ key }) => decisive(key, key))];
+}
+
+function readOption(variables: Variables, name: string, template: Node): Value {
+  const written = variables.read(name);
+  const isPlain = (node: Node | undefined): boolean => !node || !containsTemplate(node);
+  return written.kind !== 'unknown' && optionsOf(written).every(isPlain)
+    ? written
+    : variables.compute(template);
+}
+
+/** The fault of the first top-level option that is required and not set, or whose value is refused. Its span is that of the value. */
+export function findRefusedOption(viewpoint: Viewpoint): Fault | undefined {
+  const { step, host } = viewpoint;
+  const variables = variablesAt(viewpoint);
+  for (const { key, value: option } of listOptions(step)) {
+    const written = variables.read(key);
+    if (written.kind !== 'known' || nodeAt(option, 'aliases')) continue;
+    const isRequired = flagOf(nodeAt(option, 'required')) === true;
+    const value = written.node && readOption(variables, key, templateAt(option, `{{ ${key} }}`));
+    const flaw = value?.kind === 'known' && value.node ? findFlaw(value.node, option) : undefined;
+    if (written.node ? flaw === undefined : !isRequired) continue;
+    // No file overrides the parameter of a role.
+    if (!nodeAt(step.use?.params, key) && hasUnread(step, host)) continue;
+    const message = `\`${key}\` ${flaw ?? 'is not defined, and is required'} by the \`argument_specs\` of role \`${step.use?.role.name ?? ''}\``;
+    return toFault({ kind: 'expression', message }, written.node ?? option, {
+      missingNames: written.node ? [] : [key],
+    });
+  }
+  return undefined;
+}
+
+/** Booleans are left out, since Ansible also looks for their other spellings among the choices. */
+function findFlaw(value: Node, option: Node): string | undefined {
+  const type = textOf(nodeAt(option, 'type')) ?? 'str';
+  const spell = (node: Node): string | undefined =>
+    node.kind === 'int' || (node.kind === 'string' && !/^(?:True|False|)$/.test(node.value))
+      ? String(node.value)
+      : undefined;
+  const isSingle = type === 'str' || type === 'int';
+  const texts = (
+    type === 'list' && value.kind === 'list' ? value.items : [value].filter(() => isSingle)
+  ).flatMap((node) => spell(node) ?? []);
+  if (type === 'int' && texts.some((text) => !/^[\s\p{Nd}_.+eE-]+$/u.test(text)))
+    return 'is no number, as demanded';
+  const choices = nodeAt(option, 'choices');
+  const allowed = choices?.kind === 'list' ? choices.items.map(spell) : [undefined];
+  const isAllowed = (text: string): boolean =>
+    allowed.some((one) => one === undefined || one === text || Number(one) === Number(text));
+  return texts.every(isAllowed) ? undefined : 'is not among the choices given';
 }
 
 /** A value that is unknown for one of these causes has no known fault, such as an undefined name. */

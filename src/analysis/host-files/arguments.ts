@@ -133,6 +133,10 @@ function readValue(job: Job, part: Part & { readonly raw: Value }): Argument | u
   if (typeof value === 'object' && value.kind === 'omit') return undefined;
   if (typeof value === 'object' && value.kind === 'range' && !job.renderer.engine.isOldCore)
     job.failures.push(`in \`${showFailingCode(written)}\`, ${bareRange}`);
+  if (typeof value === 'object' && value.kind === 'callable' && !job.renderer.engine.isOldCore)
+    job.failures.push(
+      `\`${showFailingCode(written)}\` is a method, and no value; for a key of that name, write \`['${value.name}']\``,
+    );
   if (isWholeEntry(value)) job.wholeEntries.push(value);
   const container = depth < maxDepth ? openContainer(value) : undefined;
   // The keys and the length of a secret are secret too.

@@ -11,7 +11,7 @@ import {
 } from '../../formats/jinja/template-files.js';
 import { textOf } from '../playbooks/fields.js';
 import { mayBeIgnored } from '../playbooks/ignore-files.js';
-import { listBases, locate } from '../playbooks/locate-files.js';
+import { listBases, locate, leavesCheckout } from '../playbooks/locate-files.js';
 import { hasFixedText, mayNamePath, toPattern } from '../jinja/name-pattern.js';
 import { findNearPath } from '../playbooks/near-paths.js';
 import { readsOnlyFacts } from '../playbooks/resolve-name.js';
@@ -180,7 +180,10 @@ function listOrigins(
   const paths = located.filter(sources.mayRead);
   if (paths.length === 0) {
     const isMissing =
-      isKnown && located.length === 0 && !isAbsolute(name) && !/^~|\.\.\//.test(name);
+      isKnown &&
+      located.length === 0 &&
+      !/^[~$]/.test(name) &&
+      !leavesCheckout(placeOf(step), subfolderOf(step), name);
     const reason = isKnown ? notReadable : 'only a run knows its source';
     const read = (): Content =>
       isMissing
@@ -213,10 +216,11 @@ function listOrigins(
 }
 
 /** A source that Git ignores is unknown, and not missing. */
-function describeAbsent(step: TaskStep, name: string): Content {
+function describeAbsent(step: TaskStep, path: string): Content {
   const place = placeOf(step);
+  const name = isAbsolute(path) ? relativePath(place.project.root, path) : path;
   const meant = findMeantSource(step, name);
-  if (!mayBeIgnored(place.project, listBases(place, subfolderOf(step), name), name))
+  if (!mayBeIgnored(place.project, listBases(place, subfolderOf(step), path), path))
     return { kind: 'missing', message: `\`${name}\` does not exist`, meant, inputs: [] };
   const unread = step.task.action === 'template' ? anything : anyPlainFile;
   return { ...notRendered(`Git ignores \`${name}\``, [], unread), ignoredName: name };

@@ -5,6 +5,7 @@
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
 import { stringsIn } from './fields.js';
+import { explainKeptOut } from './ignore-files.js';
 import type { PlaybookFolder, Project, Role, RoleUse } from './model.js';
 import { fitsPattern, isTemplated, replaceTemplates, wildcard } from '../jinja/name-pattern.js';
 import { inputsOf, type Task } from './tasks.js';
@@ -98,6 +99,16 @@ export function listBases(
   if (role !== undefined && subfolder === 'tasks') bases.unshift(join(role.path, subfolder));
   if (role !== undefined && subfolder === 'handlers') bases.push(join(role.path, 'tasks'));
   return bases;
+}
+
+/** Whether a name may lead to a place of which the checkout cannot tell what it has, other than by `.gitignore`. */
+export function leavesCheckout(place: SearchStart, subfolder: string, name: string): boolean {
+  return (
+    (isAbsolute(name) || name.includes('../')) &&
+    listBases(place, subfolder, name).some(
+      (base) => (explainKeptOut(place.project, resolve(base, name)) ?? 'ignored') !== 'ignored',
+    )
+  );
 }
 
 /** For the includes and imports of a role, Ansible also tries `tasks/` or `handlers/` of the folder in which it is started. */

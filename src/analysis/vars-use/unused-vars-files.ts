@@ -7,7 +7,7 @@
  * matches it.
  * Loads late: only `lint`, `doctor` and `import` need it.
  */
-import { basename, extname, join } from 'node:path';
+import { basename, extname, join, dirname } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -189,6 +189,13 @@ function explainRival(system: System, rival: string): Skip {
 
 function explainName(path: string, folder: VarsFolder): Skip {
   const name = basename(path);
+  const [owner = ''] = name.split('.');
+  if (dirname(path) === folder.path && folder.findOwner(name) !== name)
+    return {
+      reason: `there is no group or host \`${folder.findOwner(name)}\``,
+      anonymousReason: 'no group or host has its whole name',
+      help: `move all files of \`${owner}\` into a folder \`${basename(folder.path)}/${owner}/\``,
+    };
   return extname(name) === '' || folder.findOwner(name) !== name
     ? { reason: 'the name of a folder above it has a dot', help: 'rename that folder' }
     : {

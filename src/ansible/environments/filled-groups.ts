@@ -75,11 +75,10 @@ function listIniGroups(source: Source): readonly string[] {
   // Any list of words is a valid INI inventory, so without a heading the name has to suggest one.
   const isPlausible =
     /^\[/m.test(source.text) || /(?:hosts|inventory)[^/]*$|\.ini$/.test(source.path);
-  const hostCount = lines.filter((line) => isHostLine(readLine(line))).length;
-  const hasHosts =
-    hasIniForm(source.path, source.text) ||
-    hasUsualName(source.path) ||
-    hostCount * 2 >= lines.length;
+  const hostCount = lines
+    .map(readLine)
+    .filter((line) => isHostLine(line) && !/^[^\s=]+\s*=/.test(line)).length;
+  const hasHosts = hasUsualName(source.path) || hostCount * 2 >= lines.length;
   return isPlausible && hasHosts && !isTemplate
     ? [...new Set(filled.map(({ key = '' }) => key))]
     : [];

@@ -1,5 +1,6 @@
 /** Finds the files and roles that Ansible can no longer load, because they cannot be parsed or are gone. */
 import { dirname, resolve } from 'node:path';
+import { mayExistElsewhere } from '../../analysis/catalog/faults/missing-parts.js';
 import type { Call } from '../../analysis/catalog/model.js';
 import { otherHost } from '../../analysis/traces/steps.js';
 import { listMissing } from '../../analysis/search/project-gaps.js';
@@ -175,7 +176,7 @@ function isMisspelledRole(sides: Both<PlaySide>, name: string): boolean {
   );
 }
 
-/** A new role may only not be installed, and a new file of variables may be kept out of Git. */
+/** A new role may only not be installed, and a new file of `vars_files` may be kept out of Git. */
 function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
   const old = sides.old.plays().project;
   if (gap.submodule !== undefined) return false;
@@ -193,12 +194,11 @@ function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
     const isInGit = sides.new.plays().project.files.isOwn(path) && !sides.new.isInstalled(path);
     return isInGit && !isTemplated(gap.name) && !lacksEntryPoint(old, name, gap.name);
   }
-  const mayBeKeptOut = mayBeIgnored(
-    sides.new.plays().project,
-    [dirname(gap.span.source.path)],
-    gap.name,
-  );
-  if (step.task?.action.endsWith('_tasks') === true && !mayBeKeptOut)
+  const isOfVars = step.task?.action === 'include_vars';
+  const mayBeKeptOut = isOfVars
+    ? mayExistElsewhere(step, gap)
+    : mayBeIgnored(sides.new.plays().project, [dirname(gap.span.source.path)], gap.name);
+  if ((isOfVars || step.task?.action.endsWith('_tasks') === true) && !mayBeKeptOut)
     return !listMissing(old).some(({ name }) => name === gap.name);
   return listNamedFiles(old).some(({ text, paths }) => text === gap.name && paths.length > 0);
 }

@@ -1,5 +1,5 @@
 /**
- * Finds `group_vars` and `host_vars` in the top folder of a project that has neither an inventory nor a play there.
+ * Finds `group_vars` and `host_vars` in the top folder of a project that has neither an inventory nor a play there, or in a subfolder of an inventory's folder.
  * Ansible loads them only beside these, and a playbook that merely imports others does not count.
  * Any sign that something else reads the folder keeps the rule silent.
  */
@@ -12,11 +12,12 @@ import { isIgnoredByGit } from '../../ansible/files/ignore-rules.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { walkProject } from '../../analysis/playbooks/project-walk.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { System } from '../../base/platform/system.js';
-import type { Source } from '../../base/source/source.js';
+import { textAt, type Source } from '../../base/source/source.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
@@ -46,9 +47,27 @@ export function findUnloadedVars(
   const homes = [
     ...new Set([...inventoryFolders.slice(0, 1), ...(playFolders.length === 1 ? playFolders : [])]),
   ];
-  return listTopFolders(project).flatMap(({ folder, paths }) => {
+  const below = inventory.sourceFiles
+    .map(({ path }) => dirname(path))
+    .filter(
+      (folder) =>
+        inventory.format !== 'typed' &&
+        inventoryFolders.some((top) => top !== folder && isWithin(top, folder)),
+    );
+  // A script or a README may pass the subfolder to `-i`.
+  const isPassed = (folder: string): boolean =>
+    use.text
+      .findLines(/(?:-i|inventory)\b/)
+      .some((line) => textAt(line).includes(relativePath(project.root, folder)));
+  return listTopFolders(project, below).flatMap(({ folder, paths }) => {
     const [first] = paths;
-    if (first === undefined || isLoaded(folder) || mayHaveReader(project, dirname(folder)))
+    const parent = dirname(folder);
+    if (first === undefined || isLoaded(folder)) return [];
+    if (
+      below.some((one) => isSameFolder(system, one, parent))
+        ? isPassed(parent)
+        : mayHaveReader(project, parent)
+    )
       return [];
     if (mayBeRead(use, folder, paths)) return [];
     const message = `no play loads \`${displayName(system, folder)}\`, because Ansible reads it only beside the inventory or beside the file that has the play`;
@@ -71,14 +90,14 @@ export function listAcceptingFiles(project: Project): readonly Source[] {
   );
 }
 
-/** The variables folders in the root and beside `ansible.cfg`, with their files. */
-function listTopFolders({
-  root,
-  files,
-}: Project): readonly { folder: string; paths: readonly string[] }[] {
+/** The variables folders in the root, beside `ansible.cfg` and in `others`, with their files. */
+function listTopFolders(
+  { root, files }: Project,
+  others: readonly string[] = [],
+): readonly { folder: string; paths: readonly string[] }[] {
   const { system, all } = files;
   const { file } = all.config();
-  const tops = [root, file ? dirname(file.path) : runFolder(system)];
+  const tops = [root, file ? dirname(file.path) : runFolder(system), ...others];
   return [...new Set(tops.map((top) => system.realPath(top)))]
     .flatMap((top) => varsKinds.map((kind) => join(top, kind)))
     .filter((folder) => system.kindOf(folder) === 'folder' && files.isOwn(folder))

@@ -3,13 +3,15 @@
  *
  *     validate: visudo -c        # without `%s`
  *     command: ls | wc -l        # no shell reads the `|`, and none reads one in `validate`
+ *     shell: ls | | wc           # no shell can parse it
  *     dest: ~                    # null, not the home folder
  *
  * No message quotes a value, since a command may hold a secret.
  */
+import { findShellError, shellHole } from '../../analysis/catalog/faults/broken-shell.js';
 import { flagOf, textOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { isTemplated } from '../../analysis/jinja/name-pattern.js';
+import { isTemplated, replaceTemplates } from '../../analysis/jinja/name-pattern.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
 import { findModule, readCall } from '../../analysis/playbooks/written-call.js';
 import { mayBeAdded } from '../../analysis/vocabulary/added-names.js';
@@ -66,15 +68,14 @@ export function findUnusableArguments({ use: { project } }: LintedFiles): readon
 function checkTask(project: Project, task: Task): readonly RuleFinding[] {
   const call = readCall(task.node, findModule(task.node));
   const { module, writtenModule } = call;
-  if (module !== 'command' && !neededPaths.has(module)) return [];
+  if (module !== 'command' && module !== 'shell' && !neededPaths.has(module)) return [];
   const args = listArguments(task, call);
-  const findings =
-    module === 'command'
-      ? checkCommand(args)
-      : [
-          ...checkPaths(module, args),
-          ...(modulesWithValidate.has(module) ? checkValidate(args) : []),
-        ];
+  const findings = [
+    ...(module === 'command' ? checkCommand(args) : []),
+    ...(module === 'shell' ? checkShell(args) : []),
+    ...checkPaths(module, args),
+    ...(modulesWithValidate.has(module) ? checkValidate(args) : []),
+  ];
   if (findings.length === 0) return [];
   if (!writtenModule.startsWith('ansible.builtin.') && mayBeAdded(project, 'module', module))
     return [];
@@ -89,6 +90,19 @@ function checkCommand(args: Arguments): readonly RuleFinding[] {
   if (command === undefined || flagOf(args.get('_uses_shell')?.value) === true) return [];
   const help = 'use the module `shell`; if the program is meant to get this word, put it in quotes';
   return checkOperator('command', command, help);
+}
+
+function checkShell(args: Arguments): readonly RuleFinding[] {
+  const { value } = args.get('_raw_params') ?? args.get('cmd') ?? {};
+  if (value?.kind !== 'string' || /\{[%#]/.test(value.value)) return [];
+  const message = findShellError(
+    replaceTemplates(value.value, () => shellHole),
+    textOf(args.get('executable')?.value),
+  );
+  const help = 'look for an open quote or bracket, and for a line that starts with `|` or `&&`';
+  return message === undefined
+    ? []
+    : [{ ...report(spanOf(value), message, help), isCertainFailure: true }];
 }
 
 function checkValidate(args: Arguments): readonly RuleFinding[] {

@@ -11,6 +11,7 @@ import { findMisspelledKeys } from '../plays/misspelled-keys.js';
 import { findMisspelledPaths } from '../plays/misspelled-paths.js';
 import { findNeverSet } from '../plays/never-set.js';
 import { findOverwrittenResults } from '../plays/overwritten-results.js';
+import { findRefusedOptions } from '../plays/refused-options.js';
 import { findUnlistedHosts } from '../plays/unlisted-hosts.js';
 import { findUnusableArguments } from '../plays/unusable-arguments.js';
 import { ofPlaybooks, rule } from '../rule.js';
@@ -76,8 +77,11 @@ export const wrongValues = {
     ifInstalled: 'keep the help',
   },
   'lint/unusable-argument': {
-    rules: [ofPlaybooks(rule(['files'], findUnusableArguments))],
-    needs: [],
+    rules: [
+      ofPlaybooks(rule(['files'], findUnusableArguments)),
+      rule(['files', 'hosts'], findRefusedOptions),
+    ],
+    needs: ['all plays'],
     about: 'mistake',
     subject: 'none',
   },

@@ -5,7 +5,7 @@
 import { findEntryDoubts, hasFlag } from '../../plays/conditions.js';
 import { describeDoubts } from '../../plays/open-conditions.js';
 import { listTags } from '../../plays/tags.js';
-import type { TaskStep } from '../../plays/trace.js';
+import type { Step } from '../../plays/trace.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { readItems } from '../../host-files/read-items.js';
 import { listSections } from '../keywords.js';
@@ -60,6 +60,6 @@ export function failBeforeSkip(
 }
 
 /** Whether `ignore_errors` or a `rescue` may let the host go on after a task fails before its keywords are evaluated. */
-export function mayGoOn(step: TaskStep): boolean {
+export function mayGoOn(step: Step): boolean {
   return hasFlag(step, 'ignore_errors') || listSections(step).includes('rescued');
 }

@@ -11,6 +11,7 @@ import type { FileWrite, Segment } from '../../host-files/model.js';
 import { hasUnread } from '../../host-files/unread.js';
 import { listSections } from '../keywords.js';
 import type { Call } from '../model.js';
+import { findBrokenShell } from './broken-shell.js';
 import { findFailingFile, givesResultForFiles } from './failing-files.js';
 import { findMissingHandler } from './missing-handlers.js';
 import { toFault, type Fault } from './model.js';
@@ -45,6 +46,7 @@ export function findFault(
     signs.countsFiles ? findFailingFile(call, controller) : undefined,
     findBrokenVariable(call, controller),
     ...signs.wrongWords,
+    findBrokenShell(call),
     findFalseAssertion(call, host, signs.falseAssertions),
     findMissingHandler(call),
     signs.neededNames.length === 0

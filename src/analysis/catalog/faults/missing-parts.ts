@@ -1,6 +1,13 @@
 /** The fault of a call that stands for a role or file which is not there. */
+import { basename } from 'node:path';
+import { textAt } from '../../../base/source/source.js';
+import { isTemplated } from '../../jinja/name-pattern.js';
+import { mayBeIgnored } from '../../playbooks/ignore-files.js';
+import { listBases, leavesCheckout } from '../../playbooks/locate-files.js';
 import type { Gap } from '../../playbooks/project-files.js';
+import { placeOf } from '../../plays/find-files.js';
 import { listChain } from '../../plays/open-conditions.js';
+import type { Step } from '../../plays/trace.js';
 import type { Call } from '../model.js';
 import { mayIgnoreFailure } from './find-fault.js';
 import { toFault, type Fault } from './model.js';
@@ -16,4 +23,14 @@ export function findMissingPart(call: Call, gap: Gap): Fault | undefined {
     isConditional: conditions.length > 0 && isIncluded,
     isCaught: step.task?.action === 'include_vars' && mayIgnoreFailure(call),
   });
+}
+
+/** Whether the missing file of an `include_vars` may be there when Ansible runs. A name that is computed may be optional. */
+export function mayExistElsewhere(step: Step, { name, span }: Gap): boolean {
+  const place = placeOf(step);
+  return (
+    isTemplated(basename(step.task?.operand ?? textAt(span))) ||
+    mayBeIgnored(place.project, listBases(place, 'vars', name), name) ||
+    leavesCheckout(place, 'vars', name)
+  );
 }

@@ -8,6 +8,7 @@ import { fail, ok, type Result } from '../../../base/data/result.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { startOf, type Source } from '../../../base/source/source.js';
 import type { Node } from '../node.js';
+import { findLibyamlRefusal } from './libyaml-refusals.js';
 import { readText } from './read-text.js';
 import { readLenientJson } from './json.js';
 import { parseDocument, type ParseText } from './parse.js';
@@ -34,7 +35,8 @@ export function parseAnsibleYaml(
     first === undefined && !strict.value.usesMarkers && !mayHaveDate.test(source.text)
       ? strict
       : readText(source, source.text.replace(/[\x85\u2028\u2029]/g, '\n'), true, minAliasBudget);
-  const error = diagnostics.find(({ code }) => code !== 'syntax/empty');
+  const error =
+    diagnostics.find(({ code }) => code !== 'syntax/empty') ?? findLibyamlRefusal(source);
   return error === undefined
     ? ok(document.root ?? { kind: 'null', ...startOf(source) })
     : fail(error);

@@ -1,0 +1,48 @@
+/** Finds the commands of `shell` that no POSIX shell can parse. No message quotes the command, which may hold a secret. */
+import { forEachChild, parse, type SyntaxNode } from 'unbash';
+import { textOfArgument, segmentsOf } from '../../host-files/arguments.js';
+import type { Call } from '../model.js';
+import { toFault, type Fault } from './model.js';
+
+/** Stands for a part that only a run knows. It counts as one word. */
+export const shellHole = 'INVENTORY_SCRIPT_HOLE';
+
+/** A longer text is a payload, and not worth parsing. */
+const maxLength = 100_000;
+
+export function findBrokenShell({ module, args, span }: Call): Fault | undefined {
+  const segments =
+    module === 'shell' ? segmentsOf(args.get('_raw_params') ?? args.get('cmd')) : undefined;
+  if (segments === undefined || segments.some(({ kind }) => kind === 'open')) return undefined;
+  const command = segments.map((part) => ('text' in part ? part.text : shellHole)).join('');
+  const message = findShellError(
+    command,
+    args.has('executable') ? (textOfArgument(args.get('executable')) ?? '') : undefined,
+  );
+  return message === undefined
+    ? undefined
+    : toFault({ kind: 'expression', message }, span, { givesResult: true });
+}
+
+/** A hole that starts a command may be a keyword such as `for`, and so excuses every error. */
+export function findShellError(command: string, executable = 'sh'): string | undefined {
+  if (!/(?:^|\/)(?:ba|da|a)?sh$/.test(executable) || command.length > maxLength) return undefined;
+  // Ansible continues a line even if blanks follow its backslash.
+  const text = command.replace(/(?<= )\\ +$/gm, '\\');
+  const offsets: number[] = [];
+  let isExcused = false;
+  const visit = (node: SyntaxNode): void => {
+    if (node.type === 'Script')
+      offsets.push(
+        ...(node.errors ?? [])
+          .filter(({ message }) => !/here/i.test(message))
+          .map(({ pos }) => pos),
+      );
+    isExcused ||= node.type === 'Command' && node.name?.text.startsWith(shellHole) === true;
+    forEachChild(node, visit);
+  };
+  visit(parse(text));
+  const [offset] = offsets;
+  if (offset === undefined || isExcused) return undefined;
+  return `the shell cannot parse line ${text.trimEnd().slice(0, offset).split('\n').length} of the command`;
+}
