@@ -51,6 +51,7 @@ export function App({
     const heading = main.current?.querySelector('h1');
     document.title = `${route.view === 'overview' ? '' : `${heading?.textContent ?? ''} · `}${data.name}: inventory report`;
     if (visit > 0) heading?.focus({ preventScroll: true });
+    else if (!leadsToRow(route)) requestAnimationFrame(showOpenRow);
   }, [visit]);
   const View = views[route.view];
   return (
@@ -158,12 +159,17 @@ function useRoute(): { readonly route: Route; readonly visit: number } {
     const scrollPositions = new Map<string, number>();
     let current = window.location.hash;
     let isLink = false;
+    /** For each view, the address of the link through which the reader has left it. */
+    const exits = new Map<string, string | null>();
+
     window.history.scrollRestoration = 'manual';
     const onScroll = (): void => {
       scrollPositions.set(current.split('?')[0] ?? '', window.scrollY);
     };
     const onClick = (event: Event): void => {
-      isLink = (event.target as Element).closest('a') !== null;
+      const link = (event.target as Element).closest('a, .hit');
+      isLink = link !== null;
+      if (link?.closest('main')) exits.set(current.split('?')[0] ?? '', link.getAttribute('href'));
     };
     const onKey = (event: KeyboardEvent): void => {
       isLink = event.key === 'Enter';
@@ -172,7 +178,9 @@ function useRoute(): { readonly route: Route; readonly visit: number } {
       current = window.location.hash;
       const route = parseRoute(current);
       setState(({ visit }) => ({ route, visit: visit + 1 }));
-      const top = isLink ? 0 : (scrollPositions.get(current.split('?')[0] ?? '') ?? 0);
+      const [path = ''] = current.split('?');
+      const top = isLink ? 0 : (scrollPositions.get(path) ?? 0);
+      const exit = isLink ? undefined : exits.get(path);
       isLink = false;
       if (leadsToRow(route)) return;
       window.removeEventListener('scroll', onScroll);
@@ -180,6 +188,11 @@ function useRoute(): { readonly route: Route; readonly visit: number } {
         window.scrollTo(0, top);
         requestAnimationFrame(() => {
           window.scrollTo(0, Math.max(top, 0));
+          if (top === 0) showOpenRow();
+          if (exit)
+            document
+              .querySelector<HTMLElement>(`main a[href="${CSS.escape(exit)}"]`)
+              ?.focus({ preventScroll: true });
           window.addEventListener('scroll', onScroll);
         });
       });
@@ -197,6 +210,12 @@ function useRoute(): { readonly route: Route; readonly visit: number } {
     };
   }, []);
   return state;
+}
+
+/** A copied address may name an unfolded row. */
+function showOpenRow(): void {
+  if (parseRoute(window.location.hash).choices.has('open'))
+    document.querySelector('main details[open]')?.scrollIntoView({ block: 'nearest' });
 }
 
 /** Whether a list scrolls to one of its rows by itself. */

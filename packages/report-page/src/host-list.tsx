@@ -20,7 +20,8 @@ export function HostList({
     <Filter
       items={hosts}
       labelOf={(host) => [model.hostName(host), ...tagNames(host)].join(' ')}
-      namesOf={(host) => [model.hostName(host), ...tagNames(host)]}
+      namesOf={(host) => [model.hostName(host)]}
+      hosts={{ model, of: (host) => [host] }}
       label={model.say('Filter by name or tag')}
       noun="host"
     >

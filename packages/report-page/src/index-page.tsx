@@ -5,6 +5,7 @@ import { linkTo } from './route.js';
 import { SearchBox } from './search-box.js';
 import { openIndexSearch } from './search.js';
 import type { IndexData, IndexedReport } from './shape.js';
+import { PathText } from './value-row.js';
 
 export function IndexPage({ tool, reports }: IndexData): JSX.Element {
   const hosts = reports.reduce((sum, { data }) => sum + data.hosts.length, 0);
@@ -50,7 +51,9 @@ function ReportRow({ link, data }: IndexedReport): JSX.Element {
   return (
     <tr>
       <th scope="row">
-        <a href={link}>{name}</a>
+        <a href={link}>
+          <PathText path={name} />
+        </a>
       </th>
       {[hosts, tags, services].map(({ length }) => (
         <td>{length.toLocaleString('en')}</td>

@@ -88,7 +88,7 @@ export function wordsOf(query: string): readonly string[] {
     .filter((word) => word !== '');
 }
 
-function literal({ lower }: Labels, words: readonly string[]): number[] {
+export function literal({ lower }: Labels, words: readonly string[]): number[] {
   const matches: number[] = [];
   for (const [index, label] of lower.entries())
     if (words.every((word) => label.includes(word))) matches.push(index);

@@ -28,8 +28,11 @@ export function rowsOf(model: Model): readonly Row[] {
     .sort((a, b) => b.hosts.length - a.hosts.length || (a.hosts[0] ?? 0) - (b.hosts[0] ?? 0));
 }
 
+/** Those that are present. */
 export function serviceNames({ data }: Model, row: Row): readonly string[] {
-  return [...row.services.keys()].map((index) => data.services[index]?.name ?? '');
+  return [...row.services].flatMap(([index, state]) =>
+    state === 0 ? (data.services[index]?.name ?? '') : [],
+  );
 }
 
 /** Names the first host of a row that the filter matches, and links to the others. */

@@ -59,6 +59,7 @@ export function openModel(data: PageData) {
   const { text, leaf, location } = lookups;
   const hostNumbers = once(() => new Map(data.hosts.map(([name], index) => [name, index])));
   const tagNumbers = new Map(data.tags.map(({ name }, index) => [name, index]));
+  const tagsByWord = new Map(data.tags.map(({ name }, index) => [name.toLowerCase(), index]));
   const serviceNumbers = new Map(data.services.map(({ name }, index) => [name, index]));
   const hostsOfKind = once(() =>
     groupBy(data.hosts.length, data.kinds.length, (host) => [data.hosts[host]?.[1] ?? 0]),
@@ -93,6 +94,10 @@ export function openModel(data: PageData) {
     serviceNumber: (name: string): number | undefined => serviceNumbers.get(name),
     kindOf: (host: number): PageData['kinds'][number] | undefined =>
       data.kinds[data.hosts[host]?.[1] ?? -1],
+    /** The tag that a word of a filter names. */
+    findTag: (word: string): number | undefined => tagsByWord.get(word),
+    hasTag: (host: number, tag: number): boolean =>
+      data.kinds[data.hosts[host]?.[1] ?? -1]?.tags.includes(tag) === true,
     hostsOfTag: (tag: number): number[] => hostsOfKinds(({ tags }) => tags.includes(tag)),
     /** Returns the hosts on which a service is present (0) or absent (1). */
     hostsOfService: (service: number, state: 0 | 1): number[] =>

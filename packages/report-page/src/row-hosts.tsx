@@ -26,6 +26,9 @@ export function useSoughtHosts(
     if (query.trim() === '') return { hosts, words: [] };
     const names = labelsOf(hosts.map(model.hostName));
     const find = (word: string): readonly number[] => {
+      const tag = model.findTag(word);
+      if (tag !== undefined)
+        return hosts.flatMap((host, index) => (model.hasTag(host, tag) ? index : []));
       const named = names.lower.indexOf(word);
       if (named >= 0) return partial === '' ? [named] : matching(names, word);
       return otherText.toLowerCase().includes(word) ? [] : matching(names, word);

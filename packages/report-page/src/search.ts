@@ -121,7 +121,7 @@ function groupsOf(model: Model): readonly Group[] {
 
 /** Returns a function that links to a list view, filtered by a query. */
 function listLink(view: ViewName): (query: string) => string {
-  return (query) => withChoices(linkTo(view), { q: query, partial: '1' });
+  return (query) => withChoices(linkTo(view), { q: query, partial: '1', names: '1' });
 }
 
 function definitionGroups({
@@ -188,7 +188,7 @@ function claimGroup(data: PageData): Group {
     name: 'Packages, files, units',
     labels: labelsOf(claims.map((claim) => claim.label)),
     linkOf: (index) => linkTo('service', claims[index]?.service ?? ''),
-    linkToAll: listLink('owners'),
+    linkToAll: undefined,
   };
 }
 

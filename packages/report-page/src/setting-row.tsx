@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { useOpenRows } from './address.js';
-import type { Model, Setting } from './model.js';
+import type { Leaf, Model, Part, Setting } from './model.js';
 import { counted, maxValueLength, ShowAll, Value } from './parts.js';
 import { linkTo } from './route.js';
 import { PathText } from './value-row.js';
@@ -26,24 +26,24 @@ export function SettingRow({
   tabIndex,
   isDefault,
 }: SettingProps): JSX.Element {
-  const wins = useMemo(
-    () =>
+  const { wins, conflicts } = useMemo(() => {
+    const isOwn = (part: Part | undefined): boolean =>
+      (isDefault ?? model.data.isOrdinary)
+        ? part?.location === setting.location
+        : part?.kind === (tag === undefined ? 'inventory' : 'tag') && part.name === tag;
+    const count = (has: (leaf: Leaf) => boolean): number =>
       model
         .outcomesAt(setting.path)
-        .reduce(
-          (sum, { leaf, hosts: outcomeHosts }) =>
-            sum +
-            ([...leaf.winners, ...(leaf.remover === undefined ? [] : [leaf.remover])].some((part) =>
-              (isDefault ?? model.data.isOrdinary)
-                ? part.location === setting.location
-                : part.kind === (tag === undefined ? 'inventory' : 'tag') && part.name === tag,
-            )
-              ? outcomeHosts.length
-              : 0),
-          0,
-        ),
-    [model, setting.path, setting.location, tag, isDefault],
-  );
+        .reduce((sum, outcome) => sum + (has(outcome.leaf) ? outcome.hosts.length : 0), 0);
+    return {
+      wins: count(({ winners, remover }) => [...winners, remover].some(isOwn)),
+      conflicts: count(
+        ({ isConflict, winners, losers }) =>
+          isConflict &&
+          [...winners, ...losers.filter(({ reason }) => reason === 'conflict')].some(isOwn),
+      ),
+    };
+  }, [model, setting.path, setting.location, tag, isDefault]);
   const isLong = setting.text.length > maxValueLength;
   return (
     <>
@@ -61,7 +61,8 @@ export function SettingRow({
         </span>
         <span class="from">
           <span class="place">{setting.location}</span>
-          {hosts > 0 && (
+          {conflicts > 0 && <span class="badge bad">conflict on {counted(conflicts, 'host')}</span>}
+          {hosts > 0 && conflicts === 0 && (
             <span class={wins < hosts ? 'badge' : 'note'}>{describeWins(wins, hosts)}</span>
           )}
         </span>

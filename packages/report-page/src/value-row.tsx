@@ -195,7 +195,7 @@ function PartLine({
 
 /** A path that can wrap after its dots. */
 export function PathText({ path }: { readonly path: string }): JSX.Element {
-  const pieces = path.split(/(?<=[._\][-])/);
+  const pieces = path.split(/(?<=[._\][/-])/);
   return (
     <span class="path">
       {pieces.map((piece, index) => (index === 0 ? piece : [<wbr />, piece]))}

@@ -43,7 +43,8 @@ export function Matrix({ model, route }: ViewProps): JSX.Element {
           items={rows}
           labelOf={(row) => namesOf(row).join(' ')}
           namesOf={namesOf}
-          label="Filter by host or service"
+          hosts={{ model, of: ({ hosts }) => hosts }}
+          label="Filter by host, tag or service"
           noun="row"
         >
           {(matches) => <Grid model={model} rows={matches} />}

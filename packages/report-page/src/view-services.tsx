@@ -32,6 +32,7 @@ export function Services({ model }: ViewProps): JSX.Element {
       <Filter
         items={rows}
         labelOf={({ service }) => service.name}
+        namesOf={({ service }) => [service.name]}
         label="Filter by name"
         noun="service"
       >

@@ -29,6 +29,7 @@ export function Tags({ model }: ViewProps): JSX.Element {
       <Filter
         items={rows}
         labelOf={({ tag }) => `${tag.name} ${tag.description ?? ''}`}
+        namesOf={({ tag }) => [tag.name]}
         label="Filter by name"
         noun={model.say('tag')}
       >

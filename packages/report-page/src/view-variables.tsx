@@ -220,6 +220,7 @@ function Outcomes({ model, path, outcomes, host }: OutcomesProps): JSX.Element {
         ...owners,
         ...hosts.map(model.hostName),
       ]}
+      hosts={{ model, of: ({ hosts }) => hosts }}
       label={model.say('Filter by value, tag or host')}
       noun="row"
     >

@@ -122,7 +122,7 @@ function createRedactor(secrets: readonly Span[], isAboutValue: boolean): (text:
       (quote) => (quote.includes('…') ? withoutWrittenSecrets(quote.slice(0, -1)) + '`' : quote),
     );
     return isAboutValue
-      ? hidden.replace(/`[^`]*…[^`]*`|(?<![\w.:/])-?\d[\d.e+]*(?![\w:])/g, (part) =>
+      ? hidden.replace(/`[^`]*…[^`]*`|(?<![\w.:/]|order -?)-?\d[\d.e+]*(?![\w:])/g, (part) =>
           part.startsWith('`') ? `\`${redacted}\`` : redacted,
         )
       : hidden;

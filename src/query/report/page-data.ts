@@ -2,7 +2,7 @@
  * Collects everything that the HTML report shows as compact data. Input: the resolved inventory, as far as it could be
  * resolved, and the diagnostics. Output: plain JSON without secrets, which does not depend on machine or time.
  */
-import { isAbsolute } from 'node:path';
+import { isAbsolute, basename, dirname } from 'node:path';
 import { hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { excerptOf } from '../../base/diagnostics/excerpt.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
@@ -100,7 +100,11 @@ export function pageData({
         : withAge(pageState(ownState.read, nameOf), ownState.isOutdated),
     ...pageProblems(redactForPage(diagnostics, documents), isLinted, ledger),
   };
-  return { tool, redacted, name: escapeControls(name), ...ledger.tables, ...rest };
+  // Most projects call it `hosts`.
+  const title = /^hosts(?:\.\w+)?$/.test(name)
+    ? `${basename(dirname(inventory.path))}/${name}`
+    : name;
+  return { tool, redacted, name: escapeControls(title), ...ledger.tables, ...rest };
 }
 
 /** Replaces the absolute path of a state file with its display name. */

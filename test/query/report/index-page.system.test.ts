@@ -34,6 +34,10 @@ describe('the index of reports', function () {
     const page = await browser.newPage();
     page.setDefaultTimeout(100_000);
     await page.goto(pathToFileURL(join(folder, 'site/index.html')).href);
+    await page.setViewportSize({ width: 320, height: 600 });
+    const lines =
+      "[...document.querySelectorAll('thead th')].map((cell) => { const range = new Range(); range.selectNodeContents(cell); return range.getClientRects().length; })";
+    expect(await page.evaluate(lines)).to.deep.equal([1, 1, 1, 1, 1]);
     await page.fill('#search', 'r7');
     await page.waitForSelector('.hit');
     expect(await page.locator('.hit').allTextContents()).to.deep.equal([

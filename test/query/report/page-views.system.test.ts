@@ -131,6 +131,73 @@ describe('the views of the report page', function () {
     await shows('summary .head', 'banner');
   });
 
+  it('takes a tag in a filter for its hosts, on every page', async () => {
+    await open('large', 'variable/zone?q=role10');
+    await shows('summary .head', '252 hosts and 960 others');
+    await open('large', 'tag/role10?q=role1');
+    await shows('.filter .count', '0 of 252 hosts');
+    await open('large', 'matrix?q=role1');
+    await shows('.filter .count', '1 of 62 rows');
+    await open('large', 'tags?q=role1');
+    await shows('a.tag .head', 'role1');
+    await open('large', 'services?q=s1');
+    await shows('.filter .count', '1 of 62 services');
+  });
+
+  it('says that a filter is misspelled, and lists no row for an absent service', async () => {
+    await open('large', 'variables?q=bannre');
+    await eventually(
+      async () => (await page.innerText('.filter .count')).includes('similar spelling'),
+      true,
+    );
+    await open('troubled', 'matrix?q=legacy');
+    await shows('.filter .count', '0 of 2 rows');
+  });
+
+  it('shows a conflict on the page of either tag', async () => {
+    for (const tag of ['blue', 'green']) {
+      await open('troubled', `tag/${tag}`);
+      await shows('.from .badge', 'conflict on 1 host');
+    }
+  });
+
+  it('opens as many matches as the search has counted', async () => {
+    await open('large');
+    await page.fill('#search', '10');
+    const all = page.getByRole('group', { name: 'Hosts' }).getByText(/^All \d+ matches$/);
+    const [count = ''] = /\d+/.exec(await all.innerText()) ?? [];
+    await all.click();
+    await shows('.filter .count', `${count} of 1,212 hosts`);
+  });
+
+  it('opens a hit at its top, and gives the focus back to the link that has led away', async () => {
+    await open('large', 'host/web1');
+    await page.evaluate('scrollTo(0, 900)');
+    await frames(3);
+    await open('large', 'tags');
+    await page.locator('a.tag', { hasText: 'unused' }).click();
+    await shows('h1', 'Tag unused');
+    await page.goBack();
+    await eventually(
+      () => page.evaluate("document.activeElement.getAttribute('href')"),
+      '#/tag/unused',
+    );
+    await page.fill('#search', 'web1');
+    await page.locator('.hit').first().click();
+    await shows('h1', 'Host web1');
+    await frames(4);
+    expect(await page.evaluate('scrollY')).to.equal(0);
+  });
+
+  it('brings the unfolded row of a copied address into sight', async () => {
+    await page.setViewportSize({ width: 1280, height: 240 });
+    await open('troubled', 'host/both?open=port');
+    await reopen();
+    const isInSight = "document.querySelector('details[open]').getBoundingClientRect().top < 200";
+    await eventually(() => page.evaluate(isInSight), true);
+    await page.setViewportSize({ width: 1280, height: 800 });
+  });
+
   it('keeps a tick, the opened rows and the place in the address', async () => {
     await open('large', 'host/web1');
     await page.getByLabel('only values that override others').check();
