@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { findAnsibles } from '../scripts/tools/ansible-core.mjs';
+import { findAnsibleLint } from '../scripts/tools/ansible-lint.mjs';
 import { cost, measureInTurn, table } from './measure.mjs';
 import { provideCore } from './ordinary.mjs';
 import { judge } from './verdict.mjs';
@@ -41,13 +42,28 @@ export async function measureSharing(bench, rounds) {
     judge(`sharing: ${words[0]} of ten environments`, ratio, limits.tenEnvironments);
     return [words[0], cost(one), cost(ten), ratio.toFixed(2)];
   });
+  const linter = await findAnsibleLint();
+  const [ours, theirs] = measureInTurn(
+    [
+      { command: [bench.tool, 'lint'], env, cwd: projects[0], expected: 'no findings' },
+      {
+        command: ['sh', '-c', 'ansible-lint --offline site.yml 2>&1; true'],
+        env: { ...env, PATH: `${linter}:${env.PATH}` },
+        cwd: projects[0],
+        expected: 'fqcn',
+      },
+    ],
+    rounds,
+  );
   return `## Shared values and roles
 
 5,000 INI hosts that share 110 kB (limit: ${limits.megabytes} MB), and equal environments with 20 roles (limit: ${limits.tenEnvironments}).
 
 ${table(['Command', '5,000 hosts'], ofHosts)}
 
-${table(['Command', 'One environment', 'Ten', 'Ratio'], ofEnvironments)}`;
+${table(['Command', 'One environment', 'Ten', 'Ratio'], ofEnvironments)}
+
+With one environment, \`lint\` takes ${cost(ours)}, and ansible-lint ${cost(theirs)}.`;
 }
 
 function writeFleet(folder) {

@@ -60,10 +60,7 @@ export function openInputs(
   const paths = new Set(layers.map(({ vars }) => vars.source.path));
   const { unread, findUnread, gaps } = describeUnread(inventory);
   const others = once(() => (unread === undefined ? [] : readVarsFiles(files, folders, paths)));
-  const readInside = once(() => findReadVariables(resolved.inventory));
-  const isReadInside = (name: string): boolean =>
-    inventory.loaded?.exports.length !== 0 ||
-    [name, 'vars', 'hostvars'].some((word) => readInside().has(word));
+  const isReadInside = createInsideTest(inventory, resolved);
   const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, paths)];
   return {
     files: {
@@ -73,13 +70,7 @@ export function openInputs(
       shownFolder,
       sources: listSourceTexts(inventory),
       scanned,
-      scanTasks: () =>
-        scanTaskFiles(use.project, [
-          ...listAcceptingFiles(use.project).filter(
-            ({ path }) => !folders.some((folder) => isWithin(folder.path, path)),
-          ),
-          ...listBrokenSources(use, scanned),
-        ]),
+      scanTasks: () => scanPlayFiles(use, folders, scanned),
       listLayers: () => [...layers, ...others()],
       listUnread: () => [
         ...ownViews
@@ -139,6 +130,27 @@ export function openInputsWithoutHosts(
     },
     playbooks: plays.length === 0 ? undefined : named,
   };
+}
+
+/** Returns a test for the variables that the expressions or exports of a typed inventory may read. */
+function createInsideTest(
+  { loaded }: OpenInventory,
+  { inventory }: ResolvedInventory,
+): (name: string) => boolean {
+  const listRead = once(() => findReadVariables(inventory));
+  return (name) =>
+    loaded?.exports.length !== 0 || [name, 'vars', 'hostvars'].some((word) => listRead().has(word));
+}
+
+function scanPlayFiles(
+  use: VarsUse,
+  folders: readonly VarsFolder[],
+  scanned: readonly LintedFile[],
+): readonly LintedFile[] {
+  const accepting = listAcceptingFiles(use.project).filter(
+    ({ path }) => !folders.some((folder) => isWithin(folder.path, path)),
+  );
+  return scanTaskFiles(use.project, [...accepting, ...listBrokenSources(use, scanned)]);
 }
 
 /** The files that are not valid YAML, for their ignore comments. Omits those in `scanned`. */

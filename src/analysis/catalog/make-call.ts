@@ -48,6 +48,7 @@ export function makeCall(job: CallJob, pass: CallPass): Call {
   const { renderer, step, host } = job;
   const { engine } = renderer;
   const { scope, locals, earlyFault } = pass;
+  if (job.onlyArguments) return makePartialCall(job, scope, job.onlyArguments);
   const { call: evaluated, inArguments, lackedNames } = evaluateCall(job, pass);
   const refusal = pass.refusal ?? findRefusedCheck(renderer, { step, host }, locals);
   const checked = { ...evaluated, refusal };
@@ -67,6 +68,18 @@ export function makeCall(job: CallJob, pass: CallPass): Call {
   return fault === undefined ? reached : { ...reached, fault };
 }
 
+function makePartialCall(
+  { renderer, step, named }: CallJob,
+  scope: CallPass['scope'],
+  keys: RegExp,
+): Call {
+  const { read } = openArguments(renderer, scope);
+  const args = readArguments(step, readModule(step, read), (node, path) =>
+    keys.test(path.join()) ? read(node, path) : undefined,
+  );
+  return madeUpCall(named, { args });
+}
+
 interface EvaluatedCall {
   readonly call: Call;
   /** The fault of an argument or a keyword. */
@@ -76,16 +89,11 @@ interface EvaluatedCall {
 }
 
 function evaluateCall(job: CallJob, pass: CallPass): EvaluatedCall {
-  const { renderer, step, named, onlyArguments, isWanted = () => true } = job;
+  const { renderer, step, named, isWanted = () => true } = job;
   const { scope, locals, conditions, loopFailure } = pass;
   const { read, failures, wholeEntries } = openArguments(renderer, scope);
   const module = readModule(step, read);
-  if (onlyArguments) {
-    const args = readArguments(step, module, (node, path) =>
-      onlyArguments.test(path.join()) ? read(node, path) : undefined,
-    );
-    return { call: madeUpCall(named, { args }), inArguments: undefined, lackedNames: [] };
-  }
+
   const ofArguments = renderer.engine.observe(() => readArguments(step, module, read));
   const args = ofArguments.result;
   const [message] = failures;

@@ -76,13 +76,8 @@ export function openFileUses(
     const kind = readsText ? 'content' : (direct?.kind ?? 'content');
     const listComputed = (): FileUse['computedNamers'] =>
       keepIfComputed(project, path, namers.filter(counts))?.filter(mayBeUsed);
-    if (direct !== undefined)
-      return narrowReadme(
-        project,
-        path,
-        { users: [...users], kind, role: direct.role },
-        listComputed,
-      );
+    if (direct)
+      return narrowReadme(project, path, { ...direct, users: [...users], kind }, listComputed);
     for (const play of listRivalReaders(project, namers)) users.add(play);
     return { users: [...users], kind, role: undefined, computedNamers: listComputed() };
   };

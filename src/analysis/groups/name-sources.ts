@@ -35,8 +35,6 @@ const ownerLengths: ReadonlyMap<string, number> = new Map([
 /** `keys` lead from the result of the expression to the part that is wanted. */
 export function listNameSources(expression: JinjaNode, keys: ValueKeys): readonly NameSource[] {
   return listBranches(expression).flatMap((node): readonly NameSource[] => {
-    const inParts = (parts: readonly JinjaNode[]): readonly NameSource[] =>
-      parts.flatMap((part) => listNameSources(part, keys));
     const inKey = (object: JinjaNode, key: string | undefined): readonly NameSource[] =>
       listNameSources(object, [key ?? null, ...keys]);
     const pattern = patternOfNode(node);
@@ -52,23 +50,42 @@ export function listNameSources(expression: JinjaNode, keys: ValueKeys): readonl
     if (node.type === 'attribute') return inKey(node.object, node.name);
     if (node.type === 'item') return inKey(node.object, stringOf(node.key));
     if (node.type === 'binary' || (node.type === 'dict' && node.pairs.length === 0))
-      return inParts(partsOf(node));
-    if (node.type === 'call' && node.callee.type === 'attribute') {
-      const { name, object } = node.callee;
-      const [key, ...fallback] = node.args.positional;
-      if (name === 'get' || name === 'values')
-        return [...inKey(object, stringOf(key)), ...inParts(fallback)];
-      return /^(?:keys|items|split)$/.test(name) ? inParts([object]) : [unknown];
-    }
-    if (node.type !== 'filter') return [unknown];
-    const name = shortPluginName(node.name);
-    const attribute = stringOf(
-      node.args.named.find((argument) => argument.name === 'attribute')?.value,
-    );
-    if (name === 'map' && attribute !== undefined)
-      return listNameSources(node.value, [...attribute.split('.'), ...keys]);
-    if (name === 'ternary') return inParts(node.args.positional);
-    if (addsArguments.test(name)) return inParts(partsOf(node).slice(0, 2));
-    return keepsInput.test(name) ? inParts([node.value]) : [unknown];
+      return listInParts(keys, partsOf(node));
+    if (node.type === 'call') return listInCall(node, keys);
+    return node.type === 'filter' ? listInFilter(node, keys) : [unknown];
   });
+}
+
+function listInFilter(
+  node: Extract<JinjaNode, { type: 'filter' | 'test' }>,
+  keys: ValueKeys,
+): readonly NameSource[] {
+  const name = shortPluginName(node.name);
+  const attribute = stringOf(
+    node.args.named.find((argument) => argument.name === 'attribute')?.value,
+  );
+  if (name === 'map' && attribute !== undefined)
+    return listNameSources(node.value, [...attribute.split('.'), ...keys]);
+  if (name === 'ternary') return listInParts(keys, node.args.positional);
+  if (addsArguments.test(name)) return listInParts(keys, partsOf(node).slice(0, 2));
+  return keepsInput.test(name) ? listInParts(keys, [node.value]) : [unknown];
+}
+
+function listInParts(keys: ValueKeys, parts: readonly JinjaNode[]): readonly NameSource[] {
+  return parts.flatMap((part) => listNameSources(part, keys));
+}
+
+function listInCall(
+  { callee, args }: Extract<JinjaNode, { type: 'call' }>,
+  keys: ValueKeys,
+): readonly NameSource[] {
+  if (callee.type !== 'attribute') return [unknown];
+  const { name, object } = callee;
+  const [key, ...fallback] = args.positional;
+  if (name === 'get' || name === 'values')
+    return [
+      ...listNameSources(object, [stringOf(key) ?? null, ...keys]),
+      ...listInParts(keys, fallback),
+    ];
+  return /^(?:keys|items|split)$/.test(name) ? listNameSources(object, keys) : [unknown];
 }

@@ -46,8 +46,8 @@ export function describeLookup(name: string): LookupPlugin {
       variables: store.variables.map((setting) => [setting]),
       ...(store.readsFiles && { files: 'any' }),
     };
-  const known = plugins.get(name.replace(/^(?:ansible|community)\.\w+\./, ''));
-  return known ?? { variables: ofVendor.test(name) ? [] : 'unknown', files: 'any' };
+  const plugin = plugins.get(name.replace(/^(?:ansible|community)\.\w+\./, ''));
+  return plugin ?? { variables: ofVendor.test(name) ? [] : 'unknown', files: 'any' };
 }
 
 /** Only a text that matches can pick a variable by a name that it does not spell out. */

@@ -117,7 +117,7 @@ function openReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = []
     // Only `vars` can read a name such as `app-port`.
     const [first = ''] = name.split('-', 1);
     for (const [code, words] of groupedBy(byWord().get(first) ?? [], (word) => word.code)) {
-      for (const { through, span } of (parsed.has(code) && indexCertain(code).get(name)) || [])
+      for (const { through, span } of parsed.has(code) ? (indexCertain(code).get(name) ?? []) : [])
         byStart.set(span.start, { how: through, span });
       for (const { start } of first === name ? words : []) {
         const span = wordSpan(code, { start, end: start + name.length });

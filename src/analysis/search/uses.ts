@@ -111,10 +111,10 @@ function* searchFiles(
 
 /** What the lookup `template` reads is found in its file. A line that is listed already is not listed again. */
 function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
-  const found = reads.find(name);
-  const uses = found.filter(({ how }) => how !== 'computed');
+  const all = reads.find(name);
+  const uses = all.filter(({ how }) => how !== 'computed');
   const open = [
-    ...found.filter(({ how }) => how === 'computed'),
+    ...all.filter(({ how }) => how === 'computed'),
     ...reads
       .listOpen()
       .filter(({ pattern, through }) => through !== 'file' && fitsPattern(pattern, name)),

@@ -14,7 +14,7 @@ export function findDeadLines(
   const isContested =
     inventory.ansible.variables === 'hosts' &&
     [...inventory.tags.values()].some(({ vars }) => vars);
-  const files = (valid && isContested && loaded.openBeside()?.listFiles()) || [];
+  const files = valid && isContested ? (loaded.openBeside()?.listFiles() ?? []) : [];
   const reported = new Set(
     (silencing?.unfiltered ?? diagnostics)
       .flatMap(({ span, related }) => [span, ...related.map((note) => note.span)])

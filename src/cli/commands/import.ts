@@ -143,9 +143,9 @@ export const importCommand = defineCommand({
     const { system, scriptPath, colour } = context;
     const impliesAll =
       options.json !== undefined ||
-      options['keep-encrypted'] ||
-      options['drop-losing'] ||
-      options['rename-variables'];
+      (['keep-encrypted', 'drop-losing', 'rename-variables'] as const).some(
+        (flag) => options[flag],
+      );
     if (options['keep-files'] && options['all-variables'])
       throw new Misuse('--keep-files and --all-variables exclude each other; remove one of them');
     const keepFiles = options['keep-files'] || !(impliesAll || options['all-variables']);
@@ -174,12 +174,28 @@ export const importCommand = defineCommand({
       // The standalone binary does not have a script.
       program: isStandalone() ? [process.execPath] : [process.execPath, scriptPath],
     };
-    const misuse = misuseOf(request);
+    const misuse = misuseOf(request) ?? findExclusion(request);
     if (misuse !== undefined) throw new Misuse(misuse);
     const piped = passPipes(system, request.vault);
     return runImport(piped.system, { ...request, vault: piped.flags });
   },
 });
+
+/** `--switch` and `-r` work only on the plain form. */
+function findExclusion(options: ImportOptions): string | undefined {
+  const { recursive, switch: switches } = options;
+  const [unfit] = Object.entries({
+    '--all-variables': !options.keepFiles,
+    '--check': options.check && switches,
+    '--force': options.force && switches,
+    '--format json': options.format === 'json',
+    '-o': options.prints || (recursive && options.output !== undefined),
+    '-i': recursive && options.sources.length > 0,
+    '--report': recursive && options.report !== undefined,
+  }).find(([, isGiven]) => isGiven) ?? [undefined];
+  if (unfit === undefined || !(switches || recursive)) return undefined;
+  return `${switches ? '--switch' : '-r'} and ${unfit} exclude each other; remove one of them`;
+}
 
 function misuseOf(options: ImportOptions): string | undefined {
   const { sources, json, vault, output, report, split } = options;
@@ -188,17 +204,7 @@ function misuseOf(options: ImportOptions): string | undefined {
   if (names.some((name) => name?.includes('\0'))) return 'a name cannot contain a NUL character';
   if (options.check && (split || options.dropLosing))
     return `--check does not write an inventory; remove ${split ? '--split' : '--drop-losing'}`;
-  const forAll = options.switch ? '--switch' : options.recursive && '-r';
-  const [unfit] = Object.entries({
-    '--all-variables': !options.keepFiles,
-    '--check': options.check && options.switch,
-    '--force': options.force && options.switch,
-    '--format json': options.format === 'json',
-    '-o': options.prints || (options.recursive && output !== undefined),
-    '-i': options.recursive && sources.length > 0,
-    '--report': options.recursive && report !== undefined,
-  }).find(([, isGiven]) => isGiven) ?? [undefined];
-  if (forAll && unfit) return `${forAll} and ${unfit} exclude each other; remove one of them`;
+
   if (options.keepFiles && json !== undefined)
     return '--keep-files converts only static files, and not the output of a script; remove --json or --keep-files';
   if (options.keepFiles && options.renameVariables)

@@ -29,6 +29,8 @@ export function toSideRequest({ command, options }: DiffRequest): SideChoiceRequ
     scriptPath: command.scriptPath,
     explainNotFound: (system, notFound, file) =>
       explainNotFound(system, notFound, { ...command, file, takesOrdinary: true }),
-    noteLeftOutSources: (system, file) => noteLeftOutSources(system, { ...command, file }),
+    noteLeftOutSources: (system, file) => {
+      noteLeftOutSources(system, { ...command, file });
+    },
   };
 }

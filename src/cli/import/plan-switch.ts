@@ -45,49 +45,54 @@ export function planSwitch(
   conversions: readonly Conversion[],
   isWholeProject: boolean,
 ): Result<Switch> {
-  const show = (file: string): string => displayName(system, file);
   const path = chooseConfig(system, system.cwd);
+  const name = displayName(system, path);
   const draft = openConfig(system, path);
-  if (!draft.ok) return fail(`\`${show(path)}\` cannot be edited: ${draft.error}`);
+  if (!draft.ok) return fail(`\`${name}\` cannot be edited: ${draft.error}`);
   const obstacle = findConfigObstacle(system, path);
   if (obstacle !== undefined) return fail(obstacle);
-  const { before, config } = draft.value;
-  const configured = config.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+  const configured = draft.value.config.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
   // Of several environments, none becomes the default unasked.
   const [first, second] = conversions;
-  const only =
-    isWholeProject &&
-    configured.length === 0 &&
-    first &&
-    !second &&
-    !hasNeighbour(system, dirname(first.target))
-      ? first
-      : undefined;
+  const isOnly = isWholeProject && configured.length === 0 && second === undefined;
+  const only = isOnly && first && !hasNeighbour(system, dirname(first.target)) ? first : undefined;
   const inFolders = conversions.filter((one) =>
     isReadInFolder(system, one, configured, one === only),
   );
   const refusal = inFolders.map((one) => refuseRemoval(system, one)).find(Boolean);
   if (refusal !== undefined) return fail(refusal);
   const replace = createReplacer(system, conversions, dirname(path));
-  const named =
-    only &&
-    addOption(
-      draft.value.text,
-      'defaults',
-      `inventory = ${replace(only.named.map((source) => relativePath(dirname(path), source) || '.').join(', '))}`,
-    );
+  const named = only?.named.map((source) => relativePath(dirname(path), source) || '.').join(', ');
   const switched =
-    named ?? editOption(draft.value.text, 'defaults', 'inventory', replace) ?? draft.value.text;
+    named === undefined
+      ? (editOption(draft.value.text, 'defaults', 'inventory', replace) ?? draft.value.text)
+      : addOption(draft.value.text, 'defaults', `inventory = ${replace(named)}`);
   const hasOthers = !isWholeProject || conversions.some(({ others }) => others.length > 0);
   const edited = { ...draft.value, text: switched };
   const text = withScripts({ ...edited, text: hasOthers ? switched : withStop(edited) });
   const old = conversions.flatMap(({ files }) => files);
   const removed = inFolders.flatMap(({ files }) => files);
   if (readSources(system, path, text).some((source) => old.includes(source)))
-    return fail(`\`inventory\` in \`${show(path)}\` cannot be edited; write it on one line`);
-  const isEdited = text !== draft.value.text;
+    return fail(`\`inventory\` in \`${name}\` cannot be edited; write it on one line`);
+  return ok(describeSwitch(system, { path, draft: draft.value, text }, old, removed));
+}
+
+/** `text` is the new text of the settings at `path`. `removed` are among the `old` sources. */
+function describeSwitch(
+  system: System,
+  {
+    path,
+    draft,
+    text,
+  }: { readonly path: string; readonly draft: ConfigDraft; readonly text: string },
+  old: readonly string[],
+  removed: readonly string[],
+): Switch {
+  const show = (file: string): string => displayName(system, file);
+  const { before } = draft;
+  const isEdited = text !== draft.text;
   const left = old.filter((file) => !removed.includes(file)).map(show);
-  return ok({
+  return {
     writes: [
       ...(isEdited ? [{ path, text, before, replaces: before !== undefined }] : []),
       ...removed.map((file) => ({
@@ -106,12 +111,12 @@ export function planSwitch(
       'everyone who runs plays now needs `inventory-script` on the PATH',
     ],
     undo: [
-      ...(isEdited ? [describeUndo(show(path), draft.value, text)] : []),
+      ...(isEdited ? [describeUndo(show(path), draft, text)] : []),
       ...(removed.length > 0
         ? [`run \`git checkout HEAD -- ${removed.map((file) => fileWord(show(file))).join(' ')}\``]
         : []),
     ],
-  });
+  };
 }
 
 /** True for `inventories/production` beside `inventories/staging`, even if that has no hosts in Git. */

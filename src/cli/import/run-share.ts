@@ -108,7 +108,7 @@ function summarize(
     ),
   );
   const byCure = [...groupedBy(held, ([, { help }]) => help)].filter(
-    ([help]) => !/^leave/.test(help),
+    ([help]) => !help.startsWith('leave'),
   );
   return [
     `${

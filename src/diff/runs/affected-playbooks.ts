@@ -48,12 +48,9 @@ export function listAffected(
   const isShown = createShownTest(calls, worded);
   const rewritten = new Set(writes.flatMap(({ writes: { new: write } }) => write?.path ?? []));
   for (const difference of compared.differences.filter(isShown)) {
-    const { old, new: current } = difference.calls;
-    // The host goes on where a skipped task stopped it. Without the later of two writes, the earlier one decides the file.
-    const hasEffect = old?.isIdle === true || old?.files.some(({ path }) => rewritten.has(path));
-    const step = current?.step ?? (hasEffect ? old?.step : undefined);
+    const step = findAffectedStep(difference, rewritten);
     for (const path of step ? playbooksOf(step, difference.standIn) : [])
-      add(path, current?.step.play, [difference.host], listNeeds(difference));
+      add(path, difference.calls.new?.step.play, [difference.host], listNeeds(difference));
   }
   for (const { step, key, hosts } of skipped.flatMap(({ doubtful }) => doubtful))
     for (const path of key === 'new' ? playbooksOf(step, undefined) : [])
@@ -76,6 +73,15 @@ export function listAffected(
   return [...affected.values()].filter(
     ({ path }) => path === deployPlaybook || system.kindOf(path),
   );
+}
+
+/** A removed call counts if it stopped the host although it was skipped, or if an earlier write of its file now decides that. */
+function findAffectedStep(
+  { calls: { old, new: current } }: Difference,
+  rewritten: ReadonlySet<string>,
+): Step | undefined {
+  const hasEffect = old?.isIdle === true || old?.files.some(({ path }) => rewritten.has(path));
+  return current?.step ?? (hasEffect ? old?.step : undefined);
 }
 
 /** False for a host that no entry of the review names, as after a difference that is only one of spelling. */

@@ -30,8 +30,8 @@ export function chooseLimit(
   affected: readonly string[],
 ): Limit {
   const side = calls.sides.new;
-  const { hosts: known } = readInventory(side);
-  const listed = affected.filter((host) => known.has(host));
+  const { hosts: inventoryHosts } = readInventory(side);
+  const listed = affected.filter((host) => inventoryHosts.has(host));
   if (side.inventory.unknownHosts || listed.length === 0 || affected.includes(otherHost)) return {};
   const group = listed.length > maxListed ? findGroup(side, listed) : undefined;
   const hosts = new Set(group ? readInventory(side).membersOf(group) : listed);
@@ -49,7 +49,7 @@ export function chooseLimit(
   ];
   if (local.length > 0) hosts.add('localhost');
   const all = stops.some(({ kind }) => kind === 'components')
-    ? [...known]
+    ? [...inventoryHosts]
     : runs.flatMap((run) => [...run.listHosts()]);
   if (all.every((host) => hosts.has(host)) || !names.every((name) => plainName.test(name)))
     return {};
@@ -68,9 +68,9 @@ function isLocal(run: PlayRun): boolean {
 
 /** The smallest group that has all these hosts. */
 function findGroup(side: PlaySide, hosts: readonly string[]): string {
-  const { groups, membersOf } = readInventory(side);
-  const fitting = [...groups.keys()]
-    .map((name) => ({ name, members: membersOf(name) }))
+  const inventory = readInventory(side);
+  const fitting = [...inventory.groups.keys()]
+    .map((name) => ({ name, members: inventory.membersOf(name) }))
     .filter(
       ({ members }) =>
         members.length >= hosts.length && new Set([...members, ...hosts]).size === members.length,

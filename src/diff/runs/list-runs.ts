@@ -25,7 +25,7 @@ export function listRuns(
   { calls, origins }: ComparedInventory,
   worded: WordedComparison,
 ): Runs {
-  if (calls === undefined || !calls.request.isOneInventory)
+  if (!calls?.request.isOneInventory)
     return {
       list: [],
       isComplete: worded.changes.length + worded.tasks.length === 0 && calls === undefined,

@@ -59,18 +59,10 @@ interface Fault {
  */
 export function checkDeclaredVariables(
   hosts: readonly ResolvedHost[],
-  {
-    declared,
-    closedBy,
-    inventory,
-    onUnverified,
-    describeHosts,
-    referenceTypeOf,
-    lacksLayer,
-    beside,
-  }: CheckOptions,
+  options: CheckOptions,
   whole?: ResolvedInventory,
 ): Diagnostic[] {
+  const { declared, inventory, referenceTypeOf, lacksLayer, beside } = options;
   const lookUp = variableChecker(declared, referenceTypeOf);
   const viewOf = whole && beside?.view(whole);
   const listOutside = viewOf ? outsideLister(declared, inventory, viewOf) : () => [];
@@ -96,34 +88,46 @@ export function checkDeclaredVariables(
       for (const violation of each?.violations ?? [])
         if (!isPartial || !violation.isAboutWhole) addFault(faults, violation, host);
     if (isPartial) continue;
+    const binds = (variable: DeclaredVariable): boolean =>
+      bound.value.get(variable)?.has(resolved) !== false;
+    const isSet = (variable: DeclaredVariable): boolean =>
+      [ofComposed, ofOutside].some((each) => each?.missing.has(variable) === false) ||
+      setByTransport(host, variable);
     for (const variable of findings.missing) {
-      const isSet = [ofComposed, ofOutside].some((each) => each?.missing.has(variable) === false);
-      if (
-        isSet ||
-        setByTransport(host, variable) ||
-        bound.value.get(variable)?.has(resolved) === false
-      )
-        continue;
-      if (hasLockedVault(resolved)) onUnverified?.(variable.name);
+      if (isSet(variable) || !binds(variable)) continue;
+      if (hasLockedVault(resolved)) options.onUnverified?.(variable.name);
       else memo(missing, variable, () => []).push(host);
     }
-    for (const variable of ofOutside?.missing ?? [])
-      if (
-        !findings.missing.has(variable) &&
-        bound.value.get(variable)?.has(resolved) !== false &&
-        outside.some(({ name }) => name === variable.keys[0])
-      )
-        memo(dropped, variable, () => []).push(host);
+    const isDropped = (variable: DeclaredVariable): boolean =>
+      !findings.missing.has(variable) &&
+      binds(variable) &&
+      outside.some(({ name }) => name === variable.keys[0]);
+    for (const variable of [...(ofOutside?.missing ?? [])].filter(isDropped))
+      memo(dropped, variable, () => []).push(host);
   }
-  const help = 'a variables file replaces the whole map: set the key there too';
   return [
     ...bound.diagnostics,
-    ...(closedBy && beside ? findUndeclared(declared, closedBy, inventory, beside) : []),
+    ...findUndeclared(options),
+    ...report({ missing, dropped }, faults.values(), options),
+  ];
+}
+
+/** `dropped` are the required keys that the map of a file lacks. */
+function report(
+  {
+    missing,
+    dropped,
+  }: Record<'missing' | 'dropped', ReadonlyMap<DeclaredVariable, readonly Host[]>>,
+  faults: Iterable<Fault>,
+  { describeHosts, beside }: CheckOptions,
+): Diagnostic[] {
+  const help = 'a variables file replaces the whole map: set the key there too';
+  return [
     ...[...missing].map(([variable, lacking]) => reportMissing(variable, lacking, describeHosts)),
     ...[...dropped].map(([variable, lacking]) =>
       asFileMistake({ ...reportMissing(variable, lacking, describeHosts), help }, lacking),
     ),
-    ...[...faults.values()].map((fault) => {
+    ...[...faults].map((fault) => {
       const finding = reportFault(fault, describeHosts);
       const isInFile = beside?.isVarsFile(finding.span.source) && finding.severity === 'error';
       return isInFile ? asFileMistake(finding, fault.hosts) : finding;
@@ -157,12 +161,13 @@ function outsideLister(
 }
 
 /** With `"*": false`, the variables files may set only declared names too. Each name is reported once. */
-function findUndeclared(
-  declared: readonly DeclaredVariable[],
-  closedBy: Span,
-  { ansible }: Inventory,
-  beside: ValuesBeside,
-): Diagnostic[] {
+function findUndeclared({
+  declared,
+  closedBy,
+  inventory: { ansible },
+  beside,
+}: CheckOptions): Diagnostic[] {
+  if (closedBy === undefined || beside === undefined) return [];
   const names = new Set(declared.map(({ keys }) => variableName(keys[0], ansible)));
   const entries = beside
     .listFiles()

@@ -27,7 +27,7 @@ import { construct, type Construction, type ConstructOptions } from './construct
 import { checkDeclaredVariables } from './declared-variables.js';
 import { leaveOutDisabled } from './leave-out-disabled.js';
 import { findTransportConflicts } from './transport-conflicts.js';
-import { hostDescriber } from './host-list.js';
+import { hostDescriber, type DescribeHosts } from './host-list.js';
 import { membershipsOf } from './constructed-groups.js';
 import { connectHosts, overrideComposedAliases } from './connect-hosts.js';
 import type { Path } from './overlay.js';
@@ -170,16 +170,24 @@ function resolveSelected(
   if (options.sound && !hasErrors(diagnostics) && options.beside)
     for (const marker of collect(options.beside.check(value, describeHosts))) effective.add(marker);
   if (options.declared.length === 0) return { value, diagnostics };
-  const unverified = new Set<string>();
+  return { value: collect(checkDeclared(value, options, describeHosts)), diagnostics };
+}
+
+function checkDeclared(
+  resolved: ResolvedInventory,
+  options: ResolveOptions,
+  describeHosts: DescribeHosts,
+): Outcome<ResolvedInventory> {
+  const names = new Set<string>();
   const checking = {
     ...options,
-    inventory,
     describeHosts,
-    onUnverified: (name: string) => unverified.add(name),
+    inventory: resolved.inventory,
+    onUnverified: (name: string) => names.add(name),
   };
-  pushAll(diagnostics, checkDeclaredVariables(value.hosts, checking, value));
+  const diagnostics = checkDeclaredVariables(resolved.hosts, checking, resolved);
   return {
-    value: unverified.size === 0 ? value : { ...value, unverified: [...unverified] },
+    value: names.size === 0 ? resolved : { ...resolved, unverified: [...names] },
     diagnostics,
   };
 }

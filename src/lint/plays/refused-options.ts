@@ -36,7 +36,7 @@ export function findRefusedOptions(
       const steps = members.length === 0 ? [] : listSteps(run.steps, () => true).filter(findSpec);
       return steps
         .flatMap((step) => [...new Set(members.flatMap((host) => callsOf(step)(host)))])
-        .flatMap((call) => (call.kind === 'call' && call.fault) || []);
+        .flatMap((call) => (call.kind === 'call' ? (call.fault ?? []) : []));
     });
   const refused = faults.filter(({ missingNames }) => missingNames.length === 0);
   return Array.from(

@@ -91,13 +91,14 @@ function report(
   const [verdict, help] = judge(entry.key, layer, different === undefined ? 'repeated' : outcome);
   const describe = (names: readonly string[]): string =>
     `${someNames(names)} in ${describeLayer(layer)} ${agreeing(names, ...verdict)}`;
-  const text = isTypedLayer(winner.layer)
-    ? `the values of this inventory win over \`${layer.isDefaults ? 'defaults' : 'group_vars'}\``
-    : isTypedLayer(layer)
-      ? `\`${winner.layer.kind}\` win over the values of this inventory`
-      : findAnsibleRule(winner.layer, layer).text;
+
   const finding = diagnostic('import/unused-value', spanOf(entry), describe([entry.key]), {
-    related: [{ span: spanOf(winner.entry), message: `this value wins: ${text}` }],
+    related: [
+      {
+        span: spanOf(winner.entry),
+        message: `this value wins: ${explainWin(winner.layer, layer)}`,
+      },
+    ],
     help,
   });
   const key = [entry.source.path, winner.entry.source.path, layer.name, verdict[0]].join('\n');
@@ -128,4 +129,12 @@ export function judge(
     ['never takes effect', 'never take effect'],
     isAddress ? `if these are two machines, give each its own name; otherwise ${help}` : help,
   ];
+}
+
+function explainWin(winner: Layer, loser: Layer): string {
+  if (isTypedLayer(winner))
+    return `the values of this inventory win over \`${loser.isDefaults ? 'defaults' : 'group_vars'}\``;
+  return isTypedLayer(loser)
+    ? `\`${winner.kind}\` win over the values of this inventory`
+    : findAnsibleRule(winner, loser).text;
 }

@@ -71,11 +71,8 @@ const listAccesses = oncePerObject(
   (statements: readonly JinjaStatement[]): readonly WrittenAccess[] => {
     const locals = listBoundNames(statements);
     return collectFromExpressions(statements, (node): WrittenAccess | [] => {
-      const {
-        steps = [],
-        through,
-        root = '',
-      } = (node.type !== 'compare' && readAccess(node)) || {};
+      const access = node.type === 'compare' ? undefined : readAccess(node);
+      const { steps = [], through, root = '' } = access ?? {};
       const [variable = '', key, more] = steps.map(({ word }) => word ?? '');
       const isWhole =
         key === undefined || (variable === 'ansible_facts' && key !== '' && more === undefined);

@@ -131,7 +131,7 @@ def loads(text):
     except yaml.YAMLError: return False
 print(json.dumps([loads(text) for text in json.load(sys.stdin)]))`;
 
-const server = (await importServers()).at(-1)!;
+const [oldest, server = oldest] = await importServers();
 const cores = await ansibleVersions();
 
 describe('the gate', () => {
@@ -153,7 +153,8 @@ describe('the gate', () => {
         const runs = await Promise.all(
           cores.map((core) => core.run('ansible-playbook', ['plays/site.yml'], { cwd: root })),
         );
-        for (const run of runs) expect(Math.sign(run.code), run.stdout + run.stderr).to.equal(code);
+        for (const run of runs)
+          expect(Number(run.code !== 0), run.stdout + run.stderr).to.equal(code);
       }
     });
 

@@ -45,7 +45,7 @@ const staying: Record<string, readonly [files: Record<string, string>, reason: s
   ],
 };
 
-const server = (await importServers()).at(-1)!;
+const [oldest, server = oldest] = await importServers();
 
 describe('import --shared', function () {
   this.timeout(60_000);

@@ -132,7 +132,7 @@ const rows: Record<string, Row> = {
   },
 };
 
-const server = (await importServers()).at(-1)!;
+const [oldest, server = oldest] = await importServers();
 const listFiles = (root: string) =>
   Object.fromEntries(Object.entries(readTree(root)).filter(([name]) => !name.startsWith('.git/')));
 

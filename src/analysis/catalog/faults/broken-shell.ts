@@ -30,7 +30,7 @@ export function findShellError(command: string, executable = 'sh'): string | und
   // Ansible continues a line even if blanks follow its backslash.
   const text = command.replace(/(?<= )\\ +$/gm, '\\');
   const offsets: number[] = [];
-  let isExcused = false;
+  const names: string[] = [];
   const visit = (node: SyntaxNode): void => {
     if (node.type === 'Script')
       offsets.push(
@@ -38,11 +38,11 @@ export function findShellError(command: string, executable = 'sh'): string | und
           .filter(({ message }) => !/here/i.test(message))
           .map(({ pos }) => pos),
       );
-    isExcused ||= node.type === 'Command' && node.name?.text.startsWith(shellHole) === true;
+    if (node.type === 'Command') names.push(node.name?.text ?? '');
     forEachChild(node, visit);
   };
   visit(parse(text));
   const [offset] = offsets;
-  if (offset === undefined || isExcused) return undefined;
+  if (offset === undefined || names.some((name) => name.startsWith(shellHole))) return undefined;
   return `the shell cannot parse line ${text.trimEnd().slice(0, offset).split('\n').length} of the command`;
 }

@@ -8,54 +8,62 @@ import type { Token } from '../../../base/yaml-tokens/token.js';
 const mayBeRefused =
   /\t|[[{,]\s*:|: +:|[\w.-]:(?:[,[\]}]|\{(?![{%]))|[\s[{,]&[\w-]*[./@\x80-\uffff]/;
 
+/** The place of a refusal, its message, and the cure. */
+type Refusal = readonly [start: number, message: string, help: string];
+
 /** `source` must be valid YAML. */
 export function findLibyamlRefusal(source: Source): Diagnostic | undefined {
   const { text } = source;
   if (!mayBeRefused.test(text)) return undefined;
-  const report = (start: number, message: string, help: string): Diagnostic =>
-    diagnostic(
-      'syntax/invalid',
-      { source, start, end: start + 1 },
-      `Ansible cannot load ${message}`,
-      { help },
-    );
   let previous: Token | undefined;
   let indent = 0;
   for (const token of [...scanTokens(text), undefined]) {
     const tab = findTab(text, previous, token, indent);
-    if (tab !== undefined) return report(tab, 'a tab here', 'remove it, or use spaces');
-    if (token === undefined) return undefined;
-    const { kind, start, end, depth } = token;
-    const written = text.slice(start, end);
-    const lacksKey = kind === 'plain' || previous?.kind === 'open' || previous?.kind === ',';
-    if (depth > 0 && written.startsWith(':') && lacksKey)
-      return report(start, 'a value in brackets that starts with `:`', 'put it in quotes');
-    if (
-      depth > 0 &&
-      kind === ':' &&
-      previous?.kind === 'plain' &&
-      previous.end === start &&
-      /[,[\]{}]/.test(text.charAt(end))
-    )
-      return report(
-        start,
-        'a `:` in brackets without a space after it',
-        'add the space, or put the value in quotes',
-      );
-    if (kind === 'anchor' && /^&[\w-]*[^\w:-]/.test(written))
-      return report(start, 'this name of an anchor', 'use only ASCII letters, digits, `_` and `-`');
-    const [head] =
-      (kind === 'block' && /^[|>][+-]?(?:[ \t].*)?\r?\n(?: *\r?\n)* *(?=\t)/.exec(written)) || [];
-    if (head !== undefined)
-      return report(
-        start + head.length,
-        'a block of text that starts with a tab',
-        'state its indentation, as in `|2`',
-      );
-    if (token.startsEntry) indent = token.column;
+    const refusal =
+      tab === undefined
+        ? token && checkToken(text, previous, token)
+        : ([tab, 'a tab stands in place of spaces', 'remove it, or use spaces'] as const);
+    if (refusal !== undefined) {
+      const [start, message, help] = refusal;
+      return diagnostic('syntax/invalid', { source, start, end: start + 1 }, message, { help });
+    }
+    if (token?.startsEntry) indent = token.column;
     previous = token;
   }
   return undefined;
+}
+
+function checkToken(
+  text: string,
+  previous: Token | undefined,
+  { kind, start, end, depth }: Token,
+): Refusal | undefined {
+  const written = text.slice(start, end);
+  if (depth > 0 && written.startsWith(':')) {
+    if (kind === 'plain' || previous?.kind === 'open' || previous?.kind === ',')
+      return [start, 'a value in brackets starts with `:`', 'put it in quotes'];
+    if (previous?.kind === 'plain' && previous.end === start && /[,[\]{}]/.test(text.charAt(end)))
+      return [
+        start,
+        'a `:` in brackets lacks the space after it',
+        'add the space, or put the value in quotes',
+      ];
+  }
+  if (kind === 'anchor' && /^&[\w-]*[^\w:-]/.test(written))
+    return [
+      start,
+      'the name of an anchor has a character that is not allowed',
+      'use only ASCII letters, digits, `_` and `-`',
+    ];
+  const head =
+    kind === 'block' ? /^[|>][+-]?(?:[ \t].*)?\r?\n(?: *\r?\n)* *(?=\t)/.exec(written) : null;
+  return head
+    ? [
+        start + head[0].length,
+        'a block of text starts with a tab',
+        'state its indentation, as in `|2`',
+      ]
+    : undefined;
 }
 
 /** The offset of a tab between two tokens that stands where libyaml expects indentation. `indent` is the column of the last key or dash. */

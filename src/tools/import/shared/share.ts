@@ -152,10 +152,10 @@ async function findBlame(
     all.map((one) => [one, { reason, help: 'leave it there' }]);
   const after = await resolveEdited(scene, edits);
   if (!after.ok) {
-    const found = after.error.flatMap((error) =>
+    const blamed = after.error.flatMap((error) =>
       blame(selectLocated(moved, error, file), `it would cause \`${error.code}\` in \`${name}\``),
     );
-    return found.length > 0 ? ok(found) : fail(after.error.map(reportNewError));
+    return blamed.length > 0 ? ok(blamed) : fail(after.error.map(reportNewError));
   }
   if (describeGroups(scene.resolved) !== describeGroups(after.value)) {
     const lacking = moved.filter(
@@ -174,7 +174,7 @@ async function findBlame(
     moved: new Set(moved.map((one) => one.name)),
   });
   if (!changes.ok) return changes;
-  const found = changes.value
+  const blamed = changes.value
     .toReversed()
     .flatMap((change) =>
       blame(
@@ -182,8 +182,8 @@ async function findBlame(
         `it would change on ${change.isListed ? '' : 'a new host of '}\`${change.name}\` in \`${name}\`, where another definition would win`,
       ),
     );
-  return found.length > 0 || changes.value.length === 0
-    ? ok(found)
+  return blamed.length > 0 || changes.value.length === 0
+    ? ok(blamed)
     : fail(reportChanges(changes.value));
 }
 

@@ -75,9 +75,9 @@ export async function resolveEdited(
     everything,
     open.files.system,
   );
-  const known = new Set(mistakes.map(({ code, message }) => `${code} ${message}`));
+  const earlier = new Set(mistakes.map(({ code, message }) => `${code} ${message}`));
   const errors = diagnostics.filter(
-    (error) => stopsPlays(error) && !known.has(`${error.code} ${error.message}`),
+    (error) => stopsPlays(error) && !earlier.has(`${error.code} ${error.message}`),
   );
   return errors.length > 0 ? fail(errors) : ok(resolved.withDisabled ?? resolved);
 }

@@ -13,7 +13,7 @@ import { fail, ok, type Result } from '../../../base/data/result.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { ResolvedInventory, ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
 import { listChanged } from '../compare.js';
-import { readForPlays } from '../read-for-plays.js';
+import { readForPlays, type PlayReading } from '../read-for-plays.js';
 import { writeJsonScript } from '../serve-json.js';
 import type { Scene } from './scene.js';
 
@@ -97,20 +97,27 @@ async function compareWith(
     if (!old.ok) return old;
     const current = await read('after');
     if (!current.ok) return current;
-    const compare = (part: 'hostvars' | 'added', name: string, key = name): readonly Change[] =>
-      listChanged(old.value[part].get(key), current.value[part].get(key))
-        // It is sorted by `order`, and so may change with it.
-        .filter((variable) => variable !== 'inventory_tags')
-        .map((variable) => ({ variable, name, isListed: part === 'hostvars' }));
-    const changes = [
-      ...[...samples].flatMap((host) => compare('hostvars', host)),
-      ...openGroups.flatMap((group) =>
-        compare('added', group, group === 'all' ? implicitHost : group),
-      ),
-    ];
+    const changes = compare(old.value, current.value, samples, openGroups);
     if (changes.length > 0) return ok(changes);
   }
   return ok([]);
+}
+
+function compare(
+  old: PlayReading,
+  current: PlayReading,
+  hosts: ReadonlySet<string>,
+  groups: readonly string[],
+): readonly Change[] {
+  const listOf = (part: 'hostvars' | 'added', name: string, key = name): readonly Change[] =>
+    listChanged(old[part].get(key), current[part].get(key))
+      // It is sorted by `order`, and so may change with it.
+      .filter((variable) => variable !== 'inventory_tags')
+      .map((variable) => ({ variable, name, isListed: part === 'hostvars' }));
+  return [
+    ...[...hosts].flatMap((host) => listOf('hostvars', host)),
+    ...groups.flatMap((group) => listOf('added', group, group === 'all' ? implicitHost : group)),
+  ];
 }
 
 /** One host for each combination of groups and of the names that a host sets itself, and each host that sets a moved variable. */
