@@ -6,7 +6,6 @@ import { dirname } from 'node:path';
 import {
   describeEnvironment,
   describeSource,
-  isMixed,
   type Environment,
 } from '../../ansible/environments/environment.js';
 import { exists, searchBelow } from '../../ansible/environments/find-project.js';
@@ -25,7 +24,7 @@ import type { ImportOptions } from './request.js';
 export interface ChosenSources {
   /** For each environment, the words after `-i`. */
   readonly lists: readonly (readonly string[])[];
-  /** The environments of the project that are not only typed. */
+  /** The environments of the project that are not converted yet. */
   readonly ordinary: readonly Environment[];
   /** What the user should know about the others. */
   readonly notes: readonly string[];
@@ -34,9 +33,19 @@ export interface ChosenSources {
 /** Takes those of `-i`, or else of Ansible's `inventory` setting, or else the only ones of the project. Throws a `Misuse` without any. */
 export function chooseSources(
   system: System,
-  { sources, json, recursive }: ImportOptions,
+  { sources, json, recursive, switch: switches }: ImportOptions,
 ): ChosenSources {
-  const ordinary = searchBelow(system, system.cwd).environments.filter(isMixed);
+  const { environments } = searchBelow(system, system.cwd);
+  const listsHosts = (paths: readonly string[]): boolean =>
+    listSourceFiles(system, paths).some((path) => isStatic(system, path));
+  const ordinary = environments.filter(
+    ({ typed, sources: own }) => typed.length === 0 || listsHosts(own),
+  );
+  const converted = {
+    lists: [],
+    ordinary,
+    notes: ['nothing to convert: the inventory is typed already'],
+  };
   if (sources.length > 0 || json !== undefined) return { lists: [sources], ordinary, notes: [] };
   const toWords = (paths: readonly string[]): readonly string[] =>
     paths.map((path) => describeSource(system, path));
@@ -45,8 +54,7 @@ export function chooseSources(
     if (config !== undefined && dirname(config) !== system.cwd)
       return `has other settings; run the command in \`${displayName(system, dirname(config))}\``;
     if (!exists(system, environment)) return 'does not exist';
-    const files = listSourceFiles(system, environment.sources);
-    return isOnlyDynamic || !files.some((path) => isStatic(system, path))
+    return isOnlyDynamic || !listsHosts(environment.sources)
       ? 'has no static list of hosts'
       : undefined;
   };
@@ -59,11 +67,9 @@ export function chooseSources(
   });
   const setting = recursive ? undefined : readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST);
   if (setting?.value.length) {
-    const files = listSourceFiles(system, setting.value);
-    if (
-      findFormat(system, setting.value) === 'typed' &&
-      !files.some((path) => isStatic(system, path))
-    )
+    const isTyped = findFormat(system, setting.value) === 'typed' && !listsHosts(setting.value);
+    if (isTyped && switches) return converted;
+    if (isTyped)
       throw new Misuse(
         `import requires -i SOURCE or --json FILE, because Ansible already reads a typed inventory in ${describeSetting(system, setting)}`,
       );
@@ -75,6 +81,7 @@ export function chooseSources(
   }
   if (usable.length === 1 || (recursive && usable.length > 0))
     return { lists: usable.map((environment) => toWords(environment.sources)), ordinary, notes };
+  if (environments.length > 0 && ordinary.length === 0 && (recursive || switches)) return converted;
   if (recursive)
     throw new Misuse(['there is no ordinary inventory to convert', ...notes].join('; '));
   const all = usable.length > 1 ? '`inventory-script import -r` converts each' : [];

@@ -106,7 +106,9 @@ function describeSwitch(
       ...(isEdited ? [`${before ? 'changed' : 'wrote'} ${show(path)}`] : []),
       ...removed.map((file) => `removed ${show(file)}, which Git has`),
       ...(left.length > 0
-        ? [`delete ${someNames(left)} once no command passes that name to -i`]
+        ? [
+            `delete ${someNames(left)}, which Ansible still reads if -i names the file or its folder`,
+          ]
         : []),
       'everyone who runs plays now needs `inventory-script` on the PATH',
     ],
@@ -169,7 +171,7 @@ function refuseRemoval(
   const show = (file: string): string => `\`${displayName(system, file)}\``;
   const unsaved = files.find((file) => readCommitted(system, file) === undefined);
   if (unsaved !== undefined)
-    return `Ansible would go on reading ${show(unsaved)} with its folder, and Git does not have it as it is; commit it, or run \`import\` and then move it out of that folder`;
+    return `Ansible would go on reading ${show(unsaved)} with its folder, and Git does not have it as it is; commit it, or import without --switch and then move it out of that folder`;
   const crossed = others.find((other) => files.some((file) => file < other !== existing < other));
   if (crossed !== undefined)
     return `${show(existing)} would change places with ${show(crossed)} among the sources; choose another name with \`-o\``;

@@ -41,6 +41,7 @@ interface Prepared {
 /** The exit code is 0 if each inventory matches its sources and all files are written, otherwise 1. */
 export async function runImport(system: System, request: ImportOptions): Promise<CommandResult> {
   const { lists, ordinary, notes } = chooseSources(system, request);
+  if (lists.length === 0) return { ...nothingDone, stdout: `${notes.join('\n')}\n` };
   const all: Prepared[] = [];
   for (const sources of lists) {
     const options = { ...request, sources };

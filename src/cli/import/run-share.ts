@@ -120,7 +120,12 @@ function summarize(
             'are now defaults',
           )} in`
     } ${file.name}; ${differing} ${differing === 1 ? 'differs, and stays' : 'differ, and stay'}.`,
-    ...(moved.length > 0 ? ['verified: every host keeps its values'] : []),
+    ...(moved.length > 0
+      ? [
+          'verified: every host keeps its values',
+          'the old lists of hosts lack these values, so go back with `inventory-script eject` from now on',
+        ]
+      : []),
     ...(held.size === 0
       ? []
       : [
@@ -128,10 +133,9 @@ function summarize(
         ]),
     ...(isUnfolded
       ? [...held].map(
-          ([one, { reason }]) =>
-            `  \`${one.name}\` of ${describeHolder(one.holder)}, because ${reason}`,
+          ([one, { reason, help }]) =>
+            `  \`${one.name}\` of ${describeHolder(one.holder)}, because ${reason}; ${help}`,
         )
-      : []),
-    ...byCure.map(([help, all]) => `  ${all.length} of them, because ${all[0][1].reason}; ${help}`),
+      : byCure.map(([help, all]) => `  ${all.length} because ${all[0][1].reason}; ${help}`)),
   ];
 }

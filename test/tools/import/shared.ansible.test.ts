@@ -31,6 +31,7 @@ const staying: Record<string, readonly [files: Record<string, string>, reason: s
     { 'a/group_vars/all.yml': seal('x: 1\n') },
     'pass its password with `--vault-id`',
   ],
+  'has another comment': [{ 'a/group_vars/web.yml': 'port: 80 # of a\n' }, 'comments differ'],
   'a task reads': [
     { 'site.yml': '- hosts: web\n  vars_files: [a/group_vars/web.yml]\n' },
     'site.yml:2 reads that file too',

@@ -177,6 +177,8 @@ describe('import without -o', function () {
     expect(listFiles(root)).to.deep.equal(before);
     expect(await importIn(system, '--switch')).to.include({ exitCode: 0 });
     expect(listFiles(root)).to.have.keys('ansible.cfg', 'lists/inventory.yaml');
+    for (const flags of [['--switch'], ['--switch', '-r']])
+      expect((await importIn(system, ...flags)).stdout).to.include('typed already');
   });
 
   it('passes the gate with the mistakes that the old list had', async () => {

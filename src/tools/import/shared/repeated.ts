@@ -1,4 +1,4 @@
-/** Finds the definitions that every environment has, for the same group and with the same text, and why one must stay. */
+/** Finds the definitions that every environment has, for the same group and with the same value, and why one must stay. */
 import { basename, dirname } from 'node:path';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo } from '../../../base/data/memo.js';
@@ -9,6 +9,7 @@ import type { System } from '../../../base/platform/system.js';
 import type { Source } from '../../../base/source/source.js';
 import { findEntry } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
+import { isSameInOrder } from '../../../inventory/resolve/key-order.js';
 import {
   describeHolder,
   listUnplaced,
@@ -29,7 +30,7 @@ export interface Repeated {
   readonly copies: readonly (Definition & { readonly scene: Scene })[];
 }
 
-/** `differing` counts the other definitions, once for each group and name. Those of the file at `sharedPath` are neither. */
+/** `differing` counts the other definitions, once for each group and name. One that they read from the same file, such as that at `sharedPath`, is neither. */
 export function findRepeated(
   scenes: readonly Scene[],
   sharedPath?: string,
@@ -44,16 +45,19 @@ export function findRepeated(
       definitions,
       ({ entry, place }) => `${describeHolder(place.holder)} ${entry.key}`,
     ).values(),
-  ].filter((copies) => copies.some(({ entry }) => entry.source.path !== sharedPath));
+  ].filter(([{ entry }, ...others]) =>
+    others.length === 0
+      ? entry.source.path !== sharedPath
+      : others.some((copy) => copy.entry.source.path !== entry.source.path),
+  );
   const repeated = sets.flatMap((copies) => {
     const [{ entry, place }] = copies;
     const isInEach =
       copies.length === scenes.length &&
       copies.every(({ scene }, index) => scene === scenes[index]);
-    const texts = isInEach
-      ? copies.map((copy) => readEntryLines(copy.entry, copy.place.vars).lines.join('\n'))
-      : [];
-    return new Set(texts).size === 1 ? { holder: place.holder, name: entry.key, copies } : [];
+    const isRepeated =
+      isInEach && copies.every((copy) => isSameInOrder(copy.entry.value, entry.value));
+    return isRepeated ? { holder: place.holder, name: entry.key, copies } : [];
   });
   return { repeated, differing: sets.length - repeated.length };
 }
@@ -123,7 +127,16 @@ export function hindranceFinder(shared: Source): (repeated: Repeated) => Cause |
       findUnseenRival(scene, copy)
     );
   };
-  return ({ copies }) => copies.map(findOne).find(Boolean);
+  return ({ copies }) => {
+    const texts = new Set(
+      copies.map(({ entry, place }) => readEntryLines(entry, place.vars).lines.join('\n')),
+    );
+    const ofText = {
+      reason: 'its quotes, layout or comments differ',
+      help: 'write it alike, and run the command again',
+    };
+    return copies.map(findOne).find(Boolean) ?? (texts.size > 1 ? ofText : undefined);
+  };
 }
 
 /** A value of a file falls below all files. This finds what may then beat it, and what the comparison does not see. */

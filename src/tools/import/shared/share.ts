@@ -51,7 +51,7 @@ type Blame = readonly (readonly [Repeated, Cause])[];
 type Failure = readonly Diagnostic[];
 
 const header = `# The values that the environments share. Each of them includes this file.
-# To override a value in one environment, set it in the \`group_vars\` of that environment.
+# To override a value in one environment, set it in that environment's own \`group_vars\` or \`vars\`.
 `;
 
 export async function shareDefinitions(
