@@ -36,10 +36,8 @@ export function chooseSources(
   { sources, json, recursive, switch: switches }: ImportOptions,
 ): ChosenSources {
   const { environments } = searchBelow(system, system.cwd);
-  const listsHosts = (paths: readonly string[]): boolean =>
-    listSourceFiles(system, paths).some((path) => isStatic(system, path));
   const ordinary = environments.filter(
-    ({ typed, sources: own }) => typed.length === 0 || listsHosts(own),
+    ({ typed, sources: own }) => typed.length === 0 || listsHosts(system, own),
   );
   const converted = {
     lists: [],
@@ -49,30 +47,21 @@ export function chooseSources(
   if (sources.length > 0 || json !== undefined) return { lists: [sources], ordinary, notes: [] };
   const toWords = (paths: readonly string[]): readonly string[] =>
     paths.map((path) => describeSource(system, path));
-  const findObstacle = (environment: Environment): string | undefined => {
-    const { config, isOnlyDynamic } = environment;
-    if (config !== undefined && dirname(config) !== system.cwd)
-      return `has other settings; run the command in \`${displayName(system, dirname(config))}\``;
-    if (!exists(system, environment)) return 'does not exist';
-    return isOnlyDynamic || !listsHosts(environment.sources)
-      ? 'has no static list of hosts'
-      : undefined;
-  };
-  const usable = ordinary.filter((environment) => findObstacle(environment) === undefined);
+  const usable = ordinary.filter((environment) => findObstacle(system, environment) === undefined);
   const notes = ordinary.flatMap((environment) => {
-    const obstacle = findObstacle(environment);
+    const obstacle = findObstacle(system, environment);
     return obstacle
       ? `not converted: \`${describeEnvironment(system, environment)}\` ${obstacle}`
       : [];
   });
   const setting = recursive ? undefined : readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST);
   if (setting?.value.length) {
-    const isTyped = findFormat(system, setting.value) === 'typed' && !listsHosts(setting.value);
-    if (isTyped && switches) return converted;
-    if (isTyped)
+    if (findFormat(system, setting.value) === 'typed' && !listsHosts(system, setting.value)) {
+      if (switches) return converted;
       throw new Misuse(
         `import requires -i SOURCE or --json FILE, because Ansible already reads a typed inventory in ${describeSetting(system, setting)}`,
       );
+    }
     const hint =
       usable.length > 1
         ? ['the project has other environments; `inventory-script import -r` converts each']
@@ -90,6 +79,21 @@ export function chooseSources(
       .flat()
       .join('; '),
   );
+}
+
+/** Why an import from the working directory cannot convert the environment. */
+function findObstacle(system: System, environment: Environment): string | undefined {
+  const { config, isOnlyDynamic } = environment;
+  if (config !== undefined && dirname(config) !== system.cwd)
+    return `has other settings; run the command in \`${displayName(system, dirname(config))}\``;
+  if (!exists(system, environment)) return 'does not exist';
+  return isOnlyDynamic || !listsHosts(system, environment.sources)
+    ? 'has no static list of hosts'
+    : undefined;
+}
+
+function listsHosts(system: System, sources: readonly string[]): boolean {
+  return listSourceFiles(system, sources).some((path) => isStatic(system, path));
 }
 
 /** Whether a file of a source lists hosts in one of Ansible's own formats. */
