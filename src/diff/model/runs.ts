@@ -19,7 +19,7 @@ export interface Run {
 
 /** What could give the hosts of a limit something else than a full run. */
 export interface Trap {
-  readonly kind: 'adds' | 'ends' | 'counts' | 'selects' | 'reads' | 'unread';
+  readonly kind: 'adds' | 'fetches' | 'ends' | 'counts' | 'selects' | 'reads' | 'unread';
   /** The file and line of the task, or the name of what was not read. */
   readonly place: string;
 }

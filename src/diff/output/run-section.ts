@@ -26,6 +26,7 @@ export function listRunSections(
 
 const wordsOfTrap: Readonly<Record<Trap['kind'], string>> = {
   adds: 'adds hosts, or sets their facts',
+  fetches: 'fetches a file that other hosts may need',
   ends: 'may end the play for all hosts',
   counts: 'depends on which hosts are in the play',
   selects: 'reads the limit, or a group that the run fills',

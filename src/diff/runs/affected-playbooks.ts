@@ -2,10 +2,12 @@
 import { isDeploy } from '../../analysis/catalog/catalog.js';
 import { listPlaybooks } from '../../analysis/file-users/loaded-places.js';
 import { listStops, type Stop } from '../../analysis/catalog/stops.js';
+import { textOf } from '../../analysis/playbooks/fields.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import type { PlayRun } from '../../analysis/traces/steps.js';
 import { otherHost, type Step } from '../../analysis/traces/steps.js';
 import { memo, once } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { ComparedCalls } from '../compare/compare-calls.js';
 import type { WordedComparison } from '../model/comparison.js';
 import type { Difference } from '../tasks/differences.js';
@@ -157,8 +159,11 @@ function listStopsOf(
 function listNeeds({ switches = [], calls: { new: call } }: Difference): readonly string[] {
   const tags = call?.conditions.some(({ kind }) => kind === 'never') ? call.tags : [];
   const tag = tags.find((one) => one !== 'never') ?? tags[0];
+  const isOpen = call?.conditions.some(({ kind }) => kind === 'play');
+  const pattern = isOpen && call ? textOf(nodeAt(call.step.play.node, 'hosts')) : undefined;
+  const target = /^\{\{\s*(\w+)\s*\}\}$/.exec(pattern ?? '')?.[1] ?? [];
   return [
-    ...switches.map((name) => `-e ${name}=…`),
+    ...switches.concat(target).map((name) => `-e ${name}=…`),
     ...(tag === undefined ? [] : [`--tags ${tag}`]),
   ];
 }

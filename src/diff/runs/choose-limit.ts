@@ -9,7 +9,7 @@ import { isFact } from '../../analysis/templates/run-time-names.js';
 import { otherHost, type PlayRun, type Step } from '../../analysis/traces/steps.js';
 import type { ComparedCalls } from '../compare/compare-calls.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
-import { findReader, listSetNames } from './find-reader.js';
+import { fetchesFile, findReader, listSetNames } from './find-reader.js';
 
 /** A longer list gives way to a group. */
 const maxListed = 20;
@@ -102,6 +102,7 @@ function findTrap(
       'adds',
       () => all.find(({ step }) => step.task?.action === 'add_host' || delegatesFacts(step))?.step,
     ],
+    ['fetches', () => all.find(fetchesFile)?.step],
     [
       'ends',
       () =>

@@ -1,6 +1,7 @@
 /** Finds a task that may read certain names, also through variables. It goes by the words of the texts, and evaluates nothing. */
 import { listOwnReads, listReads, listWrites } from '../../analysis/catalog/flows.js';
 import type { Words } from '../../analysis/catalog/host-words.js';
+import { callOf } from '../../analysis/catalog/keywords.js';
 import type { Stop } from '../../analysis/catalog/stops.js';
 import { anyVariable, ofOtherHost } from '../../analysis/catalog/words.js';
 import { listRegistered } from '../../analysis/playbooks/tasks.js';
@@ -47,6 +48,11 @@ export function findReader(
     (words: Words) => (spread.causesOf(words) & counted) !== noCauses,
   );
   return stops.find((stop) => listWords(stop).some(isReached))?.step;
+}
+
+/** Whether it brings a file to the controller, from where any later task may deliver it. */
+export function fetchesFile({ step }: Stop): boolean {
+  return step.task !== undefined && callOf(step.task).module === 'fetch';
 }
 
 /** The names that the tasks set or register, which last for the rest of a run. */

@@ -24,7 +24,7 @@ import type { MapNode } from '../../formats/yaml/node.js';
 import type { ComparedCalls } from '../compare/compare-calls.js';
 import { createComparer } from '../tasks/pair/call-comparer.js';
 import type { AffectedPlaybook } from './affected-playbooks.js';
-import { findReader, listSetNames } from './find-reader.js';
+import { fetchesFile, findReader, listSetNames } from './find-reader.js';
 
 /** The result is in the order of the imports, and otherwise in that of the paths. */
 export function narrowPlaybooks(
@@ -119,10 +119,10 @@ function findImport(
 /** The places of an import, and those before and after it. */
 type Parts = Readonly<Record<'earlier' | 'own' | 'later', readonly Stop[]>>;
 
-/** Whether it may read the groups, facts or results of an earlier play. */
+/** Whether it may read the groups, facts, results or fetched files of an earlier play. */
 function needsEarlier(calls: ComparedCalls, { earlier, own }: Parts): boolean {
   if (earlier.length === 0) return false;
-  if (earlier.some(({ step }) => step.run.joins.length > 0)) return true;
+  if (earlier.some((stop) => stop.step.run.joins.length > 0 || fetchesFile(stop))) return true;
   const onSameHosts = selectOnHosts(earlier, listHosts(own));
   const registered = new Set(
     own.flatMap(({ step }) => listRegistered(step.task?.node).map(({ name }) => name)),

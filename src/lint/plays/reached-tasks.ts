@@ -26,6 +26,14 @@ export function listKeywordOwners({ play, scope, node }: Step): readonly Node[] 
   return [play.node, ...scope.keywords, node];
 }
 
+/** The keys and texts of the `module_defaults` that a step may inherit. */
+export function listDefaultWords(step: Step): readonly string[] {
+  const defaults = listKeywordOwners(step).flatMap(
+    (owner) => nodeAt(owner, 'module_defaults') ?? [],
+  );
+  return stringsIn(defaults, true);
+}
+
 /** The task of a step, and the blocks, includes and roles that lead to it. */
 function listEnclosing({ node, task, parent }: Step): readonly Node[] {
   return [...(parent ? listEnclosing(parent) : []), ...(task?.blocks ?? []), node];

@@ -20,11 +20,12 @@ import { identify } from '../../base/diagnostics/folding.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf, textAt, type Span } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles } from '../inputs.js';
 import { listCheckedTasks } from './checked-tasks.js';
-import { failsPlay } from './reached-tasks.js';
+import { failsPlay, hasStep, listDefaultWords } from './reached-tasks.js';
 import { findShellOperator } from './shell-operators.js';
 import { listArguments } from './written-arguments.js';
 
@@ -72,7 +73,7 @@ function checkTask(project: Project, task: Task): readonly RuleFinding[] {
   const args = listArguments(task, call);
   const findings = [
     ...(module === 'command' ? checkCommand(args) : []),
-    ...(module === 'shell' ? checkShell(args) : []),
+    ...(module === 'shell' ? checkShell(project, task, args) : []),
     ...checkPaths(module, args),
     ...(modulesWithValidate.has(module) ? checkValidate(args) : []),
   ];
@@ -92,7 +93,7 @@ function checkCommand(args: Arguments): readonly RuleFinding[] {
   return checkOperator('command', command, help);
 }
 
-function checkShell(args: Arguments): readonly RuleFinding[] {
+function checkShell(project: Project, task: Task, args: Arguments): readonly RuleFinding[] {
   const { value } = args.get('_raw_params') ?? args.get('cmd') ?? {};
   if (value?.kind !== 'string' || /\{[%#]/.test(value.value)) return [];
   const message = findShellError(
@@ -100,9 +101,17 @@ function checkShell(args: Arguments): readonly RuleFinding[] {
     textOf(args.get('executable')?.value),
   );
   const help = 'look for an open quote or bracket, and for a line that starts with `|` or `&&`';
-  return message === undefined
+  return message === undefined || mayGetExecutable(project, task)
     ? []
     : [{ ...report(spanOf(value), message, help), isCertainFailure: true }];
+}
+
+/** Whether templated `args`, or `module_defaults`, may choose the program that reads the command. */
+function mayGetExecutable(project: Project, { node }: Task): boolean {
+  return (
+    nodeAt(node, 'args')?.kind === 'string' ||
+    hasStep(project, node, (step) => listDefaultWords(step).includes('executable'))
+  );
 }
 
 function checkValidate(args: Arguments): readonly RuleFinding[] {

@@ -5,7 +5,7 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { readDelimiters } from '../../analysis/names/read-renderings.js';
 import { listRounds, otherHost, type Step } from '../../analysis/traces/steps.js';
 import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
-import { itemsOf, textOf, mapsOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import { itemsOf, textOf, mapsOf } from '../../analysis/playbooks/fields.js';
 import { listSpellings, locate } from '../../analysis/playbooks/locate-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { hasFixedText, toPattern, isTemplated } from '../../analysis/jinja/name-pattern.js';
@@ -20,6 +20,7 @@ import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node, MapNode } from '../../formats/yaml/node.js';
+import { listDefaultWords } from '../plays/reached-tasks.js';
 import { listValueTexts, readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
 import type { Variable } from './variable-texts.js';
 
@@ -160,9 +161,6 @@ function listRendered(
 }
 
 /** Whether `module_defaults` may give a task other delimiters. */
-function hasDefaultDelimiters({ play, scope, node }: Step): boolean {
-  const defaults = [play.node, ...scope.keywords, node].flatMap(
-    (owner) => nodeAt(owner, 'module_defaults') ?? [],
-  );
-  return stringsIn(defaults, true).some((key) => key.endsWith('_start_string'));
+function hasDefaultDelimiters(step: Step): boolean {
+  return listDefaultWords(step).some((key) => key.endsWith('_start_string'));
 }

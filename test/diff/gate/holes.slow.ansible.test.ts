@@ -54,6 +54,21 @@ const rows: Record<string, readonly [string, string, string, boolean?]> = {
     task('shell: echo $(echo a | | cat)'),
     task('shell: echo $(echo a | cat) chdir=/'),
   ],
+  'a case without its end, beside one whose branch is a variable': [
+    'plays/site.yml',
+    task('{shell: "case a in a) echo a;;", vars: {arm: "a) echo a;;"}}'),
+    task('{shell: "case a in {{ arm }} esac", vars: {arm: "a) echo a;;"}}'),
+  ],
+  'Python in a shell, unless module_defaults choose its program': [
+    'plays/site.yml',
+    task('{shell: "print((1))"}'),
+    task('{shell: "print((1))", module_defaults: {shell: {executable: python3}}}'),
+  ],
+  'Python in a shell, unless a variable chooses its program': [
+    'plays/site.yml',
+    task('{shell: "print((1))"}'),
+    task('{shell: "print((1))", args: "{{ more }}", vars: {more: {executable: python3}}}'),
+  ],
   'a command that a variable breaks': [
     'plays/site.yml',
     task('shell: echo a | {{ filter[3:] }}'),

@@ -24,7 +24,7 @@ export function findBrokenShell({ module, args, span }: Call): Fault | undefined
     : toFault({ kind: 'expression', message }, span, { givesResult: true });
 }
 
-/** A hole that starts a command may be a keyword such as `for`, and so excuses every error. */
+/** A hole that starts a command may be a keyword such as `for`, and one in a `case` a whole branch, so both excuse every error. */
 export function findShellError(command: string, executable = 'sh'): string | undefined {
   if (!/(?:^|\/)(?:ba|da|a)?sh$/.test(executable) || command.length > maxLength) return undefined;
   // Ansible continues a line even if blanks follow its backslash.
@@ -43,6 +43,9 @@ export function findShellError(command: string, executable = 'sh'): string | und
   };
   visit(parse(text));
   const [offset] = offsets;
-  if (offset === undefined || names.some((name) => name.startsWith(shellHole))) return undefined;
+  const isExcused =
+    names.some((name) => name.startsWith(shellHole)) ||
+    (/\besac\b/.test(text) && text.includes(shellHole));
+  if (offset === undefined || isExcused) return undefined;
   return `the shell cannot parse line ${text.trimEnd().slice(0, offset).split('\n').length} of the command`;
 }
