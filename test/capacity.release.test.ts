@@ -4,7 +4,13 @@
  */
 import { rmSync } from 'node:fs';
 import { expect } from 'chai';
-import { lines, runWithHeap, shapes, type Files, type Shape } from './support/inventory/large-inventories.js';
+import {
+  lines,
+  runWithHeap,
+  shapes,
+  type Files,
+  type Shape,
+} from './support/inventory/large-inventories.js';
 import { exampleVersions } from './support/ansible.js';
 import { testRepository } from './support/repository.js';
 

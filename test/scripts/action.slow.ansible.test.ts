@@ -6,7 +6,13 @@ import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { ansibleVersions, projectRoot, temporaryFolder } from '../support/ansible.js';
-import { documentsOf, expand, inputValues, prepareGitlabJob, textOf } from '../support/ci/ci-jobs.js';
+import {
+  documentsOf,
+  expand,
+  inputValues,
+  prepareGitlabJob,
+  textOf,
+} from '../support/ci/ci-jobs.js';
 import type { Inputs, Step, Values } from '../support/ci/ci-jobs.js';
 import { runCommandLine } from '../support/command-line.js';
 import { createJobRunner } from '../support/ci/job-runner.js';

@@ -1,11 +1,7 @@
 /** What the installed Ansible refuses to load: a playbook before it starts, and an include when a host gets to it. */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Playbook } from '../playbooks/model.js';
-import {
-  describeRefusal,
-  judgeRefusals,
-  type JudgedRefusal,
-} from '../playbooks/refusals/judge.js';
+import { describeRefusal, judgeRefusals, type JudgedRefusal } from '../playbooks/refusals/judge.js';
 import {
   listFileRefusals,
   listRoleRefusals,

@@ -20,12 +20,7 @@ import { optionsOf, type Value } from '../playbooks/value.js';
 import { hasFlag } from '../plays/conditions.js';
 import { recipeOf, type Recipe } from '../plays/recipes.js';
 import type { Step } from '../plays/trace.js';
-import {
-  deferred,
-  unknownFor,
-  containsTemplate,
-  isTemplate,
-} from '../templates/convert-value.js';
+import { deferred, unknownFor, containsTemplate, isTemplate } from '../templates/convert-value.js';
 import { decideCondition, dependsOnTypes, parseWhen } from '../templates/decide-condition.js';
 import { isOldCoreNote } from '../templates/notes.js';
 import { dependsOnGroupOrder, findUnorderedGroup } from '../templates/result-order.js';

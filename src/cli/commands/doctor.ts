@@ -24,11 +24,7 @@ import { counted } from '../../base/text/counted.js';
 import { readOpenOptions, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
-import {
-  openAnalysis,
-  type Analysis,
-  type OpenOptions,
-} from '../../analysis/analysis.js';
+import { openAnalysis, type Analysis, type OpenOptions } from '../../analysis/analysis.js';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
 import { ordinaryMember, type Member } from '../../analysis/discover/member.js';
 import { inspectInventoryFolders } from '../../tools/doctor/inventory-folder.js';

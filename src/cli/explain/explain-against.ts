@@ -2,10 +2,7 @@
  * `explain HOST [PATH] --against OTHER`. A difference does not change the exit code.
  * Loads late: only this form of `explain` needs it.
  */
-import {
-  openExplainedProject,
-  type PlaybookOptions,
-} from '../../analysis/traces/named-plays.js';
+import { openExplainedProject, type PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { addIfImplicit } from '../../ansible/ordinary/implicit-localhost.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -19,11 +19,7 @@ import {
 import { type PlaysReport, describeResult, sortAnswers } from '../../query/explain/plays-report.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { type Span, isNowhere } from '../../base/source/source.js';
-import {
-  type Subject,
-  askVariable,
-  listGroupsOf,
-} from '../../analysis/answers/ask-variable.js';
+import { type Subject, askVariable, listGroupsOf } from '../../analysis/answers/ask-variable.js';
 import { agree, isDisagreement } from '../../analysis/answer-model/agree.js';
 import { describeNoPlaybooks, describeUnreadPlaybooks } from '../../query/explain/no-playbooks.js';
 import { explainText } from '../../query/explain/explain-text.js';

@@ -4,10 +4,7 @@
  */
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { FindResult } from '../../query/report/page-hosts.js';
-import {
-  type HostEvaluator,
-  evaluateInPlays,
-} from '../../analysis/answers/evaluate-in-plays.js';
+import { type HostEvaluator, evaluateInPlays } from '../../analysis/answers/evaluate-in-plays.js';
 import { type HostsEvaluation, evaluateHosts } from '../../query/hosts/evaluate-hosts.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import type { LeafAddition } from '../../query/explain/explain-text.js';

@@ -3,11 +3,7 @@
  * Loads late: only a refusal of `get` needs it.
  */
 import type { Read, Answer } from '../../analysis/answer-model/model.js';
-import {
-  type Question,
-  type Subject,
-  askVariable,
-} from '../../analysis/answers/ask-variable.js';
+import { type Question, type Subject, askVariable } from '../../analysis/answers/ask-variable.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import { fileWord } from '../../base/text/shell-word.js';

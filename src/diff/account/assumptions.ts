@@ -1,8 +1,5 @@
 /** What a comparison of tasks takes for granted about the parts that it could not read. */
-import {
-  assumesUndefined,
-  isAssumedSkipped,
-} from '../../analysis/catalog/assumed-undefined.js';
+import { assumesUndefined, isAssumedSkipped } from '../../analysis/catalog/assumed-undefined.js';
 import type { Call } from '../../analysis/catalog/model.js';
 import { anyGroup } from '../../analysis/catalog/words.js';
 import { isPlay } from '../../analysis/file-users/file-users.js';

@@ -3,10 +3,7 @@
  * themselves are compared whatever their tags are. With `skip = slow` under `[tags]`, a task that gains `tags: slow`
  * stops running.
  */
-import {
-  describeSelection,
-  readTagFlags,
-} from '../../analysis/catalog/configured-tags.js';
+import { describeSelection, readTagFlags } from '../../analysis/catalog/configured-tags.js';
 import type { Step } from '../../analysis/traces/steps.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -1,10 +1,6 @@
 /** Pairs the files of both sides by playbook, host and destination, so that a task may move between roles. */
 import type { Digests } from '../../analysis/host-files/digests.js';
-import {
-  liesBeside,
-  type FileWrite,
-  type HostFile,
-} from '../../analysis/host-files/model.js';
+import { liesBeside, type FileWrite, type HostFile } from '../../analysis/host-files/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { mapBoth, type Both } from '../model/both.js';

@@ -1,9 +1,5 @@
 /** Finds the files and arguments that gain or lose a secret, since their other side may have its plain text. */
-import {
-  holdsSecret,
-  type Input,
-  type Segment,
-} from '../../analysis/host-files/model.js';
+import { holdsSecret, type Input, type Segment } from '../../analysis/host-files/model.js';
 import { inputsOf, listInputs, type Inputs } from '../../formats/jinja/template-files.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { ReplacedText, SideKey } from '../model/model.js';

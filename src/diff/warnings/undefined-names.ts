@@ -11,10 +11,7 @@
  */
 import { isGiven, isModuleFact } from '../../analysis/search/given-names.js';
 import { textAfter, textBefore } from '../../analysis/search/mentions.js';
-import {
-  isDoubtfulAnsibleName,
-  isOfProjectFamily,
-} from '../../analysis/names/ansible-names.js';
+import { isDoubtfulAnsibleName, isOfProjectFamily } from '../../analysis/names/ansible-names.js';
 import { openMeantNames } from '../../analysis/names/meant-names.js';
 import { findReads, type NameRead } from '../../analysis/names/reads.js';
 import { isEvaluated } from '../../analysis/names/scope.js';

@@ -4,10 +4,7 @@
  * another inventory may have the group, or if a task may create it.
  */
 import { openCatalog } from '../../analysis/catalog/catalog.js';
-import {
-  openFailingReads,
-  type FailingStep,
-} from '../../analysis/names/failing-reads.js';
+import { openFailingReads, type FailingStep } from '../../analysis/names/failing-reads.js';
 import { expectsUnset, findReads, type KeyRead } from '../../analysis/names/reads.js';
 import { openPlays } from '../../analysis/traces/open-plays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -13,10 +13,7 @@ import {
 } from '../../analysis/names/unseen-setters.js';
 import { openPlays } from '../../analysis/traces/open-plays.js';
 import { findFirstRead } from '../../analysis/playbooks/reads.js';
-import {
-  listNeeded,
-  type NeededVariable,
-} from '../../analysis/names/needed-variables.js';
+import { listNeeded, type NeededVariable } from '../../analysis/names/needed-variables.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';

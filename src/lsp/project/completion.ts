@@ -22,10 +22,7 @@ import { parseDocument, readDocument, wordAt } from './variable-at.js';
 import type { Snapshot } from './workspace.js';
 import { askAt, subjectOf } from './ask-at-cursor.js';
 import { descend } from '../../analysis/answers/origins.js';
-import {
-  listLayersInFile,
-  listPlaysOfFile,
-} from '../../analysis/answers/visible-names.js';
+import { listLayersInFile, listPlaysOfFile } from '../../analysis/answers/visible-names.js';
 import { findVarsParent, isTemplateFile } from '../../ansible/files/path-kind.js';
 
 type Offer = Pick<Candidate, 'label' | 'kind' | 'detail' | 'rank'>;

@@ -1,9 +1,5 @@
 /** The content of a file as `render` and the preview show it: with its holes, and without its secrets. */
-import {
-  inBrackets,
-  holdsSecret,
-  type Segment,
-} from '../../analysis/host-files/model.js';
+import { inBrackets, holdsSecret, type Segment } from '../../analysis/host-files/model.js';
 import { obstacleOf } from '../../analysis/templates/obstacles.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';

@@ -1,10 +1,6 @@
 /** The arguments of a call as plain data: with their holes in brackets, and without their secrets. */
 import { textOfArgument } from '../../analysis/host-files/arguments.js';
-import {
-  inBrackets,
-  type Argument,
-  type Segment,
-} from '../../analysis/host-files/model.js';
+import { inBrackets, type Argument, type Segment } from '../../analysis/host-files/model.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import type { KeyedValue } from '../../base/secrecy/plain-secrets.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';

@@ -7,7 +7,11 @@ import { nodeSystem } from '../../../src/base/platform/system.js';
 import { ansibleVersions, isAtLeast, projectRoot, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { writeFiles } from '../../support/repository.js';
-import { templateHosts, templateNames, templateProject } from '../../support/analysis/template-projects.js';
+import {
+  templateHosts,
+  templateNames,
+  templateProject,
+} from '../../support/analysis/template-projects.js';
 
 const count = Number(process.env.TEMPLATE_PROJECTS ?? 10);
 const runner = join(projectRoot, 'test/support/run-plays.py');

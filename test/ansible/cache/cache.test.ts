@@ -14,7 +14,14 @@ import {
 import { expect } from 'chai';
 import { revalidate, observe } from '../../../src/ansible/cache/observe.js';
 import { resolvePath } from '../../../src/inventory/pipeline.js';
-import { entryOf, fresh, list, run, createSandbox, type Sandbox } from '../../support/cache/cached.js';
+import {
+  entryOf,
+  fresh,
+  list,
+  run,
+  createSandbox,
+  type Sandbox,
+} from '../../support/cache/cached.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { files, warm } from '../../support/cache/cached-fleet.js';
 

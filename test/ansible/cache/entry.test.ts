@@ -8,7 +8,15 @@ import fc from 'fast-check';
 import { nodeDisk } from '../../../src/ansible/cache/disk.js';
 import { recordEntry } from '../../../src/ansible/cache/record-entry.js';
 import { temporaryFolder } from '../../support/ansible.js';
-import { entryOf, filesOf, fresh, host, list, run, createSandbox } from '../../support/cache/cached.js';
+import {
+  entryOf,
+  filesOf,
+  fresh,
+  host,
+  list,
+  run,
+  createSandbox,
+} from '../../support/cache/cached.js';
 import { names, inventory, warm } from '../../support/cache/cache-entries.js';
 
 const header = {

@@ -4,7 +4,13 @@ import { chmodSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { exampleVersions, projectRoot, toolPath } from '../../support/ansible.js';
 import { only } from '../../support/services/host-project.js';
-import { edit, installCollection, listSteps, write, writeProject } from '../../support/services/services.js';
+import {
+  edit,
+  installCollection,
+  listSteps,
+  write,
+  writeProject,
+} from '../../support/services/services.js';
 
 const inventory = `#!/usr/bin/env inventory-script
 plugin: inventory-script

@@ -6,7 +6,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startHost, type Host } from '../../../scripts/tools/throw-away-host.mjs';
 import { ansibleVersions, projectRoot } from '../../support/ansible.js';
-import { edit, installCollection, listSteps, write, writeProject } from '../../support/services/services.js';
+import {
+  edit,
+  installCollection,
+  listSteps,
+  write,
+  writeProject,
+} from '../../support/services/services.js';
 
 const fixture = (name: string): string =>
   readFileSync(join(projectRoot, 'test/fixtures/services/host', name), 'utf8');

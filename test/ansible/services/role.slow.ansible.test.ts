@@ -3,7 +3,13 @@ import { expect } from 'chai';
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { exampleVersions, projectRoot, toolPath, type Ansible } from '../../support/ansible.js';
-import { edit, installCollection, listSteps, write, writeProject } from '../../support/services/services.js';
+import {
+  edit,
+  installCollection,
+  listSteps,
+  write,
+  writeProject,
+} from '../../support/services/services.js';
 
 const secret = (args: string): string => `{{ lookup('inventory_script.core.secret', ${args}) }}`;
 const inline = (text: string, fields = {}) => ({ template: { inline: text }, ...fields });

@@ -9,7 +9,13 @@ import { unfoldFlow } from '../../../src/formats/yaml/read/flow-layout.js';
 import { buildDocument } from '../../../src/formats/yaml/read/tree.js';
 import constructs from '../../data/yaml-constructs.json' with { type: 'json' };
 import scalars from '../../data/yaml-scalars.json' with { type: 'json' };
-import { parse, sourceOf, spansOf, summarizeDiagnostic, treeOf } from '../../support/formats/syntax.js';
+import {
+  parse,
+  sourceOf,
+  spansOf,
+  summarizeDiagnostic,
+  treeOf,
+} from '../../support/formats/syntax.js';
 import { mutated, wellFormed } from '../../support/formats/yaml-documents.js';
 import type { Document } from '../../../src/formats/yaml/node.js';
 import type { Outcome } from '../../../src/base/diagnostics/diagnostic.js';

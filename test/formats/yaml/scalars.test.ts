@@ -3,7 +3,13 @@
  * numbers and dates.
  */
 import { expect } from 'chai';
-import { bitsOf, parse, summarizeDiagnostic, treeOf, valueOfA } from '../../support/formats/syntax.js';
+import {
+  bitsOf,
+  parse,
+  summarizeDiagnostic,
+  treeOf,
+  valueOfA,
+} from '../../support/formats/syntax.js';
 import scalars from '../../data/yaml-scalars.json' with { type: 'json' };
 
 /** Scalars that Ansible reads, but that our format rejects or represents differently. */

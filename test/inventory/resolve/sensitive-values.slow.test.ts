@@ -4,7 +4,13 @@
  */
 import { expect } from 'chai';
 import type { MemorySystem } from '../../support/memory-system.js';
-import { declared, network, printed, secretFleet, secrets } from '../../support/inventory/secret-fleet.js';
+import {
+  declared,
+  network,
+  printed,
+  secretFleet,
+  secrets,
+} from '../../support/inventory/secret-fleet.js';
 
 const web = `upstreams: {network: {source: ../network}}
 ansible: {compose: {made: "inside.plain"}}

@@ -3,7 +3,11 @@ import { dirname } from 'node:path';
 import { expect } from 'chai';
 import { usualCapabilities } from '../../support/editor/client-capabilities.js';
 import { memorySystem } from '../../support/memory-system.js';
-import { createDisk, ProjectEditor, useProjectEditors } from '../../support/editor/project-editor.js';
+import {
+  createDisk,
+  ProjectEditor,
+  useProjectEditors,
+} from '../../support/editor/project-editor.js';
 import { defaults, shop, tasks, template } from './shop.js';
 
 /** The hover that the manual quotes. */

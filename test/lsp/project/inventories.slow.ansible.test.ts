@@ -4,7 +4,11 @@ import { expect } from 'chai';
 import { overlay } from '../../../src/base/platform/system.js';
 import { startAnsible } from '../../support/ansible-server.js';
 import { ansibleVersions } from '../../support/ansible.js';
-import { createDisk, useProjectEditors, type ProjectEditor } from '../../support/editor/project-editor.js';
+import {
+  createDisk,
+  useProjectEditors,
+  type ProjectEditor,
+} from '../../support/editor/project-editor.js';
 import type { Files } from '../../support/editor/protocol-editor.js';
 
 const ansible = (await ansibleVersions()).at(-1);

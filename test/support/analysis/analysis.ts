@@ -6,10 +6,7 @@ import type { Analysis } from '../../../src/analysis/analysis.js';
 import { findDefinitions } from '../../../src/analysis/search/definitions.js';
 import { findUses, isUsed } from '../../../src/analysis/search/uses.js';
 import type { OpenInventory } from '../../../src/ansible/layers/open-inventory.js';
-import {
-  openExplainedProject,
-  viewAsNamed,
-} from '../../../src/analysis/traces/named-plays.js';
+import { openExplainedProject, viewAsNamed } from '../../../src/analysis/traces/named-plays.js';
 import type { Outcome } from '../../../src/base/diagnostics/diagnostic.js';
 import { formatLocation } from '../../../src/base/source/position.js';
 import { explainInPlays } from '../../../src/cli/explain/explain-in-plays.js';

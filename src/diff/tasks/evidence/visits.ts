@@ -1,8 +1,5 @@
 /** What the comparison has seen of one step on its hosts, as a finding for the ledger. */
-import {
-  assumesUndefined,
-  isAssumedSkipped,
-} from '../../../analysis/catalog/assumed-undefined.js';
+import { assumesUndefined, isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js';
 import type { Catalog } from '../../../analysis/catalog/catalog.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { mayRunTask } from '../../../analysis/catalog/stops.js';

@@ -5,10 +5,7 @@
  */
 import { findGate } from '../../../analysis/catalog/assumed-undefined.js';
 import { mayRunTask } from '../../../analysis/catalog/stops.js';
-import {
-  findSwitchedOff,
-  listSkippedCalls,
-} from '../../../analysis/catalog/switched-off.js';
+import { findSwitchedOff, listSkippedCalls } from '../../../analysis/catalog/switched-off.js';
 import { isWork, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';

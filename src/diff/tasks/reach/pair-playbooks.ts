@@ -1,9 +1,5 @@
 /** Pairs the playbooks of both sides, and leaves out those that no edit can reach. */
-import {
-  openCatalog,
-  isDeploy,
-  type Catalog,
-} from '../../../analysis/catalog/catalog.js';
+import { openCatalog, isDeploy, type Catalog } from '../../../analysis/catalog/catalog.js';
 import { listAssignedServices, writerOf } from '../../../analysis/catalog/services.js';
 import { patternOf, type Project, type Play } from '../../../analysis/playbooks/model.js';
 import {
@@ -12,11 +8,7 @@ import {
   runWithStandIn,
   type Stop,
 } from '../../../analysis/catalog/stops.js';
-import {
-  otherHost,
-  type PlannedPlay,
-  type PlayRun,
-} from '../../../analysis/traces/steps.js';
+import { otherHost, type PlannedPlay, type PlayRun } from '../../../analysis/traces/steps.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { listFilesOfScope } from '../../../analysis/playbooks/reads.js';
 import { listCreated } from '../../../analysis/playbooks/run-time.js';
