@@ -1,6 +1,6 @@
 /** User-written regular expressions and globs finish quickly on any input, wherever they run. */
 import { expect } from 'chai';
-import { compileGlob } from '../src/inventory/hosts/patterns/glob.js';
+import { compileGlob } from '../src/inventory/patterns/glob.js';
 import { regexMatcher } from '../src/formats/jinja/expressions.js';
 import { expandGlob } from '../src/inventory/load/paths.js';
 import { resolvePath } from '../src/inventory/pipeline.js';

@@ -34,7 +34,7 @@ import type { HostSources } from './model/host-source.js';
 import { findOmittedFromGroups } from './resolve/group-variables.js';
 import { includesDisabled } from '../base/platform/include-disabled.js';
 import { assembleInventory } from './hosts/assemble-inventory.js';
-import { checkWildcards, findMistakenWildcards } from './hosts/patterns/wildcard-warnings.js';
+import { checkWildcards, findMistakenWildcards } from './hosts/match/wildcard-warnings.js';
 import { hasPatterns } from './model/tag-patterns.js';
 import { withoutDisabled } from './model/disabled-hosts.js';
 import { type Silencing, addWarnings } from './resolve/add-warnings.js';

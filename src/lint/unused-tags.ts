@@ -4,7 +4,7 @@
  */
 import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Tag, TagService } from '../inventory/model/inventory.js';
-import { readWrittenTerms } from '../inventory/hosts/patterns/written-terms.js';
+import { readWrittenTerms } from '../inventory/patterns/written-terms.js';
 import type { Resolution } from '../inventory/pipeline.js';
 import { tagGroup, serviceGroup } from '../inventory/model/safe-name.js';
 import { listWithIncluded } from '../inventory/resolve/whole-lists.js';

@@ -204,10 +204,10 @@ describe("Ansible's spellings", () => {
     const repository = testRepository({ 'hosts.csv': 'name,ip\nweb1,192.0.2.1\n' });
     const system = systemIn(repository.root);
     const { stderr } = await run(system, 'import -i hosts.csv');
-    const [, text = '', file = '', line = ''] =
-      /`echo '(.*)' > (\S+) && inventory-script (.*)`/.exec(stderr) ?? [];
+    const [, text = '', file = '', line = '', target = ''] =
+      /`echo '(.*)' > (\S+) && inventory-script (.*) > (\S+)`/.exec(stderr) ?? [];
     repository.write({ [file]: text });
-    repository.write({ 'inventory.yaml': (await run(system, line)).stdout });
+    repository.write({ [target]: (await run(system, line)).stdout });
     expect((await run(system, 'hosts')).stdout).to.equal('web1\n');
   });
 

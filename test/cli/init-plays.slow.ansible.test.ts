@@ -72,7 +72,7 @@ for (const ansible of await ansibleVersions())
       const args = ['import', '-i', 'hosts.ini', '-o', 'inventory.yaml'];
       const { status, stdout, stderr } = spawnSync(tool, args, { cwd, env, encoding: 'utf8' });
       expect([status, stderr]).to.deep.equal([0, '']);
-      expect(stdout).to.include('\n  inventory-script init --plugin\n');
+      expect(stdout).to.include('\n  inventory-script import --switch ');
       const listed = spawnSync(tool, ['-i', 'hosts.ini', 'hosts'], { cwd, env, encoding: 'utf8' });
       expect([listed.stdout, listed.stderr]).to.deep.equal(['w1\n', '']);
     });

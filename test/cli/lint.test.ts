@@ -12,6 +12,8 @@ const address =
   'inventory.yaml:1:63: warning: hosts `gena` and `lanst` have the same address `192.0.2.7` (inventory.yaml:1:16: `gena` is defined here) (remove one of the hosts, or correct the address) [lint/same-address]\n';
 const tag =
   'inventory.yaml:3:3: hint: tag `net` is unused: no host has it (remove it, or add it to a host) [lint/unused-tag]\n';
+const advice =
+  'To accept a warning, add `# inventory-script: ignore CODE` above its line, or `CODE = off` below `[inventory_script_lint]` in ansible.cfg.\n';
 const level = (code: string, to: string): string =>
   `${sharedAddress}ansible: {lint: {${code}: ${to}}}\n`;
 
@@ -24,7 +26,7 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
     {
       exitCode: 0,
       stdout: 'inventory.yaml: 1 warning, 1 hint; --fix may remove 1\n',
-      stderr: address + tag,
+      stderr: address + tag + advice,
     },
   ],
   [
@@ -44,14 +46,14 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
     {
       exitCode: 1,
       stdout: 'inventory.yaml: 1 error, 1 warning; --fix may remove 1\n',
-      stderr: tag.replace('hint', 'error') + address,
+      stderr: tag.replace('hint', 'error') + address + advice,
     },
   ],
   [
     'honours the level `off`',
     level('lint/unused-tag', 'off'),
     [],
-    { exitCode: 0, stdout: 'inventory.yaml: 1 warning\n', stderr: address },
+    { exitCode: 0, stdout: 'inventory.yaml: 1 warning\n', stderr: address + advice },
   ],
   [
     'nothing',

@@ -70,7 +70,7 @@ for (const ansible of await ansibleVersions())
 
     for (const [line, env] of [
       ['-i outer.yaml refresh', {}],
-      ['-i other.ini -i plugin.yml import', withCollection],
+      ['-i other.ini -i plugin.yml import --all-variables', withCollection],
     ] as const)
       it(`fails for the Ansible that \`${line}\` starts`, async () => {
         const { code, stderr } = await shell(`inventory-script ${line}`, env);

@@ -136,7 +136,7 @@ const varsFiles: readonly LintRow[] = [
   [
     'with a comment',
     { 'site.yml': loading(`gone.yml # ${ignore('lint/missing-vars-file')}`, 'lost.yml') },
-    [missing('site.yml:5', 'ignore lint/missing-vars-file` above the line')],
+    [missing('site.yml:5', '`lost.yml` in `vars_files` does not exist')],
   ],
   [
     'that a command may write',

@@ -355,7 +355,8 @@ describe('lint of an ordinary inventory', function () {
     const strict = ['lint', 'hosts', '--strict'];
     const { exitCode, stderr } = await runCommandLine(systemWith({ hosts: web, ...mail }), strict);
     expect(exitCode).to.equal(1);
-    const comment = /`(# inventory-script: .*?)`/.exec(stderr)?.[1] ?? '';
+    const code = /\[(\w+\/[\w-]+)\]/.exec(stderr)?.[1] ?? '';
+    const comment = /`(# inventory-script: .*?)`/.exec(stderr)?.[1]?.replace('CODE', code) ?? '';
     const silenced = systemWith({ hosts: web, 'group_vars/mail.yml': `${comment}\n${value}` });
     expect(await runCommandLine(silenced, strict)).to.include({ exitCode: 0, stderr: '' });
   });

@@ -58,7 +58,10 @@ describe('lint with the path of a playbook or role', () => {
   ] as const)
     it(`shows the findings in ${title}`, async () => {
       const { exitCode, stderr } = await run(files, `lint ${line}`);
-      const named = Array.from(stderr.matchAll(/^(\S+):\d+:\d+: error/gm), ([, file]) => file);
+      const named = Array.from(
+        stderr.matchAll(/([\w/.]+):\d+:\d+: (?:error|also here)/g),
+        ([, file]) => file,
+      );
       expect(named).to.have.members([...expected]);
       expect(exitCode).to.equal(1);
     });

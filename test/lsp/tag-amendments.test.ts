@@ -35,7 +35,9 @@ describe('the editor, for an amendment of a tag,', () => {
 
   it('offers only the fields that it can have', () => {
     const labels = offersIn('web:\n    amends: true\n    |>').map(({ label }) => label);
-    expect(labels).to.have.members(['defaults', 'hosts', 'match', 'transport', 'vars']);
+    expect(labels).to.have.members(
+      'defaults description hosts includes match order priority transport vars'.split(' '),
+    );
   });
 
   it('describes the tag, and finds its definition', () => {

@@ -2,7 +2,7 @@
 import { basename, dirname, join } from 'node:path';
 import type { Source, Span } from '../../base/source/source.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
-import { readWrittenTerms } from '../../inventory/hosts/patterns/written-terms.js';
+import { readWrittenTerms } from '../../inventory/patterns/written-terms.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { serviceGroup } from '../../inventory/model/safe-name.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';

@@ -2,9 +2,9 @@
 import type { Span, Spanned } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { regexMatcher } from '../../formats/jinja/expressions.js';
-import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
-import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
-import { readTerm, splitSubscript } from '../../inventory/hosts/patterns/terms.js';
+import { compileGlob } from '../../inventory/patterns/glob.js';
+import { splitPattern } from '../../inventory/patterns/split-pattern.js';
+import { readTerm, splitSubscript } from '../../inventory/patterns/terms.js';
 import { nowhere } from '../../base/source/source.js';
 
 /** The terms without their signs and subscripts. */

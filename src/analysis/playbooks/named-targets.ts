@@ -2,7 +2,7 @@
 import type { Source, Span, Spanned } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
+import { splitPattern } from '../../inventory/patterns/split-pattern.js';
 import { listReadsOfText } from '../jinja/read-text.js';
 import { itemsOf } from './fields.js';
 import { listCodesOfFile } from './jinja-codes.js';

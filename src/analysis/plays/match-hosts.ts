@@ -8,7 +8,7 @@ import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../base/source/source.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
+import { compileGlob } from '../../inventory/patterns/glob.js';
 import {
   findUnorderedHosts,
   hasFixedOrder,
@@ -17,7 +17,7 @@ import {
 } from '../../ansible/output/group-order.js';
 import { matchHosts } from '../../ansible/output/host-pattern.js';
 import type { ReadInventory } from '../../ansible/output/read-back.js';
-import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
+import { splitPattern } from '../../inventory/patterns/split-pattern.js';
 import { itemsOf, stringsIn } from '../playbooks/fields.js';
 import { mayBeFact } from '../playbooks/locate-files.js';
 import type { Play } from '../playbooks/model.js';

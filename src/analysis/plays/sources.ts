@@ -20,7 +20,7 @@ import {
 } from '../../formats/jinja/template-files.js';
 import { createIgnoreTest } from '../../ansible/files/ignored-paths.js';
 import { matchHosts } from '../../ansible/output/host-pattern.js';
-import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
+import { splitPattern } from '../../inventory/patterns/split-pattern.js';
 import { unknownFor } from '../templates/convert-value.js';
 import type { HostVariables } from '../templates/template-inventory.js';
 import { countWrites } from './state.js';

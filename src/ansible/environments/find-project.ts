@@ -102,7 +102,7 @@ export function exists(system: System, { sources }: Environment): boolean {
 }
 
 /** Whether someone would run Ansible in this folder. */
-function isProject(system: System, folder: string): boolean {
+export function isProject(system: System, folder: string): boolean {
   const names = system.listFolder(folder) ?? [];
   return (
     names.some((name) => name === 'ansible.cfg' || name === 'roles' || isInventoryName(name)) ||

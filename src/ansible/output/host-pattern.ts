@@ -12,14 +12,14 @@ import { memo } from '../../base/data/memo.js';
 import type { Spanned } from '../../base/source/source.js';
 import { nearest, didYouMean } from '../../base/text/suggest.js';
 import { carrierPrefix } from './carriers.js';
-import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
+import { compileGlob } from '../../inventory/patterns/glob.js';
 import {
   combineTerms,
   missingTerm,
   readTerm,
   splitSubscript,
   type Term,
-} from '../../inventory/hosts/patterns/terms.js';
+} from '../../inventory/patterns/terms.js';
 import type { ReadInventory } from './read-back.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 

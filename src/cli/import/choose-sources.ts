@@ -8,11 +8,11 @@ import {
   describeSource,
   type Environment,
 } from '../../ansible/environments/environment.js';
-import { exists, searchBelow } from '../../ansible/environments/find-project.js';
+import { exists, isProject, searchBelow } from '../../ansible/environments/find-project.js';
 import { describeSetting } from '../../ansible/environments/inventory-setting.js';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
-import { suggestImports } from '../../ansible/environments/suggest-environments.js';
+import { searchForHint, suggestImports } from '../../ansible/environments/suggest-environments.js';
 import { refuseRunning } from '../../ansible/ordinary/confine.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -35,7 +35,8 @@ export function chooseSources(
   system: System,
   { sources, json, recursive, switch: switches }: ImportOptions,
 ): ChosenSources {
-  const { environments } = searchBelow(system, system.cwd);
+  const search = recursive || isProject(system, system.cwd) ? searchBelow : searchForHint;
+  const { environments, isComplete } = search(system, system.cwd);
   const ordinary = environments.filter(
     ({ typed, sources: own }) => typed.length === 0 || listsHosts(system, own),
   );
@@ -68,7 +69,7 @@ export function chooseSources(
         : [];
     return { lists: [toWords(setting.value)], ordinary, notes: hint };
   }
-  if (usable.length === 1 || (recursive && usable.length > 0))
+  if ((usable.length === 1 && isComplete) || (recursive && usable.length > 0))
     return { lists: usable.map((environment) => toWords(environment.sources)), ordinary, notes };
   if (environments.length > 0 && ordinary.length === 0 && (recursive || switches)) return converted;
   if (recursive)

@@ -14,22 +14,6 @@ import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { isStatic } from './choose-sources.js';
 import type { ImportOptions } from './request.js';
 
-/** All paths are absolute. */
-export interface Conversion {
-  /** The static files, which the result replaces. */
-  readonly files: readonly string[];
-  /** The scripts, plugins and typed inventories of the environment, which stay. */
-  readonly others: readonly string[];
-  /** The sources as they were named, so with folders. */
-  readonly named: readonly string[];
-  /** Whether the folder of the result has a source of another environment. */
-  readonly sharesFolder: boolean;
-  /** A name for the result that is free, if there is one. */
-  readonly target: string;
-  /** A typed inventory that may be the result of an earlier import. */
-  readonly existing: string | undefined;
-}
-
 /** Returns the options with the sources to read and their conversion. `ordinary` are the environments of the project. */
 export function planConversion(
   system: System,

@@ -28,7 +28,7 @@ import {
   explainIgnored,
 } from '../init/choose-config.js';
 import { openConfig, withStop, type ConfigDraft } from '../init/edit-config.js';
-import type { Conversion } from './conversion.js';
+import type { Conversion } from './request.js';
 
 export interface Switch {
   /** They follow the new inventories. */

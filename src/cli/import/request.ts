@@ -1,6 +1,21 @@
 /** The options of `import`. */
 import type { ImportRequest } from '../../tools/import/import.js';
-import type { Conversion } from './conversion.js';
+
+/** Which files a plain import replaces, and with what. All paths are absolute. */
+export interface Conversion {
+  /** The static files, which the result replaces. */
+  readonly files: readonly string[];
+  /** The scripts, plugins and typed inventories of the environment, which stay. */
+  readonly others: readonly string[];
+  /** The sources as they were named, so with folders. */
+  readonly named: readonly string[];
+  /** Whether the folder of the result has a source of another environment. */
+  readonly sharesFolder: boolean;
+  /** A name for the result that is free, if there is one. */
+  readonly target: string;
+  /** A typed inventory that may be the result of an earlier import. */
+  readonly existing: string | undefined;
+}
 
 export interface ImportOptions extends Omit<ImportRequest, 'check' | 'folders' | 'ownFiles'> {
   /** Compare `output` with the sources instead of writing it. */

@@ -225,7 +225,7 @@ function adviseOnTable({ sources, output, prints }: ImportOptions): string {
   const table = sources.find((source) => /\.csv$/i.test(source));
   if (table === undefined) return '';
   const draft = shellWord(`host_sources: {table: {type: csv, file: ${JSON.stringify(table)}}}`);
-  const target = output === undefined || prints ? '' : ` >  ${shellWord(output)}`;
+  const target = output === undefined || prints ? '' : ` > ${shellWord(output)}`;
   const command = `echo ${draft} > draft.yaml && inventory-script -i draft.yaml refresh --suggest${target}`;
   return `inventory-script: a table becomes a host source; run \`${escapeControls(command)}\`\n`;
 }

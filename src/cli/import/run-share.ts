@@ -123,7 +123,7 @@ function summarize(
     ...(moved.length > 0
       ? [
           'verified: every host keeps its values',
-          'the old lists of hosts lack these values, so go back with `inventory-script eject` from now on',
+          'the old lists of hosts lack these values, so go back with `eject` from now on',
         ]
       : []),
     ...(held.size === 0

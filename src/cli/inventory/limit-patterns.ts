@@ -1,6 +1,6 @@
 /** Host patterns from the command line. */
 import { resolve } from 'node:path';
-import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
+import { splitPattern } from '../../inventory/patterns/split-pattern.js';
 import type { System } from '../../base/platform/system.js';
 import type { Source, Spanned } from '../../base/source/source.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';

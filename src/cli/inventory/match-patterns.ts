@@ -5,7 +5,7 @@ import { findPicksInPatterns, reportPick } from '../../ansible/output/picks-by-c
 import { readBack } from '../../ansible/output/read-back.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Spanned } from '../../base/source/source.js';
-import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
+import { splitPattern } from '../../inventory/patterns/split-pattern.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { argumentSource } from './limit-patterns.js';
 

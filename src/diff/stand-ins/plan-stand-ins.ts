@@ -6,7 +6,7 @@
 import type { PlayRun } from '../../analysis/traces/steps.js';
 import type { StandInHost, UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
 import { addIfNew } from '../../base/data/arrays.js';
-import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
+import { compileGlob } from '../../inventory/patterns/glob.js';
 import { patternOf } from '../../analysis/playbooks/model.js';
 import { canCreate, listCreated } from '../../analysis/playbooks/run-time.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -28,7 +28,6 @@ export function listProjectWarnings(
   return [
     ...renamed,
     ...undefinedNames,
-
     ...listUncommittedRoles(sides),
     ...ofCalls.filter(
       ({ code, subject }) => code !== 'lint/left-undefined' || !(isHidden || listed.has(subject)),
@@ -48,12 +47,7 @@ function listRenamedTargets(sides: Both<PlaySide>): readonly GateWarning[] {
     .project.plays.flatMap(listPatternParts)
     .flatMap(({ value, span }) =>
       old.has(value) && !current.has(value) && !groups.has(value) && !controllerNames.has(value)
-        ? {
-            code: 'lint/unmatched-name' as const,
-            span,
-            subject: value,
-            description: 'A play still names a host that the inventory no longer has.',
-          }
+        ? { code: 'lint/unmatched-name' as const, span, subject: value }
         : [],
     );
 }

@@ -13,7 +13,7 @@ import { expandAddresses, hasAddressRange } from '../model/build-hosts.js';
 import { describeRecord, type HostSources, type SourceEntry } from '../model/host-source.js';
 import type { Host, HostDefinition } from '../model/inventory.js';
 import { hasFields } from '../model/transport.js';
-import { adviseOnLostHost, expandName } from './named-hosts.js';
+import { adviseOnLostHost, expandName } from '../patterns/named-hosts.js';
 import { renamedHostFinder } from './renamed-hosts.js';
 
 /** A host is only reported as missing if all hosts of its kind are known. */

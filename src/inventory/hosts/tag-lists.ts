@@ -15,8 +15,8 @@ import { asMistakeOn } from '../resolve/host-warnings.js';
 import { isPattern } from '../resolve/pattern-help.js';
 import { hasPatterns } from '../model/tag-patterns.js';
 import type { Choice, ListOptions, Member } from './members.js';
-import { adviseOnLostHost, expandName } from './named-hosts.js';
-import { matchTags, type Match } from './patterns/match-tags.js';
+import { adviseOnLostHost, expandName } from '../patterns/named-hosts.js';
+import { matchTags, type Match } from './match/match-tags.js';
 import { renamedHostFinder, type FindRenamed } from './renamed-hosts.js';
 
 interface Matching extends ListOptions {

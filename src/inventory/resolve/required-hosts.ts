@@ -1,9 +1,10 @@
 /** Which hosts a declaration with `required` binds. Its pattern has the rules of a tag's `match`. */
+import { pushAll } from '../../base/data/arrays.js';
 import { once, memo } from '../../base/data/memo.js';
 import { hasErrors, type Outcome, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { compileWildcard, isWildcard, readMatch } from '../hosts/patterns/read-match.js';
-import { combineTerms, type Term } from '../hosts/patterns/terms.js';
-import { reportUnknownTerm } from '../hosts/patterns/unknown-term.js';
+import { compileWildcard, isWildcard, readMatch } from '../patterns/read-match.js';
+import { combineTerms, type Term } from '../patterns/terms.js';
+import { reportUnknownTerm } from '../patterns/unknown-term.js';
 import type { Inventory } from '../model/inventory.js';
 import type { DeclaredVariable } from '../types/declared-variables.js';
 import type { ResolvedHost } from './resolved-host.js';
@@ -51,7 +52,7 @@ export function findBoundHosts(
           )
           .map((term) => reportUnknownTerm(`\`required\` of \`${name}\``, term, context))
       : [read.error];
-    diagnostics.push(...faults);
+    pushAll(diagnostics, faults);
     value.set(
       variable,
       read.ok && !hasErrors(faults) ? combineTerms(read.value, hostsOf, () => hosts) : new Set(),

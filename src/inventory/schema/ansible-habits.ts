@@ -123,7 +123,7 @@ function tagFieldHelp(tag: string, field: string): string | undefined {
   if (field === 'children')
     return `a tag does not list its children: write \`includes: [${tag}]\` in each of them`;
   if (field === 'variables')
-    return `write \`vars\` for values; to demand a variable of its hosts, declare it below the top-level \`variables\` with \`required: ${tag}\``;
+    return `to demand a variable of its hosts, declare it below the top-level \`variables\` with \`required: ${tag}\`; for values, write \`vars\``;
   return field === 'disabled'
     ? 'a tag cannot be disabled: write `disabled` on its hosts, or in an amendment, whose name can be a range'
     : undefined;

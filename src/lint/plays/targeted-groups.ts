@@ -1,6 +1,6 @@
 /** Finds where playbooks, roles and templates rely on a group, although it may have no hosts. */
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
-import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
+import { compileGlob } from '../../inventory/patterns/glob.js';
 import { buildGroups } from '../../inventory/resolve/groups.js';
 import { listGroupReads } from '../../analysis/playbooks/computed-groups.js';
 import { fitsPattern } from '../../analysis/jinja/name-pattern.js';

@@ -8,7 +8,7 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { spanOf } from '../../base/source/source.js';
 import { findEntry, type Entry } from '../../formats/yaml/node.js';
-import { listDemandedTags } from '../../inventory/hosts/patterns/demanded-tags.js';
+import { listDemandedTags } from '../../inventory/hosts/match/demanded-tags.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
 import { listTagGroups } from '../../inventory/model/tag-groups.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';

@@ -1,9 +1,9 @@
 /** The names of tags and hosts in the `match` of a tag. */
 import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
-import { isWildcard } from '../../inventory/hosts/patterns/read-match.js';
-import type { Term } from '../../inventory/hosts/patterns/terms.js';
-import { readWrittenTerms } from '../../inventory/hosts/patterns/written-terms.js';
+import { isWildcard } from '../../inventory/patterns/read-match.js';
+import type { Term } from '../../inventory/patterns/terms.js';
+import { readWrittenTerms } from '../../inventory/patterns/written-terms.js';
 import type { Mention } from './mentions.js';
 
 /**

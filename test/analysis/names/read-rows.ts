@@ -68,13 +68,8 @@ const ofExpressions: readonly ReadRow[] = [
     "'key' in NAME",
     'NAME if out is defined else 1',
   ]),
-  ...missedBy(
-    ['lint'],
-    expressions('unguarded', [
-      "query('ansible.builtin.vars', 'out', 'NAME')",
-      "{'a': 1}[NAME] | default('')",
-    ]),
-  ),
+  ...missedBy(['lint'], expressions('unguarded', ["query('ansible.builtin.vars', 'out', 'NAME')"])),
+  ...expressions('unguarded', ["{'a': 1}[NAME] | default('')"]),
   ...expressions('optional', [
     'NAME | default(1)',
     'NAME|d(1)',
@@ -124,10 +119,8 @@ const ofTemplates: readonly ReadRow[] = [
     '{% with a = 1 %}{{ NAME }}{% endwith %}',
     '{% filter upper %}{{ NAME }}{% endfilter %}',
   ]),
-  ...missedBy(
-    ['lint'],
-    templates('unguarded', ['{% set NAME = NAME.a %}{{ NAME }}', `${header}[[ NAME ]]`]),
-  ),
+  ...missedBy(['lint'], templates('unguarded', ['{% set NAME = NAME.a %}{{ NAME }}'])),
+  ...templates('unguarded', [`${header}[[ NAME ]]`]),
   ...missedBy(['lint'], templates('unguarded', ['{% for NAME in NAME %}{% endfor %}'])),
   ...missedBy(
     ['added read', 'lost name'],

@@ -75,7 +75,7 @@ describe("Ansible's reply", () => {
     },
     'the entry is damaged'(project) {
       for (const path of listEntries(project))
-        writeFileSync(path, readFileSync(path, 'utf8').replaceAll('size\\": 1', 'size\\": 7'));
+        writeFileSync(path, readFileSync(path, 'utf8').replace('["size","1"]', '["size","7"]'));
     },
   };
   const systems: Record<string, object> = {

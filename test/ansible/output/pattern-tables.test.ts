@@ -1,9 +1,9 @@
 /** The rules of host patterns as tables. `host-pattern.test.ts` compares the same functions with Ansible itself. */
 import { expect } from 'chai';
-import { compileGlob } from '../../../src/inventory/hosts/patterns/glob.js';
+import { compileGlob } from '../../../src/inventory/patterns/glob.js';
 import { matchHosts } from '../../../src/ansible/output/host-pattern.js';
 import { readBack } from '../../../src/ansible/output/read-back.js';
-import { splitPattern } from '../../../src/inventory/hosts/patterns/split-pattern.js';
+import { splitPattern } from '../../../src/inventory/patterns/split-pattern.js';
 import { nowhere, type Spanned } from '../../../src/base/source/source.js';
 import { resolutionOf } from '../../support/diff/diff-sides.js';
 

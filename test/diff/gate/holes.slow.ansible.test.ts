@@ -200,7 +200,7 @@ describe('the gate', () => {
         'warning',
       ]);
     write({ 'hosts.ini': 'builder\n' });
-    expect((await gate()).stdout).to.include('still names a host');
+    expect((await gate()).stdout).to.include('lint/unmatched-name: box');
     write({ 'site.yml': '- {hosts: builder, tasks: [ping: ]}\n' });
     expect(await gate()).to.include({ exitCode: 0 });
   });

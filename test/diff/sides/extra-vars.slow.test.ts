@@ -73,7 +73,8 @@ describe('diff with a file of -e that a side lacks', () => {
       const { stdout, stderr } = await diff(prepare(), flags);
       expect(stdout)
         .to.match(/- size 1\n +\+ size 2/)
-        .and.not.match(/job\.yml|Not known/);
+        .and.match(/ansible-playbook .* -e @\S*job\.yml/)
+        .and.not.match(/job\.yml[^]*Affected runs|Not known/);
       expect(stderr).to.equal('');
     });
 

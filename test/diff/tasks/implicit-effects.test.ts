@@ -85,7 +85,7 @@ describe('the argument_specs of a role', () => {
     }),
     'roles/r/tasks/main.yml': `- command: echo {{ ${Object.keys(vars)[0]} }}\n`,
   });
-  const check = /^\? r : Validating arguments/m;
+  const check = /^[?x] r : Validating arguments/m;
   const users = { type: 'list', elements: 'dict', options: { name: { required: true } } };
   const rows: readonly (readonly [
     option: object,
@@ -115,7 +115,7 @@ describe('the argument_specs of a role', () => {
   it('notices that a required variable is renamed, together with its uses', async () => {
     const option = { required: true };
     const { stdout, exitCode } = await review(project(option, { v: 1 }), project(option, { w: 1 }));
-    expect(stdout).to.match(check).and.include('from v  ');
+    expect(stdout).to.match(/^x v is no longer defined.*\n.*Validating arguments/m);
     expect(exitCode).to.equal(1);
   });
 

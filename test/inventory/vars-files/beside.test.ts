@@ -49,7 +49,7 @@ const mistakes: [title: string, inventory: string, files: Files, code: string, w
       web('vars: {app: {tls: {on_: 1}}}'),
       { 'group_vars/all.yml': 'app: {port: 1, tls: {key: k}}\n' },
       'import/replaced-map',
-      ['`port` and `tls.key`', 'add the dropped keys', 'import --variable app'],
+      ['`port` and `tls.key`', 'delete the replaced map'],
     ],
     [
       'a map drops keys of defaults',
@@ -145,9 +145,9 @@ const sound: [title: string, inventory: string, files: Files][] = [
     { 'group_vars/web.yml': 'a: 1\n' },
   ],
   [
-    'a file of the same group',
+    'a file of the same group with the same value',
     nested('{a: 1}', 'vars: {a: 2}'),
-    { 'group_vars/web.yml': 'a: 3\n' },
+    { 'group_vars/web.yml': 'a: 2\n' },
   ],
   ['a file of a wider group', nested('{}', 'vars: {a: 2}'), { 'group_vars/linux.yml': 'a: 3\n' }],
   [
@@ -198,8 +198,8 @@ const sound: [title: string, inventory: string, files: Files][] = [
   ['a required value in defaults', `${required}defaults: {domain: a.example}\n${web()}`, {}],
   [
     'a wrong type that loses',
-    `variables: {a: integer}\n${web('vars: {a: 1}')}`,
-    { 'group_vars/web.yml': 'a: x\n' },
+    `variables: {a: integer}\n${nested('{}', 'vars: {a: 1}')}`,
+    { 'group_vars/linux.yml': 'a: x\n' },
   ],
   [
     "a name in one host's file that resembles another",
@@ -223,7 +223,7 @@ describe('the files beside an inventory', () => {
     });
 
   it('do not hide a value that is missing, or a default of a wrong type', async () => {
-    const missing = await run(required + web(), { 'group_vars/all.yml': vault }, '--list');
+    const missing = await run(required + web(), { 'group_vars/web.yml': vault }, '--list');
     expect(missing.stderr).to.include('[resolve/required-variable]');
     const wrong = await run(`${required}defaults: {domain: 1}\n${web()}`, {}, '--list');
     expect(wrong.stderr).to.match(/^inventory.yaml:2:\d+: error: `domain`/);

@@ -175,6 +175,7 @@ describe('the views of the report page', function () {
     await page.evaluate('scrollTo(0, 900)');
     await frames(3);
     await open('large', 'tags');
+    await filter('unused');
     await page.locator('a.tag', { hasText: 'unused' }).click();
     await shows('h1', 'Tag unused');
     await page.goBack();

@@ -33,11 +33,8 @@ export function findShellError(command: string, executable = 'sh'): string | und
   const names: string[] = [];
   const visit = (node: SyntaxNode): void => {
     if (node.type === 'Script')
-      offsets.push(
-        ...(node.errors ?? [])
-          .filter(({ message }) => !/here/i.test(message))
-          .map(({ pos }) => pos),
-      );
+      for (const { message, pos } of node.errors ?? [])
+        if (!/here/i.test(message)) offsets.push(pos);
     if (node.type === 'Command') names.push(node.name?.text ?? '');
     forEachChild(node, visit);
   };

@@ -6,10 +6,7 @@ import type { Code } from '../../../base/diagnostics/codes.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { decodeLeniently, decodeText } from '../../../base/source/decode.js';
 import { displayName } from '../../../base/source/display-name.js';
-import { overlapTest } from '../../../base/source/ranges.js';
-import type { Source, Span } from '../../../base/source/source.js';
-import { subtreeOf } from '../../../formats/inventory-text/item.js';
-import { scanYaml } from '../../../formats/inventory-text/scan-yaml.js';
+import type { Span } from '../../../base/source/source.js';
 import { isDisputed } from '../../../formats/yaml/errors/yaml-refusal.js';
 import type { Node } from '../../../formats/yaml/node.js';
 
@@ -71,9 +68,7 @@ export function findFaultInText(files: Files, path: string): YamlFault | undefin
   if (!read.ok)
     return read.error.failure === 'not-text' ? findEncodingFault(files, path) : undefined;
   const parsed = files.parse(read.value);
-  return parsed.ok
-    ? (findIndentedStart(parsed.value) ?? findLeadingTab(read.value))
-    : describeError(parsed.error);
+  return parsed.ok ? findIndentedStart(parsed.value) : describeError(parsed.error);
 }
 
 function describeError(error: Diagnostic): YamlFault | undefined {
@@ -102,27 +97,6 @@ function findIndentedStart(root: Node): YamlFault | undefined {
   if (marker === null || mapsOf(root).length === 0) return undefined;
   const span = { source, start: marker.index, end: marker.index + marker[0].trimEnd().length };
   return { span, cause: '`---` is indented', help: 'remove the spaces before it' };
-}
-
-/** Our parser accepts a tab at the start of an empty line or a comment. Ansible does so only in quotes and brackets. */
-function findLeadingTab(source: Source): YamlFault | undefined {
-  const { text } = source;
-  const root = text.startsWith('\t') || text.includes('\n\t') ? scanYaml(source)?.root : undefined;
-  if (root?.form !== 'block') return undefined;
-  const isEnclosed = overlapTest(
-    subtreeOf(root)
-      .filter(
-        ({ form, valueEnd }) =>
-          form === 'flow' || (form === 'scalar' && /["']/.test(text.charAt(valueEnd - 1))),
-      )
-      .map(({ valueStart, valueEnd }) => ({ source, start: valueStart, end: valueEnd })),
-  );
-  const span = Array.from(text.matchAll(/^\t/gm), ({ index }) => ({
-    source,
-    start: index,
-    end: index + 1,
-  })).find((tab) => !isEnclosed(tab));
-  return span && { span, cause: 'this line starts with a tab', help: 'remove the tab' };
 }
 
 /** Removes the quotations that have a letter or digit of the file. */

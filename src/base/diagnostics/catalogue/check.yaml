@@ -93,8 +93,8 @@ check/amended-host:
 check/amended-tag:
   severity: error
   cause: >-
-    An entry of `tags` with `amends: true` names a tag that no file defines, or has `services`, or an `order`, `priority`,
-    `includes` or `description` that another entry of the tag has too. Such an entry never creates a tag.
+    An entry of `tags` with `amends: true` names a tag that no file defines, or has a field that it cannot have. That is `services`,
+    or an `order`, `priority`, `includes` or `description` that another entry of the tag has too. Such an entry never creates a tag.
   example:
     inventory.yaml: |
       include: [tags.yaml]

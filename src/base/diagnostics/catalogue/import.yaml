@@ -202,7 +202,7 @@ import/alphabetical-order:
     hosts.yml: |
       backup: {hosts: {web1: }, vars: {port: 8001}}
       web: {hosts: {web1: }, vars: {port: 8080}}
-  command: import -i hosts.yml
+  command: import --all-variables -i hosts.yml
   fix: >-
     Check that the right value wins, and set `ansible_group_priority` on its group in the inventory file. In a typed
     inventory, set `priority` on its tag, or move the values to the `vars` of the tags, whose `order` decides.
@@ -218,7 +218,7 @@ import/unrelated-depth:
         children:
           east: {hosts: {web1: }, vars: {tier: one}}
       web: {hosts: {web1: }, vars: {tier: two}}
-  command: import -i hosts.yml
+  command: import --all-variables -i hosts.yml
   fix: >-
     Check that the right value wins. If not, nest the other group more deeply, because a priority cannot beat depth. After an import,
     change the `order` of the tags.
@@ -280,7 +280,7 @@ import/replaced-map:
         children:
           web: {hosts: {web1: }, vars: {limits: {cpu: 4}}}
           db: {hosts: {db1: }}
-  command: import -i hosts.yml
+  command: import --all-variables -i hosts.yml
   fix: >-
     No action is needed if the replacement is intended. Otherwise repeat the lost keys, or remove `!replace` after an import.
 
@@ -319,7 +319,7 @@ import/play-differs:
   example:
     hosts: |
       db1 key_file="{{ inventory_dir }}/keys/db1"
-  command: import -i hosts
+  command: import --all-variables -i hosts
   fix: >-
     Check whether your plays do what the message describes, and follow its advice.
 
@@ -343,7 +343,7 @@ import/ansible-warning:
     hosts.yml: |
       web:
         hosts: {web1: {tags: x}}
-  command: import -i hosts.yml
+  command: import --all-variables -i hosts.yml
   fix: >-
     Correct the sources as the warning says.
 

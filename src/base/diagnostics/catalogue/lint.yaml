@@ -1451,8 +1451,8 @@ lint/unusable-argument:
   severity: warning
   cause: >-
     An argument of a builtin module or of a role cannot work. It is an error if a play runs a task whose `validate` lacks the `%s` for
-    the file to check, whose path is null, as an unquoted `~` is, or whose `shell` command cannot be parsed. So is a value that is
-    outside the `choices` in the `argument_specs` of a role, or is no number for an `int`. It is a warning if `command` or `validate` has an
+    the file to check, whose path is null, as an unquoted `~` is, or whose `shell` command cannot be parsed, or a role whose
+    `argument_specs` refuse a choice, or text for an `int`. It is a warning if `command` or `validate` has an
     operator such as `|` or `>`, which no shell reads there.
   example:
     inventory.yaml: |

@@ -7,7 +7,7 @@ import { findLoop } from '../../../analysis/playbooks/tasks.js';
 import { canCreate, type Created } from '../../../analysis/playbooks/run-time.js';
 import type { PlayRun, Step } from '../../../analysis/traces/steps.js';
 import { reachableFrom } from '../../../base/data/reachable.js';
-import { compileGlob } from '../../../inventory/hosts/patterns/glob.js';
+import { compileGlob } from '../../../inventory/patterns/glob.js';
 
 interface CreatedHost {
   /** Its name and its groups, as the task writes them. */

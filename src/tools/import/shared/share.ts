@@ -116,7 +116,7 @@ function fillDrafts(
       path,
       lines: [...[...comments.values()].flat(), ...itemAt(parts, 0).lines],
     });
-    shared?.received.push(...copies);
+    for (const copy of copies) shared?.received.push(copy);
   }
   const names = new Set([
     ...entriesOf(nodeAt(shared?.root, 'tags')).map(({ key }) => key),

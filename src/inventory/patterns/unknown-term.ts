@@ -1,11 +1,11 @@
 /** Reports a name in the `match` of a tag that is neither a tag nor a host. */
-import { oncePerObject } from '../../../base/data/memo.js';
-import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import { asWord, nearestName, writeName } from '../../../formats/yaml/advice.js';
-import type { Inventory } from '../../model/inventory.js';
-import { constructedGroup, serviceGroup } from '../../model/safe-name.js';
-import { indexTagsByGroup } from '../../model/tag-groups.js';
-import { adviseOnLostHost } from '../named-hosts.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { asWord, nearestName, writeName } from '../../formats/yaml/advice.js';
+import type { Inventory } from '../model/inventory.js';
+import { constructedGroup, serviceGroup } from '../model/safe-name.js';
+import { indexTagsByGroup } from '../model/tag-groups.js';
+import { adviseOnLostHost } from './named-hosts.js';
 import type { Term } from './terms.js';
 
 interface NameContext {

@@ -2,7 +2,7 @@
  * The terms of a host pattern such as `web:&site_a:!old`, and how their hosts combine: first the terms without a
  * sign, then those with `&`, then those with `!`, regardless of their position. Follows Ansible's `InventoryManager`.
  */
-import type { Spanned } from '../../../base/source/source.js';
+import type { Spanned } from '../../base/source/source.js';
 
 /** A name, a glob, or `~` with a regular expression. Its value and span leave out the sign. */
 export interface Term extends Spanned<string> {

@@ -8,8 +8,8 @@ import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnosti
 import { withDisabled } from '../../model/disabled-hosts.js';
 import type { Inventory, Tag } from '../../model/inventory.js';
 import { tagGroup } from '../../model/safe-name.js';
-import { compileWildcard, isWildcard, readMatch } from './read-match.js';
-import type { Term } from './terms.js';
+import { compileWildcard, isWildcard, readMatch } from '../../patterns/read-match.js';
+import type { Term } from '../../patterns/terms.js';
 import { asLikelyMistake } from '../../../base/diagnostics/likely-mistakes.js';
 
 /** Finds the likely mistakes. `isFixed` is true if all hosts are known, and are written in the inventory. */

@@ -12,7 +12,7 @@ import { nameChain } from '../../../base/text/name-chain.js';
 import { groupsOfCycles } from '../../check/cycles.js';
 import type { Inventory, Name } from '../../model/inventory.js';
 import { listDemandedTags } from './demanded-tags.js';
-import type { Term } from './terms.js';
+import type { Term } from '../../patterns/terms.js';
 
 /** The name of the tag that is needed, with the span of the term or of the item of `includes`. */
 interface Dependency extends Name {

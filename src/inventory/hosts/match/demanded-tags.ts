@@ -1,6 +1,6 @@
 /** Finds the tags that every host has which the `match` of a tag selects, such as `web` and `eu` for `web:&eu`. */
 import type { Inventory, Tag, TagPattern } from '../../model/inventory.js';
-import { readMatch } from './read-match.js';
+import { readMatch } from '../../patterns/read-match.js';
 
 /** Empty for a tag without `match`. */
 export function listDemandedTags({ patterns = [] }: Tag, tags: Inventory['tags']): string[] {

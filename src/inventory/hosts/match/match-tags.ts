@@ -8,10 +8,10 @@ import type { Diagnostic, Outcome } from '../../../base/diagnostics/diagnostic.j
 import { inDependencyOrder } from '../../check/cycles.js';
 import type { Inventory, Tag, TagPattern } from '../../model/inventory.js';
 import type { ListOptions, Member } from '../members.js';
-import { compileWildcard, isWildcard, readMatch } from './read-match.js';
+import { compileWildcard, isWildcard, readMatch } from '../../patterns/read-match.js';
 import { findMatchCycles, indexDependencies, type Dependencies } from './tag-dependencies.js';
-import { combineTerms, type Term } from './terms.js';
-import { reportUnknownTerm } from './unknown-term.js';
+import { combineTerms, type Term } from '../../patterns/terms.js';
+import { reportUnknownTerm } from '../../patterns/unknown-term.js';
 
 type Members = ReadonlySet<Member>;
 

@@ -3,7 +3,7 @@
  * `[!abc]`. A bracket that is not closed is literal. Case-sensitive; `*` matches every character. The time is linear in
  * the length of the text, regardless of the number of `*`.
  */
-import { compilePattern } from '../../types/pattern/pattern.js';
+import { compilePattern } from '../types/pattern/pattern.js';
 
 const anything = '[^]*';
 

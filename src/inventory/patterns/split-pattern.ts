@@ -2,7 +2,7 @@
  * Splits a string into host patterns as Ansible does: at commas or, if there are none, at colons,
  * unless the whole string is a name, address or range. Whitespace around patterns is ignored.
  */
-import type { Spanned } from '../../../base/source/source.js';
+import type { Spanned } from '../../base/source/source.js';
 
 /** The patterns with their positions, in written order. */
 export function splitPattern({ value, span }: Spanned<string>): Spanned<string>[] {

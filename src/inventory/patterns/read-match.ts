@@ -2,11 +2,11 @@
  * Reads the `match` of a tag. Unlike in Ansible, a glob or regular expression is compared only with the names of
  * hosts, a regular expression is one that runs in linear time, and a subscript is an error.
  */
-import { fail, ok, type Result } from '../../../base/data/result.js';
-import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import type { Span, Spanned } from '../../../base/source/source.js';
-import type { TagPattern } from '../../model/inventory.js';
-import { compilePattern, patternFault } from '../../types/pattern/pattern.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Span, Spanned } from '../../base/source/source.js';
+import type { TagPattern } from '../model/inventory.js';
+import { compilePattern, patternFault } from '../types/pattern/pattern.js';
 import { compileGlob, type Matches } from './glob.js';
 import { splitPattern } from './split-pattern.js';
 import { missingTerm, splitSubscript, type Term } from './terms.js';

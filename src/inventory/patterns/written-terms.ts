@@ -1,5 +1,5 @@
 /** Splits a string of a YAML file into terms, and finds each of them in the file. */
-import { textAt, type Spanned } from '../../../base/source/source.js';
+import { textAt, type Spanned } from '../../base/source/source.js';
 import { splitPattern } from './split-pattern.js';
 import { readTerm, type Term } from './terms.js';
 
