@@ -36,7 +36,7 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
     {
       exitCode: 1,
       stdout: 'inventory.yaml: 1 error, 1 hint; --fix may remove 1\n',
-      stderr: address.replace('warning', 'error') + tag,
+      stderr: address.replace('warning', 'error') + tag + advice,
     },
   ],
   [
