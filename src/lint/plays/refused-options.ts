@@ -5,24 +5,31 @@ import { endsRun } from '../../analysis/catalog/faults/model.js';
 import { findSpec } from '../../analysis/catalog/role-arguments.js';
 import { listLoadingPlays } from '../../analysis/file-users/loaded-places.js';
 import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
+import { textOf } from '../../analysis/playbooks/fields.js';
+import type { Project } from '../../analysis/playbooks/model.js';
 import { openPlays } from '../../analysis/traces/open-plays.js';
 import { listSteps, otherHost } from '../../analysis/traces/steps.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../base/source/source.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { RuleFinding } from '../finding.js';
 
-const restricts = (text: string): boolean =>
-  text.includes('argument_specs') && /choices|\bint\b/.test(text);
+/** Whether a file has an option whose value is checked here. Most have none, and then no play needs to be followed. */
+function restricts({ files }: Project, path: string): boolean {
+  const { root } = files.parseIf(path, (text) => text.includes('argument_specs'));
+  return entriesOf(nodeAt(root, 'argument_specs'))
+    .flatMap(({ value }) => entriesOf(nodeAt(value, 'options')))
+    .some(({ value }) => nodeAt(value, 'choices') ?? textOf(nodeAt(value, 'type')) === 'int');
+}
 
 export function findRefusedOptions(
   { use: { project } }: LintedFiles,
   hosts: LintedHosts,
 ): readonly RuleFinding[] {
   const specs = listProjectFiles(project).filter(
-    (path) =>
-      /\/meta\/(?:argument_specs|main)\.ya?ml$/.test(path) && project.files.readIf(path, restricts),
+    (path) => /\/meta\/(?:argument_specs|main)\.ya?ml$/.test(path) && restricts(project, path),
   );
   const plays = new Set(specs.flatMap((path) => listLoadingPlays(project, path)));
   if (plays.size === 0 || hosts.unread !== undefined) return [];
