@@ -19,6 +19,9 @@ import type { PlaybookPair } from './pair-playbooks.js';
 /** Gives those of the causes that reach a step which may also change its outcome. They count for all hosts if all get that. */
 export type CauseFilter = (step: Step, causes: Causes) => Causes;
 
+/** A task that may read anything passes every cause on. In a playbook with more of them, tracing the others costs more than it saves. */
+const maxOpenTasks = 20;
+
 export function createCauseFilter(
   { catalogs, hosts }: PlaybookPair,
   rows: readonly Row[],
@@ -33,8 +36,9 @@ export function createCauseFilter(
   }
   const taskFiles = new Set(files.flatMap(({ kind, name }) => (kind === 'tasks' ? name : [])));
   const ofEdit = origins.add({ kind: 'task', name: '' });
+  const open = new Set<Step>();
   const filter = (steps: Both<Step>, causes: Causes): Causes => {
-    if (listRunners(steps.old).join() !== listRunners(steps.new).join())
+    if (open.size > maxOpenTasks || listRunners(steps.old).join() !== listRunners(steps.new).join())
       return spreadFrom(steps.new, causes);
     const ofGroups = origins.select(({ kind, name }) => kind === 'group' || name === playHosts);
     let [passed, isReached] = [noCauses, false];
@@ -46,6 +50,7 @@ export function createCauseFilter(
       );
       if (old === undefined && current === undefined) continue;
       isReached = true;
+      if (current && readsAnything(current)) open.add(steps.new);
       // A host that only one side has is no reason to look at the others.
       if (steps.old.run.listHosts().has(host) !== steps.new.run.listHosts().has(host))
         passed |= own & ~origins.fromOthers() & ~ofGroups;
