@@ -4,7 +4,7 @@ import type { Digests } from '../../../analysis/host-files/digests.js';
 import { showsHole, type FileWrite, type Segment } from '../../../analysis/host-files/model.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { memo } from '../../../base/data/memo.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { displayName } from '../../../base/source/display-name.js';
@@ -83,6 +83,9 @@ export function listSecretsOfFiles(
   });
 }
 
+/** Of the hosts that the same edits give the same lines, only this many are searched for the causes, since a file may read thousands of values. */
+const maxAsked = 20;
+
 export function describeWrites(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
@@ -94,6 +97,7 @@ export function describeWrites(
   const findWriters = indexWriters(sides, differences);
   const shownFailures = new Set<Failure>();
   const changes = new Map<string, FileChange & Record<'hosts' | 'causes', string[]>>();
+  const askedHosts = oncePerObject((_entry: FileChange) => new Map<string, string[]>());
   for (const pair of pairs) {
     const { host, writes } = pair;
     const description = describe(pair);
@@ -127,7 +131,8 @@ export function describeWrites(
       causes: [],
     }));
     entry.hosts.push(host);
-    pushAll(entry.causes, writers.flatMap(findCauses));
+    const alike = memo(askedHosts(entry), writers.map(({ causes }) => causes).join(), () => []);
+    if (alike.push(host) <= maxAsked) pushAll(entry.causes, writers.flatMap(findCauses));
   }
   const files = Array.from(changes.values(), (change) => orderRecipients(sides.new, change)).sort(
     (left, right) => byCodePoint(left.path, right.path),

@@ -13,7 +13,7 @@ import { listSuspectedTexts } from '../hide-plain-text.js';
 import { listSecretsOfCall } from '../publish-arguments.js';
 import { listReplacedTexts } from '../replaced-lines.js';
 import { findSuspectedValues } from '../suspected-values.js';
-import { listContents, listSecretsOfFiles } from './changed-writes.js';
+import { createFileTest, listContents, listSecretsOfFiles } from './changed-writes.js';
 
 /** What must be hidden in the whole review. */
 export type Hidden = Pick<Comparison, 'isSecret' | 'replacedTexts'>;
@@ -56,15 +56,16 @@ function listPairs({ compared }: ComparedCalls): readonly Both<Call | undefined>
 
 /** The variables that these files and calls use as secrets. */
 function listPrintedSecrets(
-  { writes, compared }: ComparedCalls,
+  { sides, writes, compared }: ComparedCalls,
   pairs: readonly Both<Call | undefined>[],
 ): readonly SecretPath[] {
-  const { differences } = compared;
+  const isInFiles = createFileTest(sides, writes);
+  const ofCalls = compared.differences.filter((one) => !one.suspects && !isInFiles(one));
   const calls = new Set(pairs.flatMap((pair) => [pair.old ?? [], pair.new ?? []].flat()));
   return [
     ...listSecretsOfFiles([
       ...writes.flatMap((pair) => [pair.writes.old, pair.writes.new]),
-      ...differences.filter(({ suspects }) => !suspects).flatMap(listWrites),
+      ...ofCalls.flatMap(listWrites),
     ]),
     ...[...calls].flatMap(listSecretsOfCall),
   ];
