@@ -14,20 +14,22 @@ import { listWrites } from '../../../analysis/catalog/flows.js';
 import type { Row } from './align-stops.js';
 import { noCauses, type Causes } from './causes.js';
 import type { Edits } from './edits.js';
+import { openHiddenFiles } from './hidden-rows.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 
 /** Gives those of the causes that reach a step which may also change its outcome. They count for all hosts if all get that. */
 export type CauseFilter = (step: Step, causes: Causes) => Causes;
 
-/** A task that may read anything passes every cause on. In a playbook with more of them, tracing the others costs more than it saves. */
-const maxOpenTasks = 20;
+/** Tracing a task is wasted if it passes its causes on. A playbook may waste this many traces, and one more for each that stops them. */
+const maxWasted = 30;
 
 export function createCauseFilter(
   { catalogs, hosts }: PlaybookPair,
   rows: readonly Row[],
-  { origins, files }: Edits,
+  edits: Edits,
   digests: Digests,
 ): CauseFilter {
+  const { origins, files } = edits;
   const partners = new Map<Step, Both<Step>>();
   for (const { old, new: current } of rows) {
     if (old?.kind !== 'step' || current?.kind !== 'step' || !current.step.task) continue;
@@ -36,9 +38,11 @@ export function createCauseFilter(
   }
   const taskFiles = new Set(files.flatMap(({ kind, name }) => (kind === 'tasks' ? name : [])));
   const ofEdit = origins.add({ kind: 'task', name: '' });
-  const open = new Set<Step>();
+  let wasted = 0;
   const filter = (steps: Both<Step>, causes: Causes): Causes => {
-    if (open.size > maxOpenTasks || listRunners(steps.old).join() !== listRunners(steps.new).join())
+    // The rows that an unreadable file reaches are never evaluated, so no trace can save that.
+    const isWorthless = wasted > maxWasted || openHiddenFiles(edits).findFile(causes) !== undefined;
+    if (isWorthless || listRunners(steps.old).join() !== listRunners(steps.new).join())
       return spreadFrom(steps.new, causes);
     const ofGroups = origins.select(({ kind, name }) => kind === 'group' || name === playHosts);
     let [passed, isReached] = [noCauses, false];
@@ -50,7 +54,6 @@ export function createCauseFilter(
       );
       if (old === undefined && current === undefined) continue;
       isReached = true;
-      if (current && readsAnything(current)) open.add(steps.new);
       // A host that only one side has is no reason to look at the others.
       if (steps.old.run.listHosts().has(host) !== steps.new.run.listHosts().has(host))
         passed |= own & ~origins.fromOthers() & ~ofGroups;
@@ -62,6 +65,7 @@ export function createCauseFilter(
       )
         passed |= spreadFrom(steps.new, own);
     }
+    if (isReached) wasted += passed === noCauses ? -1 : 1;
     // The tasks of an include that no host gets to are still compared, as if they ran.
     return !isReached && steps.new.task && isInclude(steps.new.task) ? causes : passed;
   };
