@@ -104,7 +104,7 @@ export function compareCatalogs(
     result.work.countStops(pair.stops.old.length + pair.stops.new.length);
     const alignment = align(pair.stops);
     const { rows } = alignment;
-    const filter = createCauseFilter(pair, rows, edits, digests);
+    const filter = createCauseFilter(pair, rows, edits, result);
     const job: Job = {
       ...pair,
       ...findReach(sides, edits, pair, { rows, filter, isOverLimit: result.work.isOverLimit }),

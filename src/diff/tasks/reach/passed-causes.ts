@@ -16,6 +16,7 @@ import { noCauses, type Causes } from './causes.js';
 import type { Edits } from './edits.js';
 import { openHiddenFiles } from './hidden-rows.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import type { WorkCounter } from './work-limit.js';
 
 /** Gives those of the causes that reach a step which may also change its outcome. They count for all hosts if all get that. */
 export type CauseFilter = (step: Step, causes: Causes) => Causes;
@@ -27,7 +28,7 @@ export function createCauseFilter(
   { catalogs, hosts }: PlaybookPair,
   rows: readonly Row[],
   edits: Edits,
-  digests: Digests,
+  { digests, work }: { readonly digests: Digests; readonly work: WorkCounter },
 ): CauseFilter {
   const { origins, files } = edits;
   const partners = new Map<Step, Both<Step>>();
@@ -41,7 +42,10 @@ export function createCauseFilter(
   let wasted = 0;
   const filter = (steps: Both<Step>, causes: Causes): Causes => {
     // The rows that an unreadable file reaches are never evaluated, so no trace can save that.
-    const isWorthless = wasted > maxWasted || openHiddenFiles(edits).findFile(causes) !== undefined;
+    const isWorthless =
+      wasted > maxWasted ||
+      work.isOverLimit() ||
+      openHiddenFiles(edits).findFile(causes) !== undefined;
     if (isWorthless || listRunners(steps.old).join() !== listRunners(steps.new).join())
       return spreadFrom(steps.new, causes);
     const ofGroups = origins.select(({ kind, name }) => kind === 'group' || name === playHosts);
