@@ -8,7 +8,12 @@ import {
   describeSource,
   type Environment,
 } from '../../ansible/environments/environment.js';
-import { exists, isProject, searchBelow } from '../../ansible/environments/find-project.js';
+import {
+  exists,
+  isProject,
+  searchBelow,
+  type FoundProject,
+} from '../../ansible/environments/find-project.js';
 import { describeSetting } from '../../ansible/environments/inventory-setting.js';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
@@ -35,8 +40,7 @@ export function chooseSources(
   system: System,
   { sources, json, recursive, switch: switches }: ImportOptions,
 ): ChosenSources {
-  const search = recursive || isProject(system, system.cwd) ? searchBelow : searchForHint;
-  const { environments, isComplete } = search(system, system.cwd);
+  const { environments, isComplete } = searchHere(system, recursive);
   const ordinary = environments.filter(
     ({ typed, sources: own }) => typed.length === 0 || listsHosts(system, own),
   );
@@ -72,14 +76,24 @@ export function chooseSources(
   if ((usable.length === 1 && isComplete) || (recursive && usable.length > 0))
     return { lists: usable.map((environment) => toWords(environment.sources)), ordinary, notes };
   if (environments.length > 0 && ordinary.length === 0 && (recursive || switches)) return converted;
-  if (recursive)
-    throw new Misuse(['there is no ordinary inventory to convert', ...notes].join('; '));
-  const all = usable.length > 1 ? '`inventory-script import -r` converts each' : [];
   throw new Misuse(
-    ['import requires -i SOURCE or --json FILE', suggestImports(system) ?? [], all]
-      .flat()
-      .join('; '),
+    (recursive
+      ? ['there is no ordinary inventory to convert', ...notes]
+      : askForSource(system, usable.length)
+    ).join('; '),
   );
+}
+
+/** Outside a project, as in a home folder, a long search would only delay the answer. */
+function searchHere(system: System, isAsked: boolean): FoundProject {
+  const search = isAsked || isProject(system, system.cwd) ? searchBelow : searchForHint;
+  return search(system, system.cwd);
+}
+
+/** `choices` is the number of environments that could be converted. */
+function askForSource(system: System, choices: number): readonly string[] {
+  const all = choices > 1 ? '`inventory-script import -r` converts each' : [];
+  return ['import requires -i SOURCE or --json FILE', suggestImports(system) ?? [], all].flat();
 }
 
 /** Why an import from the working directory cannot convert the environment. */

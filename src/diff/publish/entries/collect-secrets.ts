@@ -60,7 +60,9 @@ function listPrintedSecrets(
   pairs: readonly Both<Call | undefined>[],
 ): readonly SecretPath[] {
   const isInFiles = createFileTest(sides, writes);
-  const ofCalls = compared.differences.filter((one) => !one.suspects && !isInFiles(one));
+  const ofCalls = compared.differences.filter(
+    (difference) => !difference.suspects && !isInFiles(difference),
+  );
   const calls = new Set(pairs.flatMap((pair) => [pair.old ?? [], pair.new ?? []].flat()));
   return [
     ...listSecretsOfFiles([

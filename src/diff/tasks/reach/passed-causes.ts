@@ -31,12 +31,7 @@ export function createCauseFilter(
   { digests, work }: { readonly digests: Digests; readonly work: WorkCounter },
 ): CauseFilter {
   const { origins, files } = edits;
-  const partners = new Map<Step, Both<Step>>();
-  for (const { old, new: current } of rows) {
-    if (old?.kind !== 'step' || current?.kind !== 'step' || !current.step.task) continue;
-    const steps = { old: old.step, new: current.step };
-    partners.set(old.step, steps).set(current.step, steps);
-  }
+  const partners = indexPartners(rows);
   const taskFiles = new Set(files.flatMap(({ kind, name }) => (kind === 'tasks' ? name : [])));
   const ofEdit = origins.add({ kind: 'task', name: '' });
   let wasted = 0;
@@ -90,4 +85,15 @@ export function createCauseFilter(
       return spreadFrom(step, causes & ofFiles) | filter(steps, causes & ~ofFiles);
     });
   };
+}
+
+/** Maps each task that both sides have to its two steps. */
+function indexPartners(rows: readonly Row[]): ReadonlyMap<Step, Both<Step>> {
+  const partners = new Map<Step, Both<Step>>();
+  for (const { old, new: current } of rows) {
+    if (old?.kind !== 'step' || current?.kind !== 'step' || !current.step.task) continue;
+    const steps = { old: old.step, new: current.step };
+    partners.set(old.step, steps).set(current.step, steps);
+  }
+  return partners;
 }
