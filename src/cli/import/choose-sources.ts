@@ -52,13 +52,7 @@ export function chooseSources(
   if (sources.length > 0 || json !== undefined) return { lists: [sources], ordinary, notes: [] };
   const toWords = (paths: readonly string[]): readonly string[] =>
     paths.map((path) => describeSource(system, path));
-  const usable = ordinary.filter((environment) => findObstacle(system, environment) === undefined);
-  const notes = ordinary.flatMap((environment) => {
-    const obstacle = findObstacle(system, environment);
-    return obstacle
-      ? `not converted: \`${describeEnvironment(system, environment)}\` ${obstacle}`
-      : [];
-  });
+  const { usable, notes } = selectUsable(system, ordinary);
   const setting = recursive ? undefined : readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST);
   if (setting?.value.length) {
     if (findFormat(system, setting.value) === 'typed' && !listsHosts(system, setting.value)) {
@@ -76,12 +70,9 @@ export function chooseSources(
   if ((usable.length === 1 && isComplete) || (recursive && usable.length > 0))
     return { lists: usable.map((environment) => toWords(environment.sources)), ordinary, notes };
   if (environments.length > 0 && ordinary.length === 0 && (recursive || switches)) return converted;
-  throw new Misuse(
-    (recursive
-      ? ['there is no ordinary inventory to convert', ...notes]
-      : askForSource(system, usable.length)
-    ).join('; '),
-  );
+  if (recursive)
+    throw new Misuse(['there is no ordinary inventory to convert', ...notes].join('; '));
+  throw askForSource(system, usable.length);
 }
 
 /** Outside a project, as in a home folder, a long search would only delay the answer. */
@@ -91,9 +82,28 @@ function searchHere(system: System, isAsked: boolean): FoundProject {
 }
 
 /** `choices` is the number of environments that could be converted. */
-function askForSource(system: System, choices: number): readonly string[] {
+function askForSource(system: System, choices: number): Misuse {
   const all = choices > 1 ? '`inventory-script import -r` converts each' : [];
-  return ['import requires -i SOURCE or --json FILE', suggestImports(system) ?? [], all].flat();
+  return new Misuse(
+    ['import requires -i SOURCE or --json FILE', suggestImports(system) ?? [], all]
+      .flat()
+      .join('; '),
+  );
+}
+
+/** The environments that can be converted, and a note on each of the others. */
+function selectUsable(
+  system: System,
+  ordinary: readonly Environment[],
+): { readonly usable: readonly Environment[]; readonly notes: readonly string[] } {
+  const usable: Environment[] = [];
+  const notes: string[] = [];
+  for (const environment of ordinary) {
+    const obstacle = findObstacle(system, environment);
+    if (obstacle === undefined) usable.push(environment);
+    else notes.push(`not converted: \`${describeEnvironment(system, environment)}\` ${obstacle}`);
+  }
+  return { usable, notes };
 }
 
 /** Why an import from the working directory cannot convert the environment. */
