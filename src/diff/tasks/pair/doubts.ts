@@ -18,7 +18,7 @@ import { findChangedNames } from '../../plays/changed-names.js';
 import { entryOf, listLayersAt, traceName } from '../../../analysis/catalog/stops.js';
 import type { Row } from '../reach/align-stops.js';
 import type { EditedFile } from '../reach/edits.js';
-import { folderWord, wordOfPath, wordsIn } from '../../../analysis/catalog/words.js';
+import { folderWord, ofOtherHost, wordOfPath, wordsIn } from '../../../analysis/catalog/words.js';
 import { listPossibleValues } from '../../../analysis/catalog/possible-values.js';
 import { listComputedWords } from '../../../analysis/catalog/computed-files.js';
 import { judgeHanding } from '../../../analysis/catalog/handed-files.js';
@@ -220,8 +220,17 @@ function listSuspectVariables(
     );
     return values.old !== values.new;
   };
-  return findDiffering(edited, () => [...spread.variables].filter(isReached), differs);
+  return findDiffering(edited, () => listRoots(spread).filter(isReached), differs);
 }
+
+/** The variables that are edited or set by a task, and those that read a file, a group or another host. Any other differs only if one of these does. */
+const listRoots = oncePerObject(({ words, variables, entrances, readersOf }: Spread) => {
+  const outer = [...words].filter(
+    (word) => word.startsWith(ofOtherHost('')) || (entrances.has(word) && !variables.has(word)),
+  );
+  const readers = new Set(outer.flatMap((word) => [...readersOf(word)]));
+  return [...variables].filter((name) => entrances.has(name) || readers.has(name));
+});
 
 /** Evaluating a variable is slow. The edited ones come first, and those that read them only if none of these differs. */
 function findDiffering(

@@ -9,6 +9,7 @@ import type { Digests } from '../../../analysis/host-files/digests.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
+import type { Inputs } from '../../../formats/jinja/template-files.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { listWrites } from '../../../analysis/catalog/flows.js';
 import type { Row } from './align-stops.js';
@@ -44,27 +45,23 @@ export function createCauseFilter(
     if (isWorthless || listRunners(steps.old).join() !== listRunners(steps.new).join())
       return spreadFrom(steps.new, causes);
     const ofGroups = origins.select(({ kind, name }) => kind === 'group' || name === playHosts);
-    let [passed, isReached] = [noCauses, false];
+    let [passed, isReached, differs] = [noCauses, false, false];
     for (const host of hosts) {
       const own = causes & origins.ofHost(host);
       if ((spreadFrom(steps.new, own) & ~passed) === noCauses) continue;
-      const { old, new: current } = mapBoth(steps, (step, key) =>
-        traceOutcome(catalogs[key], step, host),
-      );
-      if (old === undefined && current === undefined) continue;
-      isReached = true;
-      // A host that only one side has is no reason to look at the others.
-      if (steps.old.run.listHosts().has(host) !== steps.new.run.listHosts().has(host))
+      // A host that only one side has needs no trace, and is no reason to look at the others.
+      if (steps.old.run.listHosts().has(host) !== steps.new.run.listHosts().has(host)) {
         passed |= own & ~origins.fromOthers() & ~ofGroups;
-      else if (
-        !old ||
-        !current ||
-        readsAnything(current) ||
-        digests.ofInputs(old) !== digests.ofInputs(current)
-      )
-        passed |= spreadFrom(steps.new, own);
+        continue;
+      }
+      const outcomes = mapBoth(steps, (step, key) => traceOutcome(catalogs[key], step, host));
+      if (outcomes.old === undefined && outcomes.new === undefined) continue;
+      isReached = true;
+      if (isSameOutcome(digests, outcomes)) continue;
+      passed |= spreadFrom(steps.new, own);
+      differs = true;
     }
-    if (isReached) wasted += passed === noCauses ? -1 : 1;
+    if (isReached) wasted += differs ? 1 : -1;
     // The tasks of an include that no host gets to are still compared, as if they ran.
     return !isReached && steps.new.task && isInclude(steps.new.task) ? causes : passed;
   };
@@ -85,6 +82,11 @@ export function createCauseFilter(
       return spreadFrom(step, causes & ofFiles) | filter(steps, causes & ~ofFiles);
     });
   };
+}
+
+function isSameOutcome(digests: Digests, { old, new: current }: Both<Inputs | undefined>): boolean {
+  if (old === undefined || current === undefined || readsAnything(current)) return false;
+  return digests.ofInputs(old) === digests.ofInputs(current);
 }
 
 /** Maps each task that both sides have to its two steps. */
