@@ -14,7 +14,8 @@ import type { Interpreter, PlayRun, RunFlags, Step, TaskStep } from '../plays/tr
 import { readController } from '../templates/controller.js';
 import type { SecretOptions } from '../templates/read-secret.js';
 import { segmentsOf } from '../host-files/arguments.js';
-import { nameOf, openRenderer, type Renderer } from '../host-files/contents.js';
+import { nameOf } from '../host-files/contents.js';
+import { openRenderer, type Renderer } from '../host-files/renderer.js';
 import { createEngine, type Engine } from '../host-files/engine.js';
 import { listApplying, type Plays } from '../traces/open-plays.js';
 import { listCalls, type CallOptions } from './calls.js';

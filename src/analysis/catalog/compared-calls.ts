@@ -19,7 +19,7 @@ import { findLoop, listLoopVariables } from '../playbooks/tasks.js';
 import { fromWhen } from '../plays/open-conditions.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { listLeaves, textArgument, textOfArgument } from '../host-files/arguments.js';
-import type { Renderer } from '../host-files/contents.js';
+import type { Renderer } from '../host-files/renderer.js';
 import { toHole, createInputTest, type Argument } from '../host-files/model.js';
 import { missedFact } from '../host-files/scopes.js';
 import { resultKeywords } from './keywords.js';

@@ -9,7 +9,7 @@ import { findRefusal, listTags } from '../plays/tags.js';
 import type { Step, JoinWrite } from '../plays/trace.js';
 import { findFirstHosts } from '../plays/writes.js';
 import { openArguments, isOn, textArgument } from '../host-files/arguments.js';
-import type { Renderer } from '../host-files/contents.js';
+import type { Renderer } from '../host-files/renderer.js';
 import type { Argument } from '../host-files/model.js';
 import { beforeTasks, readAnsibleVariables } from './ansible-variables.js';
 import { mayGoOn } from './faults/before-skip.js';

@@ -1,7 +1,8 @@
 /** One call of a module: its arguments and keywords, the files that it writes, and why it fails. */
 import type { TaskStep } from '../plays/trace.js';
 import { listLeaves, openArguments, segmentsOf, isOn } from '../host-files/arguments.js';
-import { nameOf, type Renderer } from '../host-files/contents.js';
+import { nameOf } from '../host-files/contents.js';
+import type { Renderer } from '../host-files/renderer.js';
 import {
   listWrites,
   writesFiles,

@@ -5,7 +5,7 @@ import { listWrites } from './flows.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { anything, decisive, type Inputs } from '../../formats/jinja/template-files.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { openRenderer, type Renderer } from '../host-files/contents.js';
+import { openRenderer, traceShared, type Renderer } from '../host-files/renderer.js';
 import { itemsOf } from '../playbooks/fields.js';
 import { findLoop, listRegistered } from '../playbooks/tasks.js';
 import { findEntryDoubts, hasFlag } from '../plays/conditions.js';
@@ -28,7 +28,7 @@ const tracersOf = oncePerObject(({ access, engineOf, interpreter }: Catalog) =>
             ...listRegistered(step.node).flatMap(({ name, expression }) =>
               expression ? name : [],
             ),
-          ].map((name) => renderer.scopes.traceTask({ step, host }, name)),
+          ].map((name) => traceShared(renderer, { step, host }, name)),
           traceAnyItem(renderer, step, host),
         ]) ?? [anything]
       );

@@ -18,7 +18,7 @@ import type { Step, Viewpoint } from '../plays/trace.js';
 import { isTemplate, openContainer } from '../templates/convert-value.js';
 import { parseWhen } from '../templates/decide-condition.js';
 import type { TemplateScope } from '../templates/scopes.js';
-import type { Renderer } from '../host-files/contents.js';
+import type { Renderer } from '../host-files/renderer.js';
 import type { OpenCondition } from '../host-files/model.js';
 import { toFault, type Fault } from './faults/model.js';
 import { resultKeywords } from './keywords.js';

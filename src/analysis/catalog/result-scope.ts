@@ -5,7 +5,7 @@ import { listRegistered } from '../playbooks/tasks.js';
 import type { Viewpoint } from '../plays/trace.js';
 import { deferred, unknownFor } from '../templates/convert-value.js';
 import type { TemplateScope } from '../templates/scopes.js';
-import type { Renderer } from '../host-files/contents.js';
+import type { Renderer } from '../host-files/renderer.js';
 
 export const unknownResult = unknownFor('result', 'it is the result of the task');
 

@@ -17,7 +17,7 @@ import type { Step, Viewpoint } from '../plays/trace.js';
 import { variablesAt } from '../plays/read.js';
 import type { Cause } from '../templates/causes.js';
 import { containsTemplate } from '../templates/convert-value.js';
-import type { Renderer } from '../host-files/contents.js';
+import type { Renderer } from '../host-files/renderer.js';
 import { toFault, type Fault } from './faults/model.js';
 
 export function entryPointOf(use: RoleUse): string {

@@ -16,7 +16,7 @@ import { followsUnevenFlush } from '../plays/uneven-flush.js';
 import { findFirstHosts, findBatchSize } from '../plays/writes.js';
 import { globalNames, type TemplateScope } from '../templates/scopes.js';
 import { openArguments } from '../host-files/arguments.js';
-import type { Renderer } from '../host-files/contents.js';
+import type { Renderer } from '../host-files/renderer.js';
 import type { Skipped, SkipReason } from './model.js';
 import { listWhens } from './refused-conditions.js';
 

@@ -25,7 +25,7 @@ import { planForAnyHost } from '../plays/run-playbooks.js';
 import { listTags } from '../plays/tags.js';
 import type { GapWrite, PlayRun, Step, TaskStep } from '../plays/trace.js';
 import { textArgument, openArguments } from '../host-files/arguments.js';
-import { openRenderer } from '../host-files/contents.js';
+import { openRenderer } from '../host-files/renderer.js';
 import type { Argument } from '../host-files/model.js';
 import { madeUpCall } from './make-call.js';
 import { isListed, type Catalog } from './catalog.js';

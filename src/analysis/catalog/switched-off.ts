@@ -6,7 +6,7 @@ import { findDefinitions } from '../search/definitions.js';
 import { findLoop } from '../playbooks/tasks.js';
 import { fromWhen, listChain } from '../plays/open-conditions.js';
 import type { Step, TaskStep } from '../plays/trace.js';
-import { openRenderer } from '../host-files/contents.js';
+import { openRenderer } from '../host-files/renderer.js';
 import type { OpenCondition } from '../host-files/model.js';
 import { findGate, listUnsetNames } from './assumed-undefined.js';
 import { listCallsIfRun } from './calls.js';

@@ -11,7 +11,8 @@ import type { Raw, Value } from '../../formats/jinja/expressions.js';
 import { verdictOf, type Verdict } from '../playbooks/value.js';
 import { openContainer, unknownFor, type Path } from '../templates/convert-value.js';
 import type { TemplateScope } from '../templates/scopes.js';
-import { describeFailure, traceWords, type Renderer } from './contents.js';
+import { describeFailure, traceWords } from './contents.js';
+import type { Renderer } from './renderer.js';
 import { givenExpression, givenName, type Engine } from './engine.js';
 import { showFailingCode } from './name-culprit.js';
 import {

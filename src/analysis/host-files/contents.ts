@@ -27,17 +27,7 @@ import {
   type Inputs,
   type Segment,
 } from './model.js';
-import type { Step } from '../plays/trace.js';
-import { createScopes, type Scopes } from './scopes.js';
-import { finderAt, openSources, searchAt, type Access, type Sources } from '../plays/sources.js';
-
-/** What is needed to render for one host. */
-export interface Renderer {
-  readonly access: Access;
-  readonly engine: Engine;
-  readonly scopes: Scopes;
-  readonly sources: Sources;
-}
+import type { Renderer } from './renderer.js';
 
 export function renderTemplateAt(
   renderer: Renderer,
@@ -210,12 +200,4 @@ function spanOf({ access }: Renderer, { place }: FileFailure): Span | undefined 
   if (source === undefined || place === undefined) return undefined;
   const start = source.text.length - place.text.length + place.offset;
   return { source, start, end: start };
-}
-
-export function openRenderer(access: Access, engine: Engine, step: Step): Renderer {
-  const sources = openSources(access, searchAt(step), engine.note);
-  const scopes = createScopes(engine, (other) =>
-    other === step ? () => sources : finderAt(other, access),
-  );
-  return { access, engine, scopes, sources };
 }

@@ -53,6 +53,8 @@ export interface Engine extends Pick<Evaluator, 'openScope' | 'scopeInHostvars' 
   readonly parseOutput: (text: string) => Expression | undefined;
   /** One evaluation within the limits. Calls must not be nested. */
   readonly evaluate: <T>(action: () => T) => T | undefined;
+  /** Lends an engine that is not in use, for an evaluation that must not depend on the one around it. */
+  readonly withSpare: <T>(action: (spare: Engine) => T) => T;
   readonly listItems: (
     scope: TemplateScope,
     plugin: string | undefined,
@@ -115,7 +117,23 @@ const parsedTexts = oncePerObject((_texts: object) => ({
 }));
 
 /** All its evaluations share their limits. */
-export function createEngine({ project, hosts }: Interpreter, options: EngineOptions): Engine {
+export function createEngine(interpreter: Interpreter, options: EngineOptions): Engine {
+  const spares: Engine[] = [];
+  const withSpare: Engine['withSpare'] = (action) => {
+    const spare = spares.pop() ?? { ...createEvaluating(interpreter, options), withSpare };
+    try {
+      return action(spare);
+    } finally {
+      spares.push(spare);
+    }
+  };
+  return { ...createEvaluating(interpreter, options), withSpare };
+}
+
+function createEvaluating(
+  { project, hosts }: Interpreter,
+  options: EngineOptions,
+): Omit<Engine, 'withSpare'> {
   const parsed = parsedTexts(project.files.all.texts);
   const inputs = createInputs(() => evaluator.parts, options.controller, effortOf(project));
   let isLenient = false;

@@ -21,7 +21,7 @@ import type { HostVariables, OtherVariables } from '../templates/template-invent
 import type { Engine } from './engine.js';
 import type { Inputs } from './model.js';
 import type { Tracer } from './trace-writers.js';
-import { createTracer } from './undecided.js';
+import { createTracer, type SharedTraces } from './undecided.js';
 import { listUnread } from './unread.js';
 
 /** Use them within one computation for one host, since they remember what they have read. */
@@ -35,7 +35,11 @@ export interface Scopes extends Tracer {
 }
 
 /** `finderOf` gives the files that the lookups of a step read. */
-export function createScopes(engine: Engine, finderOf: Context['finderOf']): Scopes {
+export function createScopes(
+  engine: Engine,
+  finderOf: Context['finderOf'],
+  findShared: SharedTraces = () => undefined,
+): Scopes {
   const plain = new Map<Step, Map<string, TemplateScope>>();
   const ofItems = new Map<Step, Map<string, Lookups>>();
   const open: Scopes['open'] = (viewpoint, locals) => {
@@ -59,7 +63,7 @@ export function createScopes(engine: Engine, finderOf: Context['finderOf']): Sco
   const context: Context = {
     engine,
     finderOf,
-    scopes: { ...createTracer(engine, open), open, unsetAt, hasReadHostvars },
+    scopes: { ...createTracer(engine, open, findShared), open, unsetAt, hasReadHostvars },
   };
   return context.scopes;
 }

@@ -21,14 +21,8 @@ import type { Step, TaskStep } from '../plays/trace.js';
 import { unknownFor } from '../templates/convert-value.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { segmentsOf, isOn, textOfArgument } from './arguments.js';
-import {
-  copyFile,
-  traceWords,
-  nameOf,
-  renderArgument,
-  renderTemplateAt,
-  type Renderer,
-} from './contents.js';
+import { copyFile, traceWords, nameOf, renderArgument, renderTemplateAt } from './contents.js';
+import type { Renderer } from './renderer.js';
 import {
   knownText,
   notRendered,

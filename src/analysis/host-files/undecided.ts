@@ -15,11 +15,10 @@ import {
 } from '../../formats/jinja/expressions.js';
 import { inputsOf, anything, formula, decisive } from '../../formats/jinja/template-files.js';
 import { keyOfValue } from '../playbooks/nodes.js';
-import { isInclude, findLoop } from '../playbooks/tasks.js';
 import { optionsOf, type Value } from '../playbooks/value.js';
 import { hasFlag } from '../plays/conditions.js';
 import { recipeOf, type Recipe } from '../plays/recipes.js';
-import type { Step } from '../plays/trace.js';
+import type { Step, Viewpoint } from '../plays/trace.js';
 import { deferred, unknownFor, containsTemplate, isTemplate } from '../templates/convert-value.js';
 import { decideCondition, dependsOnTypes, parseWhen } from '../templates/decide-condition.js';
 import { isOldCoreNote } from '../templates/notes.js';
@@ -35,9 +34,10 @@ import { traceTask, traceVariable, type Tools, type Tracer } from './trace-write
 /** Each task behind a value takes two levels. Deeper ones may read anything. */
 const maxDepth = 12;
 
-/** Every task in an included file may read the item, so the loop of an include and its conditions are traced once for each host. */
-const tracedLoops = oncePerObject((_engine: Engine) => new Map<Step, Map<string, Inputs>>());
+/** Gives the trace of a task that all its readers share. Undefined for a task that may read what the reader sets. */
+export type SharedTraces = (viewpoint: Viewpoint, fact: string | undefined) => Inputs | undefined;
 
+/** Every task in an included file has the conditions of the include, so those with a loop are decided once for each host. */
 const decidedLoops = oncePerObject((_engine: Engine) =>
   oncePerObject((_step: Step) => new Map<string, boolean | Inputs>()),
 );
@@ -83,7 +83,11 @@ function traceOnce<T>(traces: Map<string, T | Inputs>, key: string, trace: () =>
   }
 }
 
-export function createTracer(engine: Engine, open: Tools['open']): Tracer {
+export function createTracer(
+  engine: Engine,
+  open: Tools['open'],
+  findShared: SharedTraces,
+): Tracer {
   const traced = new Map<Step, Map<string, Inputs>>();
 
   const { atDepth, descend, isTooDeep } = createDepth();
@@ -103,22 +107,13 @@ export function createTracer(engine: Engine, open: Tools['open']): Tracer {
         atDepth(0, own),
       );
     },
-    traceTask(viewpoint, fact) {
-      const { step, host } = viewpoint;
-      const isLoop = step.task && isInclude(step.task) && findLoop(step.task);
-      // A kept trace asks nothing, so its reader must not be shared with another host.
-      if (isLoop) step.run.interpreter.sharing.ask(String, host);
-      const byKey = memo(
-        isLoop ? tracedLoops(engine) : traced,
-        step,
-        () => new Map<string, Inputs>(),
-      );
-      return traceOnce(byKey, `${host}\n${fact ?? ''}`, () =>
-        atDepth(isLoop ? 0 : undefined, () =>
-          isTooDeep() ? [anything] : traceTask({ ...tracer, open }, viewpoint, fact),
-        ),
-      );
-    },
+    traceTask: (viewpoint, fact) =>
+      findShared(viewpoint, fact) ??
+      traceOnce(
+        memo(traced, viewpoint.step, () => new Map<string, Inputs>()),
+        `${viewpoint.host}\n${fact ?? ''}`,
+        () => (isTooDeep() ? [anything] : traceTask({ ...tracer, open }, viewpoint, fact)),
+      ),
     readUndecided(viewpoint, name, value) {
       const recipe = value.kind === 'unknown' || !engine.isOldCore ? recipeOf(value) : undefined;
       const followed =

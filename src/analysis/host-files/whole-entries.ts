@@ -16,7 +16,8 @@ import {
   type FoundTemplate,
 } from '../templates/convert-value.js';
 import { hostsOfEntries } from '../templates/scopes.js';
-import { describeFailure, keepWrittenNames, type Renderer } from './contents.js';
+import { describeFailure, keepWrittenNames } from './contents.js';
+import type { Renderer } from './renderer.js';
 import { createEngine, givenExpression, type Engine } from './engine.js';
 import { createScopes } from './scopes.js';
 

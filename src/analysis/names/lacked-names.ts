@@ -12,7 +12,7 @@ import type { Step, TaskStep } from '../plays/trace.js';
 import { parseWhen } from '../templates/decide-condition.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { openArguments } from '../host-files/arguments.js';
-import { openRenderer, type Renderer } from '../host-files/contents.js';
+import { openRenderer, type Renderer } from '../host-files/renderer.js';
 import { readItems } from '../host-files/read-items.js';
 import { listNamedFiles } from '../traces/steps.js';
 import type { Catalog } from '../catalog/catalog.js';

@@ -130,7 +130,11 @@ export function openSources(
         .flat()
         .find((one) => system.kindOf(one) === 'file');
       if (path === undefined && use === 'include') return undefined;
-      if (path === undefined || !mayRead(path)) return stop(notReadable);
+      if (path === undefined || !mayRead(path)) {
+        // The lookup has named its file, so it reads no other.
+        if (use === 'file') note([{ kind: 'file', name: '', text: '' }]);
+        return stop(notReadable);
+      }
       const content = read(path);
       if (use !== 'include' || content.unknown) note(content.inputs);
       if (use !== 'file' && content.unknown) note([anything]);

@@ -7,6 +7,7 @@ import { findWrittenUses, isCertain } from '../../analysis/search/uses.js';
 import { hasOwnInventory } from '../../ansible/environments/playbook-owners.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { once } from '../../base/data/memo.js';
@@ -120,10 +121,12 @@ function readContent(files: Both<Files>, file: ChangedFile): Content | undefined
 
 /**
  * Whether a file looks like one for `-e @FILE`: it is encrypted, lies below a folder such as `extra_vars/`, or sets a
- * variable that the project reads.
+ * variable that the project reads. The files of roles and tests have other purposes.
  */
 function mayHoldVariables(project: Project, path: string, content: Content): boolean {
   const { root, files } = project;
+  const { role, isTest } = classifyPath(project, path);
+  if (role !== undefined || isTest) return false;
   const folders = pathAndParents(dirname(path)).filter((folder) => !isWithin(folder, root));
   const isOfOtherProject = folders.some(
     (folder) => files.system.kindOf(join(folder, 'ansible.cfg')) === 'file',

@@ -152,8 +152,8 @@ export interface RoleOffPath {
 export interface UnreadSource {
   /** The display name. */
   readonly file: string;
-  /** A `private` one is kept out of Git, and is withheld from this review. */
-  readonly cause: 'not run' | 'missing' | 'private' | 'submodule';
+  /** Git would not track an `ignored` one, and this machine lacks it. A `private` one is here, but is withheld from this review. */
+  readonly cause: 'not run' | 'ignored' | 'missing' | 'private' | 'submodule';
 }
 
 /** An edit as the ledger names it. */
@@ -227,7 +227,9 @@ export function isLacking(entry: InventoryEntry<unknown>): boolean {
   return status === 'errors' || (status === 'not_compared' && isAffected(entry));
 }
 
-/** A script or plugin that is not run is a gap in a sound project. Any other unread source may be a mistake. */
+/** A script or plugin that is not run is a gap in a sound project, and so is a file that Git ignores. Any other unread source may be a mistake. */
 export function areSourcesSkipped(sources: readonly Pick<UnreadSource, 'cause'>[]): boolean {
-  return sources.length > 0 && sources.every(({ cause }) => cause === 'not run');
+  return (
+    sources.length > 0 && sources.every(({ cause }) => cause === 'not run' || cause === 'ignored')
+  );
 }

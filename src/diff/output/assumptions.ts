@@ -46,6 +46,7 @@ export function describeUnreadSources(
 /** For one source, and for several. */
 const causeWords: Readonly<Record<UnreadSource['cause'], readonly [string, string]>> = {
   'not run': ['was not run', 'were not run'],
+  ignored: ['is not in Git', 'are not in Git'],
   missing: ['does not exist', 'do not exist'],
   submodule: [
     'is in a submodule that is not checked out',

@@ -2,6 +2,7 @@
 import {
   findMissingName,
   findUncertainty,
+  nameModule,
   type ChangeHead,
   type InventoryReview,
   type ShownTask,
@@ -9,6 +10,7 @@ import {
   type ShownChange,
 } from '../model/review.js';
 import { listFailing, isFailing } from './failures.js';
+import { listEffects } from './host-sections.js';
 import type { Pool } from './pool.js';
 import { isUnknown } from './unknowns.js';
 import { listVariables } from './variable-entries.js';
@@ -22,21 +24,31 @@ export function withoutEchoes(whole: Pool): Pool {
   const shownPlaces = new Set([...whole.tasks, ...whole.files].map(({ place }) => place.text));
   const named = new Set([...unloaded, ...handed]);
   const isOfConnection = createConnectionTest(pool);
+  const hasEffects = listEffects(pool).some((effect) => !('kind' in effect && isSpecCheck(effect)));
+  // The tasks and files show what becomes of the values that read a host or group.
+  const withoutDerived = <Item>(item: Item): Item =>
+    hasEffects ? { ...item, derived: undefined } : item;
   return {
     ...pool,
     reviews: pool.reviews.map((review) => ({
       ...review,
       changes: {
         ...withoutRemovals(review.changes, missing),
-        others: withoutBareGroups(review.changes.others).filter(
-          ({ subject, name }) =>
-            subject !== 'file' ||
-            (!unread.has(name) && review.names.old.exists && review.names.new.exists),
-        ),
+        hosts: review.changes.hosts.map(withoutDerived),
+        others: withoutBareGroups(review.changes.others)
+          .filter(
+            ({ subject, name }) =>
+              subject !== 'file' ||
+              (!unread.has(name) && review.names.old.exists && review.names.new.exists),
+          )
+          .map(withoutDerived),
       },
     })),
     tasks: pool.tasks.filter(
-      (task) => !isOfConnection(task) && !(isUnknown(task) && unloaded.has(task.name ?? '')),
+      (task) =>
+        !isOfConnection(task) &&
+        !(isUnknown(task) && unloaded.has(task.name ?? '')) &&
+        !(hasEffects && isSpecCheck(task)),
     ),
     // Another inventory may run the task.
     taskNotices: pool.taskNotices.filter(
@@ -46,6 +58,16 @@ export function withoutEchoes(whole: Pool): Pool {
       (doubt) => doubt.kind !== 'uncompared-file' || !named.has(doubt.uncompared.file),
     ),
   };
+}
+
+/** Whether an entry only says that Ansible checks the unchanged `argument_specs` of a role, as it does before each use. */
+function isSpecCheck(task: ShownTask): boolean {
+  return (
+    nameModule(task) === 'validate_argument_spec' &&
+    !task.isEdited &&
+    !isFailing(task) &&
+    task.lines.length === 0
+  );
 }
 
 /** "Fails" says that these names are no longer defined. */

@@ -10,6 +10,7 @@ import { readLeniently } from '../../ansible/environments/source-format.js';
 import { findUnreadSources } from '../../ansible/ordinary/unread-sources.js';
 import { pluginName } from '../../base/text/collection-names.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
+import { isIgnoredByGit } from '../../ansible/files/ignore-rules.js';
 import type { Both } from '../model/both.js';
 import type { UnreadSource } from '../model/comparison.js';
 import { listWithheld, type SideOrigin } from '../sides/side.js';
@@ -69,13 +70,19 @@ function listUnread(
   side: SideOrigin,
   runsSources: boolean,
 ): readonly (ReplaceableSource & { readonly isMistake: boolean })[] {
-  const { system } = side.analysis.files;
+  const { repository, analysis } = side;
+  const { system } = analysis.files;
   const withheld = listWithheld(side);
   const unread = findUnreadSources(system, listFiles(side), { runsSources });
   return [...new Set([...withheld, ...unread.map(({ span }) => span.source.path)])].map((path) => {
     if (withheld.includes(path)) return { path, cause: 'private', isMistake: false };
+    const isIgnored = repository && isIgnoredByGit(analysis.files, repository.root, path);
     return system.kindOf(path) === undefined
-      ? { path, cause: 'missing', isMistake: side.environment?.origin === 'named' }
+      ? {
+          path,
+          cause: isIgnored ? 'ignored' : 'missing',
+          isMistake: side.environment?.origin === 'named',
+        }
       : {
           path,
           cause: 'not run',

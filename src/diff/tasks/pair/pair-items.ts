@@ -57,7 +57,9 @@ export function pairItems(
       mapBoth(all, (items) => items.filter((placed) => !partners.has(placed)));
     for (const nameOf of [subjectOf, ({ item }: Call) => item])
       pairByName(comparer.digests, listFree(), nameOf).forEach(join);
-    pairByArguments(comparer.digests, listFree(), all).forEach(join);
+    // The items that differ only in what a run decides keep all their arguments, so the edited ones need a turn without them.
+    for (let turn = 0; turn < 2; turn++)
+      pairByArguments(comparer.digests, listFree(), all).forEach(join);
     const free = listFree();
     for (const key of ['old', 'new'] as const) {
       const others = all[otherOf(key)];
