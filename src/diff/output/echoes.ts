@@ -3,6 +3,7 @@ import {
   findMissingName,
   findUncertainty,
   nameModule,
+  startsOrStops,
   type ChangeHead,
   type InventoryReview,
   type ShownTask,
@@ -60,14 +61,9 @@ export function withoutEchoes(whole: Pool): Pool {
   };
 }
 
-/** Whether an entry only says that Ansible checks the unchanged `argument_specs` of a role, as it does before each use. */
+/** The check of `argument_specs` comes and goes with the tasks of its role. */
 function isSpecCheck(task: ShownTask): boolean {
-  return (
-    nameModule(task) === 'validate_argument_spec' &&
-    !task.isEdited &&
-    !isFailing(task) &&
-    task.lines.length === 0
-  );
+  return nameModule(task) === 'validate_argument_spec' && startsOrStops(task) && task.isOfRole;
 }
 
 /** "Fails" says that these names are no longer defined. */

@@ -54,7 +54,6 @@ describe('a folder whose ansible.cfg names an absent inventory', () => {
 
   const judged: Record<string, readonly [files: Files, edit: Files]> = {
     'only its playbooks reach the edit': [project, loneEdit],
-    'Git ignores the inventory': [{ ...project, '.gitignore': '/shared/hosts\n' }, sharedEdit],
     'the inventory is outside the repository': [
       { ...project, ...below('far', { ...setting('../../absent'), 'site.yml': play('fire') }) },
       sharedEdit,
@@ -67,6 +66,13 @@ describe('a folder whose ansible.cfg names an absent inventory', () => {
       expect(exitCode, stdout).to.equal(2);
       expect(stdout).to.include('not known');
     });
+
+  it('is compared for stand-ins, and passes, if Git ignores the inventory', async () => {
+    const files = { ...project, '.gitignore': '/shared/hosts\n' };
+    const { exitCode, stdout } = await review(files, sharedEdit);
+    expect(exitCode, stdout).to.equal(0);
+    expect(stdout).to.include('a host of web').and.include('shared/hosts is not in Git');
+  });
 
   it('lets an edit of a linked playbook stand once, under the name that Git shows', async () => {
     const { stdout } = await review(project, sharedEdit);
