@@ -17,7 +17,7 @@ import {
 import { publish, type ChangesFor } from './publish/publish.js';
 import type { Review } from './model/review.js';
 import type { ComparedInventory, CompareSettings } from './compare/compare-sides.js';
-import { openStandInFilter } from './compare/needless-stand-ins.js';
+import { openRefutedFilter } from './compare/refuted-findings.js';
 import { openWording } from './publish/word-comparisons.js';
 import { doubtOtherHosts } from './account/assumptions.js';
 import { oncePerObject } from '../base/data/memo.js';
@@ -50,7 +50,7 @@ function openEntries(
   system: System,
   all: readonly ComparedInventory[],
 ): (findings: ComparedInventory) => WordedComparison {
-  const select = oncePerObject(openStandInFilter(all));
+  const select = oncePerObject(openRefutedFilter(all));
   const word = openWording(all.map(select));
   return oncePerObject((given: ComparedInventory) => {
     const findings = { ...given, ...select(given) };

@@ -20,7 +20,7 @@ import { fromWhen } from '../plays/open-conditions.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { listLeaves, textArgument, textOfArgument } from '../host-files/arguments.js';
 import type { Renderer } from '../host-files/renderer.js';
-import { toHole, createInputTest, type Argument } from '../host-files/model.js';
+import { toHole, createInputTest, withHoles, type Argument } from '../host-files/model.js';
 import { missedFact } from '../host-files/scopes.js';
 import { resultKeywords } from './keywords.js';
 import type { Call, Check } from './model.js';
@@ -138,7 +138,7 @@ export function listOpenInputs({ args, keywords, conditions, files, inputs }: Ca
     conditions.map((one) => one.inputs),
     [...args.values(), ...keywords.values()].flatMap(listLeaves).map(ofHoles),
     files.map(({ content }) => {
-      const own = ('withHoles' in content ? content.withHoles?.content : undefined) ?? content;
+      const own = withHoles(content);
       return 'segments' in own
         ? ofHoles(own.segments)
         : [own.inputs, own.kind === 'fails' ? anything : []];

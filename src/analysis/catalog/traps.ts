@@ -16,7 +16,7 @@ import type { RunFlags, Step } from '../plays/trace.js';
 import { listArriving } from '../plays/writes.js';
 import { isFact } from '../templates/run-time-names.js';
 import { listLeaves, textOfArgument } from '../host-files/arguments.js';
-import type { Input } from '../host-files/model.js';
+import { inputsOfContent, type Input } from '../host-files/model.js';
 import { listRuns, type Catalog } from './catalog.js';
 import { findGathering } from './implicit-calls.js';
 import type { Call, Entry, Named, PlayEntries } from './model.js';
@@ -117,10 +117,7 @@ const inputsOfCall = oncePerObject(({ args, conditions, files }: Call): readonly
   listInputs([
     [...args.values()].flatMap(listLeaves).map(inputsOf),
     conditions.map(({ inputs }) => inputs),
-    files.map(({ content }) => {
-      const own = 'segments' in content ? content : content.withHoles?.content;
-      return own && 'segments' in own ? inputsOf(own.segments) : [];
-    }),
+    files.map(({ content }) => inputsOfContent(content)),
   ]),
 );
 

@@ -9,7 +9,7 @@ import { oncePerObject, once, memo } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { TemplateForm } from '../../formats/jinja/template-files.js';
-import { describeLookup } from '../jinja/lookup-plugins.js';
+import { describeLookup } from '../../formats/jinja/template-files.js';
 import { mayReadOpenly, listOpenReads } from '../jinja/open-reads.js';
 import { parseText, collectFromExpressions } from '../jinja/parse-code.js';
 import { findLookup } from '../jinja/read-access.js';

@@ -4,7 +4,7 @@
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
-import { describeLookup } from '../jinja/lookup-plugins.js';
+import { describeLookup } from '../../formats/jinja/template-files.js';
 import { wildcard } from '../jinja/name-pattern.js';
 
 export interface FileName {

@@ -4,6 +4,7 @@ import type { Span } from '../../base/source/source.js';
 import type { Unknown } from '../../formats/jinja/expressions.js';
 import {
   anything,
+  inputsOf,
   type Input,
   type Inputs,
   type Segment,
@@ -167,4 +168,15 @@ export function liesBeside({ conditions }: FileWrite): boolean {
 /** Whether a path or name has a part that only a run knows. */
 export function showsHole(text: string): boolean {
   return text.includes('⟦');
+}
+
+/** If a content fails only for undefined names, this gives the one in which they are holes. */
+export function withHoles(content: Content): Content {
+  return ('withHoles' in content ? content.withHoles?.content : undefined) ?? content;
+}
+
+/** Also those of a content that fails only for undefined names. */
+export function inputsOfContent(content: Content): Inputs {
+  const shown = withHoles(content);
+  return 'segments' in shown ? inputsOf(shown.segments) : [];
 }

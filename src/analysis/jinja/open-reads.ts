@@ -2,7 +2,7 @@
 import { oncePerObject } from '../../base/data/memo.js';
 import { stringOf } from '../../formats/jinja/expressions.js';
 import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-files.js';
-import { describeLookup } from './lookup-plugins.js';
+import { describeLookup } from '../../formats/jinja/template-files.js';
 import {
   anyName,
   patternOfNode,
@@ -83,3 +83,6 @@ function listReadsOfLookup(
     }));
   });
 }
+
+/** Only a text that matches can pick a variable by a name that it does not spell out. */
+export const picksVariables = /["'.](?:vars|varnames|merge_variables)["']|\bvars *(?:\[|\.get)/;

@@ -3,7 +3,7 @@
  * its text has the name, or computes one. A read through `hostvars` is kept apart, since it ignores the play.
  */
 import { basename } from 'node:path';
-import { picksVariables } from '../jinja/lookup-plugins.js';
+import { picksVariables } from '../jinja/open-reads.js';
 import { findWord, scanForWord } from './word-search.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';

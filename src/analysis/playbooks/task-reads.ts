@@ -2,7 +2,7 @@
  * The reads in the YAML of plays, tasks and variables. Only a task has conditions without braces, so a key `when` in
  * the value of a variable is text. The `when` of a task or block guards all that is written in it.
  */
-import { picksVariables } from '../jinja/lookup-plugins.js';
+import { picksVariables } from '../jinja/open-reads.js';
 import { maskTemplates, parseCode, type JinjaCode } from '../jinja/parse-code.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { pushAll } from '../../base/data/arrays.js';

@@ -3,7 +3,7 @@
  * too many possible uses, but none is missing unless the answer has a gap.
  * Keys and strings with the name count as possible reads only if nothing reads it by name.
  */
-import { picksVariables } from '../jinja/lookup-plugins.js';
+import { picksVariables } from '../jinja/open-reads.js';
 import { mayReadOpenly } from '../jinja/open-reads.js';
 import { mayHaveName } from '../playbooks/word-search.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';

@@ -11,9 +11,9 @@ import { findEncodedSecrets, findShapedSecrets } from './shaped-secrets.js';
 import { findUrlPasswords } from './url-passwords.js';
 import { findSecretFallbacks, isSecretAt } from './secret-places.js';
 
-/** A name with its `:` or `=`, and the anchor and tag of the value. */
+/** A name with its `:` or `=`, and the anchor and tag of the value. In a list of ciphers, `:!PSK:` names nothing. */
 const assignment =
-  /(?<![\w-])([\w-]+)["']?[ \t]*([:=])[ \t]*((?:(?:&[\w-]+|!(?:unsafe|vault|!\w+))(?:[ \t]+|$)){0,2})/gm;
+  /(?<![\w-]|:!)([\w-]+)["']?[ \t]*([:=])[ \t]*((?:(?:&[\w-]+|!(?:unsafe|vault|!\w+))(?:[ \t]+|$)){0,2})/gm;
 const word = String.raw`"[^"\\\r\n]*(?:\\.[^"\\\r\n]*)*"|'[^'\r\n]*(?:''[^'\r\n]*)*'`;
 const quoted = new RegExp(String.raw`(?:${word})(?![^\s,}\]])`, 'y');
 /** A bracket that is not just the first character of a word. */

@@ -143,8 +143,6 @@ export interface MissingName<Why = string> {
 
 /** An edit that changes no call. */
 export interface TaskNotice {
-  /** True for an edited task that every host skips. */
-  readonly isSkipped?: true;
   readonly name: string;
   readonly span: Span;
   readonly reason: string;

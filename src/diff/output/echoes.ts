@@ -22,7 +22,6 @@ export function withoutEchoes(whole: Pool): Pool {
   const unloaded = new Set(pool.loadFailures.map(({ name }) => name));
   const unread = new Set(pool.tasks.filter(isUnknown).map(({ name }) => name));
   const handed = pool.tasks.flatMap((task) => findUncertainty(task, 'unread part')?.mayRead ?? []);
-  const shownPlaces = new Set([...whole.tasks, ...whole.files].map(({ place }) => place.text));
   const named = new Set([...unloaded, ...handed]);
   const isOfConnection = createConnectionTest(pool);
   const hasEffects = listEffects(pool).some((effect) => !('kind' in effect && isSpecCheck(effect)));
@@ -51,10 +50,6 @@ export function withoutEchoes(whole: Pool): Pool {
         !(isUnknown(task) && unloaded.has(task.name ?? '')) &&
         !(hasEffects && isSpecCheck(task)),
     ),
-    // Another inventory may run the task.
-    taskNotices: pool.taskNotices.filter(
-      ({ isSkipped, place }) => !isSkipped || !shownPlaces.has(place.text),
-    ),
     doubts: pool.doubts.filter(
       (doubt) => doubt.kind !== 'uncompared-file' || !named.has(doubt.uncompared.file),
     ),
@@ -63,7 +58,9 @@ export function withoutEchoes(whole: Pool): Pool {
 
 /** The check of `argument_specs` comes and goes with the tasks of its role. */
 function isSpecCheck(task: ShownTask): boolean {
-  return nameModule(task) === 'validate_argument_spec' && startsOrStops(task) && task.isOfRole;
+  return (
+    nameModule(task) === 'validate_argument_spec' && startsOrStops(task) && task.isOfRole === true
+  );
 }
 
 /** "Fails" says that these names are no longer defined. */

@@ -5,7 +5,7 @@ export {
   balance,
   bareRange,
   decisive,
-  findSecretStore,
+  describeLookup,
   formula,
   checkSyntax,
   createFileInterpreter,

@@ -116,3 +116,13 @@ describe('two inventories that share hosts', () => {
       expect(stdout.split('\n')[0]).to.include(sentence);
     });
 });
+
+describe('an edited task that one environment skips', () => {
+  it('is not said to be skipped by every host if another environment runs it', async () => {
+    const site = (name: string): string =>
+      `- hosts: web\n  tasks:\n    - {set_fact: {glaze: ${name}}, when: "'north1' in groups.web"}\n    - command: "fire {{ glaze | default('') }}"\n`;
+    const files = { ...project, 'shared/site.yml': site('red') };
+    const { stdout } = await review(files, { 'shared/site.yml': site('blue') });
+    expect(stdout).to.include('fire red → fire blue').and.not.include('every host skips');
+  });
+});

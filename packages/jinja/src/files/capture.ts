@@ -30,11 +30,10 @@ import {
   isOfHostvars,
   isVolatile,
   listSettings,
-  mayReadMore,
+  findUnreadInput,
   namesFacts,
   operationOf,
   readSelection,
-  unreadInputOf,
   withShortName,
 } from './operations.js';
 import {
@@ -195,8 +194,8 @@ function reduce(context: Context, node: Node): Input {
   const { callee } = node;
   if (isMutation(callee))
     context.mutations.giveUp(attempt(context, () => evaluateNode(context, callee.object)));
-  if (mayReadMore(node, read, codeOf(context, node)) && !readsOneVariable(context, node))
-    context.host.inputs().push(unreadInputOf(node, codeOf(context, node)));
+  const unread = findUnreadInput(node, read, codeOf(context, node));
+  if (unread && !readsOneVariable(context, node)) context.host.inputs().push(unread);
   const settings = listSettings(node).map((name) => reduce(context, name));
   // A macro or a lookup reads more than its arguments.
   return formula(operationOf(node), [...parts, ...settings, read]);

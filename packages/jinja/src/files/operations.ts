@@ -1,7 +1,7 @@
 /** What a node does with its parts, without the spelling. */
+import { describeLookup, type LookupPlugin } from '../lookup-plugins.js';
 import type { Node } from '../nodes.js';
 import { shortName } from '../registry.js';
-import { findSecretStore } from '../secret-stores.js';
 import { holdsTemplate } from '../template-markers.js';
 import { anyPickedBy, anyPlainFile, anything, type Input, type Inputs } from './segments.js';
 
@@ -26,47 +26,34 @@ export function operationOf(node: Node): string {
   ].join();
 }
 
-/** These lookups read neither variables nor the files of a project. */
-const closedLookup =
-  /(?:^|\.)(?:env|url|dig|password|random_\w+|sequence|items|dict|nested|flattened|subelements)$/;
+type Call = Extract<Node, { type: 'call' }>;
 
-/** Whether a call that is not known may read a variable or file which is not among its inputs. So may a template in its `code`. */
-export function mayReadMore(
-  { callee, args }: Extract<Node, { type: 'call' }>,
-  read: Inputs,
-  code: string,
-): boolean {
-  if (!isLookup(callee)) return false;
+/** Undefined for any other call than that of a lookup. */
+function describeCall({ callee, args }: Call): LookupPlugin | undefined {
   const [plugin] = args.positional;
+  if (!isLookup(callee)) return undefined;
+  return describeLookup(plugin?.type === 'constant' ? String(plugin.value) : '');
+}
+
+/** What a lookup that is not known may read beside its inputs. A template in its `code` may read anything. */
+export function findUnreadInput(call: Call, read: Inputs, code: string): Input | undefined {
+  const plugin = describeCall(call);
   const hasReadFile = read.some(
     (one) => !('kind' in one) && one.some((part) => 'kind' in part && part.kind === 'file'),
   );
-  const name = plugin?.type === 'constant' ? String(plugin.value) : '';
-  const isClosed =
-    closedLookup.test(name) ||
-    (findSecretStore(name)?.readsFiles === false && !holdsTemplate(code));
-  return !hasReadFile && !isClosed;
-}
-
-/** What a lookup that is not known may read. Some only find or read files, unless their `code` has a template. */
-export function unreadInputOf({ args }: Extract<Node, { type: 'call' }>, code: string): Input {
-  const [plugin] = args.positional;
-  const name = plugin?.type === 'constant' ? shortName(String(plugin.value)) : '';
-  if (/^(?:vars|varnames|community\.general\.merge_variables)$/.test(name))
-    return anyPickedBy(code);
-  const readsFiles =
-    ['file', 'fileglob', 'first_found'].includes(name) ||
-    findSecretStore(name)?.readsFiles === true;
-  return readsFiles && !holdsTemplate(code) ? anyPlainFile : anything;
+  if (plugin === undefined || plugin.writesFile === true || hasReadFile) return undefined;
+  const { variables, files } = plugin;
+  if (variables === 'named' || variables === 'matched') return anyPickedBy(code);
+  if (typeof variables === 'string' || variables.some(({ length }) => length > 1)) return anything;
+  return holdsTemplate(code) ? anything : files && anyPlainFile;
 }
 
 /** The variables that a lookup reads as its settings, as if the call named them. */
-export function listSettings({ callee, args }: Extract<Node, { type: 'call' }>): readonly Node[] {
-  const [plugin] = args.positional;
-  if (!isLookup(callee) || plugin?.type !== 'constant') return [];
-  return (
-    findSecretStore(String(plugin.value))?.variables.map((name) => ({ ...callee, name })) ?? []
-  );
+export function listSettings(call: Call): readonly Node[] {
+  const { callee } = call;
+  const variables = describeCall(call)?.variables ?? [];
+  if (!isLookup(callee) || typeof variables === 'string') return [];
+  return variables.flatMap(([name = '', rest]) => (rest === undefined ? { ...callee, name } : []));
 }
 
 function isLookup(callee: Node): callee is Extract<Node, { type: 'name' }> {

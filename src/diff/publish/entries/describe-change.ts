@@ -143,7 +143,11 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
     return undefined;
   if (!('segments' in current))
     return remark(false, `not compared, since it fails on both sides: ${current.message}`);
-  if (!('segments' in old)) return remark(false, 'it no longer fails');
+  if (!('segments' in old)) {
+    // A condition often tests whether the source is there.
+    const wasGuarded = old.kind === 'missing' && writes.old.conditions.length > 0;
+    return remark(false, wasGuarded ? 'its source now exists' : 'it no longer fails');
+  }
   const unrendered = [current, old].find(({ kind }) => kind === 'not rendered');
   if (unrendered !== undefined)
     return remark(false, `not compared: ${nameOf(unrendered.segments, String)}`);

@@ -53,7 +53,6 @@ export function describeSkippedTasks({ sides, skipped }: ComparedCalls): {
         name: name ?? 'a task',
         span,
         reason: 'edited, but every host skips it',
-        isSkipped: true,
       });
   }
   return { changes, notices };

@@ -3,7 +3,8 @@ import { resolve } from 'node:path';
 import { listOpenInputs } from '../../../analysis/catalog/compared-calls.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { inputsOf, listInputs } from '../../../formats/jinja/template-files.js';
+import { inputsOfContent } from '../../../analysis/host-files/model.js';
+import { listInputs } from '../../../formats/jinja/template-files.js';
 import { inputsOfArguments } from '../../files/call-parts.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import type { Difference } from '../../tasks/differences.js';
@@ -59,9 +60,7 @@ const listDiffering = oncePerObject((call: Call) =>
 
 /** Maps each input with its text to the path of its file, or to the words of its name, such as `hostvars.db1.port`. */
 function indexInputs(call: Call): ReadonlyMap<string, readonly string[]> {
-  const contents = call.files.map(({ content }) =>
-    inputsOf('segments' in content ? content.segments : []),
-  );
+  const contents = call.files.map(({ content }) => inputsOfContent(content));
   const inputs = listInputs([inputsOfArguments(call), contents, listOpenInputs(call)]);
   return new Map(
     inputs.map(({ kind, name, text }) => [

@@ -45,7 +45,7 @@ export function findSkippedTasks(
     });
 }
 
-function listEditedSteps(compared: CatalogDiff): readonly EditedStep[] {
+export function listEditedSteps(compared: CatalogDiff): readonly EditedStep[] {
   const { catalogs, differences } = compared;
   const switched = new Set(
     differences.flatMap(({ switches, calls }) =>

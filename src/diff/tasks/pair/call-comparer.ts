@@ -1,7 +1,7 @@
 /** Says whether two calls are the same, and has the types of a pair of calls. */
 import type { Call } from '../../../analysis/catalog/model.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
-import { showsHole, type FileWrite } from '../../../analysis/host-files/model.js';
+import { showsHole, withHoles, type FileWrite } from '../../../analysis/host-files/model.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Both } from '../../model/both.js';
@@ -81,8 +81,8 @@ export function createComparer(
  * what else could not be read, so the error itself is not compared.
  */
 function withUndefinedAsHoles(write: FileWrite): FileWrite {
-  const content = 'withHoles' in write.content ? write.content.withHoles?.content : undefined;
-  return content ? { ...write, content } : write;
+  const content = withHoles(write.content);
+  return content === write.content ? write : { ...write, content };
 }
 
 /** A call, and the index of its row. */

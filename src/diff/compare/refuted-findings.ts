@@ -1,11 +1,12 @@
-/** A play without hosts is compared for a made-up host. That is needless if another environment has real hosts for it. */
+/** Drops what another environment refutes: the made-up host of a play that has real hosts there, and the notice that no host runs a task. */
 import type { Step } from '../../analysis/traces/steps.js';
 import { oncePerObject } from '../../base/data/memo.js';
+import { listEditedSteps, type EditedStep } from '../tasks/context/skipped-tasks.js';
 import type { Difference } from '../tasks/differences.js';
 import type { Findings } from './compare-sides.js';
 
-/** Returns a function that leaves such hosts out of one of `all`. */
-export function openStandInFilter(all: readonly Findings[]): (findings: Findings) => Findings {
+/** Returns a function that does so for one of `all`. */
+export function openRefutedFilter(all: readonly Findings[]): (findings: Findings) => Findings {
   return (findings) => {
     const { calls } = findings;
     if (calls === undefined || all.length === 1) return findings;
@@ -18,9 +19,20 @@ export function openStandInFilter(all: readonly Findings[]): (findings: Findings
       ...calls.compared,
       differences: calls.compared.differences.filter(isKept),
     };
-    return { ...findings, calls: { ...calls, compared } };
+    const runsElsewhere = ({ step }: EditedStep): boolean =>
+      all.some((other) => listRunning(other).has(keyOfNode(step.node)));
+    const skipped = calls.skipped.filter(
+      ({ steps, doubtful }) => doubtful.length > 0 || !steps.some(runsElsewhere),
+    );
+    return { ...findings, calls: { ...calls, compared, skipped } };
   };
 }
+
+/** The edited tasks that a host runs. */
+const listRunning = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
+  const edited = calls ? listEditedSteps(calls.compared) : [];
+  return new Set(edited.flatMap(({ step, runs }) => (runs ? keyOfNode(step.node) : [])));
+});
 
 /** The compared plays that have known hosts. */
 const listPlayed = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
@@ -33,6 +45,10 @@ const listPlayed = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
   return new Set(steps.map(keyOfPlay));
 });
 
-function keyOfPlay({ play: { node } }: Step): string {
-  return `${node.source.name}:${node.start}`;
+function keyOfPlay({ play }: Step): string {
+  return keyOfNode(play.node);
+}
+
+function keyOfNode({ source, start }: Step['node']): string {
+  return `${source.name}:${start}`;
 }
