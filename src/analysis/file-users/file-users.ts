@@ -79,7 +79,8 @@ export function openFileUses(
     if (direct)
       return narrowReadme(project, path, { ...direct, users: [...users], kind }, listComputed);
     for (const play of listRivalReaders(project, namers)) users.add(play);
-    return { users: [...users], kind, role: undefined, computedNamers: listComputed() };
+    const namedIn = namers.find(mayBeUsed)?.file;
+    return { users: [...users], kind, role: undefined, namedIn, computedNamers: listComputed() };
   };
   const answers = new Map<string, FileUse | undefined>();
   return (path) => memo(answers, path, find);

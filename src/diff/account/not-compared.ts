@@ -65,6 +65,7 @@ export function listNotCompared(
         ...(reason && { reason, isUncertain: true }),
         kind: first.kind,
         role: first.role && displayName(system, first.role),
+        namedIn: first.namedIn && displayName(system, first.namedIn),
         get hosts() {
           return listHosts();
         },

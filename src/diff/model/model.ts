@@ -308,6 +308,8 @@ export interface UncomparedFile<Why = FileReason> {
   readonly kind: FileUse['kind'] | 'source';
   /** The display name of the folder of its role. */
   readonly role: string | undefined;
+  /** The display name of a file that may name it. */
+  readonly namedIn?: string | undefined;
   readonly hosts: readonly string[];
   /** True for a file of requirements that has bumps among other edits. */
   readonly hasOtherEdits?: boolean;

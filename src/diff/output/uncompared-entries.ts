@@ -1,7 +1,7 @@
 /** The entries of the changed files whose effect is not known. */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { UncomparedFile } from '../model/review.js';
-import { nameSome, row, type Entry } from './page.js';
+import { aside, nameSome, row, type Entry } from './page.js';
 import {
   describeScope,
   joinScopes,
@@ -13,7 +13,7 @@ import {
 
 type File = Pooled<UncomparedFile>;
 
-/** The files of a role share an entry. If there are more files than this, so do those of a folder. */
+/** The files of a role share an entry, and so do those that one file names. If there are more files than this, so do those of a folder. */
 const maxSingle = 12;
 
 /** Those that reach no host come last. */
@@ -21,22 +21,23 @@ export function listUncomparedFiles(pool: Pool): readonly Entry[] {
   const files = selectDoubts(pool, 'uncompared-file')
     .map(({ uncompared, inventories }) => ({ ...uncompared, inventories }))
     .filter(({ hasOnlyBumps }) => !hasOnlyBumps);
-  const folderOf = ({ file, role }: File): string => {
+  const folderOf = ({ file, role, namedIn }: File): string => {
     if (pool.isUnfolded) return file;
+    if (namedIn !== undefined) return '';
     if (role !== undefined && file.startsWith(`${role}/`)) return `${role}/`;
     return files.length > maxSingle ? file.slice(0, file.lastIndexOf('/') + 1) : file;
   };
   const rank = ([{ isUncertain, hosts }]: Group<File>): number =>
     isUncertain ? 2 : Number(hosts.length === 0);
   const byFolder = groupedBy(files, (file) =>
-    [folderOf(file), file.reason, file.isUncertain].join(),
+    [folderOf(file), file.reason, file.isUncertain, file.namedIn].join(),
   );
   const groups = [...byFolder.values()].sort((left, right) => rank(left) - rank(right));
   return groups.map((group) => describeFiles(pool, group, folderOf(group[0])));
 }
 
 function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
-  const [{ reason, isUncertain, file: first }] = group;
+  const [{ reason, isUncertain, namedIn, file: first }] = group;
   const start = group.every(({ file }) => file === first) ? '' : folder;
   const names = nameSome(group.map((file) => file.file.slice(start.length) + remarkOn(file)));
   const title = start === '' ? names : `${start}: ${names}`;
@@ -45,7 +46,10 @@ function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
     return [row('?', [title, `cannot tell what this changes on hosts: ${reason}`])];
   if (isUncertain) return [row('?', [title, 'changed, but no play is known to load it'])];
   if (scope.hosts.length === 0) return [row('?', [title, 'changed, but reaches no host'])];
-  return [row('?', [title, `cannot tell what this changes on ${describeScope(pool, scope)}`])];
+  const chain = aside(namedIn === undefined ? '' : `${namedIn} may name it`);
+  return [
+    row('?', [title, `cannot tell what this changes on ${describeScope(pool, scope)}`, chain]),
+  ];
 }
 
 function remarkOn(file: UncomparedFile): string {
