@@ -60,7 +60,10 @@ function listInYaml(code: string): readonly FileName[] {
   let block: { readonly column: number; readonly folders: readonly string[] } | undefined;
   const operand = /\b(?:include_|import_|load_vars)/.test(code) ? ['vars', 'tasks'] : undefined;
   // In `"a\n{{ b }}"`, no name starts with the `n`.
-  const lines = masked.replaceAll(/\\[nrt]/g, '  ').split(/[\r\n]/);
+  const lines = masked
+    .replaceAll(longMessage, '')
+    .replaceAll(/\\[nrt]/g, '  ')
+    .split(/[\r\n]/);
   for (const line of lines) {
     const column = line.search(/[^\s-]/);
     if (column < 0) continue;
@@ -95,6 +98,8 @@ export const listNamesInTemplate = oncePerObject(({ text }: Source): readonly Fi
   ),
 ]);
 
+/** A message that runs over several lines may mention a file, but does not read it. */
+const longMessage = /^( +)\w*msg: *[>|].*(?:\r?\n(?:\1 .*| *$))*/gm;
 const expression = /\{\{[^]{0,1000}?\}\}|\{%[^]{0,1000}?%\}/g;
 /** Stands for the item of a loop whose items are written down, and are therefore words of the file. */
 const item = '\x02';

@@ -57,19 +57,14 @@ export function openFileUses(
     if (direct?.kind === 'playbook' || direct?.kind === 'settings') return direct;
     const users = new Set(direct?.users);
     const ownPaths = listPaths(path);
-    const chain = new Set(ownPaths);
     // A vague word mostly names the role that has the file.
     const counts = ({ isVague }: Namer): boolean => !isVague || direct === undefined;
-    for (const named of chain) {
-      const namers = listNamers(named).filter(counts);
-      for (const play of listUnseenReaders(project, named, namers)) users.add(play);
-      for (const caller of listUnknownCallers(named)) chain.add(caller);
-      for (const namer of namers) {
-        const use = findDirect(namer.file);
-        if (mayHaveOtherUsers(use)) chain.add(namer.file);
-        for (const user of narrowToPlay(use?.users ?? [], namer)) users.add(user);
-      }
-    }
+    const namedIn = addUsers(users, new Set(ownPaths), {
+      project,
+      findDirect,
+      listUnknownCallers,
+      listNamers: (named) => listNamers(named).filter(counts),
+    });
     if (users.size === 0) return undefined;
     const namers = ownPaths.flatMap(listNamers);
     const readsText = namers.some((namer) => namer.readsText && findDirect(namer.file));
@@ -79,11 +74,38 @@ export function openFileUses(
     if (direct)
       return narrowReadme(project, path, { ...direct, users: [...users], kind }, listComputed);
     for (const play of listRivalReaders(project, namers)) users.add(play);
-    const namedIn = namers.find(mayBeUsed)?.file;
     return { users: [...users], kind, role: undefined, namedIn, computedNamers: listComputed() };
   };
   const answers = new Map<string, FileUse | undefined>();
   return (path) => memo(answers, path, find);
+}
+
+interface UserSearch {
+  readonly project: Project;
+  readonly findDirect: (path: string) => FileUse | undefined;
+  readonly listNamers: (path: string) => readonly Namer[];
+  readonly listUnknownCallers: (path: string) => readonly string[];
+}
+
+/** Adds the users of the files that name those of `chain`, directly or not. Returns the first such file that is known to be used. */
+function addUsers(
+  users: Set<FileUser>,
+  chain: Set<string>,
+  { project, findDirect, listNamers, listUnknownCallers }: UserSearch,
+): string | undefined {
+  let first: string | undefined;
+  for (const named of chain) {
+    const namers = listNamers(named);
+    for (const play of listUnseenReaders(project, named, namers)) users.add(play);
+    for (const caller of listUnknownCallers(named)) chain.add(caller);
+    for (const namer of namers) {
+      const use = findDirect(namer.file);
+      if (use) first ??= namer.file;
+      if (mayHaveOtherUsers(use)) chain.add(namer.file);
+      for (const user of narrowToPlay(use?.users ?? [], namer)) users.add(user);
+    }
+  }
+  return first;
 }
 
 /**

@@ -28,7 +28,7 @@ export interface FileUse {
   readonly kind: 'playbook' | 'tasks' | 'variables' | 'settings' | 'content';
   /** The folder of the role that has it. */
   readonly role: string | undefined;
-  /** If no play loads it: a file that has its name, or that of a folder above it. */
+  /** If no play loads it: a file in use whose names may lead to it. */
   readonly namedIn?: string | undefined;
   /** Set if only computed names lead to it, so that its users may all pick other files. */
   readonly computedNamers?: readonly Namer[] | undefined;

@@ -53,8 +53,8 @@ export interface Engine extends Pick<Evaluator, 'openScope' | 'scopeInHostvars' 
   readonly parseOutput: (text: string) => Expression | undefined;
   /** One evaluation within the limits. Calls must not be nested. */
   readonly evaluate: <T>(action: () => T) => T | undefined;
-  /** Lends an engine that is not in use, for an evaluation that must not depend on the one around it. */
-  readonly withSpare: <T>(action: (spare: Engine) => T) => T;
+  /** Gives another engine with the same options. */
+  readonly createTwin: () => Engine;
   readonly listItems: (
     scope: TemplateScope,
     plugin: string | undefined,
@@ -117,23 +117,8 @@ const parsedTexts = oncePerObject((_texts: object) => ({
 }));
 
 /** All its evaluations share their limits. */
-export function createEngine(interpreter: Interpreter, options: EngineOptions): Engine {
-  const spares: Engine[] = [];
-  const withSpare: Engine['withSpare'] = (action) => {
-    const spare = spares.pop() ?? { ...createEvaluating(interpreter, options), withSpare };
-    try {
-      return action(spare);
-    } finally {
-      spares.push(spare);
-    }
-  };
-  return { ...createEvaluating(interpreter, options), withSpare };
-}
-
-function createEvaluating(
-  { project, hosts }: Interpreter,
-  options: EngineOptions,
-): Omit<Engine, 'withSpare'> {
+export function createEngine(plays: Interpreter, options: EngineOptions): Engine {
+  const { project, hosts } = plays;
   const parsed = parsedTexts(project.files.all.texts);
   const inputs = createInputs(() => evaluator.parts, options.controller, effortOf(project));
   let isLenient = false;
@@ -142,15 +127,10 @@ function createEvaluating(
     parsed.files,
   );
   const variablesOf = once(() => ({ get: () => undefined }));
+  const { noteRead } = inputs;
   const evaluator: Evaluator = createEvaluator(
     { files: [], read: hosts.read, controller: options.controller, variablesOf },
-    {
-      ...options,
-      interpreter,
-      parsed: parsed.variables,
-      isForNames: true,
-      noteRead: inputs.noteRead,
-    },
+    { ...options, interpreter, parsed: parsed.variables, isForNames: true, noteRead },
   );
   const { convert, lookUp, finish, stack } = evaluator.parts;
   const surround = (scope: TemplateScope, given?: Raw): Surroundings => ({
@@ -168,6 +148,7 @@ function createEvaluating(
       interpreter.listItems(plugin, terms, finderOf(stack, scope)),
     capture: (scope, expression, given) => interpreter.capture(expression, surround(scope, given)),
     convert,
+    createTwin: () => createEngine(plays, options),
     noteUnset: inputs.noteUnset,
     findOwner: inputs.findOwner,
     observe: inputs.observe,

@@ -16,7 +16,7 @@ export function listNotCompared(
   sides: Both<PlaySide>,
   files: readonly ChangedFile[],
 ): readonly UncomparedFile[] {
-  const { system } = sides.new.inventory.files;
+  const show = (path: string): string => displayName(sides.new.inventory.files.system, path);
   const stillNamed = once(() => listStillNamed(sides));
   return files
     .flatMap((file): UncomparedFile | [] => {
@@ -24,10 +24,7 @@ export function listNotCompared(
         inventory.files.system.kindOf(file[key]) === undefined ? undefined : file[key],
       );
       const key = paths.new === undefined ? 'old' : 'new';
-      const own = {
-        file: displayName(system, file[key]),
-        action: actionOf(paths.old, paths.new),
-      };
+      const own = { file: show(file[key]), action: actionOf(paths.old, paths.new) };
       if (sides[key].unreadSources.includes(file[key]))
         return { ...own, kind: 'source', role: undefined, hosts: sides.new.inventory.listHosts() };
       const reaches = findReaches(sides, file, key);
@@ -64,8 +61,8 @@ export function listNotCompared(
         ...own,
         ...(reason && { reason, isUncertain: true }),
         kind: first.kind,
-        role: first.role && displayName(system, first.role),
-        namedIn: first.namedIn && displayName(system, first.namedIn),
+        role: first.role && show(first.role),
+        namedIn: first.namedIn && show(first.namedIn),
         get hosts() {
           return listHosts();
         },

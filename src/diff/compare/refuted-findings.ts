@@ -20,7 +20,7 @@ export function openRefutedFilter(all: readonly Findings[]): (findings: Findings
       differences: calls.compared.differences.filter(isKept),
     };
     const runsElsewhere = ({ step }: EditedStep): boolean =>
-      all.some((other) => listRunning(other).has(keyOfNode(step.node)));
+      all.some((other) => listRunning(other).has(keyOfPlace(step)));
     const skipped = calls.skipped.filter(
       ({ steps, doubtful }) => doubtful.length > 0 || !steps.some(runsElsewhere),
     );
@@ -31,7 +31,7 @@ export function openRefutedFilter(all: readonly Findings[]): (findings: Findings
 /** The edited tasks that a host runs. */
 const listRunning = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
   const edited = calls ? listEditedSteps(calls.compared) : [];
-  return new Set(edited.flatMap(({ step, runs }) => (runs ? keyOfNode(step.node) : [])));
+  return new Set(edited.flatMap(({ step, runs }) => (runs ? keyOfPlace(step) : [])));
 });
 
 /** The compared plays that have known hosts. */
@@ -45,10 +45,11 @@ const listPlayed = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
   return new Set(steps.map(keyOfPlay));
 });
 
-function keyOfPlay({ play }: Step): string {
-  return keyOfNode(play.node);
+function keyOfPlay(step: Step): string {
+  return keyOfPlace(step, step.play.node);
 }
 
-function keyOfNode({ source, start }: Step['node']): string {
-  return `${source.name}:${start}`;
+/** Environments may share a playbook through links. */
+function keyOfPlace({ run, node }: Step, { source, start } = node): string {
+  return `${run.interpreter.project.files.system.realPath(source.path)}:${start}`;
 }

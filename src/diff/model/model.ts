@@ -308,7 +308,7 @@ export interface UncomparedFile<Why = FileReason> {
   readonly kind: FileUse['kind'] | 'source';
   /** The display name of the folder of its role. */
   readonly role: string | undefined;
-  /** The display name of a file that may name it. */
+  /** The display name of a file in use whose names may lead to it. */
   readonly namedIn?: string | undefined;
   readonly hosts: readonly string[];
   /** True for a file of requirements that has bumps among other edits. */

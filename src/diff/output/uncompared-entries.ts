@@ -46,7 +46,7 @@ function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
     return [row('?', [title, `cannot tell what this changes on hosts: ${reason}`])];
   if (isUncertain) return [row('?', [title, 'changed, but no play is known to load it'])];
   if (scope.hosts.length === 0) return [row('?', [title, 'changed, but reaches no host'])];
-  const chain = aside(namedIn === undefined ? '' : `${namedIn} may name it`);
+  const chain = aside(namedIn === undefined ? '' : `a name in ${namedIn} may lead there`);
   return [
     row('?', [title, `cannot tell what this changes on ${describeScope(pool, scope)}`, chain]),
   ];

@@ -28,7 +28,7 @@ describe('two copies of a project', () => {
       diff('/old/prod /new/prod', withKey('/old', '1'), withKey('/new', '2', more));
     expect(await run({})).to.equal('no differences\n');
     expect(await run({ 'site.yml': '- {hosts: all}' })).to.include(
-      'keys/a.pub  cannot tell what this changes on h\n',
+      'keys/a.pub  cannot tell what this changes on h  ',
     );
   });
 

@@ -123,6 +123,6 @@ describe('an edited task that one environment skips', () => {
       `- hosts: web\n  tasks:\n    - {set_fact: {glaze: ${name}}, when: "'north1' in groups.web"}\n    - command: "fire {{ glaze | default('') }}"\n`;
     const files = { ...project, 'shared/site.yml': site('red') };
     const { stdout } = await review(files, { 'shared/site.yml': site('blue') });
-    expect(stdout).to.include('fire red → fire blue').and.not.include('every host skips');
+    expect(stdout, stdout).to.include('fire red → fire blue').and.not.include('every host skips');
   });
 });
