@@ -54,6 +54,16 @@ function layerOf(file: string): number {
   return modules.findIndex((name) => file.startsWith(name));
 }
 
+describe('among the tests,', () => {
+  // In parallel mode, mocha fails for such a file without naming it.
+  it('no file is empty', () => {
+    const names = readdirSync(join(root, '../test'), { recursive: true, encoding: 'utf8' });
+    const isEmpty = (name: string) =>
+      !readFileSync(join(root, '../test', name), 'utf8').includes('(');
+    expect(names.filter((name) => name.endsWith('.test.ts') && isEmpty(name))).to.deep.equal([]);
+  });
+});
+
 describe('in the sources,', () => {
   it('every file belongs to a folder of the map, and every folder has files', () => {
     const empty = modules.filter((name) => !existsSync(join(root, name)));

@@ -32,12 +32,30 @@ function isBefore(writer: Step, reader: Step): boolean {
   return writer.time < reader.time || (writer !== reader && listChain(reader).includes(writer));
 }
 
-const sharedTraces = oncePerObject((_access: Access) =>
-  oncePerObject((_step: Step) => new Map<string | undefined, ByHost<Inputs>>()),
-);
+interface SharedTrace {
+  readonly inputs: Inputs;
+  /** The number of tasks in its longest chain, of which each reads the one before. */
+  readonly length: number;
+}
 
-/** The engines that are not in use. A trace takes one, so that the evaluation of its first reader cannot affect it. */
-const sparesOf = oncePerObject((_access: Access) => oncePerObject((_run: PlayRun): Engine[] => []));
+/** Inputs are nested as deeply as their chain is long, so a longer one counts as reading anything. */
+const maxLength = 12;
+const tooLong: SharedTrace = { inputs: [anything], length: 0 };
+
+/** The traces of one catalog. */
+interface Traces {
+  readonly of: (step: Step) => Map<string | undefined, ByHost<SharedTrace>>;
+  /** The engines that are not in use. A trace takes one, so that the evaluation of its first reader cannot affect it. */
+  readonly spares: (run: PlayRun) => Engine[];
+  /** For each trace that is being computed, the longest chain that it has read so far. */
+  readonly longest: number[];
+}
+
+const tracesOf = oncePerObject((_access: Access): Traces => ({
+  of: oncePerObject((_step: Step) => new Map<string | undefined, ByHost<SharedTrace>>()),
+  spares: oncePerObject((_run: PlayRun): Engine[] => []),
+  longest: [],
+}));
 
 /** The trace of a task is the same for all later ones, so it is computed once, and for all hosts that are alike. */
 export function traceShared(
@@ -45,17 +63,23 @@ export function traceShared(
   { step, host }: Viewpoint,
   fact: string | undefined,
 ): Inputs {
-  const trace = (anyHost: string): Inputs => {
-    const spares = sparesOf(access)(step.run);
-    const spare = spares.pop() ?? engine.createTwin();
+  const { of, spares, longest } = tracesOf(access);
+  const trace = (anyHost: string): SharedTrace => {
+    const spare = spares(step.run).pop() ?? engine.createTwin();
+    longest.push(0);
     try {
       const { scopes } = openRenderer(access, spare, step);
-      return spare.evaluate(() => scopes.traceTask({ step, host: anyHost }, fact)) ?? [anything];
+      const inputs = spare.evaluate(() => scopes.traceTask({ step, host: anyHost }, fact));
+      const length = (longest.at(-1) ?? 0) + 1;
+      return inputs === undefined || length > maxLength ? tooLong : { inputs, length };
     } finally {
-      spares.push(spare);
+      longest.pop();
+      spares(step.run).push(spare);
     }
   };
-  return memo(sharedTraces(access)(step), fact, () => step.run.interpreter.sharing.share(trace))(
+  const { inputs, length } = memo(of(step), fact, () => step.run.interpreter.sharing.share(trace))(
     host,
   );
+  if (longest.length > 0) longest.push(Math.max(longest.pop() ?? 0, length));
+  return inputs;
 }
