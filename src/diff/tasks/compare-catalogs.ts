@@ -97,7 +97,7 @@ export function compareCatalogs(
     mayStopGate,
     leftOut: new Map(),
     lookupReaders: new Map(),
-    hiddenCauses: new Set(),
+    hiddenCauses: new Map(),
   };
   const [compared, mayEvaluate] = [new Array<ComparedRows>(), startWork(result)];
   for (const pair of pairPlaybooks(sides, catalogs, edits, skips)) {
@@ -174,7 +174,7 @@ function isWanted(job: Job, row: number, host: string): boolean {
   const causes = causesAt(job, row, host);
   if (causes === noCauses) return !job.skips;
   if (!job.hiddenFiles.covers(itemAt(job.rows, row), host, causes)) return true;
-  job.result.hiddenCauses.add(causes);
+  memo(job.result.hiddenCauses, causes, () => new Set()).add(host);
   return false;
 }
 

@@ -116,8 +116,8 @@ export interface CatalogDiff {
   readonly leftOut: Map<WorkLimit, { readonly step: Step; readonly hosts: Set<string> }>;
   /** The hosts with tasks that were not evaluated, because only a lookup reaches them. Each has a step of its playbook. */
   readonly lookupReaders: Map<string, Step>;
-  /** The causes of each row that was not evaluated, because the entry of an unreadable file stands for it. */
-  readonly hiddenCauses: Set<Causes>;
+  /** The causes of each row that was not evaluated, because the entry of an unreadable file stands for it, with its hosts. */
+  readonly hiddenCauses: Map<Causes, Set<string>>;
 }
 
 /** Notes that a limit has kept a host from being compared in the playbook of a step. */
@@ -147,7 +147,7 @@ export function startWork(compared: CatalogDiff): MayEvaluate {
 /** The causes that may reach a row which was not evaluated. An entry says so, and nothing may call them harmless. */
 export function findUnfollowed({ hiddenCauses, leftOut }: CatalogDiff, origins: Origins): Causes {
   const ofHosts = [...leftOut.values()].flatMap(({ hosts }) => [...hosts].map(origins.ofHost));
-  return [...hiddenCauses, ...ofHosts].reduce(allOf, noCauses);
+  return [...hiddenCauses.keys(), ...ofHosts].reduce(allOf, noCauses);
 }
 
 export function listWrites({ calls }: Difference): readonly FileWrite[] {

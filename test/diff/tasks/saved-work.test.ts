@@ -51,6 +51,18 @@ describe('a file of variables that one side cannot read', () => {
     expect(exitCode).to.equal(1);
   });
 
+  it('stands for the tasks of a host that reads its values from another host', async () => {
+    const project = {
+      'inventory.yaml': files['inventory.yaml'],
+      'host_vars/web1.yml': 'port: 81\n',
+      'site.yml': '- {hosts: web2, tasks: [command: "call {{ hostvars.web1.port }}"]}\n',
+    };
+    const edits = { 'host_vars/web1.yml': encrypted['web1.yml'] };
+    const { stdout } = await diffFolders(project, edits, ['--tasks']);
+    expect(stdout).to.match(/^\? .*web1\.yml.*cannot be read.* on (?:web\[1:2\]|all 2 hosts)/m);
+    expect(stdout).to.not.include('call');
+  });
+
   it('hides no change of another task', async () => {
     const edits = { ...encrypted, 'roles/app/defaults/main.yml': 'port: 80\nuser: app\n' };
     const { stdout } = await diffFolders(files, edits, ['--tasks']);

@@ -12,6 +12,7 @@ import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import { listReachedHosts } from '../../plays/side-users.js';
 import { mayChange, toEntry, toUnreadChange, type CallChange } from '../../model/task-changes.js';
 import type { CatalogDiff } from '../../tasks/differences.js';
+import { openHiddenFiles } from '../../tasks/reach/hidden-rows.js';
 import type { Edits } from '../../tasks/reach/edits.js';
 import { createTextTest } from '../../tasks/reach/pair-playbooks.js';
 import type { WorkCounter, WorkLimit } from '../../tasks/reach/work-limit.js';
@@ -48,10 +49,11 @@ export function describeUncomparedTasks({ cause, file, hosts }: UncomparedTasks)
 
 function listUnreadFiles(
   side: PlaySide,
-  { files }: Edits,
-  { differences }: CatalogDiff,
+  edits: Edits,
+  { differences, hiddenCauses }: CatalogDiff,
 ): readonly CallChange[] {
-  return files
+  const { findFile } = openHiddenFiles(edits);
+  return edits.files
     .filter(({ hidden }) => hidden)
     .map(({ name, paths, listHosts, users }) => {
       const kind = isVaultFile(side, paths.new) ? 'vault' : 'unread';
@@ -60,6 +62,9 @@ function listUnreadFiles(
       const hosts = [
         ...listHosts(),
         ...(users.every(isPlay) ? [] : listHostvarsReaders(side)),
+        ...[...hiddenCauses].flatMap(([causes, ofRows]) =>
+          findFile(causes) === name ? [...ofRows] : [],
+        ),
         ...differences.flatMap(({ hiddenBy, host }) => (hiddenBy === name ? host : [])),
       ];
       return toEntry({ kind, ...mayChange }, { span, name, reason, hosts });

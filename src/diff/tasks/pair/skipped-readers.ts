@@ -39,7 +39,7 @@ export function compareSkippedReaders(
   const { catalogs, differences } = compared;
   const shown = differences.reduce(
     (sum, { causes, suspects }) => (suspects ? sum : allOf(sum, causes)),
-    [...compared.hiddenCauses].reduce(allOf, noCauses),
+    [...compared.hiddenCauses.keys()].reduce(allOf, noCauses),
   );
   const shownNames = new Set(origins.list(shown).map(({ name }) => name));
   const unshown = origins.select(
