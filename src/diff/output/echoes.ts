@@ -33,7 +33,7 @@ export function withoutEchoes(whole: Pool): Pool {
     reviews: pool.reviews.map((review) => ({
       ...review,
       changes: {
-        ...withoutRemovals(review.changes, missing),
+        ...withoutRemovals(review.changes, missing, unloaded),
         hosts: review.changes.hosts.map(withoutDerived),
         others: withoutBareGroups(review.changes.others)
           .filter(
@@ -63,13 +63,14 @@ function isSpecCheck(task: ShownTask): boolean {
   );
 }
 
-/** "Fails" says that these names are no longer defined. */
+/** "Fails" says that these names are no longer defined, and that these files no longer load. */
 function withoutRemovals(
   changes: InventoryReview['changes'],
   names: ReadonlySet<string | undefined>,
+  files: ReadonlySet<string | undefined>,
 ): InventoryReview['changes'] {
-  const isNews = ({ action, name, keys: [variable = name] }: ChangeHead): boolean =>
-    action !== 'removed' || !names.has(variable);
+  const isNews = ({ action, name, old, keys: [variable = name] }: ShownChange): boolean =>
+    !files.has(old?.place?.file) && (action !== 'removed' || !names.has(variable));
   const variables = changes.variables
     .map((group) => ({ ...group, changes: group.changes.filter(isNews) }))
     .filter((group) => group.changes.length > 0);

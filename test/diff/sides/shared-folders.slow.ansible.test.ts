@@ -126,3 +126,12 @@ describe('an edited task that one environment skips', () => {
     expect(stdout, stdout).to.include('fire red → fire blue').and.not.include('every host skips');
   });
 });
+
+describe('a new play at the place of an old one', () => {
+  it('gets no stand-in in an environment without its hosts, if another has them', async () => {
+    const local = '- {hosts: all, tasks: [command: sweep]}\n';
+    const files = { ...project, 'shared/site.yml': local, 'south/hosts': '[db]\nsouth1\n' };
+    const { stdout } = await review(files, { 'shared/site.yml': play('fire') + local });
+    expect(stdout, stdout).to.include('+ Heat').and.not.include('a host of web');
+  });
+});
