@@ -227,6 +227,7 @@ async function runMocha(node, args, { isQuiet = false, omitted = [] } = {}) {
     // One job more than there are cores, because many tests wait for timers or other programs.
     `--jobs=${Math.min(availableParallelism() + 1, 8)}`,
     '--reporter=dot',
+    ...(options.includes('--release') ? ['--timeout=0'] : []),
     ...options.filter((option) => ![...modes, ...omitted].includes(option)),
     ...args,
   ];

@@ -6,6 +6,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
+import { mentions, testFiles } from '../scripts/test-files.mjs';
 import { groupedBy } from '../src/base/data/grouped-by.js';
 import { allowedImporters, free } from './support/allowed-importers.js';
 import {
@@ -57,10 +58,7 @@ function layerOf(file: string): number {
 describe('among the tests,', () => {
   // In parallel mode, mocha fails for such a file without naming it.
   it('no file is empty', () => {
-    const names = readdirSync(join(root, '../test'), { recursive: true, encoding: 'utf8' });
-    const isEmpty = (name: string) =>
-      !readFileSync(join(root, '../test', name), 'utf8').includes('(');
-    expect(names.filter((name) => name.endsWith('.test.ts') && isEmpty(name))).to.deep.equal([]);
+    expect(testFiles.filter((path) => !mentions(path, /\(/))).to.deep.equal([]);
   });
 });
 

@@ -186,8 +186,6 @@ const runs: readonly (readonly [number, readonly Case[]])[] =
 
 for (const [heap, chosen] of runs)
   describe(`with a heap of ${heap} MiB,`, function () {
-    this.timeout(60 * 60_000);
-
     afterEach(() => {
       for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
     });

@@ -165,8 +165,6 @@ async function expectRefusal(folder: string, line: string, refusal: string): Pro
 
 for (const row of rows)
   describe(`with ${row.name}, the commands`, function () {
-    this.timeout(10 * 60_000);
-
     it(`handle ${row.limit}`, async () => {
       const folder = project(row, row.limit);
       if (row.preparation !== undefined) await expectAnswer(folder, row.preparation);

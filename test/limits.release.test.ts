@@ -18,7 +18,6 @@ const range = (count: number): Files => ({
 });
 
 describe('with a heap of 2048 MiB, the commands', function () {
-  this.timeout(10 * 60_000);
   let folder: string;
 
   beforeEach(() => {

@@ -82,7 +82,6 @@ function rewrite(text: string, { command, output }: Difference): string {
 }
 
 describe('the commands in the documentation', function () {
-  this.timeout(600_000);
   after(() => s3?.stop());
 
   for (const { path, text, steps } of pages) {

@@ -7,8 +7,6 @@ const check = await findPythonCheckers();
 const mayFix = process.env.UPDATE_GOLDEN === '1';
 
 describe('the Python code', function () {
-  this.timeout(120_000);
-
   for (const [title, checker, args] of [
     ['breaks no rule of ruff', 'ruff', ['check', ...(mayFix ? ['--fix'] : [])]],
     ['is formatted', 'ruff', ['format', ...(mayFix ? [] : ['--diff'])]],

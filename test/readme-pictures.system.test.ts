@@ -70,7 +70,6 @@ describe('the pictures of the README (renew them with `npm run pictures`)', () =
   });
 
   it('show the report as a browser does', async function () {
-    this.timeout(300_000);
     const html = await outputOf(example, 'report production --output=-');
     const { command, env } = await findChromium();
     const browser = await chromium.launch({

@@ -100,8 +100,6 @@ async function checkEdits(
 }
 
 describe('an analysis of an INI inventory', function () {
-  this.timeout(600_000);
-
   it('does not keep the analyses of earlier edits alive', async () => {
     const folder = create({
       'inventory/hosts.ini': 'web1\n',

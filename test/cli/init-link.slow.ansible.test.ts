@@ -122,8 +122,6 @@ describe('init --link in a project with its inventory in a subfolder', () => {
 
 for (const ansible of await ansibleVersions())
   describe(`init --link with ${ansible.label}`, function () {
-    this.timeout(60_000);
-
     it('serves the inventory that ansible.cfg names', async () => {
       const cwd = temporaryFolder('project');
       writeFiles(cwd, {

@@ -29,8 +29,6 @@ const plays = `- hosts: localhost
 
 for (const ansible of await ansibleVersions())
   describe(`a new project with ${ansible.label}`, function () {
-    this.timeout(60_000);
-
     const pluginModule = 'ansible_collections.inventory_script.core.plugins.inventory.inventory';
 
     // Without -i, the play reads the inventory that the new ansible.cfg names.

@@ -56,7 +56,6 @@ function listFiles({ cwd }: Place): readonly string[] {
 
 for (const { line, writesOnlyCache, writesOnce, findsLock } of writers)
   describe(`\`${line}\` survives`, function () {
-    this.timeout(600_000);
     const original = temporaryFolder('original');
     const readState = (cwd: string): string =>
       readFileSync(join(cwd, '.inventory.state.json'), 'utf8');

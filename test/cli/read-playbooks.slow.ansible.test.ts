@@ -45,7 +45,6 @@ async function expectPass(folder: string, line: string): Promise<void> {
 }
 
 describe('lint and the gate find a slip in a role', function () {
-  this.timeout(60_000);
   const outside = (): string => join(plainFolder({ hosts }), 'hosts');
   const otherClone = (): string => join(testRepository({ hosts }).root, 'hosts');
   // prettier-ignore
@@ -90,7 +89,6 @@ describe('lint and the gate find a slip in a role', function () {
 });
 
 describe('a folder as an operand', function () {
-  this.timeout(60_000);
   const projects: Readonly<Record<string, Files>> = {
     'hosts beside the playbook': { hosts },
     'a default among several inventories': {

@@ -148,7 +148,6 @@ function badLines(text: string): readonly string[] {
 }
 
 describe('user text in human-readable output', function () {
-  this.timeout(60_000);
   let system: MemorySystem;
 
   before(async () => {

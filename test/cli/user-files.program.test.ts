@@ -90,7 +90,6 @@ async function folderFor(file: string, before: string): Promise<string> {
 
 for (const [title, file, args, before, after] of writers) {
   describe(`${title}, when it replaces a file,`, function () {
-    this.timeout(30_000);
     for (const mode of [0o640, 0o664, 0o2775, 0o600]) {
       it(`keeps its owner, group and permissions ${mode.toString(8)}`, async () => {
         const folder = await folderFor(file, before);
@@ -243,8 +242,6 @@ describe('replacing a file', () => {
 });
 
 describe('a new file', function () {
-  this.timeout(30_000);
-
   /** [permissions of the inventory, those of the result] */
   const rights: readonly (readonly [number, number])[] = [
     [0o644, 0o644],

@@ -138,7 +138,7 @@ describe(`release ${release}:`, () => {
       released.filter((line) => !current.has(line)),
       'to drop a name, delete its line and give the upgrade step in CHANGELOG.md',
     ).to.deep.equal([]);
-  }).timeout(600_000);
+  });
 
   it('its program runs', async () => {
     const project = copyRelease(release);

@@ -28,7 +28,6 @@ const token = 'not-to-be-seen-7f3a';
 
 for (const ansible of await exampleVersions()) {
   describe(`examples/apply with ${ansible.label}`, function () {
-    this.timeout(180_000);
     const folder = join(temporaryFolder('apply'), 'apply');
     const target = temporaryFolder('target');
     const units = temporaryFolder('units');

@@ -130,7 +130,6 @@ describe('the example playbooks', () => {
 // This uses the oldest core; the other tests of the examples run the same plays on the newest.
 for (const ansible of (await ansibleVersions()).slice(0, 1)) {
   describe(`without variables, on ${ansible.label},`, function () {
-    this.timeout(180_000);
     const root = join(temporaryFolder('scratch'), 'examples');
     const filesIn = (folder: string): ReadonlySet<string> =>
       new Set(

@@ -17,7 +17,6 @@ const waiting = 'waits for network.db.host, network.db.port, network.vpc_id';
 
 for (const ansible of versions) {
   describe(`examples/upstream with ${ansible.label}`, function () {
-    this.timeout(120_000);
     const folder = join(temporaryFolder('example'), 'upstream');
     const state = join(folder, 'network', '.inventory.state.json');
     const play = (name: 'network' | 'web'): Promise<string> =>

@@ -52,8 +52,6 @@ async function describeFindings(name: string, files: Files): Promise<readonly un
 }
 
 describe('lint of variables files', function () {
-  this.timeout(600_000);
-
   it('finds the same beside both kinds of inventory', async () => {
     await fc.assert(
       fc.asyncProperty(project, async ({ varsFiles, playbook, behaviour }) => {

@@ -246,7 +246,6 @@ describe('for any inventory', () => {
     ['in lines', inLines],
   ] as const) {
     it(`--fix does not change the output, and a second run does not change anything: ${layout}`, function () {
-      this.timeout(120_000);
       let [fixed, valid] = [0, 0];
       fc.assert(
         fc.property(draft, (sample) => {
@@ -278,7 +277,6 @@ describe('for any inventory', () => {
   }
 
   it('removing redundant values does not change the output, one by one or all together', function () {
-    this.timeout(120_000);
     let removedCount = 0;
     fc.assert(
       fc.property(draft, (sample) => {

@@ -21,8 +21,6 @@ async function lint(
 
 for (const ansible of versions)
   describe(`lint of values that do not arrive, with ${ansible.label}`, function () {
-    this.timeout(120_000);
-
     it('reports what a play does not get, each once', async () => {
       const cwd = createProject({
         hosts: '[web]\nw1 a=1\nw1 a=2\n[web:vars]\nansible_connection=local\nmotto=!vault |\n',

@@ -89,8 +89,6 @@ const yamlRows: readonly (readonly [section: string, finding?: string])[] = [
 ];
 
 describe('lint of text that Ansible misreads', function () {
-  this.timeout(120_000);
-
   for (const [place, rows, head, prefix] of [
     ["a host's line", onHostLine, '[web]\n', 'web1 '],
     ['a group', belowVars, 'web1\n[all:vars]\n', ''],

@@ -324,8 +324,6 @@ function systemWith(project: Files): System {
 }
 
 describe('lint of an ordinary inventory', function () {
-  this.timeout(120_000);
-
   for (const [subject, rows] of Object.entries({
     files: fileRows,
     values,

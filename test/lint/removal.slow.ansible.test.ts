@@ -212,7 +212,6 @@ async function checkRemoval(
 }
 
 describe('what lint calls unused', function () {
-  this.timeout(1_200_000);
   const confirm = useConfirmations('lint-removal', [new URL(import.meta.url), script]);
 
   it('can be removed without changing what plays see', async () => {

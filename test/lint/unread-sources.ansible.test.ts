@@ -142,8 +142,6 @@ function systemWith(project: Files): System {
 }
 
 describe('lint with an unread source', function () {
-  this.timeout(120_000);
-
   for (const [title, project, expected] of gaps)
     it(title, async () => {
       expectFindings(await listFindings(systemWith(project), ['inventory']), expected);
@@ -184,5 +182,5 @@ describe('lint with a second source', () => {
     expectFindings(await listFindings(system, []), [
       'inventory.yaml:2 warning lint/disabled-host: `web1` is disabled, but another source',
     ]);
-  }).timeout(120_000);
+  });
 });

@@ -89,8 +89,6 @@ async function expectSession(
 }
 
 describe('the recipes for editors', function () {
-  this.timeout(300_000);
-
   const script = join(projectRoot, 'test/data/neovim.lua');
   const neovimArgs = ['--headless', '-n', '-i', 'NONE', '-u', 'init.lua', '-S', script];
 

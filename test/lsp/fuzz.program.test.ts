@@ -104,7 +104,6 @@ type Step = typeof step extends fc.Arbitrary<infer T> ? T : never;
 const patience = 10_000;
 
 describe('lsp under any client', function () {
-  this.timeout(120_000);
   let folder = '';
   let client: LanguageClient;
   let version = 1;

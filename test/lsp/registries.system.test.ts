@@ -18,8 +18,6 @@ io.write(tostring(vim.tbl_contains(config.filetypes, vim.bo.filetype)), ' ', vim
 `;
 
 describe('files for the registries of editors', function () {
-  this.timeout(180_000);
-
   it('start the server in Neovim', async () => {
     const neovim = await findNeovim();
     const folder = temporaryFolder('lspconfig');

@@ -11,7 +11,6 @@ import { startReviewServer, type ReviewServer } from '../support/ci/review-serve
 import { isSarif } from '../support/ci/sarif.js';
 
 describe('without hosts in Git,', function () {
-  this.timeout(120_000);
   let repository: TestRepository;
   let server: ReviewServer;
   const { runner, searchPath, shell, runAction } = createJobRunner(() => ({ repository, server }));

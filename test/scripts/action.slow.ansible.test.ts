@@ -21,7 +21,6 @@ import { startReviewServer, type ReviewServer } from '../support/ci/review-serve
 import { isSarif } from '../support/ci/sarif.js';
 
 describe('in the CI of examples/company,', function () {
-  this.timeout(120_000);
   const [action] = documentsOf('action.yml') as [{ inputs: Inputs; runs: { steps: Step[] } }];
   let repository: TestRepository;
   let server: ReviewServer;

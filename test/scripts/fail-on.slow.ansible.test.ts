@@ -8,7 +8,6 @@ import { testRepository, type Files, type TestRepository } from '../support/repo
 import { startReviewServer, type ReviewServer } from '../support/ci/review-server.js';
 
 describe('a CI job with `fail-on`', function () {
-  this.timeout(180_000);
   let repository: TestRepository;
   let server: ReviewServer;
   let machine: Values;

@@ -9,7 +9,6 @@ import { testRepository, type TestRepository } from '../support/repository.js';
 import type { ReviewServer } from '../support/ci/review-server.js';
 
 describe('the GitLab job, in a clone with umask 0000,', function () {
-  this.timeout(120_000);
   let repository: TestRepository;
   const { runner, searchPath, shell } = createJobRunner(() => ({
     repository,

@@ -7,7 +7,6 @@ import { testedBlock } from '../support/pages/tested-blocks.js';
 import { testRepository } from '../support/repository.js';
 
 describe('the hooks, as the guide prints them,', function () {
-  this.timeout(900_000);
   after(removeLargeFolders);
 
   for (const version of ['3.8.0', '4.6.0', undefined])

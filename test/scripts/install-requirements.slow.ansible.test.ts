@@ -10,7 +10,6 @@ import { testRepository, writeFiles, type TestRepository } from '../support/repo
 import { startReviewServer, type ReviewServer } from '../support/ci/review-server.js';
 
 describe('a CI job with `requirements`', function () {
-  this.timeout(180_000);
   let repository: TestRepository;
   let server: ReviewServer;
   let machine: Values;

@@ -39,8 +39,6 @@ async function installAndPlay(commands: string, cwd: string): Promise<void> {
 }
 
 describe('the installation, as the documentation prints it,', function () {
-  this.timeout(900_000);
-
   after(removeLargeFolders);
 
   it('works in the README', () => {

@@ -18,7 +18,6 @@ hosts: [{name: gena}, {name: lanst, vars: {rack: [a3
 `;
 
 describe('the package', function () {
-  this.timeout(240_000);
   const folder = temporaryFolder('package');
   const tarball = join(folder, `release/inventory-script-${manifest.version}.tgz`);
   const installed = join(folder, 'lib/node_modules/inventory-script');

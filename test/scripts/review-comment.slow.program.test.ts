@@ -136,8 +136,6 @@ for (const [name, job] of Object.entries(jobs))
   });
 
 describe('the comment over HTTPS', function () {
-  this.timeout(30_000);
-
   it('trusts a private authority that the job names, and goes through its proxy', async () => {
     const { authority, identity } = createCertificate();
     const other = createCertificate().authority;

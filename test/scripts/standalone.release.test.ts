@@ -72,8 +72,6 @@ function installedFiles(zshFolder: string): string[] {
 }
 
 describe('the standalone binary', function () {
-  this.timeout(240_000);
-
   before(() => {
     mkdirSync(release);
     writeFileSync(join(release, 'inventory-script-0.0.1.tgz'), 'an earlier release');

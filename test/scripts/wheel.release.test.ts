@@ -67,7 +67,6 @@ hosts: [{name: web1, tags: [web], transport: {type: local}}]
 `;
 
 describe('the wheel', function () {
-  this.timeout(600_000);
   const venv = join(out, 'venv');
   const system = linkSystemPrograms();
   /** pip needs the user's settings to download. */

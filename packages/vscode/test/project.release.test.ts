@@ -7,7 +7,6 @@ import { eventually } from './support/workbench.js';
 import { createShop } from './support/workspaces.js';
 
 describe('the extension in an ordinary project', function () {
-  this.timeout(300_000);
   const template = 'roles/nginx/templates/nginx.conf.j2';
   const groupVars = 'group_vars/live';
   useWindow('shop', createShop);

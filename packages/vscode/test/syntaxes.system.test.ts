@@ -36,7 +36,6 @@ describe('the grammars of the extension', () => {
   let grammar: Grammar;
 
   before(async function () {
-    this.timeout(300_000);
     grammar = await loadYamlGrammar();
   });
 

@@ -22,7 +22,6 @@ const web = 'web/inventory.yaml';
 const notification = '.notification-list-item';
 
 describe('the extension in VS Code', function () {
-  this.timeout(300_000);
   useWindow('fleet', createFleet);
 
   before(async () => {

@@ -49,7 +49,7 @@ describe('reads and guards in every spelling', () => {
         const expected = rows.filter(fails).map(({ title }) => title);
         expect(await listFailing(ansible, rows)).to.deep.equal(expected);
       });
-    }).timeout(300_000);
+    });
 
   it('are reported when a commit adds them, if they have no guard', async () => {
     expect(await judgeAddedReads(readRows)).to.deep.equal({

@@ -69,7 +69,6 @@ for (const [core, ansible] of (await ansibleVersions()).entries())
 
     for (const [title, rows] of batches)
       it(`holds with ${title}`, async function () {
-        this.timeout(300_000 + rows.length * 10_000);
         const open = rows.filter((row) => records.find(toQuestion(row)) === undefined);
         const played = await play(ansible, open);
         const refuted = rows.flatMap((row) => {

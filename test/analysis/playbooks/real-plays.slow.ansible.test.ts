@@ -99,7 +99,6 @@ function checkClaims(claims: readonly Claim[], output: string, label: string): n
 }
 
 describe('a real play sees what get states as certain, and one of the values that explain lists', function () {
-  this.timeout(60_000 + count * 30_000);
   const projects = fc.sample(roleProject, count);
   const confirm = useConfirmations('role-values', [new URL(import.meta.url), playRunner]);
   const settings: Record<string, string>[] = [

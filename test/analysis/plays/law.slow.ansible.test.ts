@@ -91,8 +91,6 @@ async function judgeBatch(
 }
 
 describe('silence means safe', function () {
-  this.timeout(120_000 + projectCount * 60_000);
-
   it(`real plays confirm all that is stated, in ${projectCount} projects from SEED=${firstSeed}`, async () => {
     const versions = await ansibleVersions();
     expect(versions).to.not.be.empty;

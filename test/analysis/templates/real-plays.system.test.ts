@@ -37,8 +37,6 @@ async function predict(cwd: string) {
 }
 
 describe('get --evaluate', function () {
-  this.timeout(30_000 + count * 20_000);
-
   it('gives the values of a real play, and fails where the play does', async function () {
     const ansible = (await ansibleVersions()).at(-1);
     if (ansible === undefined || !isAtLeast(ansible, 2, 19)) this.skip();

@@ -49,7 +49,6 @@ const step = fc.tuple(fc.option(edit, { freq: 3 }), question);
 
 describe("the cache of Ansible's replies", () => {
   it('changes no answer', async function () {
-    this.timeout(120_000 + runs * 60_000);
     let hits = 0;
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 6, maxLength: 6 }), async (steps) => {

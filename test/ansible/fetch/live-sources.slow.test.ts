@@ -58,8 +58,6 @@ function createPool(options = 'max_age: 5m') {
 }
 
 describe('a live source', function () {
-  this.timeout(60_000);
-
   for (const cache of ['0', '1'])
     it(`is fetched when its snapshot is too old, with INVENTORY_SCRIPT_CACHE=${cache}`, async () => {
       const { pool, fleet, list } = createPool();

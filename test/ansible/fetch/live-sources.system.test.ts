@@ -52,8 +52,6 @@ hosts:
 }
 
 describe('a live source', function () {
-  this.timeout(600_000);
-
   it('is fetched once by twenty processes', async () => {
     const { cwd, env } = await createProject(declare('type: json, command: [./list]'), {
       list: `#!/bin/sh\necho fetch >>log; sleep 1; echo '[{"inventory_hostname": "a"}]'\n`,

@@ -7,8 +7,6 @@ import { createFleet } from '../../support/inventory/live-fleet.js';
 import { createCertificate, listen, startProxy } from '../../support/loopback-tls.js';
 
 describe('NetBox over HTTPS', function () {
-  this.timeout(120_000);
-
   it('is trusted and reached as the environment says', async () => {
     const { authority, identity } = createCertificate();
     const netbox = createServer(identity, (_request, response) => {

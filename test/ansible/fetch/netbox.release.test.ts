@@ -17,7 +17,6 @@ import { Reader } from '../../support/pages/reader.js';
 import { matchesOutput, stepsOf } from '../../support/pages/steps.js';
 
 describe('a real NetBox', function () {
-  this.timeout(1_200_000);
   const recording: Recording = {};
   let netbox: Netbox;
   before(async () => {

@@ -13,7 +13,6 @@ import {
 } from '../../support/inventory/netbox-cases.js';
 
 describe('the recorded answers of NetBox', function () {
-  this.timeout(30_000);
   const recording = JSON.parse(readFileSync(recordingPath, 'utf8')) as Recording;
 
   for (const example of netboxCases)
@@ -29,7 +28,6 @@ describe('the recorded answers of NetBox', function () {
 });
 
 describe('a source of the type netbox', function () {
-  this.timeout(30_000);
   const token = 'nbt_key.secret-part';
   const servers: Server[] = [];
   afterEach(() => {

@@ -17,7 +17,6 @@ import { testedBlock } from '../../support/pages/tested-blocks.js';
 import { sourceProject } from '../../support/sources.js';
 
 describe('aws_ec2 against moto', function () {
-  this.timeout(600_000);
   let ec2: Ec2;
   before(async () => {
     ec2 = await startEc2();
@@ -63,8 +62,6 @@ hosts: [{each: ec2, name: "\${ec2.name}"}]
 });
 
 describe('OpenTofu', function () {
-  this.timeout(600_000);
-
   it('gives one host for each instance, through `state pull`', async () => {
     const tofu = await findTofu().catch((error: unknown) => {
       console.log(`      OpenTofu is not available, so a saved state is used: ${String(error)}`);
@@ -203,8 +200,6 @@ hosts: [{each: cloud, name: "\${cloud.inventory_hostname}", vars: {note: "\${clo
 }
 
 describe('any plugin', function () {
-  this.timeout(600_000);
-
   it('gives all its hosts, and their text stays text in a play, on every core', async () => {
     for (const ansible of [
       ...(await ansibleVersions()),
@@ -255,8 +250,6 @@ describe('any plugin', function () {
 });
 
 describe('examples/spreadsheet', function () {
-  this.timeout(120_000);
-
   it('runs its play on the hosts of the table', async () => {
     const ansible = (await ansibleVersions()).at(-1);
     const cwd = join(projectRoot, 'examples/spreadsheet');

@@ -56,7 +56,6 @@ function configuredIn(folder: string): System {
 const run = (system: System, line: string) => runCommandLine(system, line.split(' '));
 
 describe('an ordinary inventory', function () {
-  this.timeout(120_000);
   const system = oldest.systemIn(createProject(project));
 
   for (const [path, winner, reason] of [

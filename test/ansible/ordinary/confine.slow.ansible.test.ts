@@ -78,7 +78,6 @@ class InventoryModule(BaseInventoryPlugin):
 
 for (const [core, server] of (await importServers()).entries())
   describe(`the code of a project (core ${core + 1})`, function () {
-    this.timeout(240_000);
     const markers = temporaryFolder('markers');
     const { root, git } = plant(markers);
     const system = server.realSystemIn(root);

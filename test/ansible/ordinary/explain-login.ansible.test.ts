@@ -49,8 +49,6 @@ async function explain(...args: readonly string[]): Promise<string> {
 }
 
 describe('explain, on the login of an ordinary inventory', function () {
-  this.timeout(120_000);
-
   for (const [host, plugin, option, variable, expected] of settings)
     it(`says that ${plugin} takes ${expected} as its ${option}`, async () => {
       const text = await explain(host, variable, '--json', ...extraVars);

@@ -44,7 +44,6 @@ const both = 'inventory.yaml,legacy.ini';
 
 describe('the priority of a tag beside other sources', () => {
   it('ranks its group_vars against those of their groups', async function () {
-    this.timeout(60_000);
     const files = {
       'inventory.yaml': typed.replace('prod: {}', 'prod: {}\n  edge: {priority: 2, hosts: [web1]}'),
       'group_vars/edge.yml': 'zone: c\n',
@@ -57,7 +56,6 @@ describe('the priority of a tag beside other sources', () => {
 });
 
 describe('a typed inventory beside other sources', function () {
-  this.timeout(120_000);
   const system = create(both);
 
   for (const [line, expected] of [
@@ -209,7 +207,6 @@ describe('a typed inventory beside other sources', function () {
 });
 
 describe('a typed inventory that -i names with other sources', function () {
-  this.timeout(120_000);
   const system = create('gone.ini', {
     'lab/inventory.yaml': typed,
     'lab/secrets.yaml': 'token: hush\n',

@@ -8,7 +8,6 @@ const count = Math.ceil(Number(process.env.PLAY_PROJECTS ?? 24) / 8);
 const [versions, servers] = [await ansibleVersions(), await importServers()];
 
 describe('mixed sources give the values of a real play', function () {
-  this.timeout(30_000 + count * 30_000);
   const projects = fc.sample(mixedProject, count * 4 * versions.length);
 
   for (const [index, ansible] of versions.entries())

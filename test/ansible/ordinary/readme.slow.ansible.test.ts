@@ -23,4 +23,4 @@ it('the README lints and compares an existing project', async () => {
   const [linted, compared] = results.map(({ output }) => output);
   expect(linted).to.include('group_vars/wbe.yml');
   expect(compared).to.match(/http_port.*8080.*8081/);
-}).timeout(120_000);
+});

@@ -24,8 +24,6 @@ commit({ 'inventory/group_vars/web.yml': 'port: 83\n' });
 const plugin = /^inventory\/groups.yml:1:1: error.*needs the plugin `constructed`/;
 
 describe('a source that is not read', function () {
-  this.timeout(120_000);
-
   for (const [index, server] of servers.entries())
     for (const [line, stdout, stderr] of [
       ['explain web1 port -i inventory', /^port = 83\n[^]*inventory\/hosts:4:6/, plugin],

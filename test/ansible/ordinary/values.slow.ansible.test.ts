@@ -19,8 +19,6 @@ const fixtures = listImportFixtures().filter((_, index) => index % stride === 1 
 
 for (const [core, server] of (await importServers()).entries())
   describe(`the values of an ordinary inventory (core ${core + 1})`, function () {
-    this.timeout(120_000 + count * 10_000);
-
     it('are those of Ansible on random inventories, and all are attributed', async () => {
       const tally = { values: 0, unattributed: 0, edits: 0 };
       for (const files of projects) {

@@ -41,7 +41,6 @@ describe('group_variables and child_order hold in a play', () => {
     ['script', 'merge', 'old,new'],
   ] as const)
     it(`through the ${route}, with hash_behaviour = ${behaviour}`, async function () {
-      this.timeout(120_000);
       const cwd = temporaryFolder('added');
       const text = route === 'plugin' ? inventory.replace(/^#!.*\n/, '') : inventory;
       writeFiles(cwd, { 'inventory.yaml': text, 'play.yml': playbook });

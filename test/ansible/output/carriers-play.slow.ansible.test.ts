@@ -74,8 +74,6 @@ function inOrder(output = ''): readonly string[] {
 
 for (const ansible of versions) {
   describe(`${ansible.label} sees the same values on hosts and on carrier groups`, function () {
-    this.timeout(300_000);
-
     it('in its list, even when combined with a second source and a constructed one', async () => {
       const [hosts = '', groups = ''] = await runInBothModes(
         ansible,

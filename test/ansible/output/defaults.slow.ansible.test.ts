@@ -81,8 +81,6 @@ const expected = [
 ];
 
 describe('defaults are inline group variables', function () {
-  this.timeout(120_000);
-
   for (const source of ['hosts.ini', 'script.yaml', 'plugin.yaml'])
     it(`in a play on ${source}`, async () => {
       const cwd = projectWith(files);

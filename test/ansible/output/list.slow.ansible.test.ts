@@ -130,7 +130,6 @@ for (const ansible of versions) {
 
 describe('any inventory', () => {
   it('is the same after Ansible has read it', async function () {
-    this.timeout(120_000);
     const run = async (body: string): Promise<void> => {
       const inventory = writeInventory(temporaryFolder('random'), body);
       const emitted = asExported(parseInventory(await listOf(inventory)));

@@ -24,7 +24,6 @@ const playbook = `- hosts: queue
 describe('the list of a tag decides the first host of a play', () => {
   for (const route of ['script', 'plugin'])
     it(`through the ${route}, also after an edit`, async function () {
-      this.timeout(120_000);
       const cwd = temporaryFolder('lists');
       const isScript = route === 'script';
       const shebang = isScript ? '#!/usr/bin/env inventory-script\n' : '';

@@ -33,7 +33,6 @@ hosts: [{name: "h[1:2]", tags: [backup, web]}]
 describe('the priority of a tag ranks plain and encrypted group_vars, and not its vars,', () => {
   for (const route of ['script', 'plugin'])
     it(`through the ${route}`, async function () {
-      this.timeout(120_000);
       const cwd = temporaryFolder('priority');
       const isScript = route === 'script';
       const shebang = isScript ? '#!/usr/bin/env inventory-script\n' : '';

@@ -37,4 +37,4 @@ for (const ansible of await ansibleVersions())
       searchesHosts: false,
       keepsOldHosts: false,
     });
-  }).timeout(60_000);
+  });

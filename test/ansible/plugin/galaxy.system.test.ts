@@ -32,8 +32,6 @@ runpy.run_path(os.path.join(sys.path[0], 'validate.py'), run_name='__main__')
 `;
 
 describe('the collection', function () {
-  this.timeout(300_000);
-
   it('is accepted by galaxy-importer without a warning', async () => {
     const cwd = temporaryFolder('galaxy');
     await runIn(

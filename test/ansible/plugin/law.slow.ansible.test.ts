@@ -175,7 +175,6 @@ const versions = [...(await ansibleVersions()), ...(await moreAnsibleVersions(['
 
 /** The code of the collection, from which the plugin may import anything. */
 describe('the plugin and the script give the same inventory', function () {
-  this.timeout(1_200_000);
   const confirm = useConfirmations('plugin', [
     new URL(import.meta.url),
     join(projectRoot, 'test/support/read-inventories.py'),

@@ -9,7 +9,6 @@ import { unpackReleasedCollection, write } from '../../support/services/services
 
 for (const ansible of await exampleVersions()) {
   describe(`a host that services could damage, with ${ansible.label}`, function () {
-    this.timeout(600_000);
     const { cwd, apply, deploy, change, shell } = useDamageProject(ansible);
 
     it('keeps the files that dpkg and ucf assign to a package that stays', async () => {

@@ -7,7 +7,6 @@ import { only, useHostProject } from '../../support/services/host-project.js';
 
 for (const ansible of await ansibleVersions()) {
   describe(`more damage that services could do, with ${ansible.label}`, function () {
-    this.timeout(900_000);
     const { apply, deploy, change, shell } = useDamageProject(ansible);
     const take = (log: string) => shell(`cat /var/log/${log}; : > /var/log/${log}`);
 
@@ -115,7 +114,6 @@ for (const ansible of await ansibleVersions()) {
   });
 
   describe(`--check for examples/stack on a fresh host, with ${ansible.label}`, function () {
-    this.timeout(900_000);
     const { host, deploy } = useHostProject(ansible, 'examples/stack');
 
     it('differs from the real run only in what it says it cannot know', async () => {

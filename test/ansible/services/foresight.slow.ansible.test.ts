@@ -48,7 +48,6 @@ hosts: [{name: a, tags: [all-in-one], transport: {type: local}}]
 
 for (const ansible of await exampleVersions()) {
   describe(`the foresight of the role services, with ${ansible.label}`, function () {
-    this.timeout(300_000);
     const cwd = writeProject(inventory);
     const root = join(cwd, 'root');
     const deploy = async (code: number, services: string, ...args: string[]) => {

@@ -5,7 +5,6 @@ import { only, useHostProject } from '../../support/services/host-project.js';
 
 for (const ansible of await ansibleVersions()) {
   describe(`the guards of services, with ${ansible.label}`, function () {
-    this.timeout(900_000);
     const project = useHostProject(ansible, 'test/fixtures/services/guards');
     const { run, deploy, shell } = project;
     const change = (old: string, text: string) => {

@@ -10,8 +10,6 @@ import { matchesOutput, stepsOf } from '../../support/pages/steps.js';
 const steps = stepsOf(readFileSync(join(projectRoot, 'docs/guides/services.md'), 'utf8'));
 
 describe('the guide to services', function () {
-  this.timeout(900_000);
-
   it('works as shown', async () => {
     const ansible = (await ansibleVersions()).at(-1);
     if (ansible === undefined) throw new Error('no ansible-core is available');

@@ -25,7 +25,6 @@ it('has the oldest and the newest core for the throw-away host', () => {
 
 for (const ansible of versions) {
   describe(`services on a throw-away host, with ${ansible.label}`, function () {
-    this.timeout(900_000);
     const cwd = writeProject(fixture('inventory.yaml'), { 'secrets.yaml': 'token: s3cret\n' });
     let host: Host;
     const env = () => ({

@@ -161,7 +161,6 @@ const confirm = useRoleConfirmations('service-law', import.meta.url);
 
 for (const ansible of await ansibleVersions())
   describe(`the roles of services run as in a plain playbook, with ${ansible.label}`, function () {
-    this.timeout(300_000);
     const normalise: typeof moveSharedFirst = isAtLeast(ansible, 2, 15)
       ? (_, byHost) => byHost
       : moveSharedFirst;

@@ -11,7 +11,6 @@ const unwrap = (output: string): string => output.replaceAll('-\n', '-').replace
 
 for (const ansible of await exampleVersions()) {
   describe(`the removal of a service from a host, with ${ansible.label}`, function () {
-    this.timeout(600_000);
     const { deploy, change, shell } = useHostProject(ansible, 'test/fixtures/services/ownership');
     const setState = (service: string, old: string, state: string): void => {
       change('inventory.yaml', `${service}: {state: ${old}}`, `${service}: {state: ${state}}`);

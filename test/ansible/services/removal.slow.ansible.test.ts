@@ -199,7 +199,6 @@ function put(path: string, entry: Entry): void {
 
 for (const ansible of await exampleVersions())
   describe(`the removal of a service, with ${ansible.label}`, function () {
-    this.timeout(300_000);
     const root = temporaryFolder('root');
     const records = join(root, 'var/lib/inventory-script/files');
     const readAll = () => rows.map((_, index) => read(join(root, `f${index}`)));

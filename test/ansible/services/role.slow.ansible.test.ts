@@ -160,8 +160,6 @@ const future = JSON.stringify({
 
 for (const ansible of await exampleVersions()) {
   describe(`the role services with ${ansible.label}`, function () {
-    this.timeout(300_000);
-
     describe('writes', () => {
       const rows = [...contents, ...faults];
       const cwd = writeProject(writeInventory(rows.map(([, config]) => config)), files);

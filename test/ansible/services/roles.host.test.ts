@@ -22,7 +22,6 @@ const computedHosts = '  - {name: e, tags: [front]}\n  - {name: f, tags: [store]
 
 for (const ansible of await exampleVersions()) {
   describe(`the roles and task files of services, with ${ansible.label}`, function () {
-    this.timeout(600_000);
     const { deploy, change } = useHostProject(ansible, 'test/fixtures/services/roles');
 
     it('run in order on each host, with the handlers of its own roles alone', async () => {

@@ -45,7 +45,6 @@ const withFacts: RoleProject = {
 
 for (const ansible of await ansibleVersions())
   describe(`the roles of services, with ${ansible.label}`, function () {
-    this.timeout(300_000);
     const run = (project: RoleProject, args: readonly string[] = [deploy], env = {}) =>
       runPlay(ansible, writeRoleProject(project), args, env);
 

@@ -41,8 +41,6 @@ const withTemplate = {
 
 for (const ansible of await exampleVersions())
   describe(`the roles of services, with ${ansible.label}`, function () {
-    this.timeout(300_000);
-
     it('run a handler that the host has through a dependency, whoever loaded it last', async () => {
       const { code, byHost } = await runPlay(ansible, writeRoleProject(sharedHandler), [deploy]);
       expect([code, byHost]).to.deep.equal([0, { h1: ['site', 'reload'], h3: ['site'] }]);
@@ -90,8 +88,6 @@ for (const ansible of await exampleVersions())
 
 for (const ansible of await ansibleVersions())
   describe(`the roles of services, also on old cores, with ${ansible.label}`, function () {
-    this.timeout(300_000);
-
     it('run their handlers after a failed check, and no later batch starts', async () => {
       const args = [deploy, '-e', 'services_serial=2', '--force-handlers'];
       const { code, byHost } = await runPlay(ansible, writeRoleProject(rejectedFile), args);

@@ -8,7 +8,6 @@ import { write } from '../../support/services/services.js';
 
 for (const ansible of await exampleVersions()) {
   describe(`examples/stack on a throw-away host, with ${ansible.label}`, function () {
-    this.timeout(900_000);
     const { cwd, host, deploy, change, shell } = useHostProject(ansible, 'examples/stack');
     const get = (site: string) =>
       shell(`python3 -c "from urllib.request import *

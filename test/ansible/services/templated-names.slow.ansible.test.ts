@@ -60,8 +60,6 @@ const confirm = useRoleConfirmations('service-names', import.meta.url);
 
 for (const ansible of await ansibleVersions())
   describe(`templated names in services, with ${ansible.label}`, function () {
-    this.timeout(300_000);
-
     it('run the handlers that the host has, whoever loaded them last, and no others', async () => {
       const project = {
         services: {
@@ -120,7 +118,6 @@ for (const ansible of await ansibleVersions())
 
 for (const ansible of await exampleVersions())
   describe(`a hidden handler is refused before any change, with ${ansible.label}`, function () {
-    this.timeout(300_000);
     const templatedHandler = (role: string) => ({
       [`roles/${role}/defaults/main.yml`]: { [`${role}_verb`]: 'restart' },
       [`roles/${role}/handlers/main.yml`]: [event(role, { name: `{{ ${role}_verb }}` })],

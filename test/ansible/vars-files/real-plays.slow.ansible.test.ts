@@ -42,7 +42,6 @@ async function predict(cwd: string, env: Record<string, string>, host: string): 
 }
 
 describe('get and explain give the values of a real play', function () {
-  this.timeout(30_000 + count * 10_000);
   const projects = fc.sample(playProject, count);
   const confirm = useConfirmations('vars-files', [new URL(import.meta.url), playRunner]);
 

@@ -61,8 +61,6 @@ async function systemForImport(files: Example['files']): Promise<System> {
 }
 
 describe('catalogue', function () {
-  // The first import starts Ansible.
-  this.timeout(120_000);
   after(() => {
     ansible?.stop();
   });

@@ -21,8 +21,6 @@ function open(files: Files = {}): (line: string) => ReturnType<typeof runCommand
 }
 
 describe('the answers for several ordinary environments', function () {
-  this.timeout(120_000);
-
   it('have the values, hosts and groups of each, also beside a typed one', async () => {
     const run = open({
       'new/inventory.yaml': 'plugin: inventory-script\nhosts: [{name: new1, vars: {pool: 9}}]\n',

@@ -20,8 +20,6 @@ const codesIn = (stderr: string): readonly string[] =>
   );
 
 describe('several environments', function () {
-  this.timeout(120_000);
-
   const environments = {
     'inventories/prod/hosts': '[web]\nprod1\n[db]\nprod2\n',
     'inventories/prod/group_vars/all.yml': 'domain: prod\n',

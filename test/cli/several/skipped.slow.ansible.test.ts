@@ -30,8 +30,6 @@ function open(files: Files) {
 }
 
 describe('an environment that is merely encrypted or dynamic', function () {
-  this.timeout(120_000);
-
   const locked = { [`${live}/hosts`]: encrypted };
   const kinds: Record<string, Files> = {
     'an encrypted hosts file': locked,

@@ -97,7 +97,6 @@ describe('diff --tasks, when the comparison is blind to', () => {
   let diff: DiffEdit;
 
   before(async function () {
-    this.timeout(120_000);
     // In this folder, the bundle finds the packages that it leaves out.
     mkdirSync(join(root, 'node_modules/.cache'), { recursive: true });
     folder = mkdtempSync(join(root, 'node_modules/.cache/blind-'));

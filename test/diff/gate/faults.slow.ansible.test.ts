@@ -84,7 +84,6 @@ for (const ansible of await ansibleVersions()) {
     const env = describeMachine(ansible);
 
     it('end the runs that the table says', async function () {
-      this.timeout(300_000);
       await confirm(ansible, cases, async (open) => {
         expect(await play(ansible, open, 'old')).to.deep.equal(open.map(({ name }) => name));
         const alone = open.filter(({ row }) => row.isAtLoad).map((each) => [each]);

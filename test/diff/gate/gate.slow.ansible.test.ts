@@ -27,7 +27,6 @@ async function play(
 }
 
 describe('the commits that test the gate, with real Ansible', function () {
-  this.timeout(60_000);
   const confirm = useConfirmations('gate', [fileURLToPath(import.meta.url)]);
   for (const row of [...nameRows, ...fileRows, ...loadingRows])
     it(row.title, () =>

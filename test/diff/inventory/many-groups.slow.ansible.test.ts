@@ -30,8 +30,6 @@ const files: Files = {
 const edit: Files = { ...ports(90), ...lastPlaybook('probe') };
 
 describe('diff with many edited groups and many plays', function () {
-  this.timeout(120_000);
-
   it('names the groups that it leaves out, and still compares their variables and the groups of plays', async () => {
     const { stdout, exitCode } = await project(files, edit).diff('--without-hosts -v');
     expect(exitCode).to.equal(1);

@@ -74,7 +74,6 @@ describe('diff, after a task has put hosts into groups', () => {
 });
 
 describe('diff, with names of templates that take long to evaluate', function () {
-  this.timeout(60_000);
   const names = Array.from({ length: 400 }, (_, index) => `v${index}`);
   const project: Files = {
     'inventory.yaml': 'hosts: [{name: "web[1:3]"}]\n',
@@ -120,8 +119,6 @@ describe('diff, with names of templates that take long to evaluate', function ()
 });
 
 describe('diff, with a playbook that takes long to follow', function () {
-  this.timeout(60_000);
-
   it('counts the tasks that no edit reaches, and still shows the edited one', async () => {
     const site = (word: string): string =>
       `- {hosts: all, tasks: [command: ${word}${', import_tasks: many.yml'.repeat(200)}]}\n`;

@@ -27,7 +27,6 @@ const naming = (inventory: string) => ({ 'ansible.cfg': `[defaults]\ninventory =
 
 describe('an imported project with group_by', () => {
   it('passes the gate with no changed task, and then shows an edit of a joined tag', async function () {
-    this.timeout(120_000);
     const repository = testRepository({ ...sources, ...naming('hosts.ini'), 'site.yml': playbook });
     const system = server.realSystemIn(repository.root);
     const imported = await importIn(

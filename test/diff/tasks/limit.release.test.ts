@@ -14,8 +14,6 @@ const files = {
 };
 
 describe('diff past its limit on the work', function () {
-  this.timeout(600_000);
-
   it('names the hosts that it has not compared', async () => {
     const { stdout, exitCode } = await diffFolders(files, { 'inventory.yaml': inventory(2) }, [
       '--tasks',

@@ -18,8 +18,6 @@ function review(count: number, lastTasks = '', hostVars = '{}'): Promise<Command
 }
 
 describe('diff --tasks with a lookup that may read any variable', function () {
-  this.timeout(60_000);
-
   it('has one line for a few tasks', async () => {
     expect((await review(20)).stdout).to.match(/Not known\n\? app : command may change .*\n\n/);
   });

@@ -53,8 +53,6 @@ function stateFindings(stdout: string): string {
 }
 
 describe('a state with unencrypted secrets in a Git work tree', function () {
-  this.timeout(30_000);
-
   it('is reported if it is not ignored, until the suggested command has been run', async () => {
     const { root, folder } = workTree();
     const { code, stderr } = await runInProcess(secret, folder);

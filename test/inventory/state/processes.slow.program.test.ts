@@ -61,7 +61,6 @@ describe('real processes', () => {
   }
 
   it('that are killed repeatedly while they apply never lose a state or block others', async function () {
-    this.timeout(240_000);
     const folder = newFolder(many);
     expect((await runTool(['apply', '--set', 'n0=0'], folder)).code).to.equal(0);
     const first = Date.now();
@@ -95,7 +94,6 @@ describe('real processes', () => {
   });
 
   it('that apply at the same time each add their value, with one serial each', async function () {
-    this.timeout(120_000);
     const folder = newFolder(many);
     const results = await Promise.all(
       Array.from({ length: 5 }, (_, index) =>
@@ -113,7 +111,6 @@ describe('real processes', () => {
   });
 
   it('that are killed while they roll back or push leave a complete state and complete earlier versions', async function () {
-    this.timeout(240_000);
     const folder = newFolder(many);
     for (const n0 of [0, 1])
       expect((await runTool(['apply', '--set', `n0=${n0}`], folder)).code).to.equal(0);
@@ -141,7 +138,6 @@ describe('real processes', () => {
   });
 
   it('that apply and roll back at the same time each create one version', async function () {
-    this.timeout(120_000);
     const folder = newFolder(many);
     expect((await runTool(['apply', '--set', 'n0=0'], folder)).code).to.equal(0);
     expect((await runTool(['apply', '--set', 'n0=1'], folder)).code).to.equal(0);
@@ -161,7 +157,6 @@ describe('real processes', () => {
   });
 
   it('that find a stale lock at the same time take it one after the other', async function () {
-    this.timeout(120_000);
     const folder = newFolder(many);
     const dead = {
       id: 'x',

@@ -12,7 +12,6 @@ import { startS3, type S3Service } from '../../support/inventory/s3.js';
 import { temporaryFolder } from '../../support/temporary-folder.js';
 
 describe('`apply` to a state in S3 survives', function () {
-  this.timeout(600_000);
   let service: S3Service;
   let place: Place;
   let steps: readonly number[];

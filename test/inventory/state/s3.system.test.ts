@@ -22,7 +22,6 @@ import { plaintextOf } from '../../support/vault.js';
 describe('a state in S3, on a real server', () => {
   let service: S3Service;
   before(async function () {
-    this.timeout(300_000);
     service = await startS3();
   });
   after(() => service.stop());
@@ -171,7 +170,6 @@ describe('a state in S3, on a real server', () => {
     });
 
     it('gets the value of each process that applies at the same time', async function () {
-      this.timeout(60_000);
       const folder = newFolder('race-cli.json');
       const env = environment(service.full);
       const results = await Promise.all(

@@ -252,7 +252,7 @@ describe('a hover in a project', () => {
     const hover = (await editor.hover(template, '{{ u|>rl')) ?? '';
     expect(hover).to.include('and 9995 other results on 9995 hosts: `web[6:10000]`');
     expect(hover.split('\n').length).to.be.below(20);
-  }).timeout(60_000);
+  });
 
   it('counts many results first, and puts the hosts without a value last', async () => {
     const values = [1, 2, 3, 4, 5, 6].map((n) => `{name: h${n}, vars: {mask: ${n}}}`);

@@ -26,7 +26,6 @@ const ini = '[nodes]\nnode1 slots=250\n';
 const typed = 'hosts: [{name: node1, vars: {slots: 250}}]\n';
 
 describe('the inventories of the editor', function () {
-  this.timeout(60_000);
   const start = useProjectEditors();
   after(() => {
     server.stop();

@@ -18,7 +18,6 @@ const withMistake = { ...shop, 'group_vars/db.yml': 'a: 1\na: 2\n' };
 const mistake = 'group_vars/db.yml:1 lint/duplicate-key';
 
 describe('the editor in an ordinary project', function () {
-  this.timeout(120_000);
   const start = useProjectEditors();
   let cores: Ansible[] = [];
   before(async () => {

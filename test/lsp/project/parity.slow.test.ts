@@ -16,7 +16,7 @@ describe('after any edits of a project, also on disk,', () => {
     );
     expect(counts.values).to.be.above(projects * 5);
     expect(counts.findings).to.be.at.least(projects * 3);
-  }).timeout(projects * 30_000);
+  });
 
   it('half-typed text never causes an error in the server', async () => {
     const editor = await start(shop);
@@ -33,5 +33,5 @@ describe('after any edits of a project, also on disk,', () => {
     expect(
       editor.received<{ type: number }>('window/logMessage').filter(({ type }) => type === 1),
     ).to.deep.equal([]);
-  }).timeout(60_000);
+  });
 });

@@ -71,7 +71,7 @@ describe('secrets in the editor', () => {
     expect(all.match(/.{0,150}hunter\d/g)).to.equal(null);
     await editor.type(defaults, files[defaults].replace('license: hunter6\n', ''));
     expect((await askEverything(editor, [defaults])).match(/.{0,150}hunter\d/g)).to.equal(null);
-  }).timeout(60_000);
+  });
 
   for (const [title, expression, shown] of [
     ['a map of passwords', 'passwords.alice', undefined],

@@ -60,8 +60,6 @@ function copiesOf({ p = 0, m = {} }: Values): Values {
 }
 
 describe('explain --against', function () {
-  this.timeout(60_000 + count * 20_000);
-
   it('lists exactly the values that differ in Ansible, and shows them', async () => {
     const tally = { different: 0, derived: 0, equal: 0 };
     for (const files of fc.sample(ordinaryProject.map(withFewValues), count)) {

@@ -97,7 +97,6 @@ it('have inventories to be compared on', () => {
 
 describe('any inventory', () => {
   it('is printed exactly as by Ansible, with its variables', async function () {
-    this.timeout(120_000);
     const run = async (drawn: Draft): Promise<void> => {
       const path = join(temporaryFolder('random'), 'inventory.yaml');
       writeFileSync(path, draftText(drawn).replaceAll('!vault secret', `"x'y"`));

@@ -63,8 +63,6 @@ async function judgeBatch(
 }
 
 describe('the files on hosts', function () {
-  this.timeout(120_000 + projectCount * 120_000);
-
   it(`real plays confirm all that is stated, in ${projectCount} projects from SEED=${firstSeed}`, async () => {
     const verdicts = startVerdicts(join(projectRoot, 'build/failures/file-law'));
     for (const ansible of await exampleVersions()) {

@@ -97,7 +97,6 @@ describe('an expression', () => {
   const start = useProjectEditors();
   for (const ansible of versions)
     it(`${versionsAskedByName.includes(ansible) ? 'get, explain, the hover and render give' : 'render gives'} what a play of ${ansible.label} writes`, async function () {
-      this.timeout(120_000);
       const cwd = temporaryFolder('one-meaning');
       writeFiles(cwd, files);
       const facts =

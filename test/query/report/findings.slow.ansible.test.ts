@@ -30,7 +30,6 @@ const listCodes = ({
 }) => diagnostics.map(({ severity, code }) => `${severity} ${code}`);
 
 describe('the report of an ordinary project', function () {
-  this.timeout(60_000);
   const flawed = {
     'hosts.ini': '[web]\nweb1\nweb1\n[db]\ndb1\n',
     'group_vars/wbe.yml': 'a: 1\n',

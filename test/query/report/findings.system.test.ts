@@ -34,4 +34,4 @@ it('the page of an ordinary project shows its findings, and only the views that 
   } finally {
     await browser.close();
   }
-}).timeout(120_000);
+});

@@ -10,7 +10,6 @@ import { systemIn } from '../../support/golden.js';
 import { writeFiles } from '../../support/repository.js';
 
 describe('the index of reports', function () {
-  this.timeout(120_000);
   let browser: Browser;
   before(async () => {
     const { command, env } = await findChromium();

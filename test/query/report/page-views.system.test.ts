@@ -58,7 +58,6 @@ const locked = {
 };
 
 describe('the views of the report page', function () {
-  this.timeout(120_000);
   let browser: Browser;
   let page: Page;
   const errors: string[] = [];

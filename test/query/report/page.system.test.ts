@@ -31,7 +31,6 @@ interface Violation {
 }
 
 describe('the report page', function () {
-  this.timeout(120_000);
   let browser: Browser;
   let page: Page;
   /** Page errors and network requests. */

@@ -49,7 +49,6 @@ describe('tasks for hosts that join the group of a tag', () => {
     [false, ['kiln1 none none salt none', 'kiln2 oak none tin none', 'kiln3 none none none none']],
   ] as const)
     it(`agrees with Ansible under group_variables: ${hasGroupVariables}`, async function () {
-      this.timeout(120_000);
       const cwd = temporaryFolder('joined');
       writeFiles(cwd, {
         'inventory.yaml': inventory(hasGroupVariables),

@@ -92,7 +92,6 @@ async function judgeBatch(
 }
 
 it(`real plays make the calls that tasks lists, in ${projectCount} projects from SEED=${firstSeed}`, async function () {
-  this.timeout(120_000 + projectCount * 60_000);
   const verdicts = startVerdicts(join(projectRoot, 'build/failures/task-law'));
   for (const ansible of await exampleVersions()) {
     const seeds = Array.from({ length: projectCount }, (_, index) => firstSeed + index);

@@ -13,7 +13,6 @@ const machine = {
 
 for (const ansible of await ansibleVersions())
   it(`the table of tags and limits holds on ${ansible.label}`, async function () {
-    this.timeout(600_000);
     // The runs share a process, which has read its settings before the first.
     const rows = tagRows.filter(({ files }) => !('ansible.cfg' in files));
     const runs = await recordCalls(

@@ -262,7 +262,6 @@ function testFamily(judge: Judge, family: Family): void {
   const { ansible } = judge;
   const { name, count: editCount } = family;
   it(`diff --tasks names each host whose real calls differ, in ${editCount} edits of ${name} from SEED=${firstSeed} on ansible-core ${ansible.version}`, async function () {
-    this.timeout(120_000 + editCount * 60_000);
     const verdicts = startVerdicts(
       join(projectRoot, 'build/failures/review-law', name, ansible.version),
     );

@@ -214,7 +214,6 @@ interface Review {
 export function testRunLaw(ansible: Ansible): void {
   const [first, count] = [Number(process.env.SEED ?? 1), Number(process.env.RUN_PROJECTS ?? 8)];
   it(`the affected runs do what site.yml does, in ${count} edits from SEED=${first} on ansible-core ${ansible.version}`, async function () {
-    this.timeout(120_000 + count * 30_000);
     const verdicts = startVerdicts(join(projectRoot, 'build/failures/run-law', ansible.version));
     for (let seed = first; seed < first + count; seed++) {
       const [draft, verdict] = [buildProject(seed), verdicts.about(seed)];

@@ -23,8 +23,6 @@ hosts: [{name: h, tags: [a, b-c]}, {name: lone}]
 );
 
 describe('eject, for defaults,', function () {
-  this.timeout(120_000);
-
   it('leaves them below the files that it writes, and keeps their ranks', async () => {
     const { 'hosts.yml': text = '' } = await ejected(files);
     const second = { vars: { size: 'b', zone: 'us' }, hosts: { h: null } };

@@ -29,8 +29,6 @@ function hostsIn(text = ''): Record<string, Record<string, unknown> | null> {
 }
 
 describe('eject', function () {
-  this.timeout(120_000);
-
   it('gives the group of an amended tag its merged values', async () => {
     const written = await ejected(
       fleet(

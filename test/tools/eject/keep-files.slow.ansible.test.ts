@@ -52,8 +52,6 @@ const webPort = `${shebang}tags: {web: {vars: {port: 8080}}, eu: {}}\n${twoHosts
 const pinnedOnB = '    a:\n    b: {port: 8080}\n';
 
 describe('eject --keep-files', function () {
-  this.timeout(120_000);
-
   it('writes the values of tags inline, with their comments and declared priorities', async () => {
     const inventory = `vars: {zone: eu}
 tags:

@@ -140,8 +140,6 @@ const modes = [
 ];
 
 describe('eject', function () {
-  this.timeout(60_000 + runs * 30_000);
-
   for (const [index, ansible] of cores.entries())
     for (const { title, keepsFiles, flags, result } of modes)
       it(`gives a play the variables and groups of the typed inventory in ${title} (${ansible.label})`, async () => {

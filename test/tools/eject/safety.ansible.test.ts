@@ -24,8 +24,6 @@ if (ansible === undefined) throw new Error('no Ansible');
 const password = ['--vault-password-file', 'password'];
 
 describe('eject', function () {
-  this.timeout(120_000);
-
   describe('with variables files beside the typed inventory', () => {
     const inventory =
       'tags: {web: {vars: {port: 8080}}}\nhosts: [{name: a, tags: [web], vars: {size: 1}}]';

@@ -43,7 +43,6 @@ function sources(): string {
 
 describe('the import command', () => {
   it('writes an executable inventory and reports as JSON', async function () {
-    this.timeout(60_000);
     const folder = sources();
     const { exitCode, stdout, stderr } = await runImport(
       folder,
@@ -93,7 +92,6 @@ describe('the import command', () => {
   ];
   for (const [title, restrict, expected] of rights) {
     it(`makes the result no more readable than ${title}`, async function () {
-      this.timeout(60_000);
       const folder = sources();
       restrict(folder);
       const { exitCode, stderr } = await runImport(folder, '-i', 'hosts', '-o', 'new.yaml');
@@ -233,7 +231,6 @@ describe('the import command', () => {
   });
 
   it('gives the same bytes with ten random hash seeds, and starts one process each time', async function () {
-    this.timeout(240_000);
     const system = server.realSystemIn(copyOfSources('sample-fabric'));
     const programs: string[] = [];
     const counting = overlay(system, {
@@ -251,7 +248,6 @@ describe('the import command', () => {
   });
 
   it('does not change an existing file, and leaves nothing behind if it fails', async function () {
-    this.timeout(60_000);
     const folder = sources();
     expect(await runImport(folder, '-i', 'hosts', '-o', 'hosts')).to.deep.include({
       exitCode: 1,
@@ -289,7 +285,6 @@ describe('the import command', () => {
 
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     it(`leaves nothing behind if ${signal} ends it`, async function () {
-      this.timeout(60_000);
       const [folder, temporary] = [sources(), temporaryFolder('temporary')];
       writeFileSync(join(folder, 'list.json'), '{"web": ["w1"]}');
       const env = {

@@ -157,7 +157,6 @@ async function verifiedImport(session: AnsibleSession): Promise<string> {
 
 describe('comments of imported sources', () => {
   it('are imported exactly once, next to their line', async function () {
-    this.timeout(120_000 + runs * 500);
     writeSources([], '\n');
     // Comments do not change what Ansible reads, so its first answer serves all runs.
     const replay = await withAnsible(system, async (session) => {

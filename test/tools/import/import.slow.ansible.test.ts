@@ -33,7 +33,6 @@ describe('import', () => {
 
   for (const name of cases) {
     it(name, async function () {
-      this.timeout(60_000);
       const results = await Promise.all(servers.map((server) => importCase(name, server)));
       const [newest] = results.slice(-1);
       if (newest === undefined) throw new Error('no Ansible');

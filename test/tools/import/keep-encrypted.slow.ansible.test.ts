@@ -97,7 +97,6 @@ const refused: readonly Row[] = [
 
 for (const ansible of await exampleVersions())
   describe(`an import with ${ansible.label}`, function () {
-    this.timeout(60_000);
     const run = useImport(ansible);
 
     for (const [verb, rows, code] of [

@@ -20,7 +20,6 @@ import {
 
 for (const ansible of await exampleVersions())
   describe(`import beside variables files with ${ansible.label}`, function () {
-    this.timeout(60_000);
     const run = useImport(ansible);
 
     /** Returns the text of the new inventory, after checking that no other file has changed. */

@@ -56,7 +56,6 @@ const projects = fc.record({
 type Project = typeof projects extends fc.Arbitrary<infer T> ? T : never;
 
 it('a plain import, and eject after it, change nothing that a play sees', async function () {
-  this.timeout(180_000 * runs);
   let count = 0;
   const check = async (project: Project): Promise<void> => {
     // The cores take turns in converting.

@@ -71,7 +71,6 @@ type Sources = typeof sources extends fc.Arbitrary<infer T> ? T : never;
 describe('any inventory', () => {
   for (const file of ['inv/inventory.yml', 'inv/hosts'])
     it(`in ${file} is imported and verified, with identical output on every Ansible`, async function () {
-      this.timeout(60_000 * runs);
       const check = async (inventory: Sources): Promise<void> => {
         const folder = writeSources(inventory);
         const results = await Promise.all(

@@ -49,8 +49,6 @@ const staying: Record<string, readonly [files: Record<string, string>, reason: s
 const [oldest, server = oldest] = await importServers();
 
 describe('import --shared', function () {
-  this.timeout(60_000);
-
   it('moves what is equal with its comments, and later what has become equal', async () => {
     const cwd = writeFolder({
       ...project,

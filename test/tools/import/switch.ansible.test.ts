@@ -137,8 +137,6 @@ const listFiles = (root: string) =>
   Object.fromEntries(Object.entries(readTree(root)).filter(([name]) => !name.startsWith('.git/')));
 
 describe('import without -o', function () {
-  this.timeout(60_000);
-
   for (const [
     title,
     { files, line, edited = {}, changes = {}, says = [], code = 0 },

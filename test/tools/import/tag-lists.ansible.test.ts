@@ -32,8 +32,6 @@ const check = ['--check', '--all-variables', '-i', 'old.ini', '-o', 'inventory.y
 const verified = 'verified: every host and group matches the sources';
 
 describe('the order of imported hosts', function () {
-  this.timeout(60_000);
-
   it('is kept for two groups that disagree, and after a tag has moved to a common file', async () => {
     const folder = project();
     const system = server.systemIn(folder);

@@ -82,7 +82,6 @@ const projects = fc
 
 for (const ansible of await exampleVersions())
   describe(`the law of import --variable with ${ansible.label}`, function () {
-    this.timeout(300_000);
     const run = useImport(ansible);
 
     async function listValues(cwd: string): Promise<unknown> {

@@ -13,7 +13,6 @@ import { accepted, project, refused, type Row } from './variable-rows.js';
 
 for (const ansible of await exampleVersions())
   describe(`import --variable with ${ansible.label}`, function () {
-    this.timeout(60_000);
     let server: AnsibleServer;
     before(async () => {
       server = await startAnsible(ansible);

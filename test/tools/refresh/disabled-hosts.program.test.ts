@@ -3,8 +3,6 @@ import { expect } from 'chai';
 import { sourceProject } from '../../support/sources.js';
 
 describe('refresh with a disabled host', function () {
-  this.timeout(30_000);
-
   it('refuses a new name for a disabled host, until the amendment has it', async () => {
     const disabling = (name: string): string => `host_sources:
   cmdb: {type: csv, command: [cat, h.csv], fields: {name: hostname, ip: ip}}

@@ -43,8 +43,6 @@ async function refreshed(options = '') {
 }
 
 describe('refresh', function () {
-  this.timeout(30_000);
-
   it('stores only the fields, and writes nothing if the records were only shuffled', async () => {
     const project = await refreshed();
     expect(project.stored).to.include(

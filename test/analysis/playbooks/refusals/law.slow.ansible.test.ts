@@ -34,7 +34,6 @@ async function judgeSlips(ansible: Ansible): Promise<void> {
 
 describe('a slip in a playbook', () => {
   it('is refused by us only if Ansible refuses it, and nearly always then', async function () {
-    this.timeout(60_000 + slipCount * 10_000);
     const versions = await ansibleVersions();
     expect(versions).to.not.be.empty;
     for (const ansible of versions) await judgeSlips(ansible);

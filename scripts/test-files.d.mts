@@ -1,0 +1,4 @@
+/** Relative to the root of the checkout. */
+export const testFiles: readonly string[];
+
+export function mentions(path: string, pattern: RegExp): boolean;
