@@ -42,9 +42,8 @@ describe('without hosts in Git,', function () {
       const machine = await editTaskIn(files);
       const inputs = { base: 'HEAD~1', comment: 'true', tasks: 'true' };
       const { exitCode, log } = await runAction(inputs, machine);
-      const isMissing = files !== cloud;
-      expect(exitCode, log).to.equal(Number(isMissing));
-      expect(log.includes('::warning::the comment is incomplete')).to.equal(isMissing);
+      expect(exitCode, log).to.equal(Number(files !== cloud));
+      expect(log).not.to.include('::warning::the comment is incomplete');
       expect(server.comments[0]?.body).to.include('enrol').and.include('hosts are not known');
       const accepted = await runAction({ ...inputs, checks: '', 'without-hosts': 'true' }, machine);
       expect(accepted.exitCode, accepted.log).to.equal(0);

@@ -138,10 +138,10 @@ export function listOpenInputs({ args, keywords, conditions, files, inputs }: Ca
     conditions.map((one) => one.inputs),
     [...args.values(), ...keywords.values()].flatMap(listLeaves).map(ofHoles),
     files.map(({ content }) => {
-      const own = withHoles(content);
-      return 'segments' in own
-        ? ofHoles(own.segments)
-        : [own.inputs, own.kind === 'fails' ? anything : []];
+      const shown = withHoles(content);
+      return 'segments' in shown
+        ? ofHoles(shown.segments)
+        : [shown.inputs, shown.kind === 'fails' ? anything : []];
     }),
   ];
 }

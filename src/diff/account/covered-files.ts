@@ -5,6 +5,7 @@ import { wordOfPath } from '../../analysis/catalog/words.js';
 import { writesFiles } from '../../analysis/host-files/task-files.js';
 import { once } from '../../base/data/memo.js';
 import { inputsOfArguments } from '../files/call-parts.js';
+import { sideKeys } from '../model/both.js';
 import type { UncomparedFile } from '../model/model.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
 import { listLoadedPaths, listReads } from '../../analysis/catalog/flows.js';
@@ -77,7 +78,7 @@ function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): U
     broken: new Set(),
     unparsedRoles: new Set(differences.flatMap(listUnparsedRoles)),
   };
-  for (const key of ['old', 'new'] as const) {
+  for (const key of sideKeys) {
     const {
       root,
       files: { system },

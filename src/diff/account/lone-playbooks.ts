@@ -5,7 +5,7 @@
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
 import { openPlays, openProjectOf } from '../../analysis/traces/open-plays.js';
-import type { Both } from '../model/both.js';
+import { sideKeys, type Both } from '../model/both.js';
 import type { UncomparedFile } from '../model/model.js';
 import { findCopies, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts, sortHosts } from '../plays/side-users.js';
@@ -18,7 +18,7 @@ export function listLonePlaybooks(
   if (sides.old.root !== sides.new.root || sides.old.tree || sides.new.tree) return [];
   const copies = findCopies(system, sides);
   if (copies === undefined) return [];
-  return (['old', 'new'] as const).flatMap((key) => {
+  return sideKeys.flatMap((key) => {
     const { inventory, side } = sides[key];
     const project = openProjectOf(inventory, { root: copies[key], services: [] });
     return project.playbooks.map(({ path, plays }): UncomparedFile => {

@@ -24,9 +24,9 @@ export function listNotCompared(
         inventory.files.system.kindOf(file[key]) === undefined ? undefined : file[key],
       );
       const key = paths.new === undefined ? 'old' : 'new';
-      const own = { file: show(file[key]), action: actionOf(paths.old, paths.new) };
+      const edit = { file: show(file[key]), action: actionOf(paths.old, paths.new) };
       if (sides[key].unreadSources.includes(file[key]))
-        return { ...own, kind: 'source', role: undefined, hosts: sides.new.inventory.listHosts() };
+        return { ...edit, kind: 'source', role: undefined, hosts: sides.new.inventory.listHosts() };
       const reaches = findReaches(sides, file, key);
       const [first] = reaches;
       if (first === undefined || (first.kind !== 'content' && haveSameMeaning(sides, file)))
@@ -35,10 +35,10 @@ export function listNotCompared(
         key === 'old' &&
         first.kind === 'variables' &&
         stillNamed().has(sides.old.inventory.files.system.realPath(file.old));
-      const isCovered = ({ key: own }: SideUsers, user: FileUser): boolean => {
-        const path = sides[own].inventory.files.system.realPath(file[own]);
+      const isCovered = ({ key: side }: SideUsers, user: FileUser): boolean => {
+        const path = sides[side].inventory.files.system.realPath(file[side]);
         const isOfInventory = !isPlay(user) || user.service !== undefined;
-        return isOfInventory && listServiceFiles(sides[own]).has(path) && !isStillNamed;
+        return isOfInventory && listServiceFiles(sides[side]).has(path) && !isStillNamed;
       };
       const open = reaches.flatMap((reach) =>
         reach.users.flatMap((user) => (isCovered(reach, user) ? [] : { reach, user })),
@@ -58,7 +58,7 @@ export function listNotCompared(
       if (isPartlyCovered && listHosts().length === 0) return [];
       const reason = first.role && explainNamesake(first.plays.project, first.role);
       return {
-        ...own,
+        ...edit,
         ...(reason && { reason, isUncertain: true }),
         kind: first.kind,
         role: first.role && show(first.role),

@@ -1,7 +1,7 @@
 /** Finds the changed files that neither an inventory nor its plays are known to use. */
 import { join } from 'node:path';
 import { isPlay } from '../../analysis/file-users/file-users.js';
-import type { Both } from '../model/both.js';
+import { sideKeys, type Both } from '../model/both.js';
 import type { Evidence } from '../model/evidence.js';
 import type { OwnerFiles } from '../plays/changed-folders.js';
 import { mayExist } from '../plays/created-owners.js';
@@ -81,7 +81,7 @@ export function withoutUnpicked(
 /** A folder of variables may be a link to that of another inventory. */
 function listUnloaded(sides: Both<PlaySide>, owners: readonly OwnerFiles[]): ReadonlySet<string> {
   const listTargets = ({ paths }: OwnerFiles): readonly string[] =>
-    (['old', 'new'] as const).flatMap((key) =>
+    sideKeys.flatMap((key) =>
       paths[key].map((path) => sides[key].inventory.files.system.realPath(path)),
     );
   const loaded = new Set(owners.filter((own) => isLoaded(sides, own)).flatMap(listTargets));

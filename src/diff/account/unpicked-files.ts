@@ -12,6 +12,7 @@ import { knownText } from '../../analysis/host-files/model.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import { inputsOfArguments } from '../files/call-parts.js';
+import { sideKeys } from '../model/both.js';
 import type { SideKey, UncomparedFile } from '../model/model.js';
 import { commonOf, noCauses, type Causes } from '../tasks/reach/causes.js';
 import type { CatalogDiff } from '../tasks/differences.js';
@@ -76,7 +77,7 @@ interface Visit {
 
 /** The calls that were evaluated because these causes reach them. */
 function listVisits({ reached, causes: ofSteps }: CatalogDiff, causes: Causes): readonly Visit[] {
-  return (['old', 'new'] as const).flatMap((key) =>
+  return sideKeys.flatMap((key) =>
     [...reached[key]]
       .filter(([step]) => commonOf(ofSteps.get(step) ?? noCauses, causes) !== noCauses)
       .flatMap(([, byHost]) => [...byHost])

@@ -23,7 +23,7 @@ import {
   withoutUnreadable,
   type PlaybookFindings,
 } from '../account/unreadable-files.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, sideKeys, type Both } from '../model/both.js';
 import type { Audience } from '../model/comparison.js';
 import type { Change, Diff } from '../model/model.js';
 import { findChangedOwners } from '../plays/changed-folders.js';
@@ -176,7 +176,7 @@ function changesGroups({ subject }: Change): boolean {
 }
 
 function createsGroups(sides: Both<PlaySide>, file: ChangedFile): boolean {
-  return (['old', 'new'] as const).some((key) => {
+  return sideKeys.some((key) => {
     const source = sides[key].inventory.files.read(file[key]);
     return source.ok && /\b(?:group_by|add_host)\b/.test(source.value.text);
   });

@@ -1,12 +1,11 @@
 /** Drops what another environment refutes: the made-up host of a play that has real hosts there, and the notice that no host runs a task. */
 import type { Step } from '../../analysis/traces/steps.js';
 import { oncePerObject } from '../../base/data/memo.js';
+import { sideKeys } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import { listEditedSteps, type EditedStep } from '../tasks/context/skipped-tasks.js';
 import type { Difference } from '../tasks/differences.js';
 import type { Findings } from './compare-sides.js';
-
-const sideKeys = ['old', 'new'] as const;
 
 /** Returns a function that does so for one of `all`. */
 export function openRefutedFilter(all: readonly Findings[]): (findings: Findings) => Findings {

@@ -20,7 +20,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { displayName } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
@@ -260,7 +260,7 @@ function findReachedPlaybooks(
   const users = new Set(files.flatMap((file) => file.users));
   const paths = new Set(files.flatMap((file) => [file.paths.old, file.paths.new]));
   return new Set(
-    (['old', 'new'] as const).flatMap((key) => {
+    sideKeys.flatMap((key) => {
       const { project } = catalogs[key].plays;
       const isEdited = (path: string): boolean => paths.has(project.files.system.realPath(path));
       return project.playbooks

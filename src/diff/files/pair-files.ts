@@ -1,6 +1,11 @@
 /** Pairs the files of both sides by playbook, host and destination, so that a task may move between roles. */
 import type { Digests } from '../../analysis/host-files/digests.js';
-import { liesBeside, type FileWrite, type HostFile } from '../../analysis/host-files/model.js';
+import {
+  liesBeside,
+  withHoles,
+  type FileWrite,
+  type HostFile,
+} from '../../analysis/host-files/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { mapBoth, type Both } from '../model/both.js';
@@ -78,12 +83,12 @@ function excuseUndefined(writes: WritePair['writes']): WritePair['writes'] {
     write?.content.kind === 'fails' ? write.content.withHoles?.names : undefined,
   );
   const isExcused = old && current && [...current].every((name) => old.has(name));
-  return isExcused ? mapBoth(writes, (write) => write && withHoles(write)) : writes;
+  return isExcused ? mapBoth(writes, (write) => write && excuseNames(write)) : writes;
 }
 
-const withHoles = oncePerObject((write: FileWrite): FileWrite => {
-  const content = write.content.kind === 'fails' ? write.content.withHoles?.content : undefined;
-  if (content?.kind !== 'text') return write;
+const excuseNames = oncePerObject((write: FileWrite): FileWrite => {
+  const content = withHoles(write.content);
+  if (content.kind !== 'text') return write;
   return { ...write, content: { ...content, hasUndefinedNames: true } };
 });
 

@@ -12,7 +12,7 @@ import { hidesContent, serviceFiles } from '../../inventory/model/service-files.
 import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { Diff, Side, SideKey } from '../model/model.js';
 import { findReplacedValues } from './replaced-values.js';
 import type { Difference } from '../../inventory/resolve/node-differences.js';
@@ -83,7 +83,7 @@ export function findExposure(
         value && counterpart && countEncrypted(value) < countEncrypted(counterpart),
     );
   const hasSecrets = secrets.old.length + secrets.new.length > 0;
-  const exposedSides = (['old', 'new'] as const).filter(
+  const exposedSides = sideKeys.filter(
     (key) =>
       hasOwn(encrypted[otherOf(key)], encrypted[key]) ||
       (key === 'old' && editsVault(vaults)) ||

@@ -4,7 +4,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import { textsIn } from '../../base/secrecy/redact-text.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
-import { otherOf, type Both } from '../model/both.js';
+import { otherOf, sideKeys, type Both } from '../model/both.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
 import type { Difference } from '../../inventory/resolve/node-differences.js';
 
@@ -20,7 +20,7 @@ export function findReplacedValues(
   written: WrittenVariables,
   differences: readonly Difference[],
 ): readonly ReplacedText[] {
-  return (['old', 'new'] as const).flatMap((side) => {
+  return sideKeys.flatMap((side) => {
     const pairs = [
       ...differences.map((difference) => [difference[side], difference[otherOf(side)]] as const),
       ...pairWritten(written, side),

@@ -2,7 +2,7 @@
 import { findWrittenUses } from '../../analysis/search/uses.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { PlacedUnit } from './find-edits.js';
 import type { Leaf } from './model.js';
 import type { JoinedEvidence } from './open-evidence.js';
@@ -97,7 +97,7 @@ function findComputedNames(variables: Counterparts['variables']): ReadonlySet<st
   const spellAll = (units: readonly PlacedUnit[] | undefined): string =>
     JSON.stringify(units?.map(({ leaves }) => leaves.map((leaf) => [leaf.keys, spell(leaf)])));
   return new Set(
-    (['old', 'new'] as const).flatMap((side) =>
+    sideKeys.flatMap((side) =>
       [...variables[side]].flatMap(([template, facts]) => {
         const [, key = ''] = /^\{\{ *(\w+) *\}\}$/.exec(template) ?? [];
         const [leaf, more] = variables[side].get(key)?.flatMap(({ leaves }) => leaves) ?? [];

@@ -5,7 +5,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { longestIncreasingSubsequence } from '../../base/data/increasing.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import type { Unit } from './model.js';
 import { readUnits } from './read-units.js';
@@ -51,7 +51,7 @@ export interface Matching {
 export function matchUnits(units: Both<readonly PlacedUnit[]>): Matching {
   const byKey = mapBoth(units, (list) => groupedBy(list, identify));
   const partners = new Map<PlacedUnit, PlacedUnit>();
-  for (const side of ['old', 'new'] as const)
+  for (const side of sideKeys)
     for (const [key, equalUnits] of byKey[side])
       for (const [index, unit] of equalUnits.entries()) {
         const partner = byKey[otherOf(side)].get(key)?.[index];

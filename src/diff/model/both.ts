@@ -3,6 +3,8 @@ import type { SideKey } from './model.js';
 
 export type Both<T> = Readonly<Record<SideKey, T>>;
 
+export const sideKeys = ['old', 'new'] as const;
+
 export function otherOf(key: SideKey): SideKey {
   return key === 'old' ? 'new' : 'old';
 }

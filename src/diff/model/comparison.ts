@@ -227,9 +227,7 @@ export function isLacking(entry: InventoryEntry<unknown>): boolean {
   return status === 'errors' || (status === 'not_compared' && isAffected(entry));
 }
 
-/** A script or plugin that is not run is a gap in a sound project, and so is a file that Git ignores. Any other unread source may be a mistake. */
+/** A script that is not run, a file that Git ignores, and the lack of any inventory are gaps of a sound project. Any other unread source may be a mistake. */
 export function areSourcesSkipped(sources: readonly Pick<UnreadSource, 'cause'>[]): boolean {
-  return (
-    sources.length > 0 && sources.every(({ cause }) => cause === 'not run' || cause === 'ignored')
-  );
+  return sources.every(({ cause }) => cause === 'not run' || cause === 'ignored');
 }

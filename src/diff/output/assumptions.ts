@@ -40,7 +40,7 @@ export function describeUnreadSources(
       return `${listSome(files)} ${causeWords[cause][files.length === 1 ? 0 : 1]}`;
     },
   );
-  return clauses.length === 0 ? 'The project has no inventory' : clauses.join(', and ');
+  return clauses.join(', and ') || 'There is no inventory in the usual places';
 }
 
 /** For one source, and for several. */

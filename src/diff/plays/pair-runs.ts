@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { appliesTo } from '../../analysis/traces/open-plays.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { HostPair } from '../inventory/match-hosts.js';
 import { pairPlays } from './pair-plays.js';
 import type { PlaySide } from './play-side.js';
@@ -29,7 +29,7 @@ export function pairRuns(
     });
     const runs = mapBoth(plays, (play, key) => (play ? sides[key].plays().listPlanned(play) : []));
     const reached = hosts.filter((pair) =>
-      (['old', 'new'] as const).some((key) =>
+      sideKeys.some((key) =>
         runs[key].some((planned) => appliesTo(planned, pair[key].host.name) !== 'no'),
       ),
     );

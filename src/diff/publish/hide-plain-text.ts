@@ -15,7 +15,7 @@ import {
   type DisplayValue,
 } from './display.js';
 import { isCutFrom, losesNoSecret, successorOf } from './lost-words.js';
-import { otherOf } from '../model/both.js';
+import { otherOf, sideKeys } from '../model/both.js';
 import type {
   Diff,
   ReplacedText,
@@ -41,7 +41,7 @@ export function hidePlainText({ changes, sides, exposedSides: exposed, replacedT
     shown = hidden;
   }
   const hiders = createCopyHiders(replacedTexts);
-  for (const key of replacedTexts.length === 0 ? [] : (['old', 'new'] as const)) {
+  for (const key of replacedTexts.length === 0 ? [] : sideKeys) {
     const hidden = shown.map((change) => hideCopiesIn(change, key, hiders[key]));
     const isReplacedSide = replacedTexts.some(({ side }) => side === key);
     if (isReplacedSide && shown.some((change, index) => change !== hidden[index]))

@@ -3,6 +3,7 @@
  * together. If many hosts have the same changes with different values, one of them is shown as an
  * example.
  */
+import { sideKeys } from '../model/both.js';
 import type { Aspect } from '../model/model.js';
 import type { HostGroup } from '../model/review.js';
 import { causeKey } from '../inventory/variables.js';
@@ -43,7 +44,7 @@ export function withoutEchoes(changes: readonly Change[]): readonly Change[] {
     aspect?.span && `${name} ${aspect.span.source.name}:${aspect.span.start}`;
   const changed = new Map<string | undefined, Set<string>>();
   for (const change of changes.filter(({ action }) => action === 'changed'))
-    for (const key of ['old', 'new'] as const)
+    for (const key of sideKeys)
       for (const host of change.hosts ?? [])
         memo(changed, `${key} ${placeOf(change, change[key]) ?? ''}`, () => new Set()).add(host);
   return changes.flatMap((change) => {

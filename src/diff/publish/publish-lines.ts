@@ -9,7 +9,7 @@ import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { inputsOf, listInputs } from '../../formats/jinja/template-files.js';
 import { readsSecret, showCode } from '../../query/render/show-content.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import { contrast, type ChangeLine } from '../model/change-line.js';
 import type { SideKey } from '../model/model.js';
 import {
@@ -83,7 +83,7 @@ export function publishLines(
     // The lines after a branch must not seem to be in it.
     if (above !== showContext(before) && (above !== '' || before.branch !== ''))
       lines.push({ sign: ' ', text: escapeControls(above) || '…' });
-    const first = (['old', 'new'] as const).flatMap((key) =>
+    const first = sideKeys.flatMap((key) =>
       hunk.filter((edited) => edited.key === key).slice(0, maxLines / 2),
     );
     [before, shownCount] = [context, shownCount + first.length];

@@ -39,7 +39,7 @@ import { listChanges } from './for-programs.js';
 import { showChanges } from './for-people.js';
 import { hidePlainText } from './hide-plain-text.js';
 import { withPlace } from './places.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, sideKeys, type Both } from '../model/both.js';
 import { wordEdit } from './word-edits.js';
 import { wordReason } from './word-reasons.js';
 
@@ -91,7 +91,7 @@ function publishInventory<Reader extends Audience>(
     names,
     hosts,
     isOrdinary,
-    redactedSides: (['old', 'new'] as const).filter(
+    redactedSides: sideKeys.filter(
       (key) => redactedSides.includes(key) || comparison.redactedSides.includes(key),
     ),
     changes: publishers[audience](changes, comparison.notices.map(displayChange), shared),

@@ -1,13 +1,13 @@
 /** Finds the files and arguments that gain or lose a secret, since their other side may have its plain text. */
 import { holdsSecret, type Input, type Segment } from '../../analysis/host-files/model.js';
 import { inputsOf, listInputs, type Inputs } from '../../formats/jinja/template-files.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
 import { losesNoSecret, splitWords, successorOf } from './lost-words.js';
 
 /** The sides that lack a secret which the other one reads. */
 export function listExposedSides(inputs: Both<Inputs>): readonly SideKey[] {
-  return (['old', 'new'] as const).filter((key) => listOwnSecrets(inputs, otherOf(key)).size > 0);
+  return sideKeys.filter((key) => listOwnSecrets(inputs, otherOf(key)).size > 0);
 }
 
 /** What a secret replaces in a file or in the arguments of a task: the values that only the exposed side reads, and the word in the secret's place. */

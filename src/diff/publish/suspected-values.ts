@@ -9,7 +9,7 @@ import { once } from '../../base/data/memo.js';
 import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import { editsVault, hasOwn, type PlacedSecret } from '../inventory/exposed-sides.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
@@ -39,7 +39,7 @@ export function findSuspectedValues(
     );
   const ofPlays = read(false);
   const readAll = once(() => mapBoth(read(true), (leaves, key) => [...leaves, ...ofPlays[key]]));
-  return (['old', 'new'] as const).flatMap((side) => {
+  return sideKeys.flatMap((side) => {
     // A secret may only have moved from a role into the inventory.
     const isExposedByPlays = lacksEncrypted(ofPlays, side) && lacksEncrypted(readAll(), side);
     const leaves = isExposedByPlays ? readAll()[side] : ofPlays[side];

@@ -16,7 +16,7 @@ import {
   type PairOptions,
   type SortedOperands,
 } from './pair-inventories.js';
-import { mapBoth } from '../model/both.js';
+import { mapBoth, sideKeys } from '../model/both.js';
 import { withPrivateSources } from './private-sources.js';
 import { followFolders, isAbsent, askGitForChanges } from './side-environments.js';
 import type { Machine } from './snapshots.js';
@@ -114,7 +114,7 @@ async function chooseAll(
   const choice = { kind: 'inventories', pairs: marked, mainSources, areRequired: false } as const;
   const main = pairs.find((pair) => isMain(pair, choice));
   // If the change moves the only inventory, each side follows its own `ansible.cfg`.
-  const isMoved = (['old', 'new'] as const).every(
+  const isMoved = sideKeys.every(
     (key) => pairs.filter((pair) => pair[key].environment).length === 1,
   );
   return main && !(isMoved && main.old.environment === undefined) ? choice : undefined;

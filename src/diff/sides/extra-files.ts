@@ -7,7 +7,7 @@ import { trackingOf } from '../../base/git/tracking.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf } from '../../base/source/source.js';
-import { otherOf, type Both } from '../model/both.js';
+import { otherOf, sideKeys, type Both } from '../model/both.js';
 import { readThrough } from './mixed-files.js';
 
 /** The files that neither a revision nor the index has, such as one that a step of CI has written. */
@@ -40,7 +40,7 @@ export function withFilesOfDisk(
  */
 export function checkExtraFiles(sides: Both<Files>): readonly Diagnostic[] {
   return listExtraFiles(sides.new).flatMap((path) => {
-    const [lacking, other] = (['old', 'new'] as const).filter((key) => !sides[key].read(path).ok);
+    const [lacking, other] = sideKeys.filter((key) => !sides[key].read(path).ok);
     if (lacking === undefined) return [];
     const name = displayName(sides.new.system, path);
     const message =

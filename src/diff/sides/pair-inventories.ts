@@ -22,7 +22,7 @@ import {
   type AffectingFile,
 } from '../../analysis/discover/affected-environments.js';
 import { narrowEnvironment, type Member } from '../../analysis/discover/member.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, sideKeys, type Both } from '../model/both.js';
 import {
   findEmptyOperand,
   listMembers,
@@ -222,7 +222,7 @@ function pairFolders(
 ): Result<readonly InventoryPair[], SearchFailure> {
   const { system } = machine;
   const roots = mapBoth(folders, (folder) => resolve(system.cwd, folder));
-  for (const key of ['old', 'new'] as const)
+  for (const key of sideKeys)
     if (system.kindOf(roots[key]) !== 'folder')
       return fail({ problem: `\`${folders[key]}\` is not a folder` });
   const snapshots = mapBoth(folders, (folder, key) =>

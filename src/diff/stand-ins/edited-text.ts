@@ -4,7 +4,7 @@ import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { codeRanges } from '../../formats/jinja/scan-jinja.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import { listUnits, matchUnits, type PlacedUnit } from '../ledger/find-edits.js';
 import { spell, textOf } from '../ledger/spelling.js';
 import {
@@ -86,7 +86,7 @@ function listEditedConditions(edited: Both<readonly PlacedUnit[]>): readonly str
   const listWhen = ({ leaves }: PlacedUnit): readonly string[] =>
     leaves.filter(({ role, keys }) => role === 'condition' && keys[0] === 'when').map(spell);
   const byModule = mapBoth(edited, (units) => groupedBy(units, moduleOf));
-  return (['old', 'new'] as const).flatMap((key) =>
+  return sideKeys.flatMap((key) =>
     [...byModule[key]].flatMap(([module, units]) => {
       const others = byModule[otherOf(key)].get(module);
       const kept = new Set(others?.flatMap(listWhen));
@@ -103,7 +103,7 @@ function listEditedLines(
     const source = sides[key].inventory.files.read(path, maxLength);
     return source.ok ? source.value.text.split('\n') : [];
   });
-  return (['old', 'new'] as const).flatMap((key) => {
+  return sideKeys.flatMap((key) => {
     const others = new Set(lines[otherOf(key)]);
     return lines[key].flatMap((line, index) =>
       others.has(line) ? [] : { line, isNextEdited: !others.has(lines[key][index + 1] ?? line) },

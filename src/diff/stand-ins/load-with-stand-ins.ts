@@ -67,7 +67,7 @@ export async function loadWithStandIns(
   const sources = replaceable.sources.flatMap(({ path, cause }): UnreadSource | [] => {
     const isMadeUp = basename(path) === noInventory;
     const file = displayName(system, isMadeUp ? dirname(path) : path);
-    if (cause === 'missing' && findSourceSubmodule(origins, path) !== undefined)
+    if (cause !== 'private' && findSourceSubmodule(origins, path) !== undefined)
       return { file, cause: 'submodule' };
     return isMadeUp ? [] : { file, cause };
   });

@@ -76,18 +76,13 @@ function listUnread(
   const unread = findUnreadSources(system, listFiles(side), { runsSources });
   return [...new Set([...withheld, ...unread.map(({ span }) => span.source.path)])].map((path) => {
     if (withheld.includes(path)) return { path, cause: 'private', isMistake: false };
+    if (system.kindOf(path) !== undefined) {
+      const isMistake = readLeniently(system, path).text.includes(pluginName);
+      return { path, cause: 'not run', isMistake };
+    }
     const isIgnored = repository && isIgnoredByGit(analysis.files, repository.root, path);
-    return system.kindOf(path) === undefined
-      ? {
-          path,
-          cause: isIgnored ? 'ignored' : 'missing',
-          isMistake: side.environment?.origin === 'named',
-        }
-      : {
-          path,
-          cause: 'not run',
-          isMistake: readLeniently(system, path).text.includes(pluginName),
-        };
+    const isMistake = side.environment?.origin === 'named';
+    return { path, cause: isIgnored ? 'ignored' : 'missing', isMistake };
   });
 }
 

@@ -13,7 +13,7 @@ import { textAt } from '../../base/source/source.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { collectFromNodes, listParts } from '../../formats/yaml/walk.js';
-import type { Both } from '../model/both.js';
+import { sideKeys, type Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { listCode, listIdentifiers, type EditedText } from './edited-text.js';
 import type { Owner } from './owners.js';
@@ -30,7 +30,7 @@ export function findSwitches(
 ): readonly string[] {
   const { project } = sides.new.plays();
   const inEditedFiles = edited.files.flatMap((file) =>
-    (['old', 'new'] as const).flatMap((key) => listGuards(sides[key].plays().project, file[key])),
+    sideKeys.flatMap((key) => listGuards(sides[key].plays().project, file[key])),
   );
   const ofOwners = owners.flatMap(({ changedNames }) => changedNames);
   const names = [...new Set([...ofOwners, ...edited.variables.old, ...edited.variables.new])];

@@ -9,7 +9,7 @@ import { once, oncePerObject, memo } from '../../base/data/memo.js';
 import type { Call } from '../../analysis/catalog/model.js';
 import { anyByLookup } from '../../analysis/catalog/words.js';
 import { isGuest } from '../../analysis/traces/steps.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, sideKeys, type Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { listSuspects } from './pair/doubts.js';
 import type { Edits } from './reach/edits.js';
@@ -254,7 +254,7 @@ function sortCalls(comparer: CallComparer, byRow: CallsByRow): SortedCalls {
         equal,
         calls.old.map((old, index) => ({ old, new: calls.new[index] })),
       );
-    else for (const key of ['old', 'new'] as const) pushAll(unequal[key], calls[key]);
+    else for (const key of sideKeys) pushAll(unequal[key], calls[key]);
     if (!isSame) changedRows.add(row);
   }
   return { equal, unequal, changedRows };

@@ -14,7 +14,7 @@ import { listFilesOfScope } from '../../analysis/playbooks/reads.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, sideKeys, type Both } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { findUse, toNameScope } from '../plays/side-users.js';
@@ -33,7 +33,7 @@ export function listAffectedNames(
     ];
   });
   const mayChangeReach = edited.some((file) =>
-    (['old', 'new'] as const).some((key) => isCode(sides[key], file[key])),
+    sideKeys.some((key) => isCode(sides[key], file[key])),
   );
   return new Set([...inEdited, ...(mayChangeReach ? listNamesOfReach(sides) : [])]);
 }

@@ -28,7 +28,9 @@ describe('an inventory whose folder has only group_vars', () => {
       const { diff } = project({ ...files, ...more }, size(2));
       for (const flags of ['', '-r', '-r --markdown', '-r --without-hosts']) {
         const { exitCode, stdout } = await diff(flags);
-        expect(exitCode, flags).to.equal(flags.endsWith('--without-hosts') ? 1 : 2);
+        expect(exitCode, flags).to.equal(
+          title.includes('missing') && !flags.endsWith('--without-hosts') ? 2 : 1,
+        );
         expect(stdout)
           .to.include('register 1 → register 2')
           .and.match(/a host of `?web/);
@@ -43,7 +45,7 @@ describe('an inventory whose folder has only group_vars', () => {
       ...below('new', { ...plays, ...files, ...size(2) }),
     });
     const { exitCode, stdout } = await runIn(folder, '-r old new --tasks');
-    expect(exitCode).to.equal(2);
+    expect(exitCode).to.equal(1);
     expect(stdout).to.include('register 1 → register 2');
   });
 

@@ -19,8 +19,7 @@ const planted = {
 };
 
 function expectStandIns({ exitCode, stdout, stderr }: CommandOutput, opening: string): void {
-  // A source that is not run is no error.
-  const isGap = opening.endsWith('not run');
+  const isGap = /not run$|no inventory$/.test(opening);
   expect(exitCode, stderr).to.equal(isGap ? 1 : 2);
   expect(stdout).to.include(opening).and.include('enrol');
   expect(stdout.includes('--without-hosts')).to.equal(!isGap);
@@ -246,7 +245,7 @@ describe('in a subfolder,', () => {
       ['several', both, 1, 'prod1'],
       ['a plugin', { ...setting('aws_ec2.yml'), 'aws_ec2.yml': plugin }, 1, 'was not run'],
       ['a missing one', setting('hosts.ini'), 2, '../../hosts.ini does not exist'],
-      ['none', variables, 2, 'The project has no inventory'],
+      ['none', variables, 1, 'There is no inventory'],
     ];
   for (const [title, files, exitCode, text] of rows)
     it(`the project above is compared if it has ${title}`, async () => {
@@ -266,7 +265,7 @@ describe('stand-ins take the place of', () => {
     ['a plugin that nothing names', { 'inventory/aws_ec2.yml': plugin }, 'was not run'],
     ['a plugin beside the playbooks', { 'aws_ec2.yml': plugin }, 'was not run'],
     ['a missing path of ansible.cfg', setting('hosts.ini'), 'does not exist'],
-    ['no inventory', {}, 'The project has no inventory'],
+    ['no inventory', {}, 'There is no inventory'],
   ];
   for (const [title, files, opening] of rows)
     it(title, async () => {
@@ -283,7 +282,7 @@ describe('stand-ins take the place of', () => {
   it('the hosts that a folder of ansible.cfg lacks', async () => {
     const files = { ...setting('inventory'), 'inventory/group_vars/web.yml': 'size: 41\n' };
     const output = await project(files).diff();
-    expectStandIns(output, 'The project has no inventory');
+    expectStandIns(output, 'There is no inventory');
     expect(output.stdout).to.include('enrol 41');
   });
 

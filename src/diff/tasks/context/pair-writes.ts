@@ -12,7 +12,7 @@ import { chooseByDestination } from '../../../analysis/host-files/choose-by-path
 import type { FileWrite } from '../../../analysis/host-files/model.js';
 import { otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { memo } from '../../../base/data/memo.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import { mapBoth, sideKeys, type Both } from '../../model/both.js';
 import { addFormerContents, doubtReplaced } from '../../files/lone-writes.js';
 import { pairFiles, type WritePair } from '../../files/pair-files.js';
 import { shareContents } from '../../files/shared-contents.js';
@@ -133,7 +133,7 @@ function createPlaybookTest(
   writing: readonly Difference[],
 ): (name: string) => boolean {
   const changed = new Set(
-    (['old', 'new'] as const).flatMap((key) =>
+    sideKeys.flatMap((key) =>
       [...new Set(writing.flatMap(({ calls }) => calls[key]?.step.run.playbook ?? []))].map(
         sides[key].identify,
       ),

@@ -3,7 +3,8 @@ import { isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js
 import { mayRunTask } from '../../../analysis/catalog/stops.js';
 import { isGuest, isWork, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import type { Both } from '../../model/both.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { sideKeys, type Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import type { CatalogDiff } from '../differences.js';
@@ -45,14 +46,14 @@ export function findSkippedTasks(
     });
 }
 
-export function listEditedSteps(compared: CatalogDiff): readonly EditedStep[] {
+export const listEditedSteps = oncePerObject((compared: CatalogDiff): readonly EditedStep[] => {
   const { catalogs, differences } = compared;
   const switched = new Set(
     differences.flatMap(({ switches, calls }) =>
       switches ? [calls.old?.step, calls.new?.step] : [],
     ),
   );
-  return (['old', 'new'] as const).flatMap((key) =>
+  return sideKeys.flatMap((key) =>
     [...findEdited(compared)[key]].map(([step, byHost]) => ({
       step,
       key,
@@ -65,7 +66,7 @@ export function listEditedSteps(compared: CatalogDiff): readonly EditedStep[] {
         ),
     })),
   );
-}
+});
 
 function keepAssumedSkips(
   { catalogs }: CatalogDiff,

@@ -10,7 +10,7 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { listParts } from '../../../formats/yaml/walk.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import { mapBoth, sideKeys, type Both } from '../../model/both.js';
 import type { Evidence, Finding } from '../../model/evidence.js';
 import type { Change } from '../../model/model.js';
 import type { PlaySide } from '../../plays/play-side.js';
@@ -129,7 +129,7 @@ function setsAny(
 ): boolean {
   return (
     hasVariables &&
-    (['old', 'new'] as const).some(
+    sideKeys.some(
       (key) =>
         paths[key] !== '' &&
         entriesOf(sides[key].plays().project.files.parseIf(paths[key]).root).some(
@@ -146,7 +146,7 @@ function followFile(
   visits: Both<readonly Visit[]>,
   renderings: Both<Map<string, string>>,
 ): Finding | undefined {
-  for (const key of ['old', 'new'] as const) {
+  for (const key of sideKeys) {
     const { root, files } = sides[key].plays().project;
     const isUsed = oncePerObject((used: Call['used']) =>
       [...used].some((path) => files.system.realPath(resolve(root, path)) === paths[key]),

@@ -17,7 +17,7 @@ import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../../base/source/source.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { mapBoth, otherOf, type Both } from '../../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both } from '../../model/both.js';
 import type { Comparison } from '../../model/comparison.js';
 import { joinFindings, keyOfPlace, type Evidence, type Finding } from '../../model/evidence.js';
 import type { SideKey } from '../../model/model.js';
@@ -74,9 +74,7 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
         ...request.refused.map(({ paths }) => paths),
         ...edits.files.flatMap((file) => (isOnlyEncryptedAgain(sides, file) ? file.paths : [])),
       ].flatMap((file) =>
-        (['old', 'new'] as const).map((key) =>
-          sides[key].inventory.files.system.realPath(file[key]),
-        ),
+        sideKeys.map((key) => sides[key].inventory.files.system.realPath(file[key])),
       ),
     ),
     kinds,
@@ -117,7 +115,7 @@ function listRealPaths(
   owners: readonly OwnerFiles[] = [],
 ): readonly string[] {
   return owners.flatMap(({ paths }) =>
-    (['old', 'new'] as const).flatMap((key) =>
+    sideKeys.flatMap((key) =>
       paths[key].map((path) => sides[key].inventory.files.system.realPath(path)),
     ),
   );

@@ -4,7 +4,7 @@ import { listSwitchesOfHandler } from '../../../analysis/catalog/switched-off.js
 import { getsTo } from '../../../analysis/traces/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { otherOf } from '../../model/both.js';
+import { otherOf, sideKeys } from '../../model/both.js';
 import type { Row } from '../reach/align-stops.js';
 import type { CallPair } from './call-comparer.js';
 import type { CatalogDiff, Difference } from '../differences.js';
@@ -44,7 +44,7 @@ export function isIdleHandler(
 ): boolean {
   const { call, row } = pair.new ?? pair.old ?? {};
   if (call?.step.isHandler !== true) return false;
-  return (['old', 'new'] as const).every((key) => {
+  return sideKeys.every((key) => {
     const step = pair[key]?.call.step;
     const other = rows[row ?? -1]?.[otherOf(key)]?.step;
     if (

@@ -3,7 +3,7 @@ import { getsTo, type Step } from '../../../analysis/traces/steps.js';
 import type { Gap } from '../../../analysis/playbooks/project-files.js';
 import { once } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { mapBoth, otherOf } from '../../model/both.js';
+import { mapBoth, otherOf, sideKeys } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
 import { hasNeverTag } from '../../files/call-parts.js';
 import type { Difference } from '../differences.js';
@@ -72,7 +72,7 @@ export function openLoneCalls(
 function indexFellows(pairs: readonly CallPair[]): ReadonlyMap<Step, Call> {
   const fellows = new Map<Step, Call>();
   for (const pair of pairs)
-    for (const key of ['old', 'new'] as const) {
+    for (const key of sideKeys) {
       const step = pair[key]?.call.step;
       const fellow = pair[otherOf(key)]?.call ?? pair.fellow;
       if (step && fellow && (!fellows.has(step) || pair.fellow)) fellows.set(step, fellow);

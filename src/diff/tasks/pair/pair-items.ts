@@ -14,7 +14,7 @@ import { listChain, type Step } from '../../../analysis/traces/steps.js';
 import { findLoop } from '../../../analysis/playbooks/tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
-import { otherOf, mapBoth, type Both } from '../../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both } from '../../model/both.js';
 import { digestArgument, partsOfCall, subjectOf } from '../../files/call-parts.js';
 import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
 import { itemAt } from '../../../base/data/arrays.js';
@@ -61,7 +61,7 @@ export function pairItems(
     for (let turn = 0; turn < 2; turn++)
       pairByArguments(comparer.digests, listFree(), all).forEach(join);
     const free = listFree();
-    for (const key of ['old', 'new'] as const) {
+    for (const key of sideKeys) {
       const others = all[otherOf(key)];
       const fellow =
         others.find((placed) => !partners.has(placed) && mayBeAnyItem(placed.call)) ??

@@ -7,7 +7,7 @@ import type { Catalog } from '../../../analysis/catalog/catalog.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { findSwitchedOff } from '../../../analysis/catalog/switched-off.js';
 import { listChain } from '../../../analysis/traces/steps.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import { mapBoth, sideKeys, type Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
 import type { Row } from '../reach/align-stops.js';
 import type { CatalogDiff, MayEvaluate } from '../differences.js';
@@ -66,7 +66,7 @@ export function pairSwitchedCalls(
 function isEdit({ isEdited, isSame }: CallComparer, pair: CallPair): boolean {
   const { old, new: current } = pair;
   if (old === undefined || current === undefined)
-    return (['old', 'new'] as const).some((key) => pair[key] && isEdited(pair[key].call.step, key));
+    return sideKeys.some((key) => pair[key] && isEdited(pair[key].call.step, key));
   if (isSame({ old: old.call, new: current.call })) return false;
   const isWithinEdit = ({ step }: Call, key: SideKey): boolean =>
     listChain(step)

@@ -25,7 +25,7 @@ import { dirname, join } from 'node:path';
 import type { ChangedFile } from '../../plays/changed-files.js';
 import { readVariables } from '../../plays/read-variables.js';
 import { listReachedHosts, findReaches } from '../../plays/side-users.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import { mapBoth, sideKeys, type Both } from '../../model/both.js';
 import { haveSameText, type OwnerFiles } from '../../plays/changed-folders.js';
 import { findChangedInMaps } from '../../plays/changed-names.js';
 import { pairBy } from '../../plays/pair-plays.js';
@@ -217,9 +217,7 @@ function listEditedFiles(
     // A file counts as content if a task may read its text, although a play loads it too.
     const { kind } = findDirectUse(first.plays.project, paths[own]) ?? first;
     const maps = [kind, first.kind].includes('variables')
-      ? (['old', 'new'] as const).flatMap((key) =>
-          exists(file, key) ? [readVariables(sides[key], file[key])] : [],
-        )
+      ? sideKeys.flatMap((key) => (exists(file, key) ? [readVariables(sides[key], file[key])] : []))
       : [];
     return {
       kind: first.kind,
