@@ -7,6 +7,7 @@ import type { Project } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { mapAt, templateAt } from '../playbooks/nodes.js';
 import type { TextTest } from '../playbooks/project-files.js';
+import { exposeRole } from '../playbooks/role-order.js';
 import { listAssigned, listRegistered, isOptional, type Task } from '../playbooks/tasks.js';
 import { takesCommand } from '../playbooks/written-call.js';
 import { noHost } from '../plays/hosts.js';
@@ -77,10 +78,17 @@ function computesCode(condition: Node): boolean {
   return stringsIn([condition]).some((text) => isTemplated(text.replaceAll(quoted, '')));
 }
 
+/** Their values are no paths, although a folder may have the same name, as `scripts/dns` has that of the role `dns`. */
+const labelKey = /^(?:role|tags|delegate_to|(?:become|remote)_user|[\w.]*(?:include|import)_role)$/;
+
+function withoutFolders(words: Words): Words {
+  return words.filter((word) => !word.startsWith(folderWord('')));
+}
+
 const keywordReader = oncePerObject((project: Project) =>
   oncePerObject((node: Node): Words => {
     const { ofValue } = wordsIn(project);
-    if (node.kind !== 'map') return ofValue(node);
+    if (node.kind !== 'map') return withoutFolders(ofValue(node));
     return node.entries.flatMap(({ key, value }) => {
       if (key === 'name' && !containsTemplate(value)) return [];
       const words = ofValue(
@@ -90,6 +98,7 @@ const keywordReader = oncePerObject((project: Project) =>
           (key === 'register' && value.kind === 'map') ||
           nodeAt(value, 'apply') !== undefined,
       );
+      if (labelKey.test(key)) return withoutFolders(words);
       // These files are compared as variables.
       if (key === 'vars_files')
         return words.filter((word) => !/^(?:file|folder|near|far) /.test(word));
@@ -116,7 +125,9 @@ export const listReads = oncePerObject((step: Step): readonly Words[] => {
     ...(kind === 'play'
       ? [
           [courseOfRun],
-          wordsIn(run.interpreter.project).ofValue(nodeAt(step.node, 'hosts') ?? step.node),
+          withoutFolders(
+            wordsIn(run.interpreter.project).ofValue(nodeAt(step.node, 'hosts') ?? step.node),
+          ),
         ]
       : []),
     ...(kind === 'file' && checkTasks(step).length > 0
@@ -274,7 +285,7 @@ export const listWrites = oncePerObject((step: Step): Writes => {
     kind === 'play'
       ? []
       : [
-          ...listDefinitions(step),
+          ...(isPrivateRole(step) ? [] : listDefinitions(step)),
           ...(kind === 'role' ? [...mapsOf(nodeAt(node, 'vars')), ...mapsOf(use?.params)] : []),
         ];
   return {
@@ -291,6 +302,13 @@ export const listWrites = oncePerObject((step: Step): Writes => {
       hasFlag(step, 'delegate_facts'),
   };
 });
+
+/** Only the tasks inside such a role see its variables. */
+function isPrivateRole({ kind, use, run, play }: Step): boolean {
+  if (kind !== 'role' || use?.how !== 'include_role') return false;
+  const { defaults, vars } = exposeRole(run.interpreter.project, play, use);
+  return defaults.length + vars.length === 0;
+}
 
 /** The maps of variables that a play, a role or `include_vars` may load, for any host. */
 export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] => {

@@ -4,10 +4,12 @@ import { rawOfNode } from '../../inventory/expr/convert.js';
 import { stopAt, type Raw } from '../../formats/jinja/expressions.js';
 import { decisive } from '../../formats/jinja/template-files.js';
 import { textOf } from '../playbooks/fields.js';
+import { findLoop } from '../playbooks/tasks.js';
 import { keyOf, nodeOf, knownValue, notSet, type Value } from '../playbooks/value.js';
 import { readMagicOfHost, readOfHost } from '../plays/hostvars.js';
 import { hasKeywordVariables } from '../plays/keyword-variables.js';
 import { membersAt } from '../plays/membership.js';
+import { listChain } from '../plays/open-conditions.js';
 import { listGivenFacts } from '../plays/play-vars.js';
 import { readMagic } from '../plays/ranks.js';
 import { read, readDefault, readFromKeyword } from '../plays/read.js';
@@ -58,7 +60,9 @@ export function createScopes(
     return openTask(context, viewpoint, locals ?? new Map(), lookups);
   };
   const unset = new Map<Step, Set<string>>();
-  const unsetAt: Scopes['unsetAt'] = (step) => memo(unset, step, () => new Set());
+  // An item of an include is evaluated at that include, but only when a task inside reads it.
+  const unsetAt: Scopes['unsetAt'] = (step) =>
+    memo(unset, findOuterLoop(step) ?? step, () => new Set());
   const hasReadHostvars = (step: Step): boolean => hostvarsOf(engine).has(step);
   const context: Context = {
     engine,
@@ -67,6 +71,10 @@ export function createScopes(
   };
   return context.scopes;
 }
+
+const findOuterLoop = oncePerObject((step: Step) =>
+  listChain(step).find(({ task }) => task && findLoop(task)),
+);
 
 interface Context {
   readonly finderOf: (step: Step) => HostVariables['openFinder'];

@@ -74,12 +74,13 @@ export function mustBeRead(pair: InventoryPair, settings: Settings): boolean {
   return !isBesideTyped && (settings.mainSources === undefined || isMain(pair, settings));
 }
 
-/** Where the command could pass without the hosts of an environment, stand-ins take their place. */
+/** Where the command could pass without the hosts of an environment, stand-ins take their place. One of only plugins beside others gets them if its own files change. */
 export function acceptStandIns<Given extends Settings>(
   pair: InventoryPair,
   settings: Given,
 ): Given {
-  return !pair.member.isOptional && !settings.open.runsSources && !mustBeRead(pair, settings)
+  const isWanted = !pair.member.isOptional || pair.causes !== undefined;
+  return isWanted && !settings.open.runsSources && !mustBeRead(pair, settings)
     ? { ...settings, standIns: 'accepted' }
     : settings;
 }

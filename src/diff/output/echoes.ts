@@ -36,11 +36,9 @@ export function withoutEchoes(whole: Pool): Pool {
         ...withoutRemovals(review.changes, missing, unloaded),
         hosts: review.changes.hosts.map(withoutDerived),
         others: withoutBareGroups(review.changes.others)
-          .filter(
-            ({ subject, name }) =>
-              subject !== 'file' ||
-              (!unread.has(name) && review.names.old.exists && review.names.new.exists),
-          )
+          .filter(({ subject, name }) => subject !== 'file' || !unread.has(name))
+          // The row of an inventory that only one side has stands for its groups and files.
+          .filter(({ subject }) => isOnBothSides(review) || !/^(?:group|file)$/.test(subject))
           .map(withoutDerived),
       },
     })),
@@ -54,6 +52,10 @@ export function withoutEchoes(whole: Pool): Pool {
       (doubt) => doubt.kind !== 'uncompared-file' || !named.has(doubt.uncompared.file),
     ),
   };
+}
+
+function isOnBothSides({ names }: InventoryReview): boolean {
+  return names.old.exists && names.new.exists;
 }
 
 /** The check of `argument_specs` comes and goes with the tasks of its role. */

@@ -42,8 +42,8 @@ function listLostWords(
   });
 }
 
-/** A number with a unit, such as `720h` or `512MiB`. */
-const quantity = /^\d{1,6}(?:\.\d{1,3})?(?:[mun]?s|sec|min|[hdwy%]|[kmgt](?:i?b|i)?)$/i;
+/** A number that is too short for a secret, or one with a unit, such as `720h` or `512MiB`. */
+const quantity = /^\d{1,3}$|^\d{1,6}(?:\.\d{1,3})?(?:[mun]?s|sec|min|[hdwy%]|[kmgt](?:i?b|i)?)$/i;
 
 /** A long number may be a key, unless it is round. So `8080` and `1048576` are plain, and `738291` is not. */
 function isPlainNumber(word: string): boolean {

@@ -156,6 +156,8 @@ function publishOpened(
       ? []
       : [line(' ', [label, 'its last newline changes'])];
   }
+  if (hidden === '' && changesOnlyLineEnds(lines))
+    return [line(' ', [label, 'only spaces at the ends of lines change'])];
   if (second === undefined)
     return [line(first.sign === '~' ? ' ' : first.sign, [label, first.text, hidden])];
   if (
@@ -171,6 +173,15 @@ function publishOpened(
     line(' ', [label, hidden]),
     ...lines.map(({ sign, text }) => ({ sign, text: `  ${text}` })),
   ];
+}
+
+/** A reader cannot see that in the lines. */
+function changesOnlyLineEnds(lines: readonly ChangeLine[]): boolean {
+  const [old = '', current = ''] = ['+', '-'].map((other) =>
+    lines.flatMap(({ sign, text }) => (sign === other ? [] : `${text}\n`)).join(''),
+  );
+  const trim = (text: string): string => text.replaceAll(/(?<![ \t])[ \t]+\n/g, '\n');
+  return old !== current && trim(old) === trim(current);
 }
 
 /** Jinja would write `True` and nothing. */

@@ -58,15 +58,16 @@ interface Row {
 
 const rows: readonly Row[] = [
   {
-    title: 'an environment with only the file of a plugin is named, and fails nothing',
+    title:
+      'an environment with only the file of a plugin gets stand-ins for an edit of its variables',
     files: {
       'inventories/lab/hosts': '[web]\nlab1\n',
       'inventories/cloud/aws_ec2.yml': plugin,
       'inventories/cloud/group_vars/all.yml': 'size: 1\n',
     },
     edit: { 'inventories/cloud/group_vars/all.yml': 'size: 2\n' },
-    exitCode: 0,
-    lines: [/^\? inventories.cloud.aws_ec2.yml: not compared: .* plugins are not run by default/m],
+    exitCode: 1,
+    lines: [/inventories.cloud.aws_ec2.yml was not run/, /size {2}1 → 2/],
   },
   {
     title: 'starts Ansible only for the environment that has changed',

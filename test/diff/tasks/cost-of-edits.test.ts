@@ -131,3 +131,20 @@ describe('diff, with a playbook that takes long to follow', function () {
     expect(stdout).to.include(limit).and.include('reload → restart');
   });
 });
+
+it('a changed file reaches no role, tag or group with the name of its folder', async () => {
+  const files = {
+    'inventory.yaml': 'hosts: [{name: dns}]\n',
+    'site.yml':
+      '- {hosts: dns, roles: [dns, {role: dns, tags: [dns]}], tasks: [include_role: {name: dns}]}\n',
+    'roles/dns/tasks/main.yml': Array.from(
+      { length: 40 },
+      (_, task) => `- {command: "add ${task} {{ item }}", loop: "{{ range(500) | list }}"}\n`,
+    ).join(''),
+    'scripts/dns/check.txt': 'old\n',
+  };
+  const { stdout } = await diffFolders(files, { 'scripts/dns/check.txt': 'new\n' }, []);
+  expect(stdout)
+    .to.match(/^no differences\n/)
+    .and.not.include(limit);
+});

@@ -47,6 +47,28 @@ const rows: readonly (readonly [string, Files, readonly [Files, Files], RegExp])
     /use x → use y/,
   ],
   [
+    'the defaults of a public role that a condition now includes',
+    {
+      'site.yml': play(
+        '{include_role: {name: app, public: true}, when: wanted == "y"}',
+        'command: "use {{ pick | default(\'x\') }}"',
+      ),
+      'roles/app/defaults/main.yml': 'pick: y\n',
+    },
+    vars('wanted: x', 'wanted: y'),
+    /use x → use y/,
+  ],
+  [
+    'the defaults of a private role, which read its `vars`',
+    {
+      'site.yml': play('{include_role: {name: app}, vars: {given: "{{ wanted }}"}}'),
+      'roles/app/defaults/main.yml': 'pick: "{{ given }}"\n',
+      'roles/app/tasks/main.yml': `- ${usePick}\n`,
+    },
+    vars('wanted: x', 'wanted: y'),
+    /use x → use y/,
+  ],
+  [
     'the items of an include',
     {
       'site.yml': play('{include_tasks: inner.yml, loop: "{{ [wanted] }}"}'),

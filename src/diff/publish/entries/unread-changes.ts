@@ -8,6 +8,7 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import { isGitCryptText, isVaultText } from '../../../base/secrecy/vault-text.js';
 import { startOf } from '../../../base/source/source.js';
 import type { Both } from '../../model/both.js';
+import { nameSome } from '../../output/page.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import { listReachedHosts } from '../../plays/side-users.js';
 import { mayChange, toEntry, toUnreadChange, type CallChange } from '../../model/task-changes.js';
@@ -71,18 +72,19 @@ function listUnreadFiles(
     });
 }
 
-/** The entries for the playbooks that cannot be read. Such a playbook may run on any host whose values change. */
+/** One entry for the playbooks that cannot be read. Such a playbook may run on any host whose values change. */
 function listUnreadPlaybookChanges(
   side: PlaySide,
   edits: Edits,
   { catalogs }: CatalogDiff,
 ): readonly CallChange[] {
   const hosts = side.inventory.listHosts().filter((host) => edits.hosts.has(host));
-  return (hosts.length === 0 ? [] : listUnreadPlaybooks(catalogs.new))
-    .filter(({ gap }) => !hasWrongShape(gap))
-    .map(({ gap: { span, name, message } }) =>
-      toUnreadChange({ span, name, reason: `${message}, and may read what changed`, hosts }),
-    );
+  const unread = hosts.length === 0 ? [] : listUnreadPlaybooks(catalogs.new);
+  const [first, ...others] = unread.map(({ gap }) => gap).filter((gap) => !hasWrongShape(gap));
+  if (first === undefined) return [];
+  const more = others.length === 0 ? '' : `; so may ${nameSome(others.map(({ name }) => name))}`;
+  const reason = `${first.message}, and may read what changed${more}`;
+  return [toUnreadChange({ span: first.span, name: first.name, reason, hosts })];
 }
 
 const lookupReason =
