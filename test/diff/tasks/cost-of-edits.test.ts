@@ -132,19 +132,24 @@ describe('diff, with a playbook that takes long to follow', function () {
   });
 });
 
-it('a changed file reaches no role, tag or group with the name of its folder', async () => {
-  const files = {
-    'inventory.yaml': 'hosts: [{name: dns}]\n',
-    'site.yml':
-      '- {hosts: dns, roles: [dns, {role: dns, tags: [dns]}], tasks: [include_role: {name: dns}]}\n',
-    'roles/dns/tasks/main.yml': Array.from(
-      { length: 40 },
-      (_, task) => `- {command: "add ${task} {{ item }}", loop: "{{ range(500) | list }}"}\n`,
-    ).join(''),
-    'scripts/dns/check.txt': 'old\n',
-  };
-  const { stdout } = await diffFolders(files, { 'scripts/dns/check.txt': 'new\n' }, []);
-  expect(stdout)
-    .to.match(/^no differences\n/)
-    .and.not.include(limit);
+describe('a changed file reaches no task through a mere name that its folder has too', () => {
+  const rows = [
+    ['a role, a tag and a group', 'dns', '{role: dns, tags: [dns]}'],
+    ['a value, if no path starts with that folder', 'scripts/dns', '{role: dns, kind: dns}'],
+  ] as const;
+  for (const [title, folder, entry] of rows)
+    it(title, async () => {
+      const path = `${folder}/check.txt`;
+      const files = {
+        'inventory.yaml': 'hosts: [{name: dns}]\n',
+        'site.yml': `- {hosts: dns, roles: [${entry}]}\n- {hosts: all, tasks: [copy: src=${path} dest=/check]}\n`,
+        'roles/dns/tasks/main.yml': Array.from(
+          { length: 100 },
+          (_, task) => `- {command: "add ${task} {{ item }}", loop: "{{ range(200) | list }}"}\n`,
+        ).join(''),
+        [path]: 'old\n',
+      };
+      const { stdout } = await diffFolders(files, { [path]: 'new\n' }, []);
+      expect(stdout).to.include('+ new').and.not.include(limit);
+    });
 });

@@ -3,13 +3,7 @@
  * the *spread*, which records the variables and other words that it may change in turn.
  */
 import { courseOfRun } from '../../../analysis/catalog/flows.js';
-import {
-  groupWord,
-  anyGroup,
-  playHosts,
-  folderWord,
-  wordOfPath,
-} from '../../../analysis/catalog/words.js';
+import { groupWord, anyGroup, playHosts } from '../../../analysis/catalog/words.js';
 import { findDirectUse } from '../../../analysis/file-users/loaded-places.js';
 import { listInventoryPaths } from '../../../ansible/layers/open-inventory.js';
 import { isTemplated } from '../../../analysis/jinja/name-pattern.js';
@@ -21,7 +15,7 @@ import { displayName } from '../../../base/source/display-name.js';
 import type { MapNode, Entry, Node } from '../../../formats/yaml/node.js';
 import type { Play } from '../../../analysis/playbooks/model.js';
 import { otherHost } from '../../../analysis/traces/steps.js';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import type { ChangedFile } from '../../plays/changed-files.js';
 import { readVariables } from '../../plays/read-variables.js';
 import { listReachedHosts, findReaches } from '../../plays/side-users.js';
@@ -41,8 +35,7 @@ import { isPlay, type FileUse } from '../../../analysis/file-users/file-users.js
 import type { Change, SideKey } from '../../model/model.js';
 import { readInventory, type PlaySide } from '../../plays/play-side.js';
 import { listEditedGroups } from '../../plays/inline-variables.js';
-import { listComputedWords, type Distance } from '../../../analysis/catalog/computed-files.js';
-import { listLinkedPaths } from '../../../analysis/file-users/linked-paths.js';
+import { addFile } from './file-causes.js';
 
 export interface EditRequest {
   /** What the comparison of the inventories has found. */
@@ -133,40 +126,6 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
     plays,
     changesServices,
   };
-}
-
-function addFile(
-  sides: Both<PlaySide>,
-  origins: Origins,
-  spread: Spread,
-  { paths, name, role, kind }: EditedFile,
-): void {
-  for (const path of [paths.old, paths.new])
-    spread.addWord(wordOfPath(path), origins.add({ kind: 'file', name, role }));
-  if (kind !== 'content') return;
-  const { plays, identify } = sides.new;
-  const path = paths.new || paths.old;
-  const folders = dirname(identify(path)).split('/');
-  const isSearched =
-    role !== undefined ||
-    folders.some((one) => /^(?:files|templates|\.)$/.test(one)) ||
-    plays().project.plays.some(({ folder }) => folder.path === dirname(path));
-  const aliases = listAliases(sides, paths);
-  const listWords = (distance: Distance): readonly string[] =>
-    aliases.flatMap((alias) => listComputedWords(distance, alias));
-  for (const word of isSearched ? listWords('near') : folders.map(folderWord))
-    spread.addWord(word, origins.add({ kind: 'near file', name, role }));
-  for (const word of role === undefined ? [] : listWords('far'))
-    spread.addWord(word, origins.add({ kind: 'far file', name }));
-}
-
-/** The paths of a file on both sides, with those that symbolic links give it. */
-function listAliases(sides: Both<PlaySide>, paths: Both<string>): readonly string[] {
-  const { old, new: current } = mapBoth(paths, (path, key) => {
-    const { files, root } = sides[key].plays().project;
-    return path === '' ? [] : [path, ...listLinkedPaths(files.all, root, path)];
-  });
-  return [...new Set([...old, ...current])];
 }
 
 /** Whether a changed path may affect every task, as a submodule, a link to a folder and some settings do. */
