@@ -8,7 +8,7 @@ import { describeDisabled, locateDisabling } from '../../inventory/model/disable
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { regexMatcher } from '../../formats/jinja/expressions.js';
 import { counted } from '../../base/text/counted.js';
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Spanned } from '../../base/source/source.js';
 import { nearest, didYouMean } from '../../base/text/suggest.js';
 import { carrierPrefix } from './carriers.js';
@@ -153,8 +153,10 @@ function matcherOf(
   };
 }
 
+/** `nearest` limits its work for each list, so all unknown names share one. */
+const listNames = oncePerObject(({ groups, hosts }: ReadInventory) => [...groups.keys(), ...hosts]);
+
 function noMatch(inventory: ReadInventory, { value, span }: HostPattern): Diagnostic {
-  const { groups, hosts } = inventory;
   const disabled = inventory.disabled?.find(({ name }) => name === value);
   if (disabled !== undefined)
     return diagnostic('ansible/no-match', span, describeDisabled(disabled), {
@@ -165,7 +167,7 @@ function noMatch(inventory: ReadInventory, { value, span }: HostPattern): Diagno
     return diagnostic('ansible/no-match', span, `\`${value}\` is not a host in the inventory`, {
       help: 'Ansible creates it implicitly, without variables; to include it here, add it to `hosts`',
     });
-  const near = nearest(value, [...groups.keys(), ...hosts]);
+  const near = nearest(value, listNames(inventory));
   return diagnostic('ansible/no-match', span, `\`${value}\` does not match any host or group`, {
     help: near === undefined ? undefined : didYouMean(near),
   });

@@ -9,6 +9,7 @@ import { compareWithMissingRoles } from '../../analysis/names/unseen-setters.js'
 import { listRoles, readDefaults } from '../../analysis/playbooks/all-files.js';
 import type { Project, Role } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
@@ -118,18 +119,29 @@ function reportMeant(
   };
 }
 
+/** For roles with one prefix: what follows it in their defaults, with the first role that has such a name. */
+const indexEndings = oncePerObject(
+  (roles: readonly RoleNames[]): ReadonlyMap<string, RoleNames> => {
+    const prefix = `${findPrefix(roles[0]?.defaults ?? []) ?? ''}_`;
+    const entries = roles.flatMap((role) =>
+      role.defaults.flatMap((key) =>
+        key.startsWith(prefix) ? [[key.slice(prefix.length), role] as const] : [],
+      ),
+    );
+    return new Map(entries.reverse());
+  },
+);
+
 function report(
   { name, entry }: Variable,
   roles: readonly RoleNames[],
   mayBeRead: boolean,
 ): UnreadFinding {
   const prefix = `${firstWord(name)}_`;
-  const endings = roles
-    .flatMap(({ defaults }) => defaults)
-    .flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []));
-  const ending = nearest(name.slice(prefix.length), endings);
+  const owners = indexEndings(roles);
+  const ending = nearest(name.slice(prefix.length), owners);
   const similar = ending && prefix + ending;
-  const owner = roles.find(({ defaults }) => defaults.includes(similar ?? '')) ?? roles[0];
+  const owner = owners.get(ending ?? '') ?? roles[0];
   const describe = (names: readonly string[]): string =>
     `nothing reads ${someNames(names)}, although ${agreeing(names, 'it is', 'they are')} named like the variables of the role \`${owner?.role.name ?? ''}\`${mayBeRead ? '; a role that is not installed may' : ''}`;
   const help =
