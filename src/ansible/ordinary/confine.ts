@@ -162,6 +162,9 @@ export function nameIdlePlugins(
   // We read the files of this plugin ourselves.
   if (play.sops?.runsEarly === false) varsNames.add(sopsPluginName);
   const enabled = listInventoryPlugins(config);
+  // A plugin after the parsers gets only the sources that none of them can read.
+  const lastParser = enabled.findLastIndex((name) => parsers.has(name));
+  const early = lastParser < 0 ? enabled : enabled.slice(0, lastParser);
   const replacesParser = (file: string): boolean => parsers.has(basename(file, '.py'));
   return {
     vars: warn('vars', [
@@ -170,7 +173,7 @@ export function nameIdlePlugins(
     ]),
     inventory: warn('inventory', [
       ...listFiles('inventory').filter(replacesParser),
-      ...enabled.filter((name) => name !== '' && !parsers.has(name) && !runners.has(name)),
+      ...early.filter((name) => name !== '' && !parsers.has(name) && !runners.has(name)),
     ]),
   };
 }

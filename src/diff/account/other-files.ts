@@ -90,9 +90,9 @@ function isOfOtherInventory(
   );
 }
 
-/** Documentation, and settings whose keys are common names of variables too, such as `name` or `env`. */
+/** Documentation, samples, and settings whose keys are common names of variables too, such as `name` or `env`. */
 const ofOtherTools =
-  /\.(?:md|rst|adoc)$|[/\\](?:README[^/\\]*|\.git(?:keep|ignore|attributes)|(?:\.(?:gitlab-ci|travis|drone|pre-commit-config)|mkdocs|galaxy|molecule|(?:docker-)?compose)\.ya?ml|package(?:-lock)?\.json)$|[/\\]\.(?:github|circleci)[/\\]/;
+  /\.(?:md|rst|adoc|example|sample)$|[/\\](?:README[^/\\]*|\.git(?:keep|ignore|attributes)|(?:\.(?:gitlab-ci|travis|drone|pre-commit-config)|mkdocs|galaxy|molecule|(?:docker-)?compose)\.ya?ml|package(?:-lock)?\.json)$|[/\\]\.(?:github|circleci)[/\\]/;
 
 interface Content {
   /** The keys at the top of the file, on either side. */

@@ -66,9 +66,12 @@ export async function compareChosen(
   settings: ListSettings,
 ): Promise<Result<readonly ComparedEntry[], GitFailure>> {
   const { system } = machine;
-  const main = pairs.find(
+  const mains = pairs.filter(
     (pair) => settings.isSole ?? (settings.play.audience === 'programs' && isMain(pair, settings)),
   );
+  // No part of a folder that `split-folders.ts` has divided speaks for all of it.
+  const main =
+    mains.filter(({ member }) => member.path === undefined).length > 1 ? undefined : mains[0];
   const settingsFor = ({ member }: InventoryPair): ListSettings => ({
     ...settings,
     open: limitRunning(member, settings.open),

@@ -14,6 +14,7 @@ import { noInventory } from '../../base/text/stand-in-names.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { describeAmbiguity } from './side-environments.js';
 import type { Machine, Snapshot } from './snapshots.js';
+import { splitFolder } from './split-folders.js';
 
 export interface MemberSearch extends Omit<Operands, 'locate'> {
   /** Gives the environments of a folder in which the search finds none. */
@@ -47,7 +48,8 @@ export function listMembers(
   const isEmptyFolder =
     expanded.value.length === 0 && other === undefined && system.kindOf(folder) === 'folder';
   const assumed = (isEmptyFolder ? search.assume?.(files, folder) : undefined) ?? [];
-  const listed = [...expanded.value, ...assumed.map((each) => ordinaryMember(system, each))];
+  const found = expanded.value.flatMap((member) => splitFolder(system, member));
+  const listed = [...found, ...assumed.map((each) => ordinaryMember(system, each))];
   const all = [...listed, ...listNested(files, search, listed)];
   const members = [...groupedBy(all, ({ name }) => name).values()].map(([first]) => first);
   return { members, isComplete: expanded.diagnostics.length === 0 || assumed.length > 0, failure };

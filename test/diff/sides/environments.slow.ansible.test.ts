@@ -70,6 +70,29 @@ const rows: readonly Row[] = [
     lines: [/inventories.cloud.aws_ec2.yml was not run/, /size {2}1 → 2/],
   },
   {
+    title: 'compares each folder with its own `group_vars` in the folder that ansible.cfg names',
+    files: { 'ansible.cfg': setting('inventories') },
+    edit: resize,
+    exitCode: 1,
+    lines: [/size {2}1 → 2/, /^ +inventories\/prod: not affected$/m],
+  },
+  {
+    title: 'keeps that folder whole if it has `group_vars` itself',
+    files: { 'ansible.cfg': setting('inventories'), 'inventories/group_vars/web.yml': 'port: 1\n' },
+    edit: { 'inventories/group_vars/web.yml': 'port: 2\n' },
+    exitCode: 1,
+    lines: [/2 of 2 hosts/],
+  },
+  {
+    title: 'says nothing of a plugin that is enabled after the parsers',
+    files: {
+      'ansible.cfg': `${setting('inventories/prod/hosts')}[inventory]\nenable_plugins = early, yaml, ini, late\n`,
+    },
+    edit: { 'inventories/prod/group_vars/all.yml': 'size: 2\n' },
+    exitCode: 1,
+    lines: [/^(?![^]*`late`)[^]*plugin `early` was not run/],
+  },
+  {
     title: 'starts Ansible only for the environment that has changed',
     edit: resize,
     exitCode: 1,

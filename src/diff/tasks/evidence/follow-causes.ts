@@ -68,7 +68,7 @@ export function followCauses(
   const files = new Map<string, Finding>();
   const renderings = mapBoth(sides, () => new Map<string, string>());
   for (const file of edits.files) {
-    const causes = select(['file', 'near file'], file.name);
+    const causes = select(['file', 'near file', 'far file'], file.name);
     const isShown =
       (causes & differing) !== 0n ||
       places.has(file.paths.old) ||
