@@ -48,8 +48,8 @@ export function listMembers(
   const isEmptyFolder =
     expanded.value.length === 0 && other === undefined && system.kindOf(folder) === 'folder';
   const assumed = (isEmptyFolder ? search.assume?.(files, folder) : undefined) ?? [];
-  const found = expanded.value.flatMap((member) => splitFolder(system, member));
-  const listed = [...found, ...assumed.map((each) => ordinaryMember(system, each))];
+  const existing = expanded.value.flatMap((member) => splitFolder(system, member));
+  const listed = [...existing, ...assumed.map((each) => ordinaryMember(system, each))];
   const all = [...listed, ...listNested(files, search, listed)];
   const members = [...groupedBy(all, ({ name }) => name).values()].map(([first]) => first);
   return { members, isComplete: expanded.diagnostics.length === 0 || assumed.length > 0, failure };

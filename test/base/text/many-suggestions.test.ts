@@ -13,7 +13,7 @@ async function countSuggestions(
   files: Record<string, string>,
   words: readonly string[],
 ): Promise<number> {
-  const entries = Object.entries(files).map(([path, text]) => [`/fleet/${path}`, text]);
+  const entries = Object.entries(files).map(([path, text]) => [`/fleet/${path}`, text] as const);
   const system = memorySystem(Object.fromEntries(entries), { cwd: '/fleet' });
   const { stdout, stderr } = await runCommandLine(system, words);
   return (stdout + stderr).split('did you mean').length - 1;

@@ -7,8 +7,8 @@ import { hasWrongShape } from '../../../analysis/playbooks/project-files.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { isGitCryptText, isVaultText } from '../../../base/secrecy/vault-text.js';
 import { startOf } from '../../../base/source/source.js';
+import { someNames } from '../../../base/text/some-names.js';
 import type { Both } from '../../model/both.js';
-import { nameSome } from '../../output/page.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import { listReachedHosts } from '../../plays/side-users.js';
 import { mayChange, toEntry, toUnreadChange, type CallChange } from '../../model/task-changes.js';
@@ -82,7 +82,7 @@ function listUnreadPlaybookChanges(
   const unread = hosts.length === 0 ? [] : listUnreadPlaybooks(catalogs.new);
   const [first, ...others] = unread.map(({ gap }) => gap).filter((gap) => !hasWrongShape(gap));
   if (first === undefined) return [];
-  const more = others.length === 0 ? '' : `; so may ${nameSome(others.map(({ name }) => name))}`;
+  const more = others.length === 0 ? '' : `; so may ${someNames(others.map(({ name }) => name))}`;
   const reason = `${first.message}, and may read what changed${more}`;
   return [toUnreadChange({ span: first.span, name: first.name, reason, hosts })];
 }
