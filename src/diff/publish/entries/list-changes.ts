@@ -197,14 +197,19 @@ function foldReaders(all: readonly Described[]): {
 const producersOf = oncePerObject((call: Call) => listProducers(listOpenInputs(call)));
 
 /** The notices for tasks whose calls stay the same, but whose name or tags change. */
-export function listTaskNotices({ rewritten }: CatalogDiff): readonly TaskNotice[] {
+export function listTaskNotices({ rewritten, differences }: CatalogDiff): readonly TaskNotice[] {
+  const differing = new Set(
+    differences.flatMap(({ calls }) => [calls.old?.step.node, calls.new?.step.node]),
+  );
   return [...rewritten.values()].flatMap((calls) => {
+    // If it changes for another item or host, its entry has the name.
+    const hasEntry = differing.has(calls.old.step.node) || differing.has(calls.new.step.node);
     const [names, tags] = [
       mapBoth(calls, nameOfCall),
       mapBoth(calls, (call) => call.tags.toSorted().join(', ') || 'none'),
     ];
     const reasons = [
-      ...(names.old === names.new ? [] : ['only the name changes']),
+      ...(names.old === names.new || hasEntry ? [] : ['only the name changes']),
       ...(tags.old === tags.new ? [] : [`only the tags change: ${tags.old} → ${tags.new}`]),
     ];
     return reasons.map((reason) => ({
