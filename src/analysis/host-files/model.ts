@@ -50,8 +50,6 @@ export type Content =
       readonly segments: readonly Segment[];
       /** Sentences about why a play may write something else. */
       readonly notes?: readonly string[];
-      /** True if it stands for a content that `fails`, and has holes for the names that nothing defines. */
-      readonly hasUndefinedNames?: boolean;
       /** The name of its source, if that is absent and Git ignores it. */
       readonly ignoredName?: string;
     }

@@ -88,8 +88,7 @@ function excuseUndefined(writes: WritePair['writes']): WritePair['writes'] {
 
 const excuseNames = oncePerObject((write: FileWrite): FileWrite => {
   const content = withHoles(write.content);
-  if (content.kind !== 'text') return write;
-  return { ...write, content: { ...content, hasUndefinedNames: true } };
+  return content.kind === 'text' ? { ...write, content } : write;
 });
 
 /** Only those that differ. If the writers have merely changed places, the last such place counts. */

@@ -30,7 +30,6 @@ export function shareContents(pairs: readonly WritePair[], digests: Digests): re
       current.source,
       old.content.notes,
       current.content.notes,
-      old.content.hasUndefinedNames,
     ]);
     const contents = memo(firsts, key, () => ({ old: old.content, new: current.content }));
     return {

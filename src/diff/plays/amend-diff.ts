@@ -3,7 +3,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { findExposure } from '../inventory/exposed-sides.js';
 import { keyOfCompared } from '../inventory/compared-values.js';
 import { splitReorders } from '../inventory/key-order.js';
-import type { Change, Diff, Side } from '../model/model.js';
+import type { Change, Diff, Side, SideKey } from '../model/model.js';
 import type { Difference } from '../../inventory/resolve/node-differences.js';
 import type { Both } from '../model/both.js';
 
@@ -15,16 +15,13 @@ export function amendDiff(
   differences: readonly Difference[],
 ): Diff {
   const { changes: seen, reordered } = splitReorders(additions);
-  // A file that cannot be read may have taken a secret from the other side.
+  // A file that cannot be read may have taken a secret from the other side. If neither side can read it, only the old one is exposed.
   const unread = seen.filter(({ subject }) => subject === 'file');
   const exposure = findExposure(sides.old, sides.new, differences);
   const exposed = new Set([
     ...diff.exposedSides,
     ...exposure.exposedSides,
-    ...unread.flatMap((change) => [
-      ...(change.new ? ['old' as const] : []),
-      ...(change.old ? ['new' as const] : []),
-    ]),
+    ...unread.map((change): SideKey => (change.new ? 'old' : 'new')),
   ]);
   return {
     ...diff,

@@ -83,15 +83,10 @@ function remark(isCertain: boolean, text: string): Finding {
   return { status: isCertain ? 'changed' : 'may change', remarks: [text], lines: [] };
 }
 
-const ofUndefined =
-  'a name that neither side defines is a hole; a file that Git ignores may set it';
-
 /** A note that only one side has may change the file. The others stand only beside a change. */
 function compareNotes(writes: Both<FileWrite>, hasChanged: boolean): readonly Finding[] {
   const { old, new: current } = mapBoth(writes, ({ content }) =>
-    'segments' in content
-      ? [...(content.notes ?? []), ...(content.hasUndefinedNames ? [ofUndefined] : [])]
-      : [],
+    'segments' in content ? (content.notes ?? []) : [],
   );
   return [...new Set([...current, ...old])]
     .filter((note) => hasChanged || old.includes(note) !== current.includes(note))
