@@ -4,6 +4,7 @@
  */
 import { extname, resolve } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import type { System } from '../../base/platform/system.js';
 import { pluginName } from '../../base/text/collection-names.js';
@@ -13,6 +14,7 @@ import { lineRange } from '../../base/source/position.js';
 import { fileWord } from '../../base/text/shell-word.js';
 import { savedListHelp } from '../../base/text/own-command.js';
 import { startOf, type Span } from '../../base/source/source.js';
+import { isSample } from '../environments/source-folders.js';
 import { readMessages, reportsSkipping, type AnsibleMessage } from './messages.js';
 import type { LogEntry } from './session.js';
 import { findEncodingFault, findMisreadIni } from './encoding-fault.js';
@@ -44,6 +46,15 @@ export function logDiagnostics(
       .map(withoutVariables)
       .map((message) => (entry.isFatal ? message : { ...message, kind: 'warning' as const }));
     const span = source === undefined ? fallback : fileStart(system, source);
+    if (isSkippedSample(system, log, entry))
+      return diagnostic(
+        'import/ansible-warning',
+        span,
+        `Ansible skips \`${span.source.name}\`, which is no inventory`,
+        {
+          help: 'move it out of the folder of the inventory',
+        },
+      );
     const misread =
       entry.plugin?.endsWith('ini') === true ? findMisreadIni(system, span) : undefined;
     if (misread !== undefined) return [misread];
@@ -95,8 +106,22 @@ export function findComplaints(system: System, log: readonly LogEntry[]): Diagno
 /** Whether Ansible failed to read a source. For a folder, only the files in it count. */
 export function hasUnreadSource(system: System, log: readonly LogEntry[]): boolean {
   return log.some(
-    ({ source = '', plugin }) => plugin === null && system.kindOf(source) !== 'folder',
+    (entry) =>
+      entry.plugin === null &&
+      system.kindOf(entry.source ?? '') !== 'folder' &&
+      !isSkippedSample(system, log, entry),
   );
+}
+
+/** Ansible only warns of a file such as `vault.yml.example` in a folder of sources, and no host is lost with it. */
+function isSkippedSample(
+  system: System,
+  log: readonly LogEntry[],
+  { source = '', plugin }: LogEntry,
+): boolean {
+  const holdsIt = ({ source: folder }: LogEntry): boolean =>
+    folder !== undefined && system.kindOf(folder) === 'folder' && isWithin(folder, source);
+  return plugin === null && isSample(source) && log.some(holdsIt);
 }
 
 /** Returns a span at the start of a file. The span does not carry the file's text. */

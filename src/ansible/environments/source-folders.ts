@@ -70,3 +70,8 @@ function isFoundIn(name: string, pattern: string): boolean {
   const matcher = regexMatcher(pattern, 'search');
   return typeof matcher === 'function' && matcher(name) === true;
 }
+
+/** Whether a name such as `hosts.example` says that the file is only a model for another. */
+export function isSample(path: string): boolean {
+  return /\.(?:j2|tm?pl|sample|example|dist)$/.test(path);
+}

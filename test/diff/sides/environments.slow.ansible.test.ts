@@ -93,6 +93,17 @@ const rows: readonly Row[] = [
     lines: [/^(?![^]*`late`)[^]*plugin `early` was not run/],
   },
   {
+    title: 'is not stopped by a sample in a folder of sources, which Ansible skips',
+    files: {
+      'ansible.cfg': setting('inventories/lab'),
+      'inventories/lab/hosts': '[web]\nlab1\n',
+      'inventories/lab/vault.yml.example': '---\nvault_token: none\n',
+    },
+    edit: { 'inventories/lab/hosts': '[web]\nlab1\nlab2\n' },
+    exitCode: 1,
+    lines: [/^1 host is added/],
+  },
+  {
     title: 'starts Ansible only for the environment that has changed',
     edit: resize,
     exitCode: 1,
