@@ -258,6 +258,8 @@ function listWrittenWords(step: Step): readonly Words[] {
 export interface Writes {
   /** The variables that later steps see differently if this one differs. */
   readonly variables: Words;
+  /** Those of them that may differ although the step is not edited. */
+  readonly passedOn: Words;
   /** The same for the result of a task, and for what is no variable. */
   readonly others: Words;
   /** True if other hosts get them too. */
@@ -281,15 +283,14 @@ export const listWrites = oncePerObject((step: Step): Writes => {
     isOpen ||
     /^(?:group_by|add_host)$/.test(action) ||
     (action === 'meta' && /end_|\{/.test(stringsIn([node]).join()));
-  const maps =
-    kind === 'play'
-      ? []
-      : [
-          ...(isPrivateRole(step) ? [] : listDefinitions(step)),
-          ...(kind === 'role' ? [...mapsOf(nodeAt(node, 'vars')), ...mapsOf(use?.params)] : []),
-        ];
+  const given = kind === 'role' ? [...mapsOf(nodeAt(node, 'vars')), ...mapsOf(use?.params)] : [];
+  const variables = [
+    ...facts,
+    ...listKeys(kind === 'play' ? [] : [...listDefinitions(step), ...given]),
+  ];
   return {
-    variables: [...facts, ...maps.flatMap(({ entries }) => entries.map(({ key }) => key))],
+    variables,
+    passedOn: isPrivateRole(step) ? listKeys(given) : variables,
     others: [
       listRegistered(task?.node).map(({ name }) => name),
       steersRun ? courseOfRun : [],
@@ -302,6 +303,10 @@ export const listWrites = oncePerObject((step: Step): Writes => {
       hasFlag(step, 'delegate_facts'),
   };
 });
+
+function listKeys(maps: readonly MapNode[]): Words {
+  return maps.flatMap(({ entries }) => entries.map(({ key }) => key));
+}
 
 /** Only the tasks inside such a role see its variables. */
 function isPrivateRole({ kind, use, run, play }: Step): boolean {

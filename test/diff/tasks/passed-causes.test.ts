@@ -69,6 +69,16 @@ const rows: readonly (readonly [string, Files, readonly [Files, Files], RegExp])
     /use x → use y/,
   ],
   [
+    'a setting of the connection in a private role',
+    {
+      'site.yml': play('{include_role: {name: app}}'),
+      'roles/app/vars/main.yml': 'ansible_user: "{{ wanted }}"\n',
+      'roles/app/tasks/main.yml': '- command: work\n',
+    },
+    vars('wanted: x', 'wanted: y'),
+    /ansible_user +x → y/,
+  ],
+  [
     'the items of an include',
     {
       'site.yml': play('{include_tasks: inner.yml, loop: "{{ [wanted] }}"}'),
