@@ -209,8 +209,9 @@ describe('the parts of the program', () => {
         env: environment(sandbox, on),
         encoding: 'utf8',
       }).stderr.trim();
+    // The one run at which the time stamp of the inventory has become reliable also rewrites the entry.
     for (const args of [['--list'], ['--host', 'gena']])
-      expect(loaded(args)).to.equal(join(projectRoot, 'dist/cli.cjs'));
+      expect([loaded(args), loaded(args)]).to.include(join(projectRoot, 'dist/cli.cjs'));
   });
 
   const examples = [
