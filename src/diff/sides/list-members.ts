@@ -48,7 +48,7 @@ export function listMembers(
   const isEmptyFolder =
     expanded.value.length === 0 && other === undefined && system.kindOf(folder) === 'folder';
   const assumed = (isEmptyFolder ? search.assume?.(files, folder) : undefined) ?? [];
-  const existing = expanded.value.flatMap((member) => splitFolder(system, member));
+  const existing = expanded.value.flatMap((member) => splitFolder(files, member));
   const listed = [...existing, ...assumed.map((each) => ordinaryMember(system, each))];
   const all = [...listed, ...listNested(files, search, listed)];
   const members = [...groupedBy(all, ({ name }) => name).values()].map(([first]) => first);

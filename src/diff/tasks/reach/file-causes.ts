@@ -30,7 +30,7 @@ export function addFile(
   const folders = dirname(identify(path)).split('/');
   const isSearched =
     role !== undefined ||
-    folders.some((one) => /^(?:files|templates|\.)$/.test(one)) ||
+    folders.some((folder) => /^(?:files|templates|\.)$/.test(folder)) ||
     plays().project.plays.some(({ folder }) => folder.path === dirname(path));
   const aliases = listAliases(sides, paths);
   const listWords = (distance: Distance): readonly string[] =>
