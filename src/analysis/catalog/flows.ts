@@ -16,7 +16,7 @@ import { listPossibleSources } from '../plays/possible-sources.js';
 import { listVarsFiles, listPlayVars } from '../plays/play-vars.js';
 import { hasFlag } from '../plays/conditions.js';
 import { countWrites } from '../plays/state.js';
-import type { Step, TaskStep } from '../plays/trace.js';
+import { type PlayRun, type Step, type TaskStep } from '../plays/trace.js';
 import { listArriving } from '../plays/writes.js';
 import type { PlayLayer, Stack } from '../plays/written-layers.js';
 import { containsTemplate } from '../templates/convert-value.js';
@@ -115,13 +115,26 @@ const keywordReader = oncePerObject((project: Project) =>
   }),
 );
 
+/** Whether a step runs only if its role has not run before. */
+function isRepeated({ scope }: Step): boolean {
+  return scope.conditions.some(({ reason }) => reason === 'repeated role');
+}
+
+/** The word for whether the role of a step has run. */
+function wordOfRole({ use }: Step): string {
+  return `role ${use?.role.name ?? ''}`;
+}
+
+const listRepeatedRoles = oncePerObject(
+  ({ steps }: PlayRun): ReadonlySet<string> => new Set(steps.filter(isRepeated).map(wordOfRole)),
+);
+
 /** Without what the steps around it read. Lists that many steps have are the same object. */
 export const listReads = oncePerObject((step: Step): readonly Words[] => {
-  const { kind, scope, use, task, run } = step;
-  const isRepeated = use && scope.conditions.some(({ reason }) => reason === 'repeated role');
+  const { kind, task, run } = step;
   return [
     ...listWrittenWords(step),
-    ...(isRepeated ? [[`role ${use.role.name}`]] : []),
+    ...(isRepeated(step) ? [[wordOfRole(step)]] : []),
     ...(kind === 'play'
       ? [
           [courseOfRun],
@@ -294,7 +307,7 @@ export const listWrites = oncePerObject((step: Step): Writes => {
     others: [
       listRegistered(task?.node).map(({ name }) => name),
       steersRun ? courseOfRun : [],
-      use ? `role ${use.role.name}` : [],
+      listRepeatedRoles(step.run).has(wordOfRole(step)) ? wordOfRole(step) : [],
     ].flat(),
     // `add_host` and `meta: end_play` affect other hosts, while `group_by` affects only its own.
     isShared:

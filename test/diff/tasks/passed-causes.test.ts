@@ -101,6 +101,48 @@ const rows: readonly (readonly [string, Files, readonly [Files, Files], RegExp])
     [{ 'conf/motd.txt': 'Hello\n' }, { 'conf/motd.txt': 'Welcome\n' }],
     /Welcome/,
   ],
+  ...(
+    [
+      ['a later play', 'set_fact: {pick: "{{ wanted }}"}', usePick],
+      ['another host', 'set_fact: {pick: "{{ wanted }}"}', 'command: use {{ hostvars.a.pick }}'],
+      ['an open read', 'set_fact: {pick: "{{ wanted }}"}', 'command: use {{ hostvars.a[key] }}'],
+    ] as const
+  ).map(
+    ([title, store, read]) =>
+      [
+        `the default of a role through a fact into ${title}`,
+        {
+          'site.yml': `- {hosts: all, roles: [app]}\n${play(read)}  vars: {key: pick}\n`,
+          'roles/app/tasks/main.yml': `- ${store}\n`,
+        },
+        [
+          { 'roles/app/defaults/main.yml': 'wanted: x\n' },
+          { 'roles/app/defaults/main.yml': 'wanted: y\n' },
+        ],
+        /use x → use y/,
+      ] as const,
+  ),
+  [
+    'the default of a removed role into the rest of its play',
+    { 'roles/app/defaults/main.yml': 'pick: x\n' },
+    [
+      { 'site.yml': `${play('command: use {{ pick | default("y") }}')}  roles: [app]\n` },
+      { 'site.yml': play('command: use {{ pick | default("y") }}') },
+    ],
+    /use x → use y/,
+  ],
+  [
+    'a condition that decides whether a repeated role has run',
+    {
+      'site.yml': '- {hosts: all, roles: [first, second]}\n',
+      'roles/first/meta/main.yml': 'dependencies: [base]\n',
+      'roles/first/defaults/main.yml': 'unused: 1\n',
+      'roles/second/meta/main.yml': 'dependencies: [base]\n',
+      'roles/base/tasks/main.yml': '- {command: prepare, when: wanted == "y"}\n',
+    },
+    vars('wanted: x', 'wanted: y'),
+    /^\+ base : command/m,
+  ],
 ];
 
 describe('diff follows', () => {
@@ -148,6 +190,11 @@ describe('diff, within the lower limit on the work,', () => {
       { 'play-vars.yml': 'pick: 1\nword: restart\n' },
     ],
     [
+      'a variable of another play',
+      `${play('command: "{{ word }}"')}  vars_files: [play-vars.yml]\n${play(costly)}  vars: {pick: 1}\n`,
+      { 'play-vars.yml': 'pick: 2\nword: reload\n' },
+    ],
+    [
       'a new file in `group_vars`',
       play(costly.replace('pick', '1')),
       { 'group_vars/ungrouped.yml': 'size: 1\n' },
@@ -163,4 +210,17 @@ describe('diff, within the lower limit on the work,', () => {
       );
       expect(stdout).to.include('first → second').and.not.include('too many tasks');
     });
+});
+
+describe('a changed default of a role', () => {
+  it('is no doubt for the unreadable parts of another play', async () => {
+    const files = {
+      'inventory.yaml': inventory,
+      'site.yml': `- {hosts: a, roles: [app]}\n${play('template: {src: "{{ ansible_system }}", dest: /x}')}`,
+      'roles/app/defaults/main.yml': 'pick: x\n',
+      'roles/app/tasks/main.yml': `- ${usePick}\n`,
+    };
+    const { stdout } = await diffFolders(files, { 'roles/app/defaults/main.yml': 'pick: y\n' }, []);
+    expect(stdout).to.include('use x → use y').and.not.include('may change');
+  });
 });

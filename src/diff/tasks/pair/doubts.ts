@@ -24,7 +24,6 @@ import { listComputedWords } from '../../../analysis/catalog/computed-files.js';
 import { judgeHanding } from '../../../analysis/catalog/handed-files.js';
 import type { Verdict } from '../../../analysis/playbooks/value.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { findGivenValue } from '../../../analysis/traces/given-value.js';
 import { fitsPattern, hasFixedText } from '../../../analysis/jinja/name-pattern.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 
@@ -62,7 +61,7 @@ export function listSuspects(
   if (ofReads === 0n) return [...new Set(files)];
   const ofOthers = origins
     .list(calls.new.gap ? 0n : ofReads & origins.fromOthers())
-    .filter((origin) => mayBeOfOthers(calls.new, host, origin))
+    .filter(({ kind, isOfPlay }) => kind === 'group' || (kind === 'variable' && !isOfPlay))
     .map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name));
   const variables = listSuspectVariables(around, calls, host, ofReads);
   return [...new Set([...variables, ...files, ...ofOthers])];
@@ -82,21 +81,6 @@ function findPickedCauses({ origins, spread }: Surroundings, code: string): Caus
     );
     return origins.widen(spread.causesOf(names));
   });
-}
-
-const layersOutsideHostvars: ReadonlySet<string> = new Set([
-  'role_defaults',
-  'role_vars',
-  'play_vars',
-  'vars_files',
-]);
-
-/** Whether a cause may change what `hostvars` or `groups` has. The variables of plays and roles are in neither. */
-function mayBeOfOthers({ step }: Call, host: string, { kind, name, hosts }: Origin): boolean {
-  if (kind !== 'variable') return kind === 'group';
-  return (
-    hosts !== undefined || !layersOutsideHostvars.has(findGivenValue(step, host, name)?.kind ?? '')
-  );
 }
 
 function isCodeUnread(call: Call): boolean {
