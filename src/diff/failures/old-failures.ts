@@ -1,9 +1,13 @@
 /** Whether the old side failed in the same way, so that the fault of a call is not the change's doing. */
+import { join } from 'node:path';
 import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
 import type { Fault } from '../../analysis/catalog/faults/model.js';
 import type { Call } from '../../analysis/catalog/model.js';
 import { asksFor } from '../../analysis/names/expectations.js';
+import { walkOutsideRoles } from '../../analysis/playbooks/project-walk.js';
+import { findGivenValue } from '../../analysis/traces/given-value.js';
 import { oncePerObject } from '../../base/data/memo.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import type { MissingName } from '../model/task-changes.js';
@@ -15,7 +19,9 @@ export function failedBefore(
   faulty: FaultyCall,
   names: readonly MissingName[],
 ): boolean {
-  return hasFailed(oldSide, faulty) || lackedNames(faulty, names) || failedOnAllHosts(faulty);
+  return (
+    hasFailed(oldSide, faulty) || lackedNames(oldSide, faulty, names) || failedOnAllHosts(faulty)
+  );
 }
 
 /** The fault of an old call, if it ended at least the runs that the new fault ends. */
@@ -47,20 +53,38 @@ function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
   );
 }
 
-/** Whether the playbook could not run on the host without these names before, as when one more task reads a value of `-e`. */
+/**
+ * Whether the playbook could not run on the host without these names before, as when one more task reads a value of `-e`.
+ * If it lacked a name that only another environment sets, it is not meant for this one.
+ */
 function lackedNames(
-  { host, fault, oldCalls }: FaultyCall,
+  side: PlaySide,
+  { host, call, fault, oldCalls }: FaultyCall,
   names: readonly MissingName[],
 ): boolean {
-  const lacks = (old: Call, name: string): boolean => {
-    const before = findEnding(old, fault);
-    return before?.kind === 'expression' && before.missingNames.includes(name);
-  };
+  const wasLacked = (name: string): boolean =>
+    oldCalls.listMentioning(host, name).some((old) => {
+      const before = findEnding(old, fault);
+      return before?.kind === 'expression' && before.missingNames.includes(name);
+    });
+  const isUnset = (name: string): boolean => findGivenValue(call.step, host, name) === undefined;
   return (
     names.length > 0 &&
-    names.every(({ name }) => oldCalls.listMentioning(host, name).some((old) => lacks(old, name)))
+    (names.every(({ name }) => wasLacked(name)) ||
+      listNamesOfOtherEnvironments(side).filter(isUnset).some(wasLacked))
   );
 }
+
+/** The variables in the `group_vars` that lie beside neither this inventory nor a playbook. */
+const listNamesOfOtherEnvironments = oncePerObject((side: PlaySide): readonly string[] => {
+  const { files, root, inventoryFolders, plays } = side.plays().project;
+  const own = new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)]);
+  const entries = walkOutsideRoles(files.all, root)
+    .varsParents.filter((parent) => !own.has(parent))
+    .flatMap((parent) => files.listFiles(join(parent, 'group_vars')))
+    .flatMap((path) => entriesOf(files.parseIf(path).root));
+  return [...new Set(entries.map(({ key }) => key))];
+});
 
 /** Whether a host or an item joins a task that has failed in the same way wherever it ran. A renamed host is such a host. */
 function failedOnAllHosts({ fault, old, findOldStop, oldCalls }: FaultyCall): boolean {

@@ -329,6 +329,30 @@ export const nameRows: readonly GateRow[] = [
     worksWith: expected.worksWith,
   },
   {
+    title: 'one more task with a name that a template lacked before',
+    files: { 'site.yml': play(`${writes}, «→${reads}»`), 'app.j2': '{{ depot }}' },
+    ...undefinedName,
+    gate: 'passes',
+    wasBroken: true,
+    worksWith: expected.worksWith,
+  },
+  {
+    title: 'a new name in a playbook that needs the variables of another environment',
+    files: {
+      'site.yml': play(`«→${reads}, »{debug: {msg: "{{ region }}"}}`),
+      'production/group_vars/all.yml': 'region: north',
+    },
+    ...undefinedName,
+    gate: 'passes',
+    wasBroken: true,
+  },
+  {
+    title: 'a new name in a playbook that needs another one from the run',
+    files: { 'site.yml': play(`«→${reads}, »{debug: {msg: "{{ region }}"}}`) },
+    ...undefinedName,
+    wasBroken: true,
+  },
+  {
     title: 'a new task with a name that others read with a default',
     files: { 'site.yml': play(`{debug: {msg: "{{ depot | d(1) }}"}}, «→${reads}»`) },
     ...undefinedName,

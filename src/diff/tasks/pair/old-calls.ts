@@ -1,8 +1,8 @@
 /** Finds the calls of the old side that can show whether the failure of a call without a counterpart is new. */
+import { listReads } from '../../../analysis/catalog/flows.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { listCallsAt, type Stop } from '../../../analysis/catalog/stops.js';
 import { getsTo } from '../../../analysis/traces/steps.js';
-import { stringsIn } from '../../../analysis/playbooks/fields.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { PlaybookPair } from '../reach/pair-playbooks.js';
 import type { WorkCounter } from '../reach/work-limit.js';
@@ -10,7 +10,7 @@ import type { WorkCounter } from '../reach/work-limit.js';
 export interface OldCalls {
   /** The calls at a stop, with one list for each *witness*: a host that makes any. The list ends with the first that has no fault. */
   readonly listByWitness: (stop: Stop) => readonly (readonly Call[])[];
-  /** The calls of a host for the tasks that have a word in their text. */
+  /** The calls of a host for the tasks that have a word in their text or in their templates. */
   readonly listMentioning: (host: string, word: string) => readonly Call[];
 }
 
@@ -49,7 +49,7 @@ export function openOldCalls(
 const indexTasks = oncePerObject((stops: readonly Stop[]) => {
   const byWord = new Map<string, Stop[]>();
   for (const stop of stops.filter(({ step }) => step.task !== undefined))
-    for (const word of new Set(stringsIn([stop.step.node]).join().match(/\w+/g)))
+    for (const word of new Set(listReads(stop.step).flat()))
       memo(byWord, word, () => []).push(stop);
   return byWord;
 });
