@@ -322,11 +322,11 @@ function listKeys(maps: readonly MapNode[]): Words {
 }
 
 /** Only the tasks inside such a role see its variables. */
-function isPrivateRole({ kind, use, run, play }: Step): boolean {
+export const isPrivateRole = oncePerObject(({ kind, use, run, play }: Step): boolean => {
   if (kind !== 'role' || use?.how !== 'include_role') return false;
   const { defaults, vars } = exposeRole(run.interpreter.project, play, use);
   return defaults.length + vars.length === 0;
-}
+});
 
 /** The maps of variables that a play, a role or `include_vars` may load, for any host. */
 export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] => {

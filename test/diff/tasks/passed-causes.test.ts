@@ -123,6 +123,19 @@ const rows: readonly (readonly [string, Files, readonly [Files, Files], RegExp])
       ] as const,
   ),
   [
+    'the default of a private role into its handler',
+    {
+      'site.yml': play('include_role: {name: app}'),
+      'roles/app/tasks/main.yml': '- {command: work, notify: Use}\n',
+      'roles/app/handlers/main.yml': `- {name: Use, ${usePick}}\n`,
+    },
+    [
+      { 'roles/app/defaults/main.yml': 'pick: x\n' },
+      { 'roles/app/defaults/main.yml': 'pick: y\n' },
+    ],
+    /use x → use y/,
+  ],
+  [
     'the default of a removed role into the rest of its play',
     { 'roles/app/defaults/main.yml': 'pick: x\n' },
     [
@@ -193,6 +206,25 @@ describe('diff, within the lower limit on the work,', () => {
       'a variable of another play',
       `${play('command: "{{ word }}"')}  vars_files: [play-vars.yml]\n${play(costly)}  vars: {pick: 1}\n`,
       { 'play-vars.yml': 'pick: 2\nword: reload\n' },
+    ],
+    [
+      'a renamed include',
+      play('{name: First, include_tasks: inner.yml, vars: {pick: 1}}'),
+      { 'site.yml': play('{name: Second, include_tasks: inner.yml, vars: {pick: 1}}') },
+    ],
+    [
+      'a renamed block',
+      play(`{name: First, block: [${costly}], vars: {pick: 1}}`),
+      { 'site.yml': play(`{name: Second, block: [${costly}], vars: {pick: 1}}`) },
+    ],
+    [
+      'a new private role with the same variable',
+      `${play(costly)}  vars: {pick: 1}\n`,
+      {
+        'site.yml': `${play('include_role: {name: app}', costly)}  vars: {pick: 1}\n`,
+        'roles/app/defaults/main.yml': 'pick: 2\n',
+        'roles/app/tasks/main.yml': `- ${usePick}\n`,
+      },
     ],
     [
       'a new file in `group_vars`',

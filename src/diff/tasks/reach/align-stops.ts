@@ -5,6 +5,7 @@
 import { countEarlierRepeats } from '../../../analysis/host-files/trace-writers.js';
 import { isTemplated } from '../../../analysis/jinja/name-pattern.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
+import { containsTemplate } from '../../../analysis/templates/convert-value.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
@@ -12,7 +13,7 @@ import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Play } from '../../../analysis/playbooks/model.js';
 import { entryOf, listNotified, type Stop } from '../../../analysis/catalog/stops.js';
-import type { Step, PlayRun } from '../../../analysis/traces/steps.js';
+import { isWork, type PlayRun, type Step } from '../../../analysis/traces/steps.js';
 import { listWritten } from '../../../analysis/catalog/flows.js';
 import {
   findHandler,
@@ -45,6 +46,19 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
   const numbers = new Map<string, number>();
   const numberOf = (text: string): number => memo(numbers, text, () => numbers.size);
   const ofNode = oncePerObject((node: Node) => numberOf(keyOfValue(node)));
+  // The tasks of a renamed block or include stay the same.
+  const ofUnnamed = oncePerObject((node: Node) =>
+    ofNode(
+      node.kind === 'map'
+        ? {
+            ...node,
+            entries: node.entries.filter(
+              ({ key, value }) => key !== 'name' || containsTemplate(value),
+            ),
+          }
+        : node,
+    ),
+  );
   const ofStep = mapBoth(sides, ({ identify }) => {
     const places = new Map<string, string>();
     const keyOf: (step: Step) => number = oncePerObject((step: Step) => {
@@ -63,7 +77,8 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
           sections,
           checkEntryPoint(step).length,
           countEarlierRepeats(step),
-          listWritten(step).map(ofNode),
+          listWritten(step).map(isHandler ? ofNode : ofUnnamed),
+          isWork(step) ? writtenName(step) : '',
         ].join(' '),
       );
     });

@@ -1,8 +1,9 @@
 /**
- * Only one play sees the variables of that play and its roles, and `hostvars` lacks them. Their changes therefore stay in
- * that play, unless a task stores something that is made from them.
+ * Only one play sees the variables of that play and its roles, and `hostvars` lacks them. Those of a private role are seen
+ * only inside it, and by handlers. A change of such a variable goes no further, unless a task stores something that is made from it.
  */
-import type { PlayRun } from '../../../analysis/plays/trace.js';
+import { isPrivateRole } from '../../../analysis/catalog/flows.js';
+import { listChain } from '../../../analysis/plays/open-conditions.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import type { Row } from './align-stops.js';
 import { noCauses, type Causes, type Origins } from './causes.js';
@@ -10,26 +11,38 @@ import { noCauses, type Causes, type Origins } from './causes.js';
 export interface PlayCauses {
   /** The cause for a variable that a step sets in another way. */
   readonly ofVariable: (step: Step, name: string) => Causes;
-  /** Drops the causes that belong to other plays. */
+  /** Drops the causes that belong to other plays and to the private roles beside a step. */
   readonly seenAt: (step: Step, causes: Causes) => Causes;
   /** The causes as a step passes them on. What a task sets or registers outlasts its play. */
   readonly passedBy: (step: Step, causes: Causes) => Causes;
 }
 
 export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCauses {
-  const newRuns = new Map<PlayRun, PlayRun>();
+  const newSteps = new Map<Step, Step>();
   for (const { old, new: current } of rows)
-    if (old && current) newRuns.set(old.step.run, current.step.run);
-  const runOf = ({ run }: Step): PlayRun => newRuns.get(run) ?? run;
-  const byRun = new Map<PlayRun, Causes>();
-  const ownAt = (step: Step): Causes => byRun.get(runOf(step)) ?? noCauses;
+    if (old && current) newSteps.set(old.step, current.step);
+  const onNewSide = (step: Step): Step => newSteps.get(step) ?? step;
+  const startOf = (step: Step): Step => onNewSide(step.run.steps[0] ?? step);
+  /** By the start of a play or of a private role. Handlers see all causes of their play. */
+  const [forTasks, forHandlers] = [new Map<Step, Causes>(), new Map<Step, Causes>()];
+  const listSeen = (step: Step): readonly (Causes | undefined)[] =>
+    step.isHandler
+      ? [forHandlers.get(startOf(step))]
+      : [startOf(step), ...listChain(step).map(onNewSide)].map((outer) => forTasks.get(outer));
   return {
     ofVariable(step, name) {
       const cause = origins.add({ kind: 'variable', name, isOfPlay: step.kind !== 'task' });
-      byRun.set(runOf(step), ownAt(step) | origins.widen(cause));
+      const add = (seen: Map<Step, Causes>, owner: Step): unknown =>
+        seen.set(owner, (seen.get(owner) ?? noCauses) | origins.widen(cause));
+      add(forTasks, isPrivateRole(step) ? onNewSide(step) : startOf(step));
+      add(forHandlers, startOf(step));
       return cause;
     },
-    seenAt: (step, causes) => causes && (causes & ~origins.ofPlays()) | (causes & ownAt(step)),
+    seenAt: (step, causes) =>
+      (causes & origins.ofPlays()) === noCauses
+        ? causes
+        : causes &
+          listSeen(step).reduce<Causes>((sum, own = noCauses) => sum | own, ~origins.ofPlays()),
     passedBy: (step, causes) =>
       step.kind === 'task'
         ? origins
