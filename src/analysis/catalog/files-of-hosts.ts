@@ -1,4 +1,6 @@
 /** The catalog as a list of the files that the plays and services write on each host. */
+import { segmentsOf } from '../host-files/arguments.js';
+import { nameOf } from '../host-files/contents.js';
 import { distinctGaps, type Gap } from '../playbooks/project-files.js';
 import { hasWantedFile, type FileTest } from '../plays/list-steps.js';
 import {
@@ -10,8 +12,8 @@ import {
   type CatalogQuestion,
   type Catalog,
 } from './catalog.js';
-import type { Entry } from './model.js';
-import { basename } from 'node:path';
+import type { Call, Entry } from './model.js';
+import { basename, posix } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import type { Project } from '../playbooks/model.js';
@@ -27,7 +29,6 @@ import { liesBeside, type FileWrite, type HostFile } from '../host-files/model.j
 import { writesFiles } from '../host-files/task-files.js';
 import { listAssignedServices, listComponents } from './services.js';
 import type { Source } from '../../base/source/source.js';
-import type { ByHost } from '../plays/by-host.js';
 
 interface FileQuestion extends CatalogQuestion {
   /** Without it, all hosts. */
@@ -43,11 +44,13 @@ export interface Within {
   readonly hasPlaybook: (path: string) => boolean;
   /** The hosts whose files are needed. */
   readonly hosts: ReadonlySet<string>;
+  /** The paths of those files. */
+  readonly paths: readonly string[];
   /** Gives the entries of a step that `calls` lacks. It need not `evaluate` one that cannot write a needed file. */
   readonly listOthers: (
     step: TaskStep,
     host: string,
-    evaluate: ByHost<readonly Entry[]>,
+    evaluate: () => readonly Entry[],
   ) => readonly Entry[];
   /** The calls that a host makes at a step. */
   readonly calls: ReadonlyMap<Step, ReadonlyMap<string, readonly Entry[]>>;
@@ -69,6 +72,12 @@ export function listHostFiles(
   const mayWrite = (one: PlannedPlay): boolean =>
     within?.hasPlaybook(one.playbook) ??
     (only === undefined || appliesTo(one, only) !== 'no' || mayDelegate(plays.project, one, only));
+  const listIfWanted = (step: Step, host: string, paths: readonly string[]): readonly Entry[] =>
+    openCatalog(plays, ofDestinations)
+      .callsOf(step)(host)
+      .some((entry) => entry.kind === 'call' && leadsToAny(entry, paths))
+      ? catalog.callsOf(step)(host)
+      : [];
   for (const one of catalog.planned.filter(mayWrite)) {
     const steps = listSteps(
       one.run().steps,
@@ -81,7 +90,7 @@ export function listHostFiles(
       for (const host of listRunners(step, only, within?.hosts))
         for (const write of filesOf(
           within?.calls.get(step)?.get(host) ??
-            within?.listOthers(step, host, catalog.callsOf(step)) ??
+            within?.listOthers(step, host, () => listIfWanted(step, host, within.paths)) ??
             catalog.callsOf(step)(host),
         ))
           add(plays.project.isNamed ? '' : one.playbook, host, write);
@@ -89,6 +98,15 @@ export function listHostFiles(
   for (const [host, entries] of listServiceCalls(openCatalog(ofServices, question), question))
     for (const write of filesOf(entries)) add('', host, write);
   return list();
+}
+
+/** The other arguments, such as `content`, may cost far more. */
+const ofDestinations = { isCompared: true, onlyArguments: /^(?:dest$|_)/ };
+
+/** Whether the destination of a call is one of these paths, or may be a folder above one. */
+function leadsToAny({ args }: Call, paths: readonly string[]): boolean {
+  const dest = posix.normalize(nameOf(segmentsOf(args.get('dest')) ?? []));
+  return dest.startsWith('.') || paths.some((path) => path.startsWith(dest));
 }
 
 function listServiceCalls(

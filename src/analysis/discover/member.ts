@@ -21,6 +21,8 @@ export interface Member {
   readonly isRequired?: boolean;
   /** True if the command has added it to the default environment. None of its sources may run. */
   readonly isUnasked?: boolean;
+  /** True for a subfolder of the configured inventory, which does not speak for all of that. */
+  readonly isPart?: true;
 }
 
 /** Whether the command line or any `ansible.cfg` names it. */

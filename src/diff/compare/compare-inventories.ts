@@ -66,12 +66,11 @@ export async function compareChosen(
   settings: ListSettings,
 ): Promise<Result<readonly ComparedEntry[], GitFailure>> {
   const { system } = machine;
-  const mains = pairs.filter(
-    (pair) => settings.isSole ?? (settings.play.audience === 'programs' && isMain(pair, settings)),
+  const main = pairs.find(
+    (pair) =>
+      settings.isSole ??
+      (settings.play.audience === 'programs' && isMain(pair, settings) && !pair.member.isPart),
   );
-  // No part of a folder that `split-folders.ts` has divided speaks for all of it.
-  const main =
-    mains.filter(({ member }) => member.path === undefined).length > 1 ? undefined : mains[0];
   const settingsFor = ({ member }: InventoryPair): ListSettings => ({
     ...settings,
     open: limitRunning(member, settings.open),

@@ -21,6 +21,8 @@ export interface MemberSearch extends Omit<Operands, 'locate'> {
   readonly assume?: ((files: Files, folder: string) => readonly Environment[]) | undefined;
   /** True to add a member for each nested project that has no inventory of its own. */
   readonly addsNested?: boolean;
+  /** The paths that Git shows as changed. */
+  readonly changed?: readonly string[];
 }
 
 /** `isEmpty` is true if an operand leads to no inventory. */
@@ -48,7 +50,9 @@ export function listMembers(
   const isEmptyFolder =
     expanded.value.length === 0 && other === undefined && system.kindOf(folder) === 'folder';
   const assumed = (isEmptyFolder ? search.assume?.(files, folder) : undefined) ?? [];
-  const existing = expanded.value.flatMap((member) => splitFolder(files, member));
+  const existing = expanded.value.flatMap((member) =>
+    splitFolder(files, member, search.changed ?? []),
+  );
   const listed = [...existing, ...assumed.map((each) => ordinaryMember(system, each))];
   const all = [...listed, ...listNested(files, search, listed)];
   const members = [...groupedBy(all, ({ name }) => name).values()].map(([first]) => first);

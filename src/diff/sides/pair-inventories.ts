@@ -157,6 +157,7 @@ export async function pairInventories(
     hasPassword,
     assume,
     addsNested,
+    changed,
   };
   const listed = mapBoth(snapshots.value, (snapshot) => listWithIgnored(machine, snapshot, search));
   const failure =

@@ -10,22 +10,31 @@ import { ordinaryMember, type Member } from '../../analysis/discover/member.js';
 import { hasGroupVars } from '../../ansible/environments/find-environments.js';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import type { Files } from '../../ansible/files/files.js';
+import { findVarsParent } from '../../ansible/files/path-kind.js';
 
-/** Any other member stays as it is. */
-export function splitFolder(files: Files, member: Member): readonly Member[] {
+/** A folder with `group_vars` of its own is an inventory too, so only the parts with `changed` variables join it. */
+export function splitFolder(
+  files: Files,
+  member: Member,
+  changed: readonly string[],
+): readonly Member[] {
   const { system } = files;
   const { environment } = member;
   const [source = '', other] = environment.sources;
   const isOneFolder =
     environment.origin === 'configured' && environment.typed.length === 0 && other === undefined;
-  if (!isOneFolder || hasGroupVars(files, source)) return [member];
+  if (!isOneFolder) return [member];
   const folders = [...new Set(listSourceFiles(system, [source]).map(dirname))];
   if (
     folders.includes(source) ||
     folders.filter((folder) => hasGroupVars(files, folder)).length < 2
   )
     return [member];
-  return folders.map((folder) =>
-    ordinaryMember(system, { ...environment, sources: [folder], origin: 'found' }),
-  );
+  const toPart = (folder: string): Member => ({
+    ...ordinaryMember(system, { ...environment, sources: [folder], origin: 'found' }),
+    isPart: true,
+  });
+  if (!hasGroupVars(files, source)) return folders.map(toPart);
+  const edited = new Set(changed.map((path) => findVarsParent({ files }, path)));
+  return [member, ...folders.filter((folder) => edited.has(folder)).map(toPart)];
 }

@@ -84,6 +84,13 @@ const rows: readonly Row[] = [
     lines: [/2 of 2 hosts/],
   },
   {
+    title: 'also compares a part of such a folder whose own variables change',
+    files: { 'ansible.cfg': setting('inventories'), 'inventories/group_vars/web.yml': 'port: 1\n' },
+    edit: resize,
+    exitCode: 1,
+    lines: [/^(?![^]*not known)[^]*size {2}1 → 2/],
+  },
+  {
     title: 'says nothing of a plugin that is enabled after the parsers',
     files: {
       'ansible.cfg': `${setting('inventories/prod/hosts')}[inventory]\nenable_plugins = early, yaml, ini, late\n`,

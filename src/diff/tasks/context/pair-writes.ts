@@ -46,7 +46,7 @@ export function pairChangedWrites(
       leaveOut(compared, 'calls', step, host);
       return [];
     }
-    const entries = evaluate(host);
+    const entries = evaluate();
     for (const entry of entries) if (entry.kind === 'call') work.count(entry, host);
     return entries;
   };
@@ -55,6 +55,7 @@ export function pairChangedWrites(
     const components = compared.playbooks.find(({ stops }) => stops[key][0]?.kind === 'components');
     const within: Within = {
       hosts: new Set(byHost.keys()),
+      paths: [...paths],
       calls: reached[key],
       listOthers,
       componentStep: components?.stops[key][0]?.step,
@@ -63,7 +64,7 @@ export function pairChangedWrites(
     const question = {
       isCompared: true,
       isWanted: (path: string) => paths.has(path),
-      tasks: { hasFile: () => true, hasStep: chooseByDestination([...paths]) },
+      tasks: { hasFile: () => true, hasStep: chooseByDestination(within.paths) },
       within,
     };
     return listHostFiles(plays, question, sides[key].plays())
