@@ -28,7 +28,7 @@ import { steers } from './calls.js';
 import type { Catalog } from './catalog.js';
 import { callOf } from './keywords.js';
 import { namesNoFile, isOwnAction, sourceKey, mayRender } from './named-files.js';
-import { listOptions } from './role-arguments.js';
+import { findSpec, listOptions } from './role-arguments.js';
 import { entryOf, type Stop } from './stops.js';
 import { checkTasks } from './unknown.js';
 import {
@@ -47,6 +47,9 @@ import { nearFile, wordOfComputed } from './computed-files.js';
 
 /** Every stop reads it. Tasks that change the groups or end a play write it. */
 export const courseOfRun = 'the run';
+
+/** The check of a role's arguments reads it, since that refuses any parameter which is no option. */
+export const roleParameters = 'role parameters';
 
 /** The keys of a play or block that hold its tasks, such as `pre_tasks` or `rescue`. */
 const inner = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers|roles)$/;
@@ -161,7 +164,8 @@ export function listOwnReads(catalog: Catalog, { kind, step, missed }: Stop): Wo
       ...(entry ? keywordReader(project)(entry) : []),
     ];
   }
-  if (kind !== 'components') return listOptions(step).map(({ key }) => key);
+  if (kind !== 'components')
+    return findSpec(step) ? [roleParameters, ...listOptions(step).map(({ key }) => key)] : [];
   const { ofTemplate, ofValue } = wordsIn(project);
   const services = [...(catalog.plays.inventory.loaded?.inventory.services.values() ?? [])];
   return services

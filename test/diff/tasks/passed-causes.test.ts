@@ -135,6 +135,29 @@ const rows: readonly (readonly [string, Files, readonly [Files, Files], RegExp])
     ],
     /use x → use y/,
   ],
+  ...(
+    [
+      ['a parameter of a role', '- {hosts: all, roles: [{role: app, pick: VALUE}]}\n'],
+      ['the `vars` of a role entry', '- {hosts: all, roles: [{role: app, vars: {pick: VALUE}}]}\n'],
+      ['the `vars` of a block', play(`{block: [${usePick}], vars: {pick: VALUE}}`)],
+      [
+        'the `vars` of an imported playbook',
+        '- {import_playbook: lib/x.yml, vars: {pick: VALUE}}\n',
+      ],
+      [
+        'the `vars` of one of two includes',
+        play(...['z', 'VALUE'].map((pick) => `{include_role: {name: app}, vars: {pick: ${pick}}}`)),
+      ],
+    ] as const
+  ).map(
+    ([title, site]) =>
+      [
+        title,
+        { 'roles/app/tasks/main.yml': `- ${usePick}\n`, 'lib/x.yml': play(usePick) },
+        [{ 'site.yml': site.replace('VALUE', 'x') }, { 'site.yml': site.replace('VALUE', 'y') }],
+        /use x → use y/,
+      ] as const,
+  ),
   [
     'the default of a removed role into the rest of its play',
     { 'roles/app/defaults/main.yml': 'pick: x\n' },
@@ -211,6 +234,11 @@ describe('diff, within the lower limit on the work,', () => {
       'a renamed include',
       play('{name: First, include_tasks: inner.yml, vars: {pick: 1}}'),
       { 'site.yml': play('{name: Second, include_tasks: inner.yml, vars: {pick: 1}}') },
+    ],
+    [
+      'another variable of an include',
+      play('{include_tasks: inner.yml, vars: {pick: 1, size: 1}}'),
+      { 'site.yml': play('{include_tasks: inner.yml, vars: {pick: 1, size: 2}}') },
     ],
     [
       'a renamed block',

@@ -1,10 +1,12 @@
 /**
  * Lines up the two sides of a playbook in *rows*, as a diff of texts does with lines. A *stop* is a place at which a
- * host may call something, such as a task. Two stops share a row if they have the same text in the same surroundings.
+ * host may call something, such as a task. Two stops share a row if they have the same text in the same surroundings,
+ * apart from the names of blocks and includes, and the variables that these give.
  */
 import { countEarlierRepeats } from '../../../analysis/host-files/trace-writers.js';
 import { isTemplated } from '../../../analysis/jinja/name-pattern.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
+import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import { containsTemplate } from '../../../analysis/templates/convert-value.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
@@ -13,7 +15,7 @@ import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Play } from '../../../analysis/playbooks/model.js';
 import { entryOf, listNotified, type Stop } from '../../../analysis/catalog/stops.js';
-import { isWork, type PlayRun, type Step } from '../../../analysis/traces/steps.js';
+import type { PlayRun, Step } from '../../../analysis/traces/steps.js';
 import { listWritten } from '../../../analysis/catalog/flows.js';
 import {
   findHandler,
@@ -23,11 +25,11 @@ import {
 } from '../../../analysis/catalog/picked-handlers.js';
 import { listSections } from '../../../analysis/catalog/keywords.js';
 import { mapBoth, type Both } from '../../model/both.js';
-import type { SideKey } from '../../model/model.js';
 import { pairBy } from '../../plays/pair-plays.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
 import { checkEntryPoint } from '../../../analysis/catalog/unknown.js';
+import { splitGiven } from './given-variables.js';
 
 /** A stop on both sides, or on one. */
 export type Row = Both<Stop | undefined>;
@@ -59,48 +61,57 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
         : node,
     ),
   );
-  const ofStep = mapBoth(sides, ({ identify }) => {
-    const places = new Map<string, string>();
-    const keyOf: (step: Step) => number = oncePerObject((step: Step) => {
-      const { kind, parent, path, use, play, isHandler, task } = step;
-      const place =
-        path ??
-        (kind === 'role' ? use?.role.path : undefined) ??
-        (kind === 'play' ? play.folder.path : '');
-      const sections = task?.blocks.length ? listSections(step) : [];
-      return numberOf(
-        [
-          kind,
-          isHandler,
-          parent && keyOf(parent),
-          memo(places, place, identify),
-          sections,
-          checkEntryPoint(step).length,
-          countEarlierRepeats(step),
-          listWritten(step).map(isHandler ? ofNode : ofUnnamed),
-          isWork(step) ? writtenName(step) : '',
-        ].join(' '),
-      );
+  const openKeys = (ofWritten: (node: Node) => number): Both<(step: Step) => number> =>
+    mapBoth(sides, ({ identify }) => {
+      const places = new Map<string, string>();
+      const keyOf: (step: Step) => number = oncePerObject((step: Step) => {
+        const { kind, parent, path, use, play, isHandler, task } = step;
+        const place =
+          path ??
+          (kind === 'role' ? use?.role.path : undefined) ??
+          (kind === 'play' ? play.folder.path : '');
+        const sections = task?.blocks.length ? listSections(step) : [];
+        return numberOf(
+          [
+            kind,
+            isHandler,
+            parent && keyOf(parent),
+            memo(places, place, identify),
+            sections,
+            checkEntryPoint(step).length,
+            countEarlierRepeats(step),
+            listWritten(step).map((node) => ofWritten(node)),
+            task && (isHandler || !isInclude(task)) && ofNode(step.node),
+          ].join(' '),
+        );
+      });
+      return keyOf;
     });
-    return keyOf;
-  });
+  const [exact, withAnyVariables] = [
+    openKeys(ofUnnamed),
+    openKeys((node) => ofUnnamed(splitGiven(node).rest)),
+  ];
   return (stops) => {
     const resolve = createResolver(stops);
-    const keyOf = ({ kind, step, missed, isReplaced, counterpart }: Stop, key: SideKey): string => {
+    const keyOf = (
+      { kind, step, missed, isReplaced, counterpart }: Stop,
+      ofStep: (step: Step) => number,
+    ): string => {
       const entry = missed && entryOf(missed.gap, step);
       return [
         kind,
-        ofStep[key](step),
+        ofStep(step),
         isReplaced,
-        counterpart && ofStep[key](counterpart),
+        counterpart && ofStep(counterpart),
         missed?.gap.name,
         entry && ofNode(entry),
         resolve(step, listNotified(step)),
       ].join(' ');
     };
     const pairs = pairBy(stops, [
-      (stop, key) => `${keyOf(stop, key)} ${ofPlay(stop.step.play)}`,
-      keyOf,
+      (stop, key) => `${keyOf(stop, exact[key])} ${ofPlay(stop.step.play)}`,
+      (stop, key) => `${keyOf(stop, withAnyVariables[key])} ${ofPlay(stop.step.play)}`,
+      (stop, key) => keyOf(stop, exact[key]),
     ]);
     return { resolve, rows: toRows(stops, pairs) };
   };
