@@ -1,7 +1,7 @@
 /** What decides the outcome of a task for later ones: the values that it sets or registers, or the items of its include. */
 import { maxRunners } from '../host-files/trace-writers.js';
 import { findFirstHosts } from '../plays/writes.js';
-import { listWrites } from './flows.js';
+import { listWrites } from './step-writes.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { anything, decisive, type Inputs } from '../../formats/jinja/template-files.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';

@@ -1,5 +1,6 @@
 /** Finds a task that may read certain names, also through variables. It goes by the words of the texts, and evaluates nothing. */
-import { listOwnReads, listReads, listWrites } from '../../analysis/catalog/flows.js';
+import { listOwnReads, listReads } from '../../analysis/catalog/step-reads.js';
+import { listWrites } from '../../analysis/catalog/step-writes.js';
 import type { Words } from '../../analysis/catalog/host-words.js';
 import { callOf } from '../../analysis/catalog/keywords.js';
 import type { Stop } from '../../analysis/catalog/stops.js';

@@ -1,4 +1,5 @@
 /** Commits after which a name may be undefined, for the tests of the gate. */
+import { lackedRows } from './gate-lacked-rows.js';
 import { greets, inventory, play, writes, type GateRow } from './gate-projects.js';
 
 const reads = '{debug: {msg: "to {{ depot }}"}}';
@@ -320,38 +321,7 @@ export const nameRows: readonly GateRow[] = [
     gate: 'passes',
     wasBroken: true,
   },
-  {
-    title: 'one more task with a name that the playbook lacked before',
-    files: { 'site.yml': play(`${reads}, «→${writes}»`), 'app.j2': '{{ depot }}' },
-    ...undefinedName,
-    gate: 'passes',
-    wasBroken: true,
-    worksWith: expected.worksWith,
-  },
-  {
-    title: 'one more task with a name that a template lacked before',
-    files: { 'site.yml': play(`${writes}, «→${reads}»`), 'app.j2': '{{ depot }}' },
-    ...undefinedName,
-    gate: 'passes',
-    wasBroken: true,
-    worksWith: expected.worksWith,
-  },
-  {
-    title: 'a new name in a playbook that needs the variables of another environment',
-    files: {
-      'site.yml': play(`«→${reads}, »{debug: {msg: "{{ region }}"}}`),
-      'production/group_vars/all.yml': 'region: north',
-    },
-    ...undefinedName,
-    gate: 'passes',
-    wasBroken: true,
-  },
-  {
-    title: 'a new name in a playbook that needs another one from the run',
-    files: { 'site.yml': play(`«→${reads}, »{debug: {msg: "{{ region }}"}}`) },
-    ...undefinedName,
-    wasBroken: true,
-  },
+  ...lackedRows,
   {
     title: 'a new task with a name that others read with a default',
     files: { 'site.yml': play(`{debug: {msg: "{{ depot | d(1) }}"}}, «→${reads}»`) },

@@ -159,6 +159,20 @@ const rows: readonly (readonly [string, Files, readonly [Files, Files], RegExp])
       ] as const,
   ),
   [
+    'the default of a private role into a public one that it includes',
+    {
+      'site.yml': play('include_role: {name: app}', 'command: use {{ pick | default("x") }}'),
+      'roles/app/tasks/main.yml':
+        '- {include_role: {name: lib, public: true}, when: wanted == "y"}\n',
+      'roles/lib/defaults/main.yml': 'pick: y\n',
+    },
+    [
+      { 'roles/app/defaults/main.yml': 'wanted: x\n' },
+      { 'roles/app/defaults/main.yml': 'wanted: y\n' },
+    ],
+    /use x → use y/,
+  ],
+  [
     'the default of a removed role into the rest of its play',
     { 'roles/app/defaults/main.yml': 'pick: x\n' },
     [

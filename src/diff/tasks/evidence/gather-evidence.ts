@@ -5,7 +5,7 @@
  */
 import { basename } from 'node:path';
 import { isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js';
-import { listLoadedPaths } from '../../../analysis/catalog/flows.js';
+import { listLoadedPaths } from '../../../analysis/catalog/step-writes.js';
 import { entryOf, listGiven } from '../../../analysis/catalog/stops.js';
 import { isWork, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { listNamedFiles } from '../../../analysis/playbooks/loaded-files.js';

@@ -1,5 +1,5 @@
 /** Finds the calls of the old side that can show whether the failure of a call without a counterpart is new. */
-import { listReads } from '../../../analysis/catalog/flows.js';
+import { listReads } from '../../../analysis/catalog/step-reads.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { listCallsAt, type Stop } from '../../../analysis/catalog/stops.js';
 import { getsTo } from '../../../analysis/traces/steps.js';

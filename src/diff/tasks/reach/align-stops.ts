@@ -3,33 +3,26 @@
  * host may call something, such as a task. Two stops share a row if they have the same text in the same surroundings,
  * apart from the names of blocks and includes, and the variables that these give.
  */
-import { countEarlierRepeats } from '../../../analysis/host-files/trace-writers.js';
 import { isTemplated } from '../../../analysis/jinja/name-pattern.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
-import { isInclude } from '../../../analysis/playbooks/tasks.js';
-import { containsTemplate } from '../../../analysis/templates/convert-value.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
-import type { Node } from '../../../formats/yaml/node.js';
 import type { Play } from '../../../analysis/playbooks/model.js';
 import { entryOf, listNotified, type Stop } from '../../../analysis/catalog/stops.js';
 import type { PlayRun, Step } from '../../../analysis/traces/steps.js';
-import { listWritten } from '../../../analysis/catalog/flows.js';
 import {
   findHandler,
   isNamed,
   resolveHandlerName,
   writtenName,
 } from '../../../analysis/catalog/picked-handlers.js';
-import { listSections } from '../../../analysis/catalog/keywords.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { pairBy } from '../../plays/pair-plays.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
-import { checkEntryPoint } from '../../../analysis/catalog/unknown.js';
-import { splitGiven } from './given-variables.js';
+import { createStepKeys, type StepKey } from './step-keys.js';
 
 /** A stop on both sides, or on one. */
 export type Row = Both<Stop | undefined>;
@@ -45,57 +38,12 @@ export interface Alignment {
 }
 
 export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop[]>) => Alignment {
-  const numbers = new Map<string, number>();
-  const numberOf = (text: string): number => memo(numbers, text, () => numbers.size);
-  const ofNode = oncePerObject((node: Node) => numberOf(keyOfValue(node)));
-  // The tasks of a renamed block or include stay the same.
-  const ofUnnamed = oncePerObject((node: Node) =>
-    ofNode(
-      node.kind === 'map'
-        ? {
-            ...node,
-            entries: node.entries.filter(
-              ({ key, value }) => key !== 'name' || containsTemplate(value),
-            ),
-          }
-        : node,
-    ),
-  );
-  const openKeys = (ofWritten: (node: Node) => number): Both<(step: Step) => number> =>
-    mapBoth(sides, ({ identify }) => {
-      const places = new Map<string, string>();
-      const keyOf: (step: Step) => number = oncePerObject((step: Step) => {
-        const { kind, parent, path, use, play, isHandler, task } = step;
-        const place =
-          path ??
-          (kind === 'role' ? use?.role.path : undefined) ??
-          (kind === 'play' ? play.folder.path : '');
-        const sections = task?.blocks.length ? listSections(step) : [];
-        return numberOf(
-          [
-            kind,
-            isHandler,
-            parent && keyOf(parent),
-            memo(places, place, identify),
-            sections,
-            checkEntryPoint(step).length,
-            countEarlierRepeats(step),
-            listWritten(step).map((node) => ofWritten(node)),
-            task && (isHandler || !isInclude(task)) && ofNode(step.node),
-          ].join(' '),
-        );
-      });
-      return keyOf;
-    });
-  const [exact, withAnyVariables] = [
-    openKeys(ofUnnamed),
-    openKeys((node) => ofUnnamed(splitGiven(node).rest)),
-  ];
+  const { ofNode, exact, withAnyVariables } = createStepKeys(sides);
   return (stops) => {
     const resolve = createResolver(stops);
     const keyOf = (
       { kind, step, missed, isReplaced, counterpart }: Stop,
-      ofStep: (step: Step) => number,
+      ofStep: StepKey,
     ): string => {
       const entry = missed && entryOf(missed.gap, step);
       return [

@@ -13,12 +13,8 @@ import { listGiven } from './given-variables.js';
 import type { Row } from './align-stops.js';
 import { playHosts } from '../../../analysis/catalog/words.js';
 import { noCauses, type Causes, type Spread } from './causes.js';
-import {
-  courseOfRun,
-  listDefinitions,
-  listLoadedPaths,
-  roleParameters,
-} from '../../../analysis/catalog/flows.js';
+import { courseOfRun, roleParameters } from '../../../analysis/catalog/step-reads.js';
+import { listDefinitions, listLoadedPaths } from '../../../analysis/catalog/step-writes.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
 import { liesIn } from '../../../ansible/files/path-kind.js';
 import type { PlayCauses } from './play-causes.js';

@@ -2,7 +2,7 @@
  * Finds the *causes* of a change before any play is followed: the changed variables, groups and files. Each is added to
  * the *spread*, which records the variables and other words that it may change in turn.
  */
-import { courseOfRun } from '../../../analysis/catalog/flows.js';
+import { courseOfRun } from '../../../analysis/catalog/step-reads.js';
 import { groupWord, anyGroup, playHosts } from '../../../analysis/catalog/words.js';
 import { findDirectUse } from '../../../analysis/file-users/loaded-places.js';
 import { listInventoryPaths } from '../../../ansible/layers/open-inventory.js';

@@ -2,7 +2,7 @@
  * The variables that a role entry, an include or a block gives to the tasks inside it. An edit of one leaves those tasks
  * in their rows, and reaches only those that read it.
  */
-import { listWritten } from '../../../analysis/catalog/flows.js';
+import { listWritten } from '../../../analysis/catalog/step-reads.js';
 import { listParameters } from '../../../analysis/playbooks/roles.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import { oncePerObject } from '../../../base/data/memo.js';

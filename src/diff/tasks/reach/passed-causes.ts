@@ -11,7 +11,7 @@ import type { Step } from '../../../analysis/traces/steps.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Inputs } from '../../../formats/jinja/template-files.js';
 import { mapBoth, type Both } from '../../model/both.js';
-import { listWrites } from '../../../analysis/catalog/flows.js';
+import { listWrites } from '../../../analysis/catalog/step-writes.js';
 import type { Row } from './align-stops.js';
 import { noCauses, type Causes } from './causes.js';
 import type { Edits } from './edits.js';

@@ -2,7 +2,7 @@
  * Only one play sees the variables of that play and its roles, and `hostvars` lacks them. Those of a private role are seen
  * only inside it, and by handlers. A change of such a variable goes no further, unless a task stores something that is made from it.
  */
-import { isPrivateRole } from '../../../analysis/catalog/flows.js';
+import { isPrivateRole } from '../../../analysis/catalog/step-writes.js';
 import { listChain } from '../../../analysis/plays/open-conditions.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import type { Row } from './align-stops.js';
@@ -13,7 +13,7 @@ export interface PlayCauses {
   readonly ofVariable: (step: Step, name: string) => Causes;
   /** Drops the causes that belong to other plays and to the private roles beside a step. */
   readonly seenAt: (step: Step, causes: Causes) => Causes;
-  /** The causes as a step passes them on. What a task sets or registers outlasts its play. */
+  /** The causes as a step passes them on. What a task sets outlasts its play, and a public role the private one around it. */
   readonly passedBy: (step: Step, causes: Causes) => Causes;
 }
 
@@ -44,7 +44,7 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
         : causes &
           listSeen(step).reduce<Causes>((sum, own = noCauses) => sum | own, ~origins.ofPlays()),
     passedBy: (step, causes) =>
-      step.kind === 'task'
+      step.kind === 'task' || (!isPrivateRole(step) && listChain(step).some(isPrivateRole))
         ? origins
             .list(causes & origins.ofPlays())
             .reduce(

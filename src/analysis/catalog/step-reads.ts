@@ -1,27 +1,20 @@
-/** What each stop of a run may read and write, as words. A change flows along these, and reaches nothing else. */
+/** What each stop of a run may read, as words. A change reaches a stop only through these. */
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
-import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
-import { stringsIn, mapsOf, textOf } from '../playbooks/fields.js';
+import type { Entry, Node } from '../../formats/yaml/node.js';
+import { stringsIn, textOf } from '../playbooks/fields.js';
 import type { Project } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
-import { mapAt, templateAt } from '../playbooks/nodes.js';
-import type { TextTest } from '../playbooks/project-files.js';
-import { exposeRole } from '../playbooks/role-order.js';
-import { listAssigned, listRegistered, isOptional, type Task } from '../playbooks/tasks.js';
+import { templateAt } from '../playbooks/nodes.js';
+import type { Task } from '../playbooks/tasks.js';
 import { takesCommand } from '../playbooks/written-call.js';
-import { noHost } from '../plays/hosts.js';
 import { findMapLoop, readMapLoop } from '../plays/map-loops.js';
 import { listPossibleSources } from '../plays/possible-sources.js';
-import { listVarsFiles, listPlayVars } from '../plays/play-vars.js';
-import { hasFlag } from '../plays/conditions.js';
-import { countWrites } from '../plays/state.js';
-import { type PlayRun, type Step, type TaskStep } from '../plays/trace.js';
+import type { Step, TaskStep } from '../plays/trace.js';
 import { listArriving } from '../plays/writes.js';
-import type { PlayLayer, Stack } from '../plays/written-layers.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { placeConfigs } from '../host-files/service-files.js';
-import { listNamedFiles, endOf } from '../traces/steps.js';
+import { listNamedFiles } from '../traces/steps.js';
 import { locate } from '../playbooks/locate-files.js';
 import { placeOf } from '../plays/find-files.js';
 import { steers } from './calls.js';
@@ -119,18 +112,14 @@ const keywordReader = oncePerObject((project: Project) =>
 );
 
 /** Whether a step runs only if its role has not run before. */
-function isRepeated({ scope }: Step): boolean {
+export function isRepeated({ scope }: Step): boolean {
   return scope.conditions.some(({ reason }) => reason === 'repeated role');
 }
 
 /** The word for whether the role of a step has run. */
-function wordOfRole({ use }: Step): string {
+export function wordOfRole({ use }: Step): string {
   return `role ${use?.role.name ?? ''}`;
 }
-
-const listRepeatedRoles = oncePerObject(
-  ({ steps }: PlayRun): ReadonlySet<string> => new Set(steps.filter(isRepeated).map(wordOfRole)),
-);
 
 /** Without what the steps around it read. Lists that many steps have are the same object. */
 export const listReads = oncePerObject((step: Step): readonly Words[] => {
@@ -246,7 +235,7 @@ function joinForHosts(step: Step, list: (host: string) => Words | undefined): Wo
 }
 
 /** For a `set_fact` that loops over a map: the keys that this may have, and the variables that are made from them. */
-const listLoopWords = oncePerObject((step: Step): Words | undefined => {
+export const listLoopWords = oncePerObject((step: Step): Words | undefined => {
   if (step.task === undefined || readMapLoop(step.task) === undefined) return undefined;
   return joinForHosts(step, (host) => {
     const loop = findMapLoop(step, host);
@@ -270,131 +259,4 @@ function listWrittenWords(step: Step): readonly Words[] {
       ? { ...node, entries: node.entries.filter((entry) => !isGuard(entry)) }
       : node;
   return [ofLoop, ...listWritten(step).map(withoutGuard).map(read)];
-}
-
-export interface Writes {
-  /** The variables that later steps see differently if this one differs. */
-  readonly variables: Words;
-  /** Those of them that may differ although the step is not edited. */
-  readonly passedOn: Words;
-  /** The same for the result of a task, and for what is no variable. */
-  readonly others: Words;
-  /** True if other hosts get them too. */
-  readonly isShared: boolean;
-}
-
-/** The names that `set_fact` sets. A step `isOpen` if it may set variables whose names are not listed anywhere. */
-function listFacts(step: Step): { readonly facts: Words; readonly isOpen: boolean } {
-  if (step.task?.action !== 'set_fact')
-    return { facts: [], isOpen: listStacks(step).some(({ paths }) => paths) };
-  const facts = listLoopWords(step) ?? listAssigned(step.task).map(({ key }) => key);
-  return { facts, isOpen: facts.length === 0 || facts.some(isTemplated) };
-}
-
-export const listWrites = oncePerObject((step: Step): Writes => {
-  const { task, use, kind, node } = step;
-  const action = task?.action ?? '';
-  const { facts, isOpen } = listFacts(step);
-  // `group_by` and `add_host` change the groups. `meta: end_host` ends a play for a host, and `meta: "{{ action }}"` may.
-  const steersRun =
-    isOpen ||
-    /^(?:group_by|add_host)$/.test(action) ||
-    (action === 'meta' && /end_|\{/.test(stringsIn([node]).join()));
-  const given = kind === 'role' ? [...mapsOf(nodeAt(node, 'vars')), ...mapsOf(use?.params)] : [];
-  const variables = [
-    ...facts,
-    ...listKeys(kind === 'play' ? [] : [...listDefinitions(step), ...given]),
-  ];
-  return {
-    variables,
-    passedOn: isPrivateRole(step) ? listKeys(given) : variables,
-    others: [
-      listRegistered(task?.node).map(({ name }) => name),
-      steersRun ? courseOfRun : [],
-      listRepeatedRoles(step.run).has(wordOfRole(step)) ? wordOfRole(step) : [],
-    ].flat(),
-    // `add_host` and `meta: end_play` affect other hosts, while `group_by` affects only its own.
-    isShared:
-      (steersRun && /^(?:add_host|meta)$/.test(action)) ||
-      hasFlag(step, 'run_once') ||
-      hasFlag(step, 'delegate_facts'),
-  };
-});
-
-function listKeys(maps: readonly MapNode[]): Words {
-  return maps.flatMap(({ entries }) => entries.map(({ key }) => key));
-}
-
-/** Only the tasks inside such a role see its variables. */
-export const isPrivateRole = oncePerObject(({ kind, use, run, play }: Step): boolean => {
-  if (kind !== 'role' || use?.how !== 'include_role') return false;
-  const { defaults, vars } = exposeRole(run.interpreter.project, play, use);
-  return defaults.length + vars.length === 0;
-});
-
-/** The maps of variables that a play, a role or `include_vars` may load, for any host. */
-export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] => {
-  const { kind, run, scope } = step;
-  const { files } = run.interpreter.project;
-  const parse = (path: string, test?: TextTest): readonly MapNode[] =>
-    mapsOf(files.parseIf(path, test).root);
-  const toMaps = (layers: readonly PlayLayer[]): readonly MapNode[] =>
-    layers.flatMap(({ vars, holds = [], result }) => {
-      const held = holds.flatMap((path) => parse(path));
-      // If only a run chooses the file, the variable that holds it reads what any of them reads.
-      const holders = result
-        ? held.map((map) => mapAt(vars, [[vars.entries[0]?.key ?? '', map]]))
-        : [];
-      return [vars, ...held, ...holders];
-    });
-  if (kind === 'role')
-    return toMaps([...scope.role().defaults(undefined), ...scope.role().vars(undefined)]);
-  // Of very many candidates, only those with templates are worth parsing.
-  if (kind !== 'play')
-    return listStacks(step).flatMap(
-      (stack) =>
-        stack.paths?.flatMap((path) => parse(path, isTemplated)) ?? toMaps(stack(undefined)),
-    );
-  const hosts = nodeAt(step.node, 'vars_files') === undefined ? [] : [...run.listHosts()];
-  const ofFiles = new Set(
-    hosts.flatMap((host) =>
-      [step, endOf(run)].flatMap((one) => listVarsFiles({ step: one, host }, undefined)),
-    ),
-  );
-  return toMaps([...listPlayVars(run, undefined), ...ofFiles]);
-});
-
-/** The files of variables that a step may load. It `holds` those whose variables do not keep their names. */
-export function listLoadedPaths(step: Step): Readonly<Record<'all' | 'holds', readonly string[]>> {
-  const holds = listStacks(step).flatMap((stack) =>
-    stack.paths ? [] : stack(undefined).flatMap((layer) => layer.holds ?? []),
-  );
-  return {
-    holds,
-    all: [
-      ...holds,
-      ...listStacks(step).flatMap(({ paths = [] }) => paths),
-      ...listDefinitions(step).map(({ source }) => source.path),
-    ],
-  };
-}
-
-function listStacks(step: Step): readonly Stack[] {
-  if (step.task?.action !== 'include_vars') return [];
-  const writes = step.run.state.loaded.find(undefined);
-  const write = writes[countWrites(writes, step.time)];
-  return write?.step === step ? write.guesses(noHost) : [];
-}
-
-/** The task that has registered a name last, if every host that gets to the step has passed it. Many tasks register `result`. */
-export function findRegistering(step: Step, name: string): Step | undefined {
-  const writes = step.task ? step.run.state.facts.find([name]) : [];
-  const { step: last, isShared } = writes[countWrites(writes, step.time) - 1] ?? {};
-  const isBeside =
-    last !== undefined && last.scope === step.scope && !last.isHandler && !isOptional(last.node);
-  return isBeside &&
-    !isShared &&
-    listRegistered(last.node).some((registered) => registered.name === name)
-    ? last
-    : undefined;
 }
