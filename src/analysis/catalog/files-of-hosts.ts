@@ -100,12 +100,13 @@ export function listHostFiles(
   return list();
 }
 
-/** The other arguments, such as `content`, may cost far more. */
+/** The other arguments, such as `content`, may cost far more. `_raw_params` and `_variable_params` may hold a `dest`. */
 const ofDestinations = { isCompared: true, onlyArguments: /^(?:dest$|_)/ };
 
 /** Whether the destination of a call is one of these paths, or may be a folder above one. */
 function leadsToAny({ args }: Call, paths: readonly string[]): boolean {
   const dest = posix.normalize(nameOf(segmentsOf(args.get('dest')) ?? []));
+  // `.` is not spelled out in the paths below it.
   return dest.startsWith('.') || paths.some((path) => path.startsWith(dest));
 }
 

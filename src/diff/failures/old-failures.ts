@@ -4,8 +4,10 @@ import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
 import type { Fault } from '../../analysis/catalog/faults/model.js';
 import type { Call } from '../../analysis/catalog/model.js';
 import { asksFor } from '../../analysis/names/expectations.js';
+import { isEncrypted } from '../../analysis/playbooks/project-files.js';
 import { walkOutsideRoles } from '../../analysis/playbooks/project-walk.js';
 import { findGivenValue } from '../../analysis/traces/given-value.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { PlaySide } from '../plays/play-side.js';
@@ -19,8 +21,12 @@ export function failedBefore(
   faulty: FaultyCall,
   names: readonly MissingName[],
 ): boolean {
+  const isExcused = ({ name }: MissingName): boolean =>
+    lackedName(faulty, name) || servesOtherEnvironment(oldSide, faulty, name);
   return (
-    hasFailed(oldSide, faulty) || lackedNames(oldSide, faulty, names) || failedOnAllHosts(faulty)
+    hasFailed(oldSide, faulty) ||
+    (names.length > 0 && names.every(isExcused)) ||
+    failedOnAllHosts(faulty)
   );
 }
 
@@ -53,37 +59,44 @@ function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
   );
 }
 
-/**
- * Whether the playbook could not run on the host without these names before, as when one more task reads a value of `-e`.
- * If it lacked a name that only another environment sets, it is not meant for this one.
- */
-function lackedNames(
-  side: PlaySide,
-  { host, call, fault, oldCalls }: FaultyCall,
-  names: readonly MissingName[],
-): boolean {
-  const wasLacked = (name: string): boolean =>
-    oldCalls.listMentioning(host, name).some((old) => {
-      const before = findEnding(old, fault);
-      return before?.kind === 'expression' && before.missingNames.includes(name);
-    });
-  const isUnset = (name: string): boolean => findGivenValue(call.step, host, name) === undefined;
+/** Whether the playbook could not run on the host without this name before, as when one more task reads a value of `-e`. */
+function lackedName({ host, fault, oldCalls }: FaultyCall, name: string): boolean {
+  return oldCalls.listMentioning(host, name).some((old) => {
+    const before = findEnding(old, fault);
+    return before?.kind === 'expression' && before.missingNames.includes(name);
+  });
+}
+
+/** Whether another environment may set the name, and the playbook is meant only for that one, since it already lacked one of its variables. */
+function servesOtherEnvironment(side: PlaySide, faulty: FaultyCall, name: string): boolean {
+  const { host, call } = faulty;
+  const { names, hasVault } = readOtherEnvironments(side);
   return (
-    names.length > 0 &&
-    (names.every(({ name }) => wasLacked(name)) ||
-      listNamesOfOtherEnvironments(side).filter(isUnset).some(wasLacked))
+    (names.includes(name) || (hasVault && name.startsWith('vault_'))) &&
+    names.some(
+      (other) =>
+        findGivenValue(call.step, host, other) === undefined &&
+        lackedName(faulty, other) &&
+        !asksFor(toNameScope(side.plays()), call.step.run, other),
+    )
   );
 }
 
-/** The variables in the `group_vars` that lie beside neither this inventory nor a playbook. */
-const listNamesOfOtherEnvironments = oncePerObject((side: PlaySide): readonly string[] => {
-  const { files, root, inventoryFolders, plays } = side.plays().project;
+/** What the `group_vars` have that lie beside neither this inventory nor a playbook, apart from those of tests. */
+const readOtherEnvironments = oncePerObject((side: PlaySide) => {
+  const { project } = side.plays();
+  const { files, root, inventoryFolders, plays } = project;
   const own = new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)]);
-  const entries = walkOutsideRoles(files.all, root)
+  const paths = walkOutsideRoles(files.all, root)
     .varsParents.filter((parent) => !own.has(parent))
     .flatMap((parent) => files.listFiles(join(parent, 'group_vars')))
-    .flatMap((path) => entriesOf(files.parseIf(path).root));
-  return [...new Set(entries.map(({ key }) => key))];
+    .filter((path) => !classifyPath(project, path).isTest);
+  const plain = paths.filter((path) => !isEncrypted(files, path));
+  const entries = plain.flatMap((path) => entriesOf(files.parseIf(path).root));
+  return {
+    names: [...new Set(entries.map(({ key }) => key))],
+    hasVault: plain.length < paths.length,
+  };
 });
 
 /** Whether a host or an item joins a task that has failed in the same way wherever it ran. A renamed host is such a host. */

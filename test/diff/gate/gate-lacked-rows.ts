@@ -25,10 +25,19 @@ export const lackedRows: readonly GateRow[] = [
     title: 'a new name in a playbook that needs the variables of another environment',
     files: {
       'site.yml': play(`«→${reads}, »{debug: {msg: "{{ region }}"}}`),
-      'production/group_vars/all.yml': 'region: north',
+      'production/group_vars/all.yml': 'region: north\n«→depot: north»',
     },
     ...undefinedName,
     gate: 'passes',
+    wasBroken: true,
+  },
+  {
+    title: 'a name that no environment sets, in such a playbook',
+    files: {
+      'site.yml': play(`«→${reads}, »{debug: {msg: "{{ region }}"}}`),
+      'production/group_vars/all.yml': 'region: north',
+    },
+    ...undefinedName,
     wasBroken: true,
   },
   {

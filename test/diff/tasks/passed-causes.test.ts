@@ -172,6 +172,20 @@ const rows: readonly (readonly [string, Files, readonly [Files, Files], RegExp])
     ],
     /use x → use y/,
   ],
+  ...[['its own', [1, 1], [1, 2]] as const, ['an earlier', [1, 1], [2, 1]] as const].map(
+    ([title, ...sides]) => {
+      const [old = '', current = ''] = sides.map(
+        (values) =>
+          `- {hosts: all, roles: [${values.map((x) => `{role: app, x: ${x}, tags: t}`).join()}]}\n`,
+      );
+      return [
+        `the parameter of ${title} entry into a role that now runs twice`,
+        { 'roles/app/tasks/main.yml': '- command: reboot\n' },
+        [{ 'site.yml': old }, { 'site.yml': current }],
+        /^\+ app : command/m,
+      ] as const;
+    },
+  ),
   [
     'the default of a removed role into the rest of its play',
     { 'roles/app/defaults/main.yml': 'pick: x\n' },

@@ -38,7 +38,7 @@ export interface Alignment {
 }
 
 export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop[]>) => Alignment {
-  const { ofNode, exact, withAnyVariables } = createStepKeys(sides);
+  const { ofNode, withVariables, withoutVariables } = createStepKeys(sides);
   return (stops) => {
     const resolve = createResolver(stops);
     const keyOf = (
@@ -57,9 +57,9 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
       ].join(' ');
     };
     const pairs = pairBy(stops, [
-      (stop, key) => `${keyOf(stop, exact[key])} ${ofPlay(stop.step.play)}`,
-      (stop, key) => `${keyOf(stop, withAnyVariables[key])} ${ofPlay(stop.step.play)}`,
-      (stop, key) => keyOf(stop, exact[key]),
+      (stop, key) => `${keyOf(stop, withVariables[key])} ${ofPlay(stop.step.play)}`,
+      (stop, key) => `${keyOf(stop, withoutVariables[key])} ${ofPlay(stop.step.play)}`,
+      (stop, key) => keyOf(stop, withVariables[key]),
     ]);
     return { resolve, rows: toRows(stops, pairs) };
   };

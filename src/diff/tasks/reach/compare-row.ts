@@ -2,6 +2,7 @@
  * Compares the two sides of a *row*, which is one place of a playbook, as they are written. What differs there becomes a
  * *cause*, and enters the *spread* of `causes.ts`.
  */
+import type { Stop } from '../../../analysis/catalog/stops.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import type { Step } from '../../../analysis/traces/steps.js';
@@ -9,11 +10,11 @@ import { mapBoth, type Both } from '../../model/both.js';
 import { findChangedInMaps } from '../../plays/changed-names.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import type { Edits } from './edits.js';
-import { listGiven } from './given-variables.js';
+import { listGivenMaps } from './given-variables.js';
 import type { Row } from './align-stops.js';
 import { playHosts } from '../../../analysis/catalog/words.js';
 import { noCauses, type Causes, type Spread } from './causes.js';
-import { courseOfRun, roleParameters } from '../../../analysis/catalog/step-reads.js';
+import { courseOfRun, roleParameters, wordOfRole } from '../../../analysis/catalog/step-reads.js';
 import { listDefinitions, listLoadedPaths } from '../../../analysis/catalog/step-writes.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
 import { liesIn } from '../../../ansible/files/path-kind.js';
@@ -38,14 +39,19 @@ export function compareRow(
   const { edits, spread } = search;
   if (old === undefined || current === undefined) {
     const step = (old ?? current)?.step;
-    if (step?.kind === 'play') addChanged(search, step, { old: [], new: listDefinitions(step) });
+    const listOwn = (stop: Stop | undefined): readonly MapNode[] =>
+      stop ? listDefinitions(stop.step) : [];
+    if (step?.kind === 'play') addChanged(search, step, mapBoth({ old, new: current }, listOwn));
     return true;
   }
   if (current.kind !== 'step') return current.kind === 'components' && edits.changesServices;
   const { kind, task, use, run } = current.step;
   const steps = { old: old.step, new: current.step };
-  const ofGiven = addChanged(search, itemAt(run.steps, 0), mapBoth(steps, listGiven));
-  if (kind === 'role') spread.addWord(roleParameters, ofGiven);
+  // Some versions of Ansible show the `vars` of a role to the whole play.
+  const ofGiven = addChanged(search, itemAt(run.steps, 0), mapBoth(steps, listGivenMaps));
+  // They also decide whether two entries of a role are equal, so that it runs only once.
+  if (kind === 'role')
+    for (const word of [roleParameters, wordOfRole(steps.new)]) spread.addWord(word, ofGiven);
   if (kind !== 'play' && kind !== 'role' && task?.action !== 'include_vars') return false;
   const [maps, loaded] = [mapBoth(steps, listDefinitions), mapBoth(steps, listLoadedPaths)];
   addChanged(search, steps.new, maps);

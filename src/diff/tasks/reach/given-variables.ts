@@ -29,7 +29,7 @@ export const splitGiven = oncePerObject(
 );
 
 /** What a step is given, outermost first. The lists of two steps in one row have the same order. */
-export const listGiven: (step: Step) => readonly MapNode[] = oncePerObject((step: Step) => [
-  ...(step.parent ? listGiven(step.parent) : []),
+export const listGivenMaps: (step: Step) => readonly MapNode[] = oncePerObject((step: Step) => [
+  ...(step.parent ? listGivenMaps(step.parent) : []),
   ...listWritten(step).flatMap((node) => splitGiven(node).given),
 ]);

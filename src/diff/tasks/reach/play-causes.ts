@@ -9,11 +9,11 @@ import type { Row } from './align-stops.js';
 import { noCauses, type Causes, type Origins } from './causes.js';
 
 export interface PlayCauses {
-  /** The cause for a variable that a step sets in another way. */
+  /** The cause for a changed variable of a step. One that a task sets, as with `set_fact`, counts in all plays. */
   readonly ofVariable: (step: Step, name: string) => Causes;
   /** Drops the causes that belong to other plays and to the private roles beside a step. */
   readonly seenAt: (step: Step, causes: Causes) => Causes;
-  /** The causes as a step passes them on. What a task sets outlasts its play, and a public role the private one around it. */
+  /** The causes as a step passes them on. */
   readonly passedBy: (step: Step, causes: Causes) => Causes;
 }
 
@@ -38,19 +38,22 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
       add(forHandlers, startOf(step));
       return cause;
     },
-    seenAt: (step, causes) =>
-      (causes & origins.ofPlays()) === noCauses
-        ? causes
-        : causes &
-          listSeen(step).reduce<Causes>((sum, own = noCauses) => sum | own, ~origins.ofPlays()),
-    passedBy: (step, causes) =>
-      step.kind === 'task' || (!isPrivateRole(step) && listChain(step).some(isPrivateRole))
-        ? origins
-            .list(causes & origins.ofPlays())
-            .reduce(
-              (sum, { kind, name }) => sum | origins.add({ kind, name }),
-              causes & ~origins.ofPlays(),
-            )
-        : causes,
+    seenAt(step, causes) {
+      const ofPlays = causes & origins.ofPlays();
+      if (ofPlays === noCauses) return causes;
+      const seen = listSeen(step).reduce<Causes>((sum, own = noCauses) => sum | own, noCauses);
+      return causes & ~(ofPlays & ~seen);
+    },
+    passedBy(step, causes) {
+      const freed = outlastsScope(step) ? causes & origins.ofPlays() : noCauses;
+      return origins
+        .list(freed)
+        .reduce((sum, { kind, name }) => sum | origins.add({ kind, name }), causes & ~freed);
+    },
   };
+}
+
+/** What a task sets lasts beyond its play. The variables of a public role last beyond a private one that includes it. */
+function outlastsScope(step: Step): boolean {
+  return step.kind === 'task' || (!isPrivateRole(step) && listChain(step).some(isPrivateRole));
 }

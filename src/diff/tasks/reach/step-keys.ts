@@ -6,7 +6,7 @@ import { containsTemplate } from '../../../analysis/templates/convert-value.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Step } from '../../../analysis/traces/steps.js';
-import { listWritten } from '../../../analysis/catalog/step-reads.js';
+import { isRepeated, listWritten } from '../../../analysis/catalog/step-reads.js';
 import { listSections } from '../../../analysis/catalog/keywords.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import type { PlaySide } from '../../plays/play-side.js';
@@ -17,10 +17,10 @@ export type StepKey = (step: Step) => number;
 
 interface StepKeys {
   readonly ofNode: (node: Node) => number;
-  /** Only the names of blocks and includes do not count. */
-  readonly exact: Both<StepKey>;
+  /** The names of blocks and includes do not count. */
+  readonly withVariables: Both<StepKey>;
   /** Nor do the variables that these and the entries of roles give. */
-  readonly withAnyVariables: Both<StepKey>;
+  readonly withoutVariables: Both<StepKey>;
 }
 
 export function createStepKeys(sides: Both<PlaySide>): StepKeys {
@@ -44,7 +44,9 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
           task?.blocks.length ? listSections(step) : [],
           checkEntryPoint(step).length,
           countEarlierRepeats(step),
+          isRepeated(step),
           listWritten(step).map((node) => ofNode(reduce(node))),
+          // Any other task counts with its name and its own `vars`.
           task && (isHandler || !isInclude(task)) && ofNode(step.node),
         ].join(' '),
       );
@@ -53,8 +55,8 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
   };
   return {
     ofNode,
-    exact: mapBoth(sides, (side) => openKey(side, withoutName)),
-    withAnyVariables: mapBoth(sides, (side) =>
+    withVariables: mapBoth(sides, (side) => openKey(side, withoutName)),
+    withoutVariables: mapBoth(sides, (side) =>
       openKey(side, (node) => withoutName(splitGiven(node).rest)),
     ),
   };
