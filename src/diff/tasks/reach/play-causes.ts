@@ -3,8 +3,7 @@
  * only inside it, and by handlers. A change of such a variable goes no further, unless a task stores something that is made from it.
  */
 import { isPrivateRole } from '../../../analysis/catalog/step-writes.js';
-import { listChain } from '../../../analysis/plays/open-conditions.js';
-import type { Step } from '../../../analysis/traces/steps.js';
+import { listChain, type Step } from '../../../analysis/traces/steps.js';
 import type { Row } from './align-stops.js';
 import { noCauses, type Causes, type Origins } from './causes.js';
 
