@@ -4,6 +4,7 @@ import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
 import type { Fault } from '../../analysis/catalog/faults/model.js';
 import type { Call } from '../../analysis/catalog/model.js';
 import { asksFor } from '../../analysis/names/expectations.js';
+import type { Project } from '../../analysis/playbooks/model.js';
 import { isEncrypted } from '../../analysis/playbooks/project-files.js';
 import { walkOutsideRoles } from '../../analysis/playbooks/project-walk.js';
 import { findGivenValue } from '../../analysis/traces/given-value.js';
@@ -70,7 +71,7 @@ function lackedName({ host, fault, oldCalls }: FaultyCall, name: string): boolea
 /** Whether another environment may set the name, and the playbook is meant only for that one, since it already lacked one of its variables. */
 function servesOtherEnvironment(side: PlaySide, faulty: FaultyCall, name: string): boolean {
   const { host, call } = faulty;
-  const { names, hasVault } = readOtherEnvironments(side);
+  const { names, hasVault } = readOtherEnvironments(call.step.run.interpreter.project);
   return (
     (names.includes(name) || (hasVault && name.startsWith('vault_'))) &&
     names.some(
@@ -83,8 +84,7 @@ function servesOtherEnvironment(side: PlaySide, faulty: FaultyCall, name: string
 }
 
 /** What the `group_vars` have that lie beside neither this inventory nor a playbook, apart from those of tests. */
-const readOtherEnvironments = oncePerObject((side: PlaySide) => {
-  const { project } = side.plays();
+const readOtherEnvironments = oncePerObject((project: Project) => {
   const { files, root, inventoryFolders, plays } = project;
   const own = new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)]);
   const paths = walkOutsideRoles(files.all, root)
