@@ -108,7 +108,7 @@ export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] =>
   const hosts = nodeAt(step.node, 'vars_files') === undefined ? [] : [...run.listHosts()];
   const ofFiles = new Set(
     hosts.flatMap((host) =>
-      [step, endOf(run)].flatMap((one) => listVarsFiles({ step: one, host }, undefined)),
+      [step, endOf(run)].flatMap((reader) => listVarsFiles({ step: reader, host }, undefined)),
     ),
   );
   return toMaps([...listPlayVars(run, undefined), ...ofFiles]);

@@ -13,7 +13,7 @@ import type { VarsUse } from '../vars-use/vars-use.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import { listRoles } from '../playbooks/all-files.js';
 import { listNamedFiles, type FileReference } from '../playbooks/loaded-files.js';
-import type { Play, Project } from '../playbooks/model.js';
+import { listLoadedParents, type Play, type Project } from '../playbooks/model.js';
 import { isEncrypted, type Gap } from '../playbooks/project-files.js';
 import { isRequirements } from '../playbooks/requirements.js';
 import { contentsOf } from '../playbooks/scopes.js';
@@ -73,9 +73,9 @@ function listGapsInUse(scope: NameScope, name: string): readonly Gap[] {
 }
 
 /** Whether a project has files in `group_vars` or `host_vars`. Without any, its users bring their own variables. */
-const hasVarsFiles = oncePerObject(({ files, inventoryFolders, plays }: Project): boolean =>
-  [...new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)])]
-    .flatMap((folder) => varsKinds.flatMap((kind) => files.listFiles(join(folder, kind))))
+const hasVarsFiles = oncePerObject((project: Project): boolean =>
+  listLoadedParents(project)
+    .flatMap((folder) => varsKinds.flatMap((kind) => project.files.listFiles(join(folder, kind))))
     .some((path) => /^[^.]+$|\.(?:ya?ml|json)$/.test(basename(path))),
 );
 

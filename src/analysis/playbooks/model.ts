@@ -141,3 +141,8 @@ export function describePlay({ name, node, service }: Play): string {
 export function patternOf({ node }: Play): string {
   return stringsIn(itemsOf(nodeAt(node, 'hosts'))).join();
 }
+
+/** The folders of the inventory and of the playbooks, beside which Ansible reads `group_vars` and `host_vars`. */
+export function listLoadedParents({ inventoryFolders, plays }: Project): readonly string[] {
+  return [...new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)])];
+}

@@ -9,7 +9,7 @@ import { walkNodes } from '../../formats/yaml/walk.js';
 import { listDocuments } from '../../ansible/layers/open-inventory.js';
 import { textOf } from '../playbooks/fields.js';
 import { readsIn } from '../playbooks/file-reads.js';
-import type { Play } from '../playbooks/model.js';
+import { listLoadedParents, type Play } from '../playbooks/model.js';
 import { templateAt } from '../playbooks/nodes.js';
 import { listFilesOfScope, readsByName } from '../playbooks/reads.js';
 import { listDistinctScopes } from '../playbooks/scope-files.js';
@@ -55,9 +55,9 @@ export function findHostvarsReaders(
 const maxAliases = 20;
 
 function listAliases({ project, inventory }: Plays, name: string): ReadonlySet<string> {
-  const { files, inventoryFolders, plays } = project;
-  const folders = new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)]);
-  const roots = [...folders]
+  const { files } = project;
+  const folders = listLoadedParents(project);
+  const roots = folders
     .flatMap((folder) => ['group_vars', 'host_vars'].map((kind) => join(folder, kind)))
     .flatMap((folder) => files.listFiles(folder))
     .map((path) => files.parseIf(path, (text) => hasHostvarsRead(text, name)).root);

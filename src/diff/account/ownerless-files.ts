@@ -1,7 +1,7 @@
 /** Explains the edit of a file in `group_vars` or `host_vars` whose name no group or host has. */
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { readBack } from '../../ansible/output/read-back.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { listLoadedParents, type Project } from '../../analysis/playbooks/model.js';
 import { findMisspelled } from '../../base/text/suggest.js';
 import type { Comparison } from '../model/comparison.js';
 import type { OtherFile } from '../model/model.js';
@@ -13,7 +13,7 @@ export function explainOwnerless(
   path: string,
 ): OtherFile['ownerless'] {
   const { kind, home, inner } = classifyPath(project, path);
-  const folders = [...project.inventoryFolders, ...project.plays.map(({ folder }) => folder.path)];
+  const folders = listLoadedParents(project);
   const isRead = folders.some((folder) => project.files.system.realPath(folder) === home);
   const lacksSource = comparisons.some(({ doubts }) =>
     doubts.some((doubt) => doubt.kind === 'unknown-hosts' || doubt.kind === 'left-out-source'),

@@ -4,7 +4,7 @@ import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
 import type { Fault } from '../../analysis/catalog/faults/model.js';
 import type { Call } from '../../analysis/catalog/model.js';
 import { asksFor } from '../../analysis/names/expectations.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { listLoadedParents, type Project } from '../../analysis/playbooks/model.js';
 import { isEncrypted } from '../../analysis/playbooks/project-files.js';
 import { walkOutsideRoles } from '../../analysis/playbooks/project-walk.js';
 import { findGivenValue } from '../../analysis/traces/given-value.js';
@@ -85,10 +85,10 @@ function servesOtherEnvironment(side: PlaySide, faulty: FaultyCall, name: string
 
 /** What the `group_vars` have that lie beside neither this inventory nor a playbook, apart from those of tests. */
 const readOtherEnvironments = oncePerObject((project: Project) => {
-  const { files, root, inventoryFolders, plays } = project;
-  const own = new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)]);
+  const { files, root } = project;
+  const loaded = listLoadedParents(project);
   const paths = walkOutsideRoles(files.all, root)
-    .varsParents.filter((parent) => !own.has(parent))
+    .varsParents.filter((parent) => !loaded.includes(parent))
     .flatMap((parent) => files.listFiles(join(parent, 'group_vars')))
     .filter((path) => !classifyPath(project, path).isTest);
   const plain = paths.filter((path) => !isEncrypted(files, path));

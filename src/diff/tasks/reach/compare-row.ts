@@ -39,9 +39,9 @@ export function compareRow(
   const { edits, spread } = search;
   if (old === undefined || current === undefined) {
     const step = (old ?? current)?.step;
-    const listOwn = (stop: Stop | undefined): readonly MapNode[] =>
+    const listMaps = (stop: Stop | undefined): readonly MapNode[] =>
       stop ? listDefinitions(stop.step) : [];
-    if (step?.kind === 'play') addChanged(search, step, mapBoth({ old, new: current }, listOwn));
+    if (step?.kind === 'play') addChanged(search, step, mapBoth({ old, new: current }, listMaps));
     return true;
   }
   if (current.kind !== 'step') return current.kind === 'components' && edits.changesServices;
@@ -86,7 +86,9 @@ function addChanged(
   let causes = noCauses;
   for (let index = 0; index < Math.max(maps.old.length, maps.new.length); index++) {
     if (maps.old[index] === maps.new[index]) continue;
-    for (const name of findChangedInMaps(mapBoth(maps, (own) => own.slice(index, index + 1)))) {
+    for (const name of findChangedInMaps(
+      mapBoth(maps, (ofSide) => ofSide.slice(index, index + 1)),
+    )) {
       const cause = inPlays.ofVariable(owner, name);
       spread.addVariable(name, cause);
       causes |= cause;

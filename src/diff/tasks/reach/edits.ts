@@ -13,7 +13,7 @@ import { memo, once } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { displayName } from '../../../base/source/display-name.js';
 import type { MapNode, Entry, Node } from '../../../formats/yaml/node.js';
-import type { Play } from '../../../analysis/playbooks/model.js';
+import { listLoadedParents, type Play } from '../../../analysis/playbooks/model.js';
 import { otherHost } from '../../../analysis/traces/steps.js';
 import { join } from 'node:path';
 import type { ChangedFile } from '../../plays/changed-files.js';
@@ -280,10 +280,8 @@ function compareGroups(
  */
 function indexInventory(side: PlaySide, namesFiles: boolean): Readers {
   const { project } = side.plays();
-  const { files, inventoryFolders, plays } = project;
-  const paths = [
-    ...new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)]),
-  ].flatMap((folder) =>
+  const { files } = project;
+  const paths = listLoadedParents(project).flatMap((folder) =>
     ['group_vars', 'host_vars'].flatMap((kind) => files.listFiles(join(folder, kind))),
   );
   const ofFiles = paths

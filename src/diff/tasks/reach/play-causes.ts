@@ -40,11 +40,15 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
     seenAt(step, causes) {
       const ofPlays = causes & origins.ofPlays();
       if (ofPlays === noCauses) return causes;
-      const seen = listSeen(step).reduce<Causes>((sum, own = noCauses) => sum | own, noCauses);
+      const seen = listSeen(step).reduce<Causes>(
+        (sum, ofScope = noCauses) => sum | ofScope,
+        noCauses,
+      );
       return causes & ~(ofPlays & ~seen);
     },
     passedBy(step, causes) {
-      const freed = outlastsScope(step) ? causes & origins.ofPlays() : noCauses;
+      const freed = causes & origins.ofPlays();
+      if (freed === noCauses || !outlastsScope(step)) return causes;
       return origins
         .list(freed)
         .reduce((sum, { kind, name }) => sum | origins.add({ kind, name }), causes & ~freed);
