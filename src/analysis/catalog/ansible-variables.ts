@@ -16,6 +16,8 @@ import type { Stack } from '../plays/written-layers.js';
 import type { ArgumentReader } from '../host-files/arguments.js';
 import type { Argument } from '../host-files/model.js';
 import { isCommonFact } from '../templates/run-time-names.js';
+import { containsTemplate } from '../templates/convert-value.js';
+import { wordsIn } from './words.js';
 
 /** Only templates read `ansible_managed` and the facts, and only the inventory reads `ansible_group_priority`. */
 export function isReadByAnsible(name: string): boolean {
@@ -45,12 +47,25 @@ export function readAnsibleVariables(
 /** The start of a play stands for all its tasks, and may see what they set. This step sees none of that. */
 export const beforeTasks = oncePerObject((start: Step): Step => ({ ...start, until: start.time }));
 
-/** Hosts that differ only in their addresses get the same answer, and so share their calls. */
+/**
+ * A setting such as `ansible_user: "{{ login }}"` also changes with `login`. Hosts that differ only in their addresses get
+ * the same answer, and so share their calls.
+ */
 const listChangedSinceStart = oncePerObject((step: Step) =>
   step.run.interpreter.sharing.share((host) => {
     const start = { step: beforeTasks(step.run.steps[0] ?? step), host };
-    const hasChanged = (name: string): boolean =>
-      keyOf(readVariable({ step, host }, name)) !== keyOf(readVariable(start, name));
+    const { ofValue } = wordsIn(step.run.interpreter.project);
+    const hasChanged = (setting: string): boolean => {
+      const names = new Set([setting]);
+      // Iterating over a set includes the names that the templates add meanwhile.
+      for (const name of names) {
+        const value = readVariable({ step, host }, name);
+        if (keyOf(value) !== keyOf(readVariable(start, name))) return true;
+        const node = nodeOf(value);
+        for (const word of node && containsTemplate(node) ? ofValue(node) : []) names.add(word);
+      }
+      return false;
+    };
     return listNames({ step, host }).filter(hasChanged).join(' ');
   }),
 );

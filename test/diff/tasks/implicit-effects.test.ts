@@ -136,3 +136,28 @@ describe('the argument_specs of a role', () => {
     expect(exitCode, stdout).to.equal(0);
   });
 });
+
+describe('a setting of the connection that the inventory computes from a variable', () => {
+  const task = { command: 'uptime' };
+  const project = (tasks: readonly object[], admin = 'ann'): Files => ({
+    'inventory.yaml': `plugin: inventory-script\nhosts: [{name: web1, vars: {admin: ${admin}}}]\n`,
+    'group_vars/all.yml':
+      'ansible_become_user: "{{ login }}"\nlogin: "{{ account }}"\naccount: root\n',
+    'site.yml': JSON.stringify([{ hosts: 'all', gather_facts: false, tasks }]),
+    'roles/r/tasks/main.yml': JSON.stringify([task]),
+  });
+  const ways: Record<string, (account: string) => Files> = {
+    'the vars of a task': (account) => project([{ ...task, vars: { account } }]),
+    'the vars of a block': (account) => project([{ block: [task], vars: { account } }]),
+    'the vars of an include': (account) =>
+      project([{ include_role: { name: 'r' }, vars: { account } }]),
+    set_fact: (account) => project([{ set_fact: { account } }, task]),
+    'a fact from the inventory': (admin) =>
+      project([{ set_fact: { account: '{{ admin }}' } }, task], admin),
+  };
+  for (const [title, withAccount] of Object.entries(ways))
+    it(`changes the tasks that see another value through ${title}`, async () => {
+      const { stdout } = await review(withAccount('ann'), withAccount('bob'));
+      expect(stdout).to.match(/^~ (?:r : )?command[^]*ansible_become_user +ann → bob/m);
+    });
+});
