@@ -9,6 +9,11 @@ export function textWidth(text: string): number {
     : cellsOf(text).reduce((sum, cell) => sum + cell.width, 0);
 }
 
+/** Adds spaces up to `width` columns. */
+export function padEnd(text: string, width: number): string {
+  return text + ' '.repeat(Math.max(0, width - textWidth(text)));
+}
+
 /** Escapes text for a terminal and truncates it to `width` columns with `…`. */
 export function truncate(text: string, width: number): string {
   const cells = cellsOf(text);
@@ -42,13 +47,17 @@ export function alignColumns(
     maxWidth === undefined ? widths : shrinkColumns(widths, maxWidth - gap.length * (count - 1));
   return rows.map((row) =>
     row
-      .map((cell, column) => {
-        const text = truncate(cell, limits[column] ?? 0);
-        return text + ' '.repeat(Math.max(0, (limits[column] ?? 0) - textWidth(text)));
-      })
+      .map((cell, column) => padEnd(truncate(cell, limits[column] ?? 0), limits[column] ?? 0))
       .join(gap)
       .trimEnd(),
   );
+}
+
+/** The lines of `alignColumns`, each with its line break. */
+export function tableText(rows: readonly (readonly string[])[], maxWidth?: number): string {
+  return alignColumns(rows, maxWidth)
+    .map((line) => `${line}\n`)
+    .join('');
 }
 
 const gap = '  ';

@@ -19,6 +19,11 @@ export function escapeControls(text: string): string {
   return text.replace(unsafe, escapeOf);
 }
 
+/** Prints each text as one line, with its unsafe characters escaped. */
+export function joinEscaped(lines: readonly string[]): string {
+  return lines.map((line) => `${escapeControls(line)}\n`).join('');
+}
+
 /** Like `escapeControls`, but keeps line breaks and, optionally, colour codes. */
 export function escapeLines(text: string, keepsColours = false): string {
   if (/^[\n\x20-\x7e]*$/.test(text)) return text;

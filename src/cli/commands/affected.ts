@@ -2,7 +2,7 @@
 import { memo } from '../../base/data/memo.js';
 import { jsonForTerminals } from '../../base/diagnostics/render-json.js';
 import { displayName } from '../../base/source/display-name.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { escapeControls, joinEscaped } from '../../base/text/terminal.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, printsByJson } from '../flags.js';
 import { chooseInventories } from '../several/choose-inventories.js';
@@ -80,7 +80,7 @@ export const affectedCommand = defineCommand({
     const lines = [...reasonsByPath].flatMap(([path, reasons]) => [path, ...reasons]);
     return {
       exitCode: 0,
-      stdout: lines.map((line) => `${escapeControls(line)}\n`).join(''),
+      stdout: joinEscaped(lines),
       stderr,
     };
   },

@@ -18,7 +18,7 @@ import { hasSourceChanged } from '../../inventory/state/source-digest.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf } from '../../base/source/source.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { escapeControls, joinEscaped } from '../../base/text/terminal.js';
 import type { CommandRequest, Context } from '../arguments/context.js';
 import { findStalePages, replacePages } from '../files/stale-pages.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -202,13 +202,11 @@ async function writeIndex(
   );
   return {
     exitCode: hasErrors(diagnostics) ? 1 : 0,
-    stdout: [
+    stdout: joinEscaped([
       ...lines,
       ...stalePages.map((page) => `removed ${page}`),
       `wrote ${join(folder, 'index.html')}`,
-    ]
-      .map((line) => `${escapeControls(line)}\n`)
-      .join(''),
+    ]),
     stderr: problemsText(system, diagnostics, colour),
   };
 }

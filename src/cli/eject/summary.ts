@@ -9,7 +9,7 @@ import { shortPluginName } from '../../base/text/ansible-names.js';
 import { pluginName } from '../../base/text/collection-names.js';
 import { counted } from '../../base/text/counted.js';
 import { someNames } from '../../base/text/some-names.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import type { Ejected } from '../../tools/eject/eject.js';
@@ -27,7 +27,7 @@ export function describeResult(system: System, written: Written): string {
   const files = others === 0 ? '' : ` and ${counted(others, 'variables file')}`;
   const groups = plan.groups.filter(({ name }) => name !== 'all' && name !== 'ungrouped');
   const counts = `${counted(plan.typed.hosts.length, 'host')}, ${counted(groups.length, 'group')}`;
-  return [
+  return joinEscaped([
     `wrote ${resultFile(written)}${files}: ${counts}; verified: every host keeps its groups and variables`,
     ...(plan.kept?.length
       ? ['group_vars and host_vars are unchanged, and Ansible goes on loading them']
@@ -36,9 +36,7 @@ export function describeResult(system: System, written: Written): string {
     '',
     'Next:',
     ...listNextSteps(system, written).map((step) => `  ${step}`),
-  ]
-    .map((line) => `${escapeControls(line)}\n`)
-    .join('');
+  ]);
 }
 
 /** The inventory file of the result, as the user would name it. */

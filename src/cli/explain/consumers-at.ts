@@ -9,7 +9,7 @@ import type { System } from '../../base/platform/system.js';
 import { counted } from '../../base/text/counted.js';
 import { offsetAt, formatLocation, positionAt } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import { findUses } from '../../diff/inventory/consumers.js';
 import { openFiles } from '../../ansible/files/files.js';
 
@@ -44,12 +44,10 @@ export function consumersAt(
 
 export function consumersText({ name, declaration, uses }: ExportConsumers): string {
   const count = `${counted(uses.length, 'reference')} below the working directory`;
-  return [
+  return joinEscaped([
     `${formatLocation(declaration)}  export ${name}: ${count}`,
     ...uses.map(({ reference, span }) => `${formatLocation(span)}  ${reference}`),
-  ]
-    .map((line) => `${escapeControls(line)}\n`)
-    .join('');
+  ]);
 }
 
 /** `{"place", "kind": "export", "name", "consumers": [{"reference", "place"}]}` */

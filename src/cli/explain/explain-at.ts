@@ -29,7 +29,7 @@ import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { notAppliedText } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import { counted } from '../../base/text/counted.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
 import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
@@ -147,7 +147,7 @@ function find(
 function text(subject: UseTarget, uses: readonly Use[], { hosts }: ResolvedInventory): string {
   const receivers = new Set(uses.filter((use) => use.lostTo === undefined).map(({ host }) => host));
   const head = `${formatLocation(subject.span)}  ${describe(subject)}: ${receivers.size} of ${counted(hosts.length, 'host')}`;
-  return [head, ...uses.map(line)].map((row) => `${escapeControls(row)}\n`).join('');
+  return joinEscaped([head, ...uses.map(line)]);
 }
 
 function line({ host, keys, leaf, lostTo }: Use): string {

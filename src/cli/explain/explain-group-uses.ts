@@ -8,7 +8,7 @@ import { isOfInventory } from '../../analysis/groups/model.js';
 import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import { openProjectOf } from '../../analysis/traces/open-plays.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import {
   groupUsesData,
@@ -44,7 +44,7 @@ export async function explainGroupUses(
   ];
   return {
     isNamed: uses.some(({ how }) => how === 'name'),
-    text: lines.map((line) => `${escapeControls(line)}\n`).join(''),
+    text: joinEscaped(lines),
     data: { uses: groupUsesData(uses), unread: gapsData(gaps), no_playbooks },
   };
 }

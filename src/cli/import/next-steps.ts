@@ -5,7 +5,7 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { counted } from '../../base/text/counted.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import { minHostsForPlugin } from '../../tools/doctor/slow-plays.js';
 import type { ImportResult } from '../../tools/import/import.js';
 import { listNamers } from '../../tools/import/list-namers.js';
@@ -61,7 +61,7 @@ export async function closeSummary(
     .slice(0, 1)
     .flatMap(({ options, result }) => listNextSteps(system, options, result));
   const next = planned ? [] : ['', 'Next:', ...steps.map((step) => `  ${step}`)];
-  return [...lines, ...next].map((line) => `${escapeControls(line)}\n`).join('');
+  return joinEscaped([...lines, ...next]);
 }
 
 function describeSwitch({ report, undo }: Switch, done: readonly Imported[]): readonly string[] {

@@ -11,7 +11,7 @@ import type { Inventories } from '../../analysis/discover/choose-inventories.js'
 import type { System } from '../../base/platform/system.js';
 import { counted } from '../../base/text/counted.js';
 import { memo } from '../../base/data/memo.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import { nameInRepository } from './name-in-repository.js';
 import type { CommandResult } from './output.js';
 import { diagnosticsText } from './report-failure.js';
@@ -49,7 +49,7 @@ export function checkResult(
   const nameOf = nameInRepository(system);
   if (format === 'json') return { exitCode, stdout: renderJson(diagnostics, fields), stderr: '' };
   if (format === 'sarif') return sarifResult(diagnostics, exitCode, nameOf);
-  const stdout = lines.map((line) => `${escapeControls(line)}\n`).join('');
+  const stdout = joinEscaped(lines);
   if (format === 'text')
     return {
       exitCode,

@@ -1,7 +1,7 @@
 /** Compares the variables of two hosts: first as they are written, and then the results of the templates that both have. */
 import { descend } from '../../analysis/answers/origins.js';
 import { compareResults, visitTemplatePairs } from '../../analysis/templates/compare-results.js';
-import { containsTemplate, type Path } from '../../analysis/templates/convert-value.js';
+import type { Path } from '../../analysis/templates/convert-value.js';
 import {
   unknownAt,
   withoutUnsafeMarks,
@@ -10,7 +10,6 @@ import {
 import { decidingIn, explainLeaves, spelledKeys } from '../../ansible/layers/fold.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nowhere } from '../../base/source/source.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -24,6 +23,7 @@ import {
   type Pair,
   type VariableDifference,
 } from './model.js';
+import { hasPublicTemplate } from '../explain/list-values.js';
 
 interface Comparison {
   readonly hosts: Pair<ComparedHost>;
@@ -71,7 +71,7 @@ function describeWritten(
   { path, keys, values, isCertain }: ValueDifference,
 ): VariableDifference {
   const describe = (host: ComparedHost, written: Node | undefined): ComparedValue => {
-    const isEvaluated = written !== undefined && !isSensitive(written) && containsTemplate(written);
+    const isEvaluated = written !== undefined && hasPublicTemplate(written);
     const result = isEvaluated ? host.templates?.describe(written, keys) : undefined;
     return { written, result, ...locate(host, keys) };
   };

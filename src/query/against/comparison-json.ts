@@ -33,7 +33,7 @@ function runData({ name, span, isCertain, mayOtherRun }: LoneRun): RunJson {
 }
 
 function valueData({ written, result, origins, isCertain }: ComparedValue): ComparedJson {
-  const places = origins.map((origin) => dataOf(origin, []));
+  const places = origins.map((origin) => dataOf(origin));
   if (written === undefined)
     return { winners: [], ...(places[0] && { remover: places[0] }), certain: isCertain };
   return {

@@ -1,7 +1,7 @@
 /** Lays out the variables of `explain --against` as a table: the name, and the value of each host with its place. */
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { maxOf } from '../../base/data/arrays.js';
-import { textWidth } from '../../base/text/columns.js';
+import { textWidth, padEnd } from '../../base/text/columns.js';
 import type { Terminal } from '../../base/text/styled-terminal.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { hasNoLine, locationText } from '../explain/explain-text.js';
@@ -29,7 +29,7 @@ export function variableLines(
   const limit = terminal ? terminal.width / 4 : maxPipeNameWidth;
   const widths = variables.map(({ path }) => textWidth(path)).filter((width) => width <= limit);
   const nameWidth = maxOf(widths, 0);
-  const row = (label: string, cell: string): string => `  ${pad(label, nameWidth)}  ${cell}`;
+  const row = (label: string, cell: string): string => `  ${padEnd(label, nameWidth)}  ${cell}`;
   const width = (terminal?.width ?? Infinity) - textWidth(row('', ''));
   return variables.flatMap((variable) => {
     const name = escapeControls(variable.path);
@@ -61,7 +61,7 @@ function cellsOf(
   const valueWidth = Math.min(widest(values), maxAlignedWidth);
   const cells = values.map((value, index) => {
     const place = places[index] ?? '';
-    const rest = place === '' ? value : `${pad(value, valueWidth)}  ${aside(place)}`;
+    const rest = place === '' ? value : `${padEnd(value, valueWidth)}  ${aside(place)}`;
     return `${signs[index] ?? ''} ${rest}`;
   });
   const read = causes?.names.join(', ') ?? '';
@@ -79,8 +79,4 @@ function placeText({ origins, isCertain }: ComparedValue, isPipe: boolean): stri
 
 function widest(texts: readonly string[]): number {
   return maxOf(texts.map(textWidth), 0);
-}
-
-function pad(text: string, width: number): string {
-  return text + ' '.repeat(Math.max(0, width - textWidth(text)));
 }

@@ -50,7 +50,7 @@ export function aliasData({ aliases }: PlaysReport): Pick<PlaysJson, 'preferred_
     variable,
     connection: plugin,
     value: rawJson(nodeText(value)),
-    ...dataOf(winner, []),
+    ...dataOf(winner),
     play: play ? playData({ play }) : null,
   }));
   return entries.length === 0 ? {} : { preferred_aliases: entries };

@@ -15,9 +15,9 @@ export function droppedData(dropped: readonly DroppedValue[]): {
   readonly dropped?: readonly DroppedJson[];
 } {
   const data = dropped.map(({ value, origin, dropper }) => ({
-    ...dataOf(origin, []),
+    ...dataOf(origin),
     value: rawJson(nodeText(value)),
-    remover: dataOf(dropper, []),
+    remover: dataOf(dropper),
   }));
   return data.length === 0 ? {} : { dropped: data };
 }

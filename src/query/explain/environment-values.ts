@@ -5,18 +5,19 @@
 import type { Subject } from '../../analysis/answers/ask-variable.js';
 import { isDisagreement } from '../../analysis/answer-model/agree.js';
 import { evaluateInPlays } from '../../analysis/answers/evaluate-in-plays.js';
-import { containsTemplate, isTemplate } from '../../analysis/templates/convert-value.js';
+import { isTemplate } from '../../analysis/templates/convert-value.js';
 import { withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 import { explainLeaves, foldValue, isConflict } from '../../ansible/layers/fold.js';
 import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { holdsRedacted, holdsSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { listParts, mapParts } from '../../formats/yaml/walk.js';
 import type { AlikeHosts } from './explain-hosts.js';
 import { explainText, nodeText } from './explain-text.js';
-import { hasValue } from './list-values.js';
+import { hasValue, hasPublicTemplate } from './list-values.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 type HostValue =
   /** Two of these are equal exactly if they have the same `identity`. */
@@ -116,15 +117,11 @@ function descend(whole: Node, keys: readonly string[]): Written | undefined {
   for (const [depth, key] of keys.entries()) {
     if (isSensitive(node) || isTemplate(node) || node.kind === 'unknown')
       return { node, path: keys.slice(0, depth) };
-    const part = node.kind === 'map' ? findEntry(node, key)?.value : undefined;
+    const part = nodeAt(node, key);
     if (part === undefined) return undefined;
     node = part;
   }
   return { node, path: keys };
-}
-
-function hasPublicTemplate(node: Node): boolean {
-  return !isSensitive(node) && containsTemplate(node);
 }
 
 function classify(node: Node | undefined): HostValue {

@@ -9,7 +9,7 @@ import { counted } from '../../base/text/counted.js';
 import { namesText } from '../../base/text/fold-ranges.js';
 import { pathText } from '../../base/text/path-text.js';
 import { shorten } from '../../base/text/shorten.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { listDifferingKeys, redactedText, type ValueSet } from './environment-values.js';
 import type { EnvironmentValuesJson, UnreadEnvironment, ValueSetJson } from './explain-json.js';
@@ -22,6 +22,7 @@ import {
   rawJson,
   type ExplainContext,
 } from './explain-text.js';
+import { hostsOf } from './explain-hosts.js';
 
 export interface EnvironmentValues {
   readonly name: string;
@@ -61,7 +62,7 @@ export function environmentsText(answer: VariableInEnvironments, isVerbose: bool
   const shownKeys = differing.slice(0, isVerbose ? undefined : maxKeys);
   const moreKeys = differing.length - shownKeys.length;
   const isCertain = environments.every(({ sets }) => sets.every((set) => set.isCertain));
-  return [
+  return joinEscaped([
     `${pathText(keys)} ${headline(answer, distinct)}${isCertain ? '' : ' (?)'}`,
     ...alignColumns(rows, undefined).map((line) => `  ${line}`),
     ...(differing.length === 0
@@ -71,9 +72,7 @@ export function environmentsText(answer: VariableInEnvironments, isVerbose: bool
         ]),
     ...(isCertain ? [] : ['(?) a file that was not read may set it']),
     ...definitionLines(environments.some(hasAnyValue) ? 'also set' : 'set', definitions, isVerbose),
-  ]
-    .map((line) => `${escapeControls(line)}\n`)
-    .join('');
+  ]);
 }
 
 export function environmentsJson(answer: VariableInEnvironments): string {
@@ -165,10 +164,6 @@ function environmentRows(
       : [['other values', `on ${describeHosts(rest, total)}`, '--verbose lists them']]),
     ...groups.filter(([{ value }]) => value.status === 'unset').map(toRow),
   ].map((cells, index) => [index === 0 ? name : '', ...cells]);
-}
-
-function hostsOf(sets: readonly ValueSet[]): readonly string[] {
-  return sets.flatMap(({ hosts }) => hosts);
 }
 
 function describeHosts(hosts: readonly string[], total: number): string {

@@ -10,7 +10,7 @@ import { namesText } from '../../base/text/fold-ranges.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import type { PlaceJson } from './explain-json.js';
 import { locationData } from './explain-text.js';
 import { describeAssigner, describeListing, membershipsOf } from './membership.js';
@@ -77,9 +77,7 @@ export function membersText(
     isVerbose || members.length <= maxRows
       ? members.map((sameReason) => describeRow(sameReason, Infinity))
       : foldRows(members);
-  return [`${group}: ${counted(count, 'host')}`, ...rows]
-    .map((line) => `${escapeControls(line)}\n`)
-    .join('');
+  return joinEscaped([`${group}: ${counted(count, 'host')}`, ...rows]);
 }
 
 function describeRow({ hosts, text, span }: Members, maxNames: number): string {

@@ -18,7 +18,7 @@ import {
 import { lineWidth, mapLines, rowLines } from './short-rows.js';
 import { explainLeaves, type Leaf } from '../../ansible/layers/fold.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { escapeControls, joinEscaped } from '../../base/text/terminal.js';
 import type { ProjectJson } from './explain-json.js';
 import { describeValue, findSingle, hasValue } from './list-values.js';
 
@@ -98,9 +98,10 @@ export function alikeHostsBrief(
   const [lines = [], ...others] = values.size === 1 ? set.map(explain) : [];
   const isAlike = values.size === 1 && others.every((other) => other.join() === lines.join());
   const rows = values.size === 1 ? groupedBy(set, (one) => isOfHost(one) || originOf(one)) : values;
-  return [`${pathText(keys)} ${answer} ${where}`, ...(isAlike ? lines : briefRows(rows, keys))]
-    .map((line) => `${escapeControls(line)}\n`)
-    .join('');
+  return joinEscaped([
+    `${pathText(keys)} ${answer} ${where}`,
+    ...(isAlike ? lines : briefRows(rows, keys)),
+  ]);
 }
 
 type Groups = ReadonlyMap<unknown, readonly [AlikeHosts, ...AlikeHosts[]]>;
@@ -121,7 +122,7 @@ function briefRows(groups: Groups, keys: readonly string[]): readonly string[] {
   return rows;
 }
 
-function hostsOf(sets: readonly AlikeHosts[]): readonly string[] {
+export function hostsOf(sets: readonly AlikeHosts[]): readonly string[] {
   return sets.flatMap(({ hosts }) => hosts);
 }
 

@@ -47,7 +47,7 @@ export interface RecordJson {
 }
 
 export interface LoserJson extends OriginJson {
-  readonly value?: RawJson;
+  readonly value?: RawJson | undefined;
   readonly reason: string;
   readonly rule?: string;
   readonly why?: string;
@@ -61,12 +61,12 @@ export interface DroppedJson extends OriginJson {
 
 export interface LeafJson {
   readonly path: RawJson;
-  readonly value?: RawJson;
+  readonly value?: RawJson | undefined;
   readonly winners: readonly OriginJson[];
-  readonly possible_winners?: readonly OriginJson[];
-  readonly carrier?: string;
-  readonly remover?: OriginJson;
-  readonly losers?: readonly LoserJson[];
+  readonly possible_winners?: readonly OriginJson[] | undefined;
+  readonly carrier?: string | undefined;
+  readonly remover?: OriginJson | undefined;
+  readonly losers?: readonly LoserJson[] | undefined;
   readonly evaluations?: readonly (EvaluationJson & { readonly play: PlayJson | null })[];
 }
 

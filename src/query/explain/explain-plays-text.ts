@@ -7,7 +7,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import type { Node } from '../../formats/yaml/node.js';
 import {
   explainData,
@@ -48,7 +48,7 @@ export function playsText(whole: PlaysReport): string {
         ]),
     ...describeGaps(gaps).map(({ text }) => `  ${text}`),
   ];
-  return lines.map((line) => `${escapeControls(line)}\n`).join('');
+  return joinEscaped(lines);
 }
 
 /** Only what the explanation above lacks. */

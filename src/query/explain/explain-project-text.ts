@@ -7,7 +7,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation, positionAt } from '../../base/source/position.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import type { ProjectExplanation } from './explain-project.js';
 import { dataOf, locationData, nodeText, rawJson } from './explain-text.js';
 import type { ProjectJson } from './explain-json.js';
@@ -31,16 +31,14 @@ export function projectText(
   const winning = new Set(gaps.map(({ name }) => name).filter((name) => rivals.has(name))).size;
   const share = winning === 0 ? '' : `, ${gaps.length > 1 ? `${winning} of ` : ''}which would win`;
   const unread = isVerbose ? 'what could not be read:' : summarizeUnread(gaps) + share;
-  return [
+  return joinEscaped([
     // Without hosts, the first line of the answer has the heading.
     ...definitionLines('also set', certain, isVerbose).slice(hasHosts ? 0 : 1),
     ...definitionLines('may be set', possible, isVerbose),
     ...useLines(explanation, hasHosts || certain.length > 0, limit),
     ...(gaps.length === 0 ? [] : [`may be set or read in ${unread}`]),
     ...describeGaps(isVerbose ? gaps : [], 3).map(({ text }) => `  ${shorten(text, maxGapLength)}`),
-  ]
-    .map((line) => `${escapeControls(line)}\n`)
-    .join('');
+  ]);
 }
 
 export function summarizeDefinitions({ definitions }: ProjectExplanation): string {
@@ -164,7 +162,7 @@ function placeLines(lead: string, uses: readonly Use[], limit: number): readonly
 export function projectData({ definitions, ofHosts, uses, gaps }: ProjectExplanation): ProjectJson {
   return {
     definitions: [
-      ...ofHosts.map((own) => ({ ...dataOf(own, []), in_sets: true, certain: true })),
+      ...ofHosts.map((own) => ({ ...dataOf(own), in_sets: true, certain: true })),
       ...definitions.map(definitionData),
     ],
     reads: uses.map((use) => ({

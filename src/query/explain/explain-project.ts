@@ -12,6 +12,7 @@ import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { variableName } from '../../inventory/model/safe-name.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 export interface ProjectExplanation {
   /** The name of the variable in Ansible. */
@@ -110,7 +111,7 @@ function atPath(definition: Definition, keys: readonly string[]): Definition | u
       (part.kind === 'string' && isTemplated(part.value))
     )
       return { ...definition, span: part ?? definition.span, value: part, isComputed: true };
-    part = part.kind === 'map' ? findEntry(part, key)?.value : undefined;
+    part = nodeAt(part, key);
     if (part === undefined) return undefined;
   }
   return { ...definition, span: part ?? definition.span, value: part };

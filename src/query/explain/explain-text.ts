@@ -9,15 +9,9 @@ import { shorten } from '../../base/text/shorten.js';
 import type { Span } from '../../base/source/source.js';
 import type { ExportOrigin, StateOrigin } from '../../inventory/upstream/export-origins.js';
 import { pathText } from '../../base/text/path-text.js';
-import { escapeControls } from '../../base/text/terminal.js';
-import {
-  isConflict,
-  type Contribution,
-  type Leaf,
-  type Loser,
-  type LossReason,
-} from '../../ansible/layers/fold.js';
-import { describeLayer, type Layer } from '../../ansible/layers/host-layers.js';
+import { joinEscaped } from '../../base/text/terminal.js';
+import { isConflict, type Contribution, type Leaf } from '../../ansible/layers/fold.js';
+import { describeLayer } from '../../ansible/layers/host-layers.js';
 import {
   recordOriginData,
   recordOriginText,
@@ -31,20 +25,12 @@ import type {
   ExplainJson,
   LeafJson,
   LeavesJson,
-  LoserJson,
   OriginJson,
   PlaceJson,
   RawJson,
   UpstreamJson,
 } from './explain-json.js';
 import type { PlayPlace } from '../../analysis/answer-model/model.js';
-
-const reasons: Readonly<Record<LossReason, string>> = {
-  replaced: 'replaced',
-  identical: 'identical',
-  unset: 'unset',
-  conflict: 'CONFLICT',
-};
 
 /** Returns the upstream origins of the references in a scalar. */
 export type OriginsAt = (scalar: Span) => readonly ExportOrigin[];
@@ -88,19 +74,18 @@ export function explainText(
   withLosers: boolean,
   context: ExplainContext = {},
 ): string {
-  const { carrierOf = () => undefined, additions } = context;
   const lines = (withLosers ? leaves : leaves.filter(isListedByDefault)).flatMap((leaf) => {
     const [first = '', ...rest] = withLosers
       ? linesWithLosers(leaf, context)
       : [leafLine(leaf, context)];
-    const carrier = carrierIn(leaf, carrierOf);
+    const carrier = carrierIn(leaf, context);
     return [
       carrier === undefined ? first : `${first}  on the group ${carrier}`,
       ...rest,
-      ...(additions?.get(leaf)?.lines ?? []),
+      ...(context.additions?.get(leaf)?.lines ?? []),
     ];
   });
-  return lines.map((line) => `${escapeControls(line)}\n`).join('');
+  return joinEscaped(lines);
 }
 
 /**
@@ -121,35 +106,30 @@ export function explainData(
   host: string | readonly string[],
   leaves: readonly Leaf[],
   withLosers: boolean,
-  {
-    originsAt = () => [],
-    carrierOf = () => undefined,
-    recordsAt = () => [],
-    additions,
-  }: ExplainContext,
+  context: ExplainContext,
 ): LeavesJson {
+  const { originsAt, recordsAt, additions } = context;
   const contributionData = (contribution: Contribution): OriginJson => ({
-    ...dataOf(contribution, originsAt(contribution.span)),
-    ...recordOriginData(recordsAt(contribution.span)),
+    ...dataOf(contribution, originsAt?.(contribution.span)),
+    ...recordOriginData(recordsAt?.(contribution.span) ?? []),
   });
   const listedLeaves = withLosers ? leaves : leaves.filter(isListedByDefault);
   const data = listedLeaves.map((leaf): LeafJson => ({
     path: rawJson(JSON.stringify(pathText(leaf.keys))),
-    ...(leaf.outcome === 'value' ? { value: rawJson(valueText(leaf)) } : {}),
+    value: leaf.outcome === 'value' ? rawJson(valueText(leaf)) : undefined,
     winners: leaf.winners.map(contributionData),
-    ...(leaf.rivals && { possible_winners: leaf.rivals.map(rivalData) }),
-    ...carrierData(carrierIn(leaf, carrierOf)),
-    ...(leaf.remover === undefined ? {} : { remover: contributionData(leaf.remover) }),
-    ...(withLosers || isConflict(leaf)
-      ? {
-          losers: leaf.losers.map((loser) => ({
+    possible_winners: leaf.rivals?.map((layer) => dataOf({ layer, span: layer.vars })),
+    carrier: carrierIn(leaf, context),
+    remover: leaf.remover && contributionData(leaf.remover),
+    losers:
+      withLosers || isConflict(leaf)
+        ? leaf.losers.map((loser) => ({
             ...contributionData(loser),
-            ...valueData(loser),
+            value: loser.node.kind === 'unset' ? undefined : rawJson(nodeText(loser.node)),
             reason: loser.reason,
             ...explainLoss(leaf, loser),
-          })),
-        }
-      : {}),
+          }))
+        : undefined,
     ...additions?.get(leaf)?.data,
   }));
   return { ...(typeof host === 'string' ? { host } : { hosts: host }), leaves: data };
@@ -158,14 +138,10 @@ export function explainData(
 /** Returns the carrier group of a leaf; undefined if it has no value or no carrier. */
 export function carrierIn(
   { keys, outcome, winners }: Leaf,
-  carrierOf: CarrierOf,
+  { carrierOf }: ExplainContext,
 ): string | undefined {
   const isFromFile = winners.some(({ layer }) => layer.combines !== undefined);
-  return outcome === 'value' && !isFromFile ? carrierOf(keys[0] ?? '') : undefined;
-}
-
-function rivalData(layer: Layer): OriginJson {
-  return dataOf({ layer, span: layer.vars }, []);
+  return outcome === 'value' && !isFromFile ? carrierOf?.(keys[0] ?? '') : undefined;
 }
 
 /** The files that cannot be read and would override a value; empty if there are none. */
@@ -173,10 +149,6 @@ export function rivalsText({ rivals = [] }: Leaf): string {
   const names = rivals.map(({ vars }) => vars.source.name);
   const where = names.length > 2 ? `one of ${names.length} unread files` : names.join(' or ');
   return names.length === 0 ? '' : `unless set in ${where}`;
-}
-
-function carrierData(carrier: string | undefined): Pick<LeafJson, 'carrier'> {
-  return carrier === undefined ? {} : { carrier };
 }
 
 /** Whether a leaf is listed when no path is given. Only values and conflicts are. */
@@ -224,7 +196,9 @@ export function listRows(leaf: Leaf, { originsAt, recordsAt }: ExplainContext): 
     ...leaf.winners.map(
       (winner, index) => [index === 0 ? first : addition(winner), winner] as const,
     ),
-    ...[...leaf.losers].reverse().map((loser: Loser) => [reasons[loser.reason], loser] as const),
+    ...leaf.losers
+      .toReversed()
+      .map((loser) => [loser.reason === 'conflict' ? 'CONFLICT' : loser.reason, loser] as const),
   ];
   if (leaf.remover !== undefined) rows.unshift(['wins', leaf.remover]);
   return rows.map(([label, writer]) => ({
@@ -330,14 +304,9 @@ function withUnsetAsString(node: Node): Node {
   return node.kind === 'map' ? mapParts(node, withUnsetAsString) : node;
 }
 
-/** The overridden value; `!unset` has none. */
-function valueData({ node }: Contribution): Pick<LoserJson, 'value'> {
-  return node.kind === 'unset' ? {} : { value: rawJson(nodeText(node)) };
-}
-
 export function dataOf(
   { span, layer }: Pick<Contribution, 'span' | 'layer'>,
-  origins: readonly ExportOrigin[],
+  origins: readonly ExportOrigin[] = [],
 ): OriginJson {
   return {
     place: hasNoLine({ span, layer })

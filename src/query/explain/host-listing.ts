@@ -19,7 +19,7 @@ import { isOldCoreNote } from '../../analysis/templates/notes.js';
 import { maxOf } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { positionAt } from '../../base/source/position.js';
-import { textWidth, truncate } from '../../base/text/columns.js';
+import { textWidth, truncate, padEnd } from '../../base/text/columns.js';
 import { counted } from '../../base/text/counted.js';
 import type { Style, Terminal } from '../../base/text/styled-terminal.js';
 import { escapeControls } from '../../base/text/terminal.js';
@@ -88,7 +88,7 @@ export function hostListingText(listing: HostListing, layout: ListingLayout): st
 }
 
 function toRow(leaf: Leaf, context: ExplainContext): Row {
-  const carrier = context.carrierOf && carrierIn(leaf, context.carrierOf);
+  const carrier = carrierIn(leaf, context);
   return {
     leaf,
     origins: decidingIn(leaf),
@@ -162,10 +162,6 @@ function pipeLines(rows: readonly Row[]): readonly string[] {
     const cells = [origins, ...row.remarks, ...conflictTexts(row.leaf)];
     return `${padEnd(describe(row), column)}  ${escapeControls(cells.join('  '))}`;
   });
-}
-
-function padEnd(text: string, width: number): string {
-  return text + ' '.repeat(Math.max(0, width - textWidth(text)));
 }
 
 /** The layout of the values below one heading. */

@@ -8,6 +8,9 @@ import { counted } from '../../base/text/counted.js';
 import { type BriefResult, type ExplainContext, valueText } from './explain-text.js';
 import type { PlaysReport } from './plays-report.js';
 import { toBrief } from './result-text.js';
+import { containsTemplate } from '../../analysis/templates/convert-value.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Node } from '../../formats/yaml/node.js';
 
 /** A value, with the places that see it. */
 export interface ListedValue {
@@ -76,6 +79,11 @@ function splitByResult(inPlays: Answer, keys: readonly string[]): readonly Liste
     places: own.map(({ read }) => read.place),
     reads: own.map(({ read }) => read),
   }));
+}
+
+/** Whether a value has a template whose result may be shown. */
+export function hasPublicTemplate(node: Node | undefined): boolean {
+  return node !== undefined && !isSensitive(node) && containsTemplate(node);
 }
 
 export function hasValue(leaves: readonly Leaf[]): boolean {

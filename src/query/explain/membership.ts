@@ -10,9 +10,9 @@ import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { includeChains } from '../../inventory/resolve/tag-sets.js';
 import { plural } from '../../base/text/counted.js';
 import { memo } from '../../base/data/memo.js';
-import { formatLocation, positionAt } from '../../base/source/position.js';
+import { formatLocation } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import {
   recordOriginData,
   recordOriginFinder,
@@ -20,6 +20,7 @@ import {
   type RecordOrigin,
 } from './record-origins.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { locationData } from './explain-text.js';
 
 export type MembershipKind = 'tags' | 'services';
 
@@ -59,7 +60,7 @@ export function membershipText(
       const source = isOrdinary ? describeListing(through) : describeAssigner(through, assigner);
       const line = `${name} (${isOrdinary ? 'depth' : 'order'} ${order}${describePriority({ priority })}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
       const lines = [line, ...records.map((origin) => `  ${recordOriginText(origin)}`)];
-      return lines.map((text) => `${escapeControls(text)}\n`).join('');
+      return joinEscaped(lines);
     })
     .join('');
 }
@@ -96,9 +97,9 @@ export function membershipJson(
     ({ name, order, priority, state, span, through, assigner, records }) => ({
       name,
       order,
-      ...(priority === undefined ? {} : { priority }),
-      ...(state === undefined ? {} : { state }),
-      place: { file: span.source.path, ...positionAt(span.source, span.start) },
+      priority,
+      state,
+      place: locationData(span),
       through,
       ...(assigner === 'host_defaults' ? { default: true } : {}),
       ...(typeof assigner === 'string' ? {} : { match: assigner.pattern }),

@@ -16,6 +16,7 @@ import {
   locationData,
   type BriefResult,
   type LeafAddition,
+  rowText,
 } from './explain-text.js';
 import { describePlay } from '../../analysis/playbooks/model.js';
 import type { EvaluationJson, PlayJson, TemplateReadJson } from './explain-json.js';
@@ -43,7 +44,7 @@ export function describeLeaves<Leaf>(
       : own.flatMap(({ notes }) => notes).find(isOldCoreNote)?.text;
     isNoted ||= note !== undefined;
     additions.set(leaf, {
-      lines: note === undefined ? lines : [...lines, noteLine(note)],
+      lines: note === undefined ? lines : [...lines, rowText('note', note)],
       data,
       results: own.map((result) => ({ ...toBrief(result), place: result.place })),
     });
@@ -72,10 +73,6 @@ export function toBrief(result: ExplainedResult): BriefResult {
   };
 }
 
-function noteLine(note: string): string {
-  return `  note       ${note}`;
-}
-
 /** There are several results if the named plays disagree. */
 function describeResults(results: readonly TaskResult[]): Omit<LeafAddition, 'results'> {
   const data = results.map(({ place, ...result }) => ({
@@ -93,14 +90,14 @@ function resultLines(result: TaskResult): readonly string[] {
   const { place, reads = [], notes } = result;
   const basis =
     place === undefined ? "with the inventory's values" : `in ${describePlay(place.play)}`;
-  const head = `  evaluated  ${resultText(result)}  ${basis}`;
+  const head = rowText('evaluated', resultText(result), basis);
   // What plays could not read is listed below the explanation.
   const own = notes.flatMap(({ kind, text }) =>
     kind === 'gap' || kind === 'old-core' ? [] : text,
   );
   if (place === undefined && lacksPlayVariable(reads, notes))
     own.push('add --playbook FILE to evaluate it with the values of a play');
-  return [head, ...readLines(reads, '    '), ...own.map(noteLine)];
+  return [head, ...readLines(reads, '    '), ...own.map((note) => rowText('note', note))];
 }
 
 /** Whether a play or role sets a variable that is read, at any depth, and is not defined. */
@@ -185,7 +182,7 @@ function readData({ read, host, origins, result }: ExplainedRead): TemplateReadJ
     path: pathText(read.path),
     ...(host !== undefined && { host }),
     ...valueData(read),
-    ...(origins.length > 0 && { winners: origins.map((origin) => dataOf(origin, [])) }),
+    ...(origins.length > 0 && { winners: origins.map((origin) => dataOf(origin)) }),
     ...(result && { evaluation: resultData(result) }),
   };
 }

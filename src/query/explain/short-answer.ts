@@ -16,7 +16,7 @@ import type { ResultNote } from '../../analysis/templates/notes.js';
 import { counted } from '../../base/text/counted.js';
 import { pathText } from '../../base/text/path-text.js';
 import { shorten } from '../../base/text/shorten.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import { aliasHeadline, aliasLines } from './alias-text.js';
 import { doubtLines } from './doubt-rows.js';
 import { droppedLines } from './dropped-rows.js';
@@ -86,7 +86,7 @@ export function shortAnswer(whole: Explanation): string {
     ...unreadLines(explanation),
     ...doubtLines({ ...explanation, notes }, keys),
   ];
-  return lines.map((line) => `${escapeControls(line)}\n`).join('');
+  return joinEscaped(lines);
 }
 
 /** The first line alone. */
@@ -124,7 +124,7 @@ function headline(
   }
   const [listed] = first;
   const single = findSingle(listed.leaves, keys);
-  const carrier = single && context.carrierOf && carrierIn(single, context.carrierOf);
+  const carrier = single && carrierIn(single, context);
   const text = describeValue(listed, keys);
   const isNamed = report?.project.isNamed === true;
   if (second === undefined && listed.inPlays === undefined)
@@ -218,13 +218,9 @@ function placeLines({ keys, context }: Explanation, value: EqualValues): readonl
   const [{ leaves, result }] = value;
   const single = findSingle(leaves, keys);
   // Other plays may get the same value from another place.
-  const others = value
-    .filter(
-      (one, index) =>
-        value.findIndex((other) => keyOfWinners(other.leaves) === keyOfWinners(one.leaves)) ===
-        index,
-    )
-    .slice(1, 2);
+  const hasSameWinners = (listed: ListedValue): boolean =>
+    keyOfWinners(listed.leaves) === keyOfWinners(leaves);
+  const others = value.filter((listed) => !hasSameWinners(listed)).slice(0, 1);
   const rows = leaves.flatMap((leaf) => listRows(leaf, context));
   const winning = new Set(
     others
@@ -234,7 +230,7 @@ function placeLines({ keys, context }: Explanation, value: EqualValues): readonl
   const isShown = ({ label, writer }: Row): boolean =>
     label !== 'replaced' || !winning.has(keyOfSpan(writer.span));
   const playLayers = value
-    .filter((listed) => keyOfWinners(listed.leaves) === keyOfWinners(leaves))
+    .filter(hasSameWinners)
     .flatMap(({ inPlays }) => inPlays?.playLayers.toReversed() ?? []);
   const lost = listLostInPlays(
     playLayers,

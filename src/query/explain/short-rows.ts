@@ -19,6 +19,8 @@ import {
   type ExplainContext,
   type Row,
 } from './explain-text.js';
+import { joinWithAnd } from '../../base/text/some-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 export const lineWidth = 120;
 
@@ -152,20 +154,19 @@ export function describeRead({
     ...(mayMeanOtherHost === true ? ['if it means this host'] : []),
   ];
 }
+
+/** Such as "a, b and 3 more". */
 export function listSome(texts: readonly string[], count = 3): string {
-  const items =
-    texts.length > count ? [...texts.slice(0, count), `${texts.length - count} more`] : texts;
-  return items.length < 2
-    ? items.join('')
-    : `${items.slice(0, -1).join(', ')} and ${items.at(-1) ?? ''}`;
+  return joinWithAnd(
+    texts.length > count ? [...texts.slice(0, count), `${texts.length - count} more`] : texts,
+  );
 }
 
 /** The part of a variable's value at a path, or as much as there is of it. */
 export function partAt(value: Node, keys: readonly string[]): Node {
   let part = value;
   for (const key of keys.slice(1)) {
-    const next =
-      part.kind === 'map' && !isSensitive(part) ? findEntry(part, key)?.value : undefined;
+    const next = isSensitive(part) ? undefined : nodeAt(part, key);
     if (next === undefined) break;
     part = next;
   }

@@ -3,14 +3,9 @@
  * is overridden. Uses the same layers as `explain`, and computes the result once for all hosts that
  * share a variable's layers.
  */
-import type {
-  Components,
-  Host,
-  HostDefinition,
-  Inventory,
-} from '../../inventory/model/inventory.js';
+import type { Host, HostDefinition, Inventory } from '../../inventory/model/inventory.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import type { PathStep } from '../../formats/yaml/path-at.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import {
@@ -23,6 +18,8 @@ import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
 import { transportKinds } from '../../ansible/layers/transport-layers.js';
 import { withDisabled } from '../../inventory/model/disabled-hosts.js';
 import { maySet } from '../../inventory/resolve/host-files.js';
+import { memo } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 /** A definition at a source location that affects hosts. */
 export type UseTarget =
@@ -233,9 +230,9 @@ export function usesOf(target: UseTarget, resolved: ResolvedInventory): Use[] {
 export function valuesAt(keys: readonly string[], { hosts, inventory }: ResolvedInventory): Use[] {
   const shared = new Map<unknown, readonly Leaf[]>();
   return hosts.flatMap((host) => {
-    const key = sharingKey(host, keys[0]) ?? host;
-    const leaves = shared.get(key) ?? explainLeaves(layersOf(host, inventory), keys);
-    shared.set(key, leaves);
+    const leaves = memo(shared, sharingKey(host, keys[0]), () =>
+      explainLeaves(layersOf(host, inventory), keys),
+    );
     return leaves.map((leaf) => ({ host, keys: leaf.keys, leaf, lostTo: undefined }));
   });
 }
@@ -248,12 +245,9 @@ function variableUses(
   const shared = new Map<unknown, readonly Omit<Use, 'host'>[]>();
   return hosts.flatMap((host) => {
     if (!hasLayer(host, target)) return [];
-    const key = sharingKey(host, target.keys[0]);
-    let uses = key === undefined ? undefined : shared.get(key);
-    if (uses === undefined) {
-      uses = usesIn(layersOf(host, inventory), target);
-      if (key !== undefined) shared.set(key, uses);
-    }
+    const uses = memo(shared, sharingKey(host, target.keys[0]), () =>
+      usesIn(layersOf(host, inventory), target),
+    );
     return uses.map((use) => ({ ...use, host }));
   });
 }
@@ -273,30 +267,25 @@ function hasLayer(
   );
 }
 
-/**
- * Returns a key that is shared by hosts with the same values for a variable; undefined if the host
- * sets the variable itself.
- */
-function sharingKey(
-  { host, tags, composed, files }: ResolvedHost,
+/** A key that the hosts with the same values for a variable share: their tags, unless the host itself may set it. */
+function sharingKey(resolved: ResolvedHost, variable: string | undefined): object {
+  return maySetItself(resolved, variable) ? resolved : resolved.tags;
+}
+
+/** Without a `variable`, any one counts. */
+function maySetItself(
+  { host, composed, files }: ResolvedHost,
   variable: string | undefined,
-): unknown {
-  if (maySet(files, variable)) return undefined;
+): boolean {
+  if (maySet(files, variable)) return true;
   const { vars } = host.definition;
-  const transport = host.definition.transport ?? host.implied;
-  if (variable === undefined)
-    return vars === undefined && transport === undefined && composed.length === 0
-      ? tags
-      : undefined;
-  const setsVariable = (map: MapNode | undefined): boolean =>
-    map !== undefined && findEntry(map, variable) !== undefined;
-  if (
-    setsVariable(vars) ||
-    (transport !== undefined && variable.startsWith('ansible_')) ||
+  const hasTransport = (host.definition.transport ?? host.implied) !== undefined;
+  if (variable === undefined) return vars !== undefined || hasTransport || composed.length > 0;
+  return (
+    nodeAt(vars, variable) !== undefined ||
+    (hasTransport && variable.startsWith('ansible_')) ||
     composed.some(({ name }) => name === variable)
-  )
-    return undefined;
-  return tags;
+  );
 }
 
 function usesIn(
@@ -332,8 +321,7 @@ function isInside(span: Span, outer: Span): boolean {
 
 /** The services whose components are defined in the file at `path`. */
 export function servicesIn(services: Inventory['services'], path: string): string[] {
-  const isInFile = ({ path: file }: Components): boolean => file === path;
   return [...services.values()]
-    .filter((service) => service.file !== undefined && isInFile(service.components))
+    .filter((service) => service.file !== undefined && service.components.path === path)
     .map((service) => service.name);
 }

@@ -23,6 +23,7 @@ import { isTooLarge, maxDepth } from './tree-bound.js';
 import { findInlineVariables } from '../../inventory/resolve/inline-variables.js';
 import { rankAllGroups, rankOfAll } from '../../inventory/vars-files/group-ranks.js';
 import { buildGroups } from '../../inventory/resolve/groups.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 
 /** The kinds of elements in the tree, for colouring. */
 export type TreePart = 'frame' | 'group' | 'host' | 'variable';
@@ -148,19 +149,17 @@ export function branchesOf(
     if (kind === 'tag') return listTagGroups(name, inventory);
     return kind === 'service' ? [serviceGroup(name), serviceGroup(name, 'absent')] : [];
   });
-  const wholeGroups = new Set(focusedGroups.filter((name) => read.groups.has(name)));
-  for (const name of wholeGroups)
-    for (const child of read.groups.get(name)?.children ?? []) wholeGroups.add(child);
-  const groups = new Set(wholeGroups);
-  for (const group of read.groups.values())
-    if (group.hosts.some((host) => hosts.has(host))) groups.add(group.name);
+  const wholeGroups = reachableFrom(
+    focusedGroups.filter((name) => read.groups.has(name)),
+    (name) => read.groups.get(name)?.children,
+  );
   const parents = new Map<string, string[]>();
-  for (const { name, children } of read.groups.values()) {
-    for (const child of children) {
-      memo(parents, child, () => []).push(name);
-    }
+  const ofHosts: string[] = [];
+  for (const { name, children, hosts: members } of read.groups.values()) {
+    for (const child of children) memo(parents, child, () => []).push(name);
+    if (members.some((host) => hosts.has(host))) ofHosts.push(name);
   }
-  for (const name of groups) for (const parent of parents.get(name) ?? []) groups.add(parent);
+  const groups = reachableFrom([...wholeGroups, ...ofHosts], (name) => parents.get(name));
   return { groups, wholeGroups, hosts };
 }
 
@@ -190,8 +189,7 @@ function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): V
     const variables = variablesByGroup.get(group) ?? [];
     if (variables.length === 0) continue;
     for (const host of inventory.membersOf(group)) {
-      const inheritedValues = inherited.get(host) ?? new Map<string, string>();
-      inherited.set(host, inheritedValues);
+      const inheritedValues = memo(inherited, host, () => new Map<string, string>());
       for (const [key, text] of variables) inheritedValues.set(key, text);
     }
   }
@@ -203,21 +201,13 @@ function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): V
   const linesByHost = new Map<string, readonly string[]>();
   return {
     group: (name) => linesOf(new Map([...(variablesByGroup.get(name) ?? []), ...ofFiles(name)])),
-    host: (name) => {
-      let lines = linesByHost.get(name);
-      const host = hosts.get(name);
-      if (lines === undefined)
-        linesByHost.set(
-          name,
-          (lines =
-            host === undefined
-              ? []
-              : linesOf(
-                  new Map([...(inherited.get(name) ?? []), ...ownVariables(host, resolved)]),
-                )),
-        );
-      return lines;
-    },
+    host: (name) =>
+      memo(linesByHost, name, () => {
+        const host = hosts.get(name);
+        return host
+          ? linesOf(new Map([...(inherited.get(name) ?? []), ...ownVariables(host, resolved)]))
+          : [];
+      }),
   };
 }
 

@@ -6,8 +6,15 @@ import type { ReadInventory } from '../../ansible/output/read-back.js';
 import type { Document } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { byCodePoint } from '../../base/data/order.js';
-import type { ArrowKind, Picture, PictureArrow, PictureNode } from './picture.js';
+import {
+  type ArrowKind,
+  type Picture,
+  type PictureArrow,
+  type PictureNode,
+  keepNodes,
+} from './picture.js';
 import { upstreamUses, type UpstreamUses } from './upstream-uses.js';
+import { memo } from '../../base/data/memo.js';
 
 export interface PictureSource {
   readonly resolved: ResolvedInventory;
@@ -22,17 +29,9 @@ export interface PictureSource {
   readonly alone: ReadonlySet<string>;
 }
 
-const noUses: UpstreamUses = {
-  tags: new Map(),
-  services: new Map(),
-  hosts: new Map(),
-  inventory: new Set(),
-};
-
 export function buildPicture(source: PictureSource): Picture {
   const { inventory } = source.resolved;
-  const uses =
-    inventory.upstreams.length === 0 ? noUses : upstreamUses(source.documents, inventory);
+  const uses = upstreamUses(inventory.upstreams.length === 0 ? [] : source.documents, inventory);
   const parts = [
     hostParts(source, uses),
     groupParts(source),
@@ -41,17 +40,13 @@ export function buildPicture(source: PictureSource): Picture {
     upstreamParts(source, uses),
   ];
   const nodes = parts.flatMap((part) => part.nodes);
-  const nodeIds = new Set(nodes.map((node) => node.id));
   const arrows = new Map(
     parts
       .flatMap((part) => part.arrows)
       .map((arrow) => [`${arrow.from}\n${arrow.kind}\n${arrow.to}`, arrow]),
   );
-  return {
-    nodes,
-    arrows: [...arrows.values()].filter(({ from, to }) => nodeIds.has(from) && nodeIds.has(to)),
-    remarks: [],
-  };
+  // An edge may lead to a tag or group that is not drawn.
+  return keepNodes({ nodes, arrows: [...arrows.values()], remarks: [] }, () => true);
 }
 
 interface Subgraph {
@@ -87,8 +82,6 @@ function groupParts({ groups, read }: PictureSource): Subgraph {
       kind: 'group',
       names: [name],
       hosts: read.membersOf(name).length,
-      order: undefined,
-      notes: [],
     })),
     arrows: groups.flatMap((name) =>
       (read.groups.get(name)?.children ?? []).map((child): PictureArrow => ({
@@ -112,7 +105,6 @@ function tagParts({ resolved }: PictureSource, uses: UpstreamUses): Subgraph {
       names: [name],
       hosts: counts.get(name) ?? 0,
       order: isOrdinary ? undefined : order,
-      notes: [],
     })),
     arrows: tags.flatMap(({ name, includes, services }) => {
       const named = (state: string): readonly string[] =>
@@ -150,7 +142,6 @@ function serviceParts(
       names: [name],
       hosts: counts.get(name) ?? 0,
       order,
-      notes: [],
     })),
     arrows: services.flatMap(({ name }) =>
       arrowsTo(`service:${name}`, 'uses', 'upstream', uses.services.get(name) ?? []),
@@ -167,7 +158,6 @@ function upstreamParts(
     kind: 'inventory',
     names: ['this inventory'],
     hosts: 0,
-    order: undefined,
     notes: ['variables of every host, exports'],
   };
   const upstreams = inventory.upstreams.map(({ name, directory }): PictureNode => ({
@@ -175,7 +165,6 @@ function upstreamParts(
     kind: 'upstream',
     names: [name],
     hosts: 0,
-    order: undefined,
     notes: [
       ...(directory === undefined ? [] : [directory.value]),
       ...(notApplied.has(name) ? ['never applied'] : []),
@@ -220,10 +209,7 @@ function hostSets(
     const key = alone.has(name)
       ? `host ${name}`
       : [tags, hostGroups, upstreams].map((names) => names.join(',')).join('\n');
-    const hostSet = sets.get(key);
-    if (hostSet === undefined)
-      sets.set(key, { hosts: [host], tags, groups: hostGroups, upstreams });
-    else hostSet.hosts.push(host);
+    memo(sets, key, () => ({ hosts: [], tags, groups: hostGroups, upstreams })).hosts.push(host);
   }
   const totals = countBy(resolved.inventory.hosts, (host) => [host.definition.name.name]);
   return [...sets.values()].map(({ hosts, ...set }, index) => ({
@@ -233,8 +219,6 @@ function hostSets(
       kind: 'hosts',
       names: displayNames(hosts, totals),
       hosts: hosts.length,
-      order: undefined,
-      notes: [],
     },
   }));
 }

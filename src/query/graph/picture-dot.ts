@@ -7,6 +7,7 @@ import {
   type ArrowKind,
   type Picture,
   type PictureNode,
+  xmlText,
 } from './picture.js';
 import {
   absentColour,
@@ -133,7 +134,5 @@ function quoted(lines: readonly string[]): string {
  * Escapes text for an HTML-like label, in which Graphviz also interprets sequences such as `\N`.
  */
 function markup(text: string): string {
-  return pictureText(text)
-    .replaceAll('\\', '\\\\')
-    .replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return xmlText(text).replaceAll('\\', '\\\\');
 }

@@ -8,9 +8,11 @@ import { serviceGroup } from '../../inventory/model/safe-name.js';
 import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { suggestion } from '../../base/text/suggest.js';
-import type { Picture } from './picture.js';
+import { type Picture, keepNodes } from './picture.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 
 /** A target of `--focus`. The group of a tag or service resolves to that tag or service. */
 export interface Focus {
@@ -54,12 +56,9 @@ export function findFocus(
     .map(([kind]): Focus =>
       kind === 'group' ? (owners.get(name) ?? { kind, name }) : { kind, name },
     );
-  const distinct = matches.filter(
-    (match, index) =>
-      matches.findIndex(
-        (candidate) => candidate.kind === match.kind && candidate.name === match.name,
-      ) === index,
-  );
+  const distinct = [
+    ...new Map(matches.map((match) => [`${match.kind}:${match.name}`, match])).values(),
+  ];
   if (distinct.length > 0) return ok(distinct);
   const noun = requestedKind ?? 'host, tag, service, upstream or group';
   return fail({
@@ -85,26 +84,11 @@ export function nodesOf(focus: readonly Focus[], { nodes }: Picture): ReadonlySe
 }
 
 /** Keeps only the nodes that are reachable from `centre` or that lead to it. */
-export function around({ nodes, arrows, remarks }: Picture, centre: ReadonlySet<string>): Picture {
-  const reached = new Set<string>();
-  for (const [from, to] of [
-    ['from', 'to'],
-    ['to', 'from'],
-  ] as const) {
-    const neighbours = new Map<string, string[]>();
-    for (const arrow of arrows) {
-      const ends = neighbours.get(arrow[from]);
-      if (ends === undefined) neighbours.set(arrow[from], [arrow[to]]);
-      else ends.push(arrow[to]);
-    }
-    const visited = new Set(centre);
-    for (const id of visited)
-      for (const neighbour of neighbours.get(id) ?? []) visited.add(neighbour);
-    for (const id of visited) reached.add(id);
-  }
-  return {
-    nodes: nodes.filter((node) => reached.has(node.id)),
-    arrows: arrows.filter(({ from, to }) => reached.has(from) && reached.has(to)),
-    remarks,
+export function around(picture: Picture, centre: ReadonlySet<string>): Picture {
+  const follow = (start: 'from' | 'to', end: 'from' | 'to'): ReadonlySet<string> => {
+    const byStart = groupedBy(picture.arrows, (arrow) => arrow[start]);
+    return reachableFrom(centre, (id) => byStart.get(id)?.map((arrow) => arrow[end]));
   };
+  const reached = new Set([...follow('from', 'to'), ...follow('to', 'from')]);
+  return keepNodes(picture, ({ id }) => reached.has(id));
 }

@@ -10,8 +10,15 @@
  * 6. Keep only the largest nodes of each kind.
  */
 import { memo } from '../../base/data/memo.js';
-import type { Picture, PictureArrow, PictureKind, PictureNode } from './picture.js';
+import {
+  type Picture,
+  type PictureArrow,
+  type PictureKind,
+  type PictureNode,
+  keepNodes,
+} from './picture.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import { maxOf } from '../../base/data/arrays.js';
 
 /** Diagrams with more nodes are simplified. */
 export const maxNodes = 60;
@@ -106,16 +113,8 @@ const mergeParts: FoldStep = (picture, pinned) => {
   }
 };
 
-const dropHosts: FoldStep = ({ nodes, arrows, remarks }, pinned) => {
-  const dropped = new Set(
-    nodes.filter((node) => node.kind === 'hosts' && !pinned.has(node.id)).map((node) => node.id),
-  );
-  return {
-    nodes: nodes.filter((node) => !dropped.has(node.id)),
-    arrows: arrows.filter(({ from, to }) => !dropped.has(from) && !dropped.has(to)),
-    remarks,
-  };
-};
+const dropHosts: FoldStep = (picture, pinned) =>
+  keepNodes(picture, (node) => !isHosts(node) || pinned.has(node.id));
 
 /** Merges all but the largest host sets. Drops all sets if the largest cover too few hosts. */
 const mergeSmallSets: FoldStep = (picture, pinned) => {
@@ -209,20 +208,15 @@ function merged(
   return { nodes: mergedNodes, arrows: [...drawn.values()], remarks };
 }
 
-/** Kinds whose nodes never share hosts, so that their counts can be added. */
-const disjoint: ReadonlySet<PictureKind> = new Set(['hosts']);
-
-function mergeNodes(group: readonly PictureNode[]): PictureNode {
+function mergeNodes(group: readonly [PictureNode, ...PictureNode[]]): PictureNode {
   const [first, ...rest] = group;
-  if (first === undefined) throw new Error('no nodes to merge');
   if (rest.length === 0) return first;
   const hosts = group.map((node) => node.hosts);
   return {
     ...first,
     names: group.flatMap((node) => node.names),
-    hosts: disjoint.has(first.kind)
-      ? hosts.reduce((sum, host) => sum + host, 0)
-      : hosts.reduce((largest, count) => Math.max(largest, count), 0),
+    // Only sets of hosts never share a host.
+    hosts: isHosts(first) ? hosts.reduce((sum, host) => sum + host, 0) : maxOf(hosts),
     order: group.every((node) => node.order === first.order) ? first.order : undefined,
     notes: [],
   };

@@ -3,7 +3,7 @@
  * removes generator comments.
  */
 import { maxOf, minOf } from '../../base/data/arrays.js';
-import { counted, nodeText, pictureText, type Picture } from './picture.js';
+import { counted, nodeText, type Picture, xmlText } from './picture.js';
 
 /** `svg` must have been rendered from the output of `pictureDot` for the same diagram. */
 export function polishSvg(svg: string, { nodes }: Picture, name: string): string {
@@ -23,17 +23,17 @@ export function polishSvg(svg: string, { nodes }: Picture, name: string): string
     .replace(/^<svg /, '<svg role="img" ')
     .replace(
       /(<g id="graph0"[^>]*>\n)(?:<title>[^<]*<\/title>\n)?/,
-      (_, open: string) => `${open}<title>${xml(title)}</title>\n`,
+      (_, open: string) => `${open}<title>${xmlText(title)}</title>\n`,
     )
     .replace(/<g id="a_(?:node|edge)\d+"><a xlink:title="[^"]*">\n([^]*?)<\/a>\n<\/g>\n/g, '$1')
     .replace(
       /<title>(n\d+)<\/title>/g,
-      (_, id: string) => `<title>${xml(titles.get(id) ?? id)}</title>`,
+      (_, id: string) => `<title>${xmlText(titles.get(id) ?? id)}</title>`,
     )
     .replace(
       /<title>(n\d+)&#45;&gt;(n\d+)<\/title>/g,
       (_, from: string, to: string) =>
-        `<title>${xml(`${shortTitle(titles.get(from))} → ${shortTitle(titles.get(to))}`)}</title>`,
+        `<title>${xmlText(`${shortTitle(titles.get(from))} → ${shortTitle(titles.get(to))}`)}</title>`,
     );
 }
 
@@ -51,8 +51,4 @@ function centred(svg: string): string {
 
 function shortTitle(title: string | undefined): string {
   return (title ?? '').split(' – ', 1)[0] ?? '';
-}
-
-function xml(text: string): string {
-  return pictureText(text).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

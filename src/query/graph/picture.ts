@@ -15,9 +15,9 @@ export interface PictureNode {
   /** The number of hosts that it represents, or that have the tag, service or group. */
   readonly hosts: number;
   /** The order of a tag or service; undefined for other kinds, or if merged nodes have different orders. */
-  readonly order: number | undefined;
+  readonly order?: number | undefined;
   /** Additional details in a few words. */
-  readonly notes: readonly string[];
+  readonly notes?: readonly string[];
   /** Whether the diagram is focused on this node. */
   readonly isCentre?: true;
 }
@@ -45,6 +45,17 @@ export interface Picture {
   readonly remarks: readonly string[];
 }
 
+/** The nodes that pass a test, with the edges between them. */
+export function keepNodes(picture: Picture, isKept: (node: PictureNode) => boolean): Picture {
+  const nodes = picture.nodes.filter(isKept);
+  const ids = new Set(nodes.map(({ id }) => id));
+  return {
+    ...picture,
+    nodes,
+    arrows: picture.arrows.filter(({ from, to }) => ids.has(from) && ids.has(to)),
+  };
+}
+
 /** The names of the kinds, singular and plural. */
 const kindNames: Readonly<Record<PictureKind, readonly [string, string]>> = {
   hosts: ['host', 'hosts'],
@@ -68,6 +79,11 @@ export function pictureText(text: string): string {
     );
 }
 
+/** A name as text in SVG, or in a label of Graphviz. */
+export function xmlText(text: string): string {
+  return pictureText(text).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+}
+
 /** A number with its noun. */
 export function counted(count: number, [singular, several]: readonly [string, string]): string {
   return `${withCommas(count)} ${plural(count, singular, several)}`;
@@ -85,7 +101,7 @@ interface NodeText {
 }
 
 export function nodeText(node: PictureNode): NodeText {
-  const { kind, names, hosts, order, notes } = node;
+  const { kind, names, hosts, order, notes = [] } = node;
   const [title = ''] = names;
   const isSingle = kind === 'hosts' ? hosts === 1 : names.length === 1;
   const about = [

@@ -1,9 +1,11 @@
 /** Finds which upstreams are used by each tag, service and host, and by the inventory itself. */
 import type { Inventory } from '../../inventory/model/inventory.js';
-import type { Document, Entry, Node } from '../../formats/yaml/node.js';
+import type { Document, Node } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
 import { mayHoldReferences, parseReferences } from '../../inventory/upstream/reference-text.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
+import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
+import { servicesIn } from '../explain/uses.js';
 
 export interface UpstreamUses {
   readonly tags: ReadonlyMap<string, ReadonlySet<string>>;
@@ -23,10 +25,8 @@ export function upstreamUses(documents: readonly Document[], inventory: Inventor
   const upstreamNames = new Set(inventory.upstreams.map((upstream) => upstream.name));
   for (const { root, source } of documents) {
     if (root?.kind !== 'map') continue;
-    const files = [...inventory.services.values()].filter(
-      (service) => service.file !== undefined && service.components.path === source.path,
-    );
-    for (const service of files) gather(root, upstreamNames, setOf(services, service.name));
+    const files = servicesIn(inventory.services, source.path);
+    for (const name of files) gather(root, upstreamNames, setOf(services, name));
     if (files.length > 0) continue;
     for (const { key, value } of root.entries) {
       if (key === 'tags')
@@ -36,8 +36,7 @@ export function upstreamUses(documents: readonly Document[], inventory: Inventor
         for (const entry of entriesOf(value))
           gather(entry.value, upstreamNames, setOf(services, entry.key));
       else if (key === 'hosts')
-        for (const item of value.kind === 'list' ? value.items : [])
-          gather(item, upstreamNames, setOf(hosts, nameOf(item)));
+        for (const item of itemsOf(value)) gather(item, upstreamNames, setOf(hosts, nameOf(item)));
       else if (['vars', 'defaults', 'exports', 'host_defaults'].includes(key))
         gather(value, upstreamNames, inventoryUses);
     }
@@ -49,12 +48,8 @@ function setOf(map: Map<string, Set<string>>, key: string): Set<string> {
   return memo(map, key, () => new Set());
 }
 
-function entriesOf(node: Node): readonly Entry[] {
-  return node.kind === 'map' ? node.entries : [];
-}
-
 function nameOf(host: Node): string {
-  const name = entriesOf(host).find(({ key }) => key === 'name')?.value;
+  const name = nodeAt(host, 'name');
   return name?.kind === 'string' ? name.value : '';
 }
 

@@ -4,18 +4,14 @@
  * Loads late: only `hosts --recursive` needs it.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { alignColumns } from '../../base/text/columns.js';
+import { tableText } from '../../base/text/columns.js';
 import { someNames } from '../../base/text/some-names.js';
 import type { UnreadEnvironment } from '../explain/explain-json.js';
 import { factsReader, type HostFacts, type HostList, type HostOmission } from './host-facts.js';
-import type { HostListFormat, HostListRequest } from './host-lists.js';
-import { hostsCsv } from './hosts-csv.js';
+import { type HostListFormat, type HostListRequest, listRecords } from './host-lists.js';
 import { hostsFile } from './hosts-file.js';
-import { hostsJson } from './hosts-json.js';
 import { disabledRow } from './hosts-names.js';
-import { prometheusTargets } from './hosts-prometheus.js';
 import { sshConfigText, sshEntries } from './hosts-ssh-config.js';
-import { hostsTable } from './hosts-table.js';
 
 interface EnvironmentHosts extends Pick<
   HostListRequest,
@@ -33,37 +29,21 @@ interface Layout extends Pick<HostListRequest, 'columns' | 'port' | 'variables' 
 
 export function listHostsAcross(
   environments: readonly EnvironmentHosts[],
-  { format, columns, port, variables, width, disabled, unread }: Layout,
+  layout: Layout,
 ): HostList {
-  const completeList = (text: string): HostList => ({ text, omissions: [] });
+  const { format, disabled } = layout;
+  if (format === 'names') {
+    const rows = environments.flatMap(({ name, hosts }) =>
+      hosts.map((host) => [name, ...(disabled ? disabledRow(host) : [host.host.name])]),
+    );
+    return { text: tableText(rows), omissions: [] };
+  }
   const listFacts = ({ name, resolved, read, hosts }: EnvironmentHosts): readonly HostFacts[] =>
     hosts.map(factsReader(resolved, read)).map((facts) => ({ ...facts, environment: name }));
-  switch (format) {
-    case 'names': {
-      const rows = environments.flatMap(({ name, hosts }) =>
-        hosts.map((host) => [name, ...(disabled ? disabledRow(host) : [host.host.name])]),
-      );
-      return completeList(
-        alignColumns(rows, undefined)
-          .map((line) => `${line}\n`)
-          .join(''),
-      );
-    }
-    case 'json':
-      return completeList(hostsJson(environments.flatMap(listFacts), variables, unread));
-    case 'table':
-      return completeList(
-        hostsTable(environments.flatMap(listFacts), columns, width, ['environment']),
-      );
-    case 'csv':
-      return completeList(hostsCsv(environments.flatMap(listFacts), columns, ['environment']));
-    case 'prometheus':
-      return prometheusTargets(environments.flatMap(listFacts), port);
-    case 'hosts-file':
-      return hostsFileAcross(environments.flatMap(listFacts));
-    case 'ssh-config':
-      return sshConfigAcross(environments.map((each) => ({ ...each, facts: listFacts(each) })));
-  }
+  if (format === 'ssh-config')
+    return sshConfigAcross(environments.map((each) => ({ ...each, facts: listFacts(each) })));
+  const facts = environments.flatMap(listFacts);
+  return format === 'hosts-file' ? hostsFileAcross(facts) : listRecords(format, facts, layout);
 }
 
 function hostsFileAcross(hosts: readonly HostFacts[]): HostList {

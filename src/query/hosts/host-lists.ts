@@ -5,13 +5,14 @@
 import type { ReadInventory } from '../../ansible/output/read-back.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { nearest } from '../../base/text/suggest.js';
-import { factsReader, type HostList } from './host-facts.js';
+import { factsReader, type HostList, type HostFacts } from './host-facts.js';
 import { hostsCsv } from './hosts-csv.js';
 import { hostsFile } from './hosts-file.js';
 import { hostsJson } from './hosts-json.js';
 import { prometheusTargets } from './hosts-prometheus.js';
 import { sshConfig } from './hosts-ssh-config.js';
 import { columnNames, columnReader, hostsTable } from './hosts-table.js';
+import type { UnreadEnvironment } from '../explain/explain-json.js';
 
 export type HostListFormat = 'json' | 'table' | 'csv' | 'ssh-config' | 'hosts-file' | 'prometheus';
 
@@ -31,30 +32,35 @@ export interface HostListRequest {
   readonly width: number | undefined;
 }
 
-export function listHosts({
-  format,
-  resolved,
-  read,
-  resolveAll,
-  hosts,
-  columns,
-  port,
-  variables,
-  width,
-}: HostListRequest): HostList {
-  const completeList = (text: string): HostList => ({ text, omissions: [] });
+export function listHosts(request: HostListRequest): HostList {
+  const { format, resolved, read, resolveAll, hosts } = request;
   const facts = hosts.map(factsReader(resolved, read));
+  if (format === 'ssh-config') return sshConfig(facts, resolveAll);
+  return format === 'hosts-file' ? hostsFile(facts) : listRecords(format, facts, request);
+}
+
+/** The formats in which two hosts may have the same name. `unread` is given for a list of several environments. */
+export function listRecords(
+  format: Exclude<HostListFormat, 'ssh-config' | 'hosts-file'>,
+  facts: readonly HostFacts[],
+  {
+    columns,
+    port,
+    variables,
+    width,
+    unread,
+  }: Pick<HostListRequest, 'columns' | 'port' | 'variables' | 'width'> & {
+    readonly unread?: readonly UnreadEnvironment[];
+  },
+): HostList {
+  const required = unread ? ['environment'] : [];
   switch (format) {
     case 'json':
-      return completeList(hostsJson(facts, variables));
+      return { text: hostsJson(facts, variables, unread), omissions: [] };
     case 'table':
-      return completeList(hostsTable(facts, columns, width));
+      return { text: hostsTable(facts, columns, width, required), omissions: [] };
     case 'csv':
-      return completeList(hostsCsv(facts, columns));
-    case 'ssh-config':
-      return sshConfig(facts, resolveAll);
-    case 'hosts-file':
-      return hostsFile(facts);
+      return { text: hostsCsv(facts, columns, required), omissions: [] };
     case 'prometheus':
       return prometheusTargets(facts, port);
   }

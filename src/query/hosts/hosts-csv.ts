@@ -10,7 +10,7 @@ const formula = /^(?![+-](?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$)[=+\-@\t\r]/i;
 export function hostsCsv(
   hosts: readonly HostFacts[],
   columns: readonly string[],
-  required: readonly string[] = [],
+  required: readonly string[],
 ): string {
   const names = withRequired(columns.length > 0 ? columns : defaultColumns, required);
   const readers = names.map(columnReader);

@@ -1,15 +1,10 @@
 /** Hosts as JSON with a stable structure, in the order of selection. Variables are printed as in `show`. */
-import {
-  dataToJson,
-  jsonList,
-  jsonObject,
-  nodeToJson,
-  type JsonStyle,
-} from '../../inventory/model/json.js';
+import { dataToJson, type JsonStyle } from '../../inventory/model/json.js';
 import { disabledFields } from '../../inventory/model/disabled-hosts.js';
 import type { UnreadEnvironment } from '../explain/explain-json.js';
 import { displayValue, type HostFacts } from './host-facts.js';
-import { displayVariables } from '../show/display-variables.js';
+import { displayVariables, valuesData } from '../show/display-variables.js';
+import type { Data } from '../../inventory/model/component-data.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 
@@ -33,87 +28,32 @@ export interface HostJson {
   readonly vars?: Readonly<Record<string, unknown>>;
 }
 
-/** A field with its JSON text, in which numbers keep every digit. */
-type Field = readonly [keyof HostJson, string];
-
 /** Prints `{"hosts": [HostJson, …]}`, and `unread_environments` if `unread` is given. */
 export function hostsJson(
   hosts: readonly HostFacts[],
   withVariables: boolean,
   unread?: readonly UnreadEnvironment[],
 ): string {
-  const ofUnread = unread?.map((each) => ({ ...each }));
-  return `${jsonObject(
-    [
-      [
-        'hosts',
-        jsonList(
-          hosts.map((host) => hostJson(host, withVariables)),
-          style,
-          '  ',
-        ),
-      ],
-      ...(ofUnread ? [['unread_environments', dataToJson(ofUnread, style, '  ')] as const] : []),
-    ],
-    style,
-    '',
-  )}\n`;
+  const data = {
+    hosts: hosts.map((host) => hostData(host, withVariables)),
+    unread_environments: unread?.map((each) => ({ ...each })),
+  };
+  return `${dataToJson(data, style, '')}\n`;
 }
 
-function hostJson(host: HostFacts, withVariables: boolean): string {
-  const inner = '      ';
-  const namesOf = (names: readonly string[]): string =>
-    jsonList(
-      names.map((name) => JSON.stringify(name)),
-      style,
-      inner,
-    );
-  const connection = (['address', 'port', 'user', 'connection'] as const).flatMap(
-    (part): Field[] => {
-      const text = displayValue(host.connection(part));
-      return text === undefined
-        ? []
-        : [
-            [
-              part,
-              part === 'port' && /^\d{1,5}$/.test(text)
-                ? String(Number(text))
-                : JSON.stringify(text),
-            ],
-          ];
-    },
-  );
-  const pairs: Field[] = [
-    ['name', JSON.stringify(host.name)],
-    ...(host.environment === undefined
-      ? []
-      : [['environment', JSON.stringify(host.environment)] as const]),
-    ...Object.entries(disabledFields(host.resolved.host)).map(
-      ([key, value]) => [key as keyof HostJson, JSON.stringify(value)] as const,
-    ),
-    ...connection,
-    ['tags', namesOf(host.tags)],
-    ['groups', namesOf(host.groups())],
-    [
-      'services',
-      dataToJson(
-        host.services.map(({ name, state }) => ({ name, state })) satisfies HostJson['services'],
-        style,
-        inner,
-      ),
-    ],
-  ];
-  if (withVariables)
-    pairs.push([
-      'vars',
-      jsonObject(
-        displayVariables(host.resolved).map(({ name, value }) => [
-          name,
-          nodeToJson(value, style, `${inner}  `),
-        ]),
-        style,
-        inner,
-      ),
-    ]);
-  return jsonObject(pairs, style, '    ');
+function hostData(host: HostFacts, withVariables: boolean): Data {
+  const port = displayValue(host.connection('port'));
+  return {
+    name: host.name,
+    environment: host.environment,
+    ...disabledFields(host.resolved.host),
+    address: displayValue(host.connection('address')),
+    port: /^\d{1,5}$/.test(port ?? '') ? Number(port) : port,
+    user: displayValue(host.connection('user')),
+    connection: displayValue(host.connection('connection')),
+    tags: host.tags,
+    groups: host.groups(),
+    services: host.services,
+    vars: withVariables ? valuesData(displayVariables(host.resolved)) : undefined,
+  } satisfies Partial<Record<keyof HostJson, unknown>>;
 }

@@ -1,6 +1,6 @@
 /** The default output of `hosts`: one name on each line. */
 import { formatLocation } from '../../base/source/position.js';
-import { alignColumns } from '../../base/text/columns.js';
+import { tableText } from '../../base/text/columns.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { findReason, locateDisabling } from '../../inventory/model/disabled-hosts.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
@@ -11,9 +11,7 @@ export function hostNamesText(hosts: readonly ResolvedHost[]): string {
 
 /** For `--disabled`, each name is followed by the reason and its place. */
 export function disabledHostsText(hosts: readonly ResolvedHost[]): string {
-  return alignColumns(hosts.map(disabledRow), undefined)
-    .map((line) => `${line}\n`)
-    .join('');
+  return tableText(hosts.map(disabledRow));
 }
 
 export function disabledRow({ host }: ResolvedHost): readonly string[] {

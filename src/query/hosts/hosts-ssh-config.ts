@@ -3,7 +3,7 @@
  * address, port, user, key and jump host that Ansible would use. It also has any `ssh` arguments
  * that a configuration file can express. Hosts with other connection types are omitted.
  */
-import { memo } from '../../base/data/memo.js';
+import { memo, once } from '../../base/data/memo.js';
 import { isFalseText, usesSsh, type Setting } from '../../inventory/model/connection.js';
 import { jumpHostOf, ownJump } from '../../inventory/model/jumps.js';
 import type { HostValue } from '../../inventory/resolve/host-values.js';
@@ -51,7 +51,8 @@ export function sshEntries(
   resolveAll: () => ResolvedInventory,
 ): Pick<HostList, 'omissions'> & { readonly entries: ReadonlyMap<HostFacts, string> } {
   const omissions: HostOmission[] = [];
-  const routeThrough = routeEvaluator(resolveAll);
+  const routes = new Map<string, HostValue>();
+  const openRoutes = once(() => prepareRoutes(resolveAll()));
   const entries = hosts.flatMap((host): (readonly [HostFacts, string])[] => {
     const report = (explanation: string): void =>
       void omissions.push({ host: host.resolved, explanation });
@@ -59,7 +60,8 @@ export function sshEntries(
     const gate = jump && jumpHostOf(jump);
     const received = host.connection('commonArgs');
     // Arguments with a template read the jump host's `hostvars`, which only a play has.
-    const common = gate && received.kind === 'withheld' ? routeThrough(gate.name) : received;
+    const common =
+      gate && received.kind === 'withheld' ? memo(routes, gate.name, openRoutes()) : received;
     const reason = omissionReason(host, jump && common);
     if (reason !== undefined) {
       report(`omitted: ${reason}`);
@@ -80,12 +82,6 @@ export function sshEntries(
 }
 
 /** Returns a function that gives the arguments for a jump through a host, with templates evaluated. */
-function routeEvaluator(resolveAll: () => ResolvedInventory): (gate: string) => HostValue {
-  const routes = new Map<string, HostValue>();
-  let evaluate: ((gate: string) => HostValue) | undefined;
-  return (gate) => memo(routes, gate, (evaluate ??= prepareRoutes(resolveAll())));
-}
-
 function prepareRoutes(enabled: ResolvedInventory): (gate: string) => HostValue {
   const resolved = enabled.withDisabled ?? enabled;
   const connect = evaluatedConnections(resolved);

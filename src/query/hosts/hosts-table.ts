@@ -5,12 +5,13 @@
 import { nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
 import { withoutUnsafe } from '../../inventory/state/nodes.js';
 import { isRedacted, isSensitive, redacted } from '../../base/secrecy/secrecy.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
-import { alignColumns } from '../../base/text/columns.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { tableText } from '../../base/text/columns.js';
 import { parsePath } from '../../base/text/path-text.js';
 import { findReason, isDisabled } from '../../inventory/model/disabled-hosts.js';
 import { displayValue, type HostFacts } from './host-facts.js';
 import { displayVariables } from '../show/display-variables.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 const style: JsonStyle = { unit: '', redact: true, inWords: true, markTemplates: false };
 
@@ -75,9 +76,7 @@ export function hostsTable(
     names.map((name) => variablePath(name) ?? name.toUpperCase()),
     ...hosts.map((host) => readers.map((read) => read(host))),
   ];
-  return alignColumns(rows, width)
-    .map((line) => `${line}\n`)
-    .join('');
+  return tableText(rows, width);
 }
 
 function variableText({ resolved }: HostFacts, keys: readonly string[]): string {
@@ -87,7 +86,7 @@ function variableText({ resolved }: HostFacts, keys: readonly string[]): string 
   let opaqueParent: Node | undefined;
   for (const key of innerKeys) {
     if (node !== undefined && (node.kind === 'unknown' || isSensitive(node))) opaqueParent = node;
-    node = node?.kind === 'map' ? findEntry(node, key)?.value : undefined;
+    node = nodeAt(node, key);
   }
   const cell = node ?? opaqueParent;
   if (cell === undefined) return '';

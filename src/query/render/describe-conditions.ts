@@ -6,10 +6,14 @@ export function describeConditions(
   conditions: readonly string[],
   maxLength = 100,
 ): readonly string[] {
-  const texts = conditions.map((text) =>
-    conditions.length > 1 && text.includes(' or ') ? `(${text})` : text,
-  );
-  return texts.length === 0 ? [] : [`if ${shorten(texts.join(' and '), maxLength)}`];
+  return conditions.length === 0 ? [] : [`if ${shorten(joinAll(conditions), maxLength)}`];
+}
+
+/** Such as `(a or b) and c`. */
+function joinAll(conditions: readonly string[]): string {
+  return conditions
+    .map((text) => (conditions.length > 1 && text.includes(' or ') ? `(${text})` : text))
+    .join(' and ');
 }
 
 /** The conditions of a task that is reached in several ways. Those of each way must all hold, and one way is enough. */
@@ -18,11 +22,7 @@ export function joinConditions(ways: readonly (readonly string[])[]): readonly s
   const rests = ways.map((way) => way.filter((condition) => !common.includes(condition)));
   if (rests.some((rest) => rest.length === 0)) return common;
   const alternatives = rests.map((rest) => {
-    const text = rest
-      .map((condition) =>
-        rest.length > 1 && condition.includes(' or ') ? `(${condition})` : condition,
-      )
-      .join(' and ');
+    const text = joinAll(rest);
     return text.includes(' and ') ? `(${text})` : text;
   });
   return [...common, [...new Set(alternatives)].join(' or ')];

@@ -1,7 +1,7 @@
 /** Prints the files of a host: as a list, with their contents, or as JSON. */
 import { describeGaps, gapsData } from '../../analysis/playbooks/gap-messages.js';
 import { counted } from '../../base/text/counted.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { escapeControls, joinEscaped } from '../../base/text/terminal.js';
 import { describeConditions } from './describe-conditions.js';
 import type { RenderedHost, ShownFile } from './render-host.js';
 import { countCauses, textOfParts, type Cause } from './show-content.js';
@@ -31,7 +31,7 @@ export function listText({ files }: RenderedHost): string {
     ];
     return `${path.padEnd(width)}  ${source ?? task}${remarks.length === 0 ? '' : `  (${remarks.join('; ')})`}`;
   });
-  return lines.map((text) => `${escapeControls(text)}\n`).join('');
+  return joinEscaped(lines);
 }
 
 function describePlaybooks({ playbooks: [first, ...others] }: ShownFile): readonly string[] {

@@ -7,13 +7,7 @@ import { dataToJson } from '../../inventory/model/json.js';
 import type { Components, Inventory, Name, Service, Tag } from '../../inventory/model/inventory.js';
 import { transportAsValue } from '../../inventory/model/transport.js';
 import { isSensitive, redacted } from '../../base/secrecy/secrecy.js';
-import {
-  findEntry,
-  markerOf,
-  type Document,
-  type MapNode,
-  type Node,
-} from '../../formats/yaml/node.js';
+import { markerOf, type Document, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { Span } from '../../base/source/source.js';
@@ -34,6 +28,7 @@ import { pathFrom } from '../../base/source/path-from.js';
 import { taskFiles } from '../../inventory/model/service-files.js';
 import { overlayAlone } from '../../inventory/resolve/overlay.js';
 import { listKeptTransports } from '../../inventory/resolve/transport-kinds.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 
 /** The context needed to convert definitions. */
 interface DefinitionContext {
@@ -246,10 +241,8 @@ function descriptionsIn(
 ): ReadonlyMap<string, string> {
   const descriptions = new Map<string, string>();
   for (const { root } of documents) {
-    const map = root?.kind === 'map' ? findEntry(root, section)?.value : undefined;
-    for (const entry of map?.kind === 'map' ? map.entries : []) {
-      const description =
-        entry.value.kind === 'map' ? findEntry(entry.value, 'description')?.value : undefined;
+    for (const entry of entriesOf(nodeAt(root, section))) {
+      const description = nodeAt(entry.value, 'description');
       if (description?.kind === 'string') descriptions.set(keyOf(entry), description.value);
     }
   }

@@ -6,8 +6,6 @@
 import type { Inventory } from '../../inventory/model/inventory.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
-import { containsTemplate } from '../../analysis/templates/convert-value.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { memo, once } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { explainLeaves, type Leaf } from '../../ansible/layers/fold.js';
@@ -16,6 +14,7 @@ import type { Ledger } from './page-ledger.js';
 import { findReason, isDisabled, locateDisabling } from '../../inventory/model/disabled-hosts.js';
 import type { PageData, PageHost, PageKind } from '@inventory-script/report-page/shape';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
+import { hasPublicTemplate } from '../explain/list-values.js';
 
 /** The indexes that the page uses for names. */
 export interface NameIndexes {
@@ -162,9 +161,7 @@ function explainer(
   let count = 0;
   const explain = (name: string, layers: readonly Layer[]): Explained => {
     const leaves = explainLeaves(show(layers), [name]);
-    const templated = new Set(
-      leaves.filter(({ value }) => value && !isSensitive(value) && containsTemplate(value)),
-    );
+    const templated = new Set(leaves.filter(({ value }) => hasPublicTemplate(value)));
     const add = (host?: ResolvedHost): number | undefined => {
       const evaluate = (leaf: Leaf): Node | undefined =>
         host && leaf.value && templated.has(leaf)

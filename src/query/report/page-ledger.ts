@@ -2,8 +2,7 @@
  * The tables of the page's data. Values that occur often are stored once and referred to by index. Indexes are assigned in
  * order of occurrence, so equal inventories produce equal tables.
  */
-import { containsTemplate } from '../../analysis/templates/convert-value.js';
-import { holdsRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
+import { holdsRedacted } from '../../base/secrecy/secrecy.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
 import { positionAt } from '../../base/source/position.js';
@@ -19,6 +18,7 @@ import {
 import { nodeText, valueText } from '../explain/explain-text.js';
 import type { Layer } from '../../ansible/layers/host-layers.js';
 import type { PageData, PageLayer } from '@inventory-script/report-page/shape';
+import { hasPublicTemplate } from '../explain/list-values.js';
 
 export interface Ledger {
   readonly tables: Pick<
@@ -44,7 +44,7 @@ const reasons: Readonly<Record<LossReason, number>> = {
 
 /** Creates empty tables. `originsAt` describes the upstream origins of the value at a location. */
 export function openLedger(originsAt: (span: Span) => readonly string[] = () => []): Ledger {
-  const texts = escapedTexts();
+  const texts = register(escapeControls, (raw) => raw);
   const layers = register(
     // A report has no layers of plays.
     ({ kind, name, order, amendsTag }: Layer): PageLayer => {
@@ -81,17 +81,15 @@ export function openLedger(originsAt: (span: Span) => readonly string[] = () => 
     return parts.flat[first * 3 + 2] ?? -1;
   };
   return {
-    get tables() {
-      return {
-        texts: texts.rows,
-        locations: locations.flat,
-        layers: layers.rows,
-        parts: parts.flat,
-        origins: origins.flat,
-        leaves: leaves.rows,
-        variables: variables.rows,
-        tables: tables.rows,
-      };
+    tables: {
+      texts: texts.rows,
+      locations: locations.flat,
+      layers: layers.rows,
+      parts: parts.flat,
+      origins: origins.flat,
+      leaves: leaves.rows,
+      variables: variables.rows,
+      tables: tables.rows,
     },
     text,
     location: locationIndex,
@@ -122,21 +120,6 @@ function originTable(
   };
 }
 
-/** Strings by index. Each is escaped only once. */
-function escapedTexts(): Pick<Register<string, string>, 'rows'> & {
-  add: (text: string) => number;
-} {
-  const texts = register(
-    (text: string) => text,
-    (text) => text,
-  );
-  const numbersByText = new Map<string, number>();
-  return {
-    rows: texts.rows,
-    add: (text) => memo(numbersByText, text, () => texts.add(escapeControls(text))),
-  };
-}
-
 /** Functions that return the indexes stored in a leaf's row. */
 interface LeafNumbers {
   readonly text: (text: string) => number;
@@ -151,7 +134,7 @@ function leafRow(
   { text, part, value }: LeafNumbers,
 ): readonly number[] {
   const winners = leaf.winners.map(part);
-  const isTemplate = leaf.value && !isSensitive(leaf.value) && containsTemplate(leaf.value);
+  const isTemplate = hasPublicTemplate(leaf.value);
   return [
     text(pathText(leaf.keys)),
     ...(result === undefined
@@ -192,7 +175,7 @@ function triples(): {
 
 interface Register<In, Out> {
   readonly rows: readonly Out[];
-  add(item: In): number;
+  readonly add: (item: In) => number;
 }
 
 function register<In, Out>(

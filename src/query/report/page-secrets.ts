@@ -10,6 +10,7 @@ import { textsIn } from '../../base/secrecy/redact-text.js';
 import { describeNode } from '../../formats/yaml/describe-node.js';
 import type { Document, Node } from '../../formats/yaml/node.js';
 import type { Span } from '../../base/source/source.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
 export function redactForPage(
   diagnostics: readonly Diagnostic[],
@@ -52,16 +53,11 @@ function secretNodesIn(root: Node): Node[] {
     else if (isSecret && !visited.has(node)) secretNodes.push(node);
     visited.add(node);
   };
-  for (const { key, value } of root.kind === 'map' ? root.entries : []) {
+  for (const { key, value } of entriesOf(root)) {
     if (/secret/i.test(key))
-      for (const definition of valuesIn(value))
-        for (const field of definition.kind === 'map' ? definition.entries : [])
-          visit(field.value, field.key !== 'type');
+      for (const definition of entriesOf(value))
+        for (const field of entriesOf(definition.value)) visit(field.value, field.key !== 'type');
     else if (key !== 'vars' && key !== 'defaults') visit(value, false);
   }
   return secretNodes;
-}
-
-function valuesIn(node: Node): readonly Node[] {
-  return node.kind === 'map' ? node.entries.map(({ value }) => value) : [];
 }

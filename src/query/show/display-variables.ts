@@ -2,6 +2,7 @@
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { byCodePoint } from '../../base/data/order.js';
+import type { Data } from '../../inventory/model/component-data.js';
 
 /** Returns the variables under their original names, sorted by code point. */
 export function displayVariables(
@@ -13,4 +14,11 @@ export function displayVariables(
   return [...host.variables().filter(({ name }) => !composedNames.has(name)), ...composed].sort(
     (a, b) => byCodePoint(a.name, b.name),
   );
+}
+
+/** Named values as data for JSON or YAML. */
+export function valuesData(
+  values: readonly { readonly name: string; readonly value: Node }[],
+): Data {
+  return new Map(values.map(({ name, value }) => [name, { special: value }]));
 }

@@ -10,10 +10,8 @@ import { openExplainedProject } from '../../analysis/traces/named-plays.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
 import { warnOfGaps } from '../../analysis/playbooks/gap-messages.js';
 import { describePlay, lineOf } from '../../analysis/playbooks/model.js';
-import { containsTemplate } from '../../analysis/templates/convert-value.js';
 import { fail, type Result } from '../../base/data/result.js';
 import { type Diagnostic, diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nowhere } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { variableName } from '../../inventory/model/safe-name.js';
@@ -26,6 +24,7 @@ import {
   variablesOf,
 } from './look-up-value.js';
 import { notesText } from './notes-text.js';
+import { hasPublicTemplate } from '../explain/list-values.js';
 
 export interface ValueRequest {
   readonly path: string;
@@ -122,7 +121,7 @@ function findIn(
     value,
     result: { value: value.ok ? value.value : evaluated && evaluate(evaluated), obstacles, notes },
     isSet: evaluated !== undefined || revealed.ok,
-    hasTemplate: evaluated !== undefined && !isSensitive(evaluated) && containsTemplate(evaluated),
+    hasTemplate: hasPublicTemplate(evaluated),
   };
 }
 

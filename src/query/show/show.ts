@@ -11,8 +11,7 @@ import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/re
 import type { Assignment } from '../../inventory/resolve/services.js';
 import { transportFields } from '../../inventory/resolve/transport.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { displayVariables } from './display-variables.js';
-import type { Node } from '../../formats/yaml/node.js';
+import { displayVariables, valuesData } from './display-variables.js';
 import { dataToYaml } from './data-to-yaml.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
@@ -59,10 +58,6 @@ function hostData(host: ResolvedHost): Data {
     vars: valuesData(displayVariables(host)),
     services: host.services.map(serviceData),
   };
-}
-
-function valuesData(values: readonly { readonly name: string; readonly value: Node }[]): Data {
-  return new Map(values.map(({ name, value }) => [name, { special: value }]));
 }
 
 function serviceData({ service, tagService }: Assignment): Data {
