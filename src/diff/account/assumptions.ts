@@ -1,4 +1,7 @@
-/** What a comparison of tasks takes for granted about the parts that it could not read. */
+/**
+ * Lists what a comparison of tasks takes for granted about the parts that it could not read: that a missing role or a locked
+ * vault changes nothing, and that a variable which only such a part could set is undefined.
+ */
 import { assumesUndefined, isAssumedSkipped } from '../../analysis/catalog/assumed-undefined.js';
 import type { Call } from '../../analysis/catalog/model.js';
 import { anyGroup } from '../../analysis/catalog/words.js';
@@ -34,17 +37,17 @@ export function listAssumptions(side: PlaySide, compared: CatalogDiff): readonly
   ];
 }
 
-/** Why the other hosts may change too. `named` has the hosts of the tasks that the review lists. */
+/** The reasons why hosts that the review does not list may change too. `listedHosts` are those that it lists. */
 export function doubtOtherHosts(
   sides: Both<PlaySide>,
   edits: Edits,
   compared: CatalogDiff,
-  named: ReadonlySet<string>,
+  listedHosts: ReadonlySet<string>,
 ): readonly Doubt[] {
-  const namesAll = sides.new.inventory.listHosts().every((host) => named.has(host));
+  const namesAll = sides.new.inventory.listHosts().every((host) => listedHosts.has(host));
   const names = [
     ['unread-reader', namesAll ? [] : listUnreadReaders(sides.new, edits)],
-    ['assumed-undefined', listAssumingTasks(sides, compared, named)],
+    ['assumed-undefined', listAssumingTasks(sides, compared, listedHosts)],
   ] as const;
   return names.flatMap(([kind, list]) => [...new Set(list)].map((name) => ({ kind, name })));
 }
@@ -63,14 +66,14 @@ function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): rea
   ];
 }
 
-/** The tasks with an edited text or file that take a name for undefined, on a host without differences. */
+/** The places of the edited tasks that seem unchanged on an unlisted host, but only because a variable is taken for undefined. */
 function listAssumingTasks(
   sides: Both<PlaySide>,
   compared: CatalogDiff,
-  named: Iterable<string>,
+  listedHosts: Iterable<string>,
 ): readonly string[] {
   const { reached, touched, catalogs, differences } = compared;
-  const ignored = new Set([otherHost, ...named, ...differences.map(({ host }) => host)]);
+  const ignored = new Set([otherHost, ...listedHosts, ...differences.map(({ host }) => host)]);
   const places = mapBoth(reached, (byStep, key) =>
     [...byStep].flatMap(([step, byHost]) => {
       if (!touched.has(step) || findRespelled(compared).has(step)) return [];
@@ -87,7 +90,7 @@ function listAssumingTasks(
   return [...new Map([...places.old, ...places.new]).values()].sort(byCodePoint);
 }
 
-/** The encrypted files of variables, if any call was compared. */
+/** The locked vaults that the hosts of the compared calls load. The last step of each play sees all that the play loads. */
 function listAssumedVaults(
   { inventory }: PlaySide,
   { reached, catalogs }: CatalogDiff,
@@ -95,10 +98,10 @@ function listAssumedVaults(
   const steps = [...reached.new].flatMap(([step, byHost]) =>
     [...byHost.keys()].map((host) => ({ step, host })),
   );
-  const lasts = [...groupedBy(steps, ({ step }) => step.run).values()].flatMap((ofRun) => [
+  const lastSteps = [...groupedBy(steps, ({ step }) => step.run).values()].flatMap((ofRun) => [
     ...new Map(ofRun.map((visit) => [visit.host, visit])).values(),
   ]);
-  const paths = lasts.filter(({ host }) => catalogs.new.hasHost(host)).flatMap(listVaultsAt);
+  const paths = lastSteps.filter(({ host }) => catalogs.new.hasHost(host)).flatMap(listVaultsAt);
   return [...new Set(paths)]
     .sort(byCodePoint)
     .map((path) => doubtVault(inventory.files.system, path));

@@ -1,4 +1,8 @@
-/** A changed file leaves "Not compared" only if the catalogs of both sides cover all that it does. */
+/**
+ * Each changed file that a play uses starts out as "not compared". It leaves that list only if the comparison of tasks *covers* it,
+ * which means that all its effects would show as differences. A template that a compared task renders is covered. `ansible.cfg`
+ * and the code of a plugin never are.
+ */
 import type { Call } from '../../analysis/catalog/model.js';
 import { isOurs } from '../../analysis/catalog/unknown.js';
 import { wordOfPath } from '../../analysis/catalog/words.js';
@@ -22,23 +26,23 @@ export function withoutCovered(
 ): readonly UncomparedFile[] {
   const byName = new Map(edits.files.map((file) => [file.name, file]));
   const uses = once(() => listUses(compared));
-  return listed.flatMap((one) => {
-    const file = byName.get(one.file);
+  return listed.flatMap((entry) => {
+    const file = byName.get(entry.file);
 
     if (
       file === undefined ||
-      one.reason !== undefined ||
-      one.isStillNamed === true ||
+      entry.reason !== undefined ||
+      entry.isStillNamed === true ||
       compared.leftOut.size > 0
     )
-      return one;
-    const has = (paths: ReadonlySet<string>): boolean =>
+      return entry;
+    const isAmong = (paths: ReadonlySet<string>): boolean =>
       paths.has(file.paths.old) || paths.has(file.paths.new);
-    return isCovered(file, uses(), has) ? [] : one;
+    return isCovered(file, uses(), isAmong) ? [] : entry;
   });
 }
 
-/** All are real paths. */
+/** What the compared tasks of both sides use. All paths are real paths. */
 interface Uses {
   /** The files that a call writes or reads, and those that a step loads, or names without a template. */
   readonly traced: Set<string>;
@@ -53,22 +57,22 @@ interface Uses {
 function isCovered(
   { kind, role, hidden, name }: EditedFile,
   uses: Uses,
-  has: (paths: ReadonlySet<string>) => boolean,
+  isAmong: (paths: ReadonlySet<string>) => boolean,
 ): boolean {
-  if (
-    kind === 'settings' ||
-    has(uses.broken) ||
-    /(?:^|\/)(?:library|module_utils|\w*plugins)\/.*\.(?:py|ps1)$/.test(
-      name.replace(/\b(?:files|templates)\/.*/, ''),
-    )
-  )
-    return false;
+  if (kind === 'settings' || isAmong(uses.broken) || isPluginCode(name)) return false;
   // The tasks that deliver it may be those which only one side could read.
   if (kind === 'content' && uses.unparsedRoles.has(role)) return false;
-  if (hidden !== undefined || kind === 'playbook' || has(uses.traced)) return true;
-  // No run gets to it, unless through a name that is not known.
+  if (hidden !== undefined || kind === 'playbook' || isAmong(uses.traced)) return true;
+  // No run loads this file of tasks or variables, so it has no effect, unless an unknown name may lead to it.
   return (
     kind !== 'content' && !uses.openRoles.has(role) && (role === undefined || uses.traced.has(role))
+  );
+}
+
+/** Such as `library/facts.py`, but not `files/plugins/check.py`, which a task only delivers. */
+function isPluginCode(name: string): boolean {
+  return /(?:^|\/)(?:library|module_utils|\w*plugins)\/.*\.(?:py|ps1)$/.test(
+    name.replace(/\b(?:files|templates)\/.*/, ''),
   );
 }
 
@@ -103,6 +107,7 @@ function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): U
     }
     for (const [step, byHost] of reached[key]) {
       const calls = new Set([...byHost.values()].flat());
+      // A task that all hosts skip still covers the template that it names.
       if (calls.size === 0 && writesFiles(step))
         add(
           uses.traced,

@@ -1,4 +1,7 @@
-/** Lists the edited variables of a group or host that only `add_host` gives a member. Such a host has no known values, so its tasks are not compared. */
+/**
+ * Finds the edits that may reach a host which only `add_host` creates, such as one of `group_vars/new_vms.yml` where a play fills
+ * that group. The values of such a host are not known, so its tasks are not compared, and the review lists the file instead.
+ */
 import { listCreated } from '../../analysis/playbooks/run-time.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';

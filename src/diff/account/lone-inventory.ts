@@ -1,4 +1,7 @@
-/** An inventory that only one side has is compared without its plays. */
+/**
+ * Accounts for an inventory that a change adds or removes. Its hosts are listed, but their tasks are not compared, and the review
+ * says so. Its own files count as *claimed*, which means that they do not also stand under "Also changed".
+ */
 import type { Both } from '../model/both.js';
 import type { Comparison, UncomparedTasks } from '../model/comparison.js';
 import { onBothSides } from '../plays/changed-files.js';

@@ -1,6 +1,7 @@
 /**
- * The playbooks of two folders of which only one has any. The folders may be two inventories of one project,
- * so both are compared under the same plays. But they may also be two copies, and one has gained or lost these files.
+ * For `diff FOLDER FOLDER` where only one of the folders has playbooks. They may be two inventories of one project, so both are
+ * compared under the same plays. But they may also be two copies of a project, of which one has gained or lost its playbooks.
+ * Those playbooks are therefore listed as not compared.
  */
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';

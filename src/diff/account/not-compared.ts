@@ -1,4 +1,7 @@
-/** Finds the changed files that a play or the inventory reaches, and that `diff` has not compared. */
+/**
+ * Lists the changed files that a play or the inventory uses, and that the comparison of the inventories has not covered, such as
+ * a role's template. Each gets the hosts that it may change. `covered-files.ts` later drops those that the tasks cover.
+ */
 import { isPlay, type FileUser } from '../../analysis/file-users/file-users.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -27,6 +30,7 @@ export function listNotCompared(
       const edit = { file: show(file[key]), action: actionOf(paths.old, paths.new) };
       if (sides[key].unreadSources.includes(file[key]))
         return { ...edit, kind: 'source', role: undefined, hosts: sides.new.inventory.listHosts() };
+      // The plays that use the file, on each side.
       const reaches = findReaches(sides, file, key);
       const [first] = reaches;
       if (first === undefined || (first.kind !== 'content' && haveSameMeaning(sides, file)))
@@ -40,7 +44,7 @@ export function listNotCompared(
         const isOfInventory = !isPlay(user) || user.service !== undefined;
         return isOfInventory && listServiceFiles(sides[side]).has(path) && !isStillNamed;
       };
-      const open = reaches.flatMap((reach) =>
+      const uncovered = reaches.flatMap((reach) =>
         reach.users.flatMap((user) => (isCovered(reach, user) ? [] : { reach, user })),
       );
       // To know the hosts of a play, the plays before it must be followed. Most files are then compared, and need none.
@@ -48,13 +52,13 @@ export function listNotCompared(
         sortHosts(
           sides.new,
           new Set(
-            open.flatMap(({ reach, user }) =>
+            uncovered.flatMap(({ reach, user }) =>
               listReachedHosts(sides[reach.key], reach.plays, user),
             ),
           ),
         ),
       );
-      const isPartlyCovered = open.length < reaches.flatMap(({ users }) => users).length;
+      const isPartlyCovered = uncovered.length < reaches.flatMap(({ users }) => users).length;
       if (isPartlyCovered && listHosts().length === 0) return [];
       const reason = first.role && explainNamesake(first.plays.project, first.role);
       return {

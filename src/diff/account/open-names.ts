@@ -1,6 +1,6 @@
 /**
- * The tasks that read a file whose name only the inventory knows, as in `src: "{{ site_cert }}"`. If the inventory is not
- * known, a changed file that nothing else uses may be that file.
+ * Finds the tasks that read a file whose name only the inventory knows, as in `src: "{{ site_cert }}"`. Such a name is *open*.
+ * If the inventory cannot be read, a changed file that nothing else uses may be that file, and the review says so.
  */
 import { basename } from 'node:path';
 import { callOf } from '../../analysis/catalog/keywords.js';

@@ -42,7 +42,8 @@ export function accountForRest(
   { files, openProjects, hosts, findDoubt, comparisons }: Surroundings,
 ): readonly Doubt[] {
   const projects = once(openProjects);
-  const [uncompared, others]: [UncomparedFile[], OtherFile[]] = [[], []];
+  const uncompared: UncomparedFile[] = [];
+  const others: OtherFile[] = [];
   const playbooks: Doubt[] = [];
   for (const file of unclaimed) {
     if (!differs(files, file)) continue;
@@ -53,6 +54,7 @@ export function accountForRest(
       action: actionOf(paths.old, paths.new),
     };
     const content = ofOtherTools.test(path) ? undefined : readContent(files, file);
+    // A file in `group_vars` or `host_vars` whose name no group or host has.
     const [ownerless] =
       content && comparisons.every((comparison) => comparison !== undefined)
         ? projects().flatMap((project) => explainOwnerless(project, comparisons, path) ?? [])
@@ -76,6 +78,7 @@ export function accountForRest(
   ];
 }
 
+/** Whether a file is a playbook in a subfolder that has an inventory of its own, which was not compared. */
 function isOfOtherInventory(
   files: Files,
   path: string,
@@ -115,7 +118,9 @@ function readContent(files: Both<Files>, file: ChangedFile): Content | undefined
     return undefined;
   return {
     names: [...new Set([...entriesOf(roots.old), ...entriesOf(roots.new)].map(({ key }) => key))],
-    isEncrypted: [sources.old, sources.new].some((own) => own && findKind(own) === 'encrypted'),
+    isEncrypted: [sources.old, sources.new].some(
+      (source) => source && findKind(source) === 'encrypted',
+    ),
   };
 }
 

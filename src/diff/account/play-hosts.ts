@@ -37,20 +37,21 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
       });
     return (['joined', 'left'] as const).flatMap((action) =>
       [false, true].flatMap((isUncertain) => {
+        // A certain change goes from `no` to `yes` or back. An uncertain one starts or ends at `may`.
         const step = (action === 'joined' ? 1 : -1) * (isUncertain ? 1 : 2);
         // A play such as `hosts: "{{ target }}"` may run on any host, so also on a new one.
-        const own = states.filter(
+        const moved = states.filter(
           (state) =>
             ranks[state.new] - ranks[state.old] === step && (state.isOnBothSides || !isUncertain),
         );
-        const names = own.map(({ name }) => name);
+        const names = moved.map(({ name }) => name);
         return names.length === 0 ? [] : { ...describe(plays), action, hosts: names, isUncertain };
       }),
     );
   });
   // A play that is imported with different `vars` is there several times.
-  const keyOf = ({ name, action, isUncertain, hosts: own }: Change): string =>
-    JSON.stringify([name, action, isUncertain, own]);
+  const keyOf = ({ name, action, isUncertain, hosts: names }: Change): string =>
+    JSON.stringify([name, action, isUncertain, names]);
   return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
 }
 
@@ -81,7 +82,7 @@ function describe(plays: Both<Play | undefined>): Omit<Change, 'action' | 'hosts
     subject: 'play',
     name: play ? describePlay(play) : '',
     keys: [],
-    ...mapBoth(plays, (own) => own && { span: spanOf(own.node) }),
+    ...mapBoth(plays, (ofSide) => ofSide && { span: spanOf(ofSide.node) }),
     cause: undefined,
   };
 }

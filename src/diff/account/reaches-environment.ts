@@ -1,4 +1,7 @@
-/** Decides without reading its hosts whether a changed file can reach an environment or its plays. */
+/**
+ * Decides whether any changed file may matter to an environment: as one of its sources, a variables file, or a file that its plays
+ * use. It does not read the hosts, so an environment that the change cannot reach costs no start of Ansible.
+ */
 import { openFileUses } from '../../analysis/file-users/file-users.js';
 import { mayBeReached } from '../../analysis/file-users/may-be-reached.js';
 import type { Environment } from '../../ansible/environments/environment.js';

@@ -1,6 +1,7 @@
 /**
- * Both sides read a guessed role, so its tasks stay the same after a commit that takes it out of Ansible's reach.
- * This finds such commits: it is a difference whenever a playbook needs another search path than before.
+ * Finds the commits that take a role out of Ansible's reach, or bring it back, such as a typo in `roles_path`. If Ansible would not
+ * find a role, the review reads the folder of that name in the repository, which is called a *guess*. The tasks of both sides
+ * are then equal, although one side cannot run. So it counts as a difference if a playbook needs another search path than before.
  */
 import { listRoleUses } from '../../analysis/search/role-uses.js';
 import { findRole } from '../../analysis/playbooks/locations.js';
@@ -13,10 +14,12 @@ import { mapBoth, type Both } from '../model/both.js';
 import type { Doubt } from '../model/comparison.js';
 import type { PlaySide } from '../plays/play-side.js';
 
-interface Use {
+/** One role in one playbook. */
+interface RoleUse {
   readonly name: string;
   /** The playbook and the role. */
   readonly key: string;
+  /** The setting with which Ansible would find the role. Undefined if it finds it anyway. */
   readonly needs: NeededSetting | undefined;
   /** What `needs` adds to the search path, in words that both sides share. Empty if Ansible finds the role. */
   readonly addition: string;
@@ -32,7 +35,7 @@ export function compareSearchPaths(sides: Both<PlaySide>): readonly Doubt[] {
     uses.old.filter(({ key }) => !byKey.new.has(key)),
     ({ name }) => name,
   );
-  const wasNeeded = ({ name, key, addition }: Use): boolean =>
+  const wasNeeded = ({ name, key, addition }: RoleUse): boolean =>
     byKey.old.get(key)?.some((old) => old.addition === addition) ??
     // A playbook that has moved inherits the uses that are gone.
     gone.get(name)?.every((old) => old.addition === addition) ??
@@ -40,7 +43,7 @@ export function compareSearchPaths(sides: Both<PlaySide>): readonly Doubt[] {
   const doubts = new Map<string, Doubt>();
   const add = (
     kind: `${'guessed' | 'lost' | 'regained'}-role`,
-    { name, needs, addition }: Use,
+    { name, needs, addition }: RoleUse,
   ): void => {
     if (needs === undefined) return;
     const { folder: _folder, ...shown } = needs;
@@ -65,7 +68,7 @@ interface ComputedName {
   readonly collections: readonly string[];
 }
 
-/** Those that the comparison has guessed on this side. */
+/** The roles with a computed name that the comparison has guessed on this side. */
 function listComputedNames(side: PlaySide): readonly ComputedName[] {
   const { project } = side.plays();
   const written = new Set(listRoleUses(project).map(({ role }) => role));
@@ -77,9 +80,9 @@ function listComputedNames(side: PlaySide): readonly ComputedName[] {
 }
 
 /** Each use once for each playbook. A computed name is looked up on both sides, since only one may have come to it. */
-function listUses(side: PlaySide, computed: readonly ComputedName[]): readonly Use[] {
+function listUses(side: PlaySide, computed: readonly ComputedName[]): readonly RoleUse[] {
   const { project } = side.plays();
-  const uses = new Map<string, Use>();
+  const uses = new Map<string, RoleUse>();
   const add = (place: string, { name, needs }: Role): void => {
     const key = `${place}\n${name}`;
     const addition = needs ? `${needs.setting} ${side.identify(needs.folder)}` : '';

@@ -1,4 +1,7 @@
-/** The removed variables files that a play still names. It can then fail, even if their values decided nothing. */
+/**
+ * Finds the variables files that a change removes, although a play still names them, as in `vars_files: [old.yml]`. The play can
+ * then fail, even if the values in that file decided nothing.
+ */
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { listNamedFiles, type FileReference } from '../../analysis/playbooks/loaded-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -22,18 +25,22 @@ interface Naming {
 
 /** Returns real paths of the old side. Those of files that still exist may be among them. */
 export function listStillNamed(sides: Both<PlaySide>): ReadonlySet<string> {
-  const open = new Set(listNamings(sides.new).flatMap(({ key, isFound }) => (isFound ? [] : key)));
-  return new Set(listNamings(sides.old).flatMap(({ key, paths }) => (open.has(key) ? paths : [])));
+  const unfound = new Set(
+    listNamings(sides.new).flatMap(({ key, isFound }) => (isFound ? [] : key)),
+  );
+  return new Set(
+    listNamings(sides.old).flatMap(({ key, paths }) => (unfound.has(key) ? paths : [])),
+  );
 }
 
 function listNamings({ root, plays }: PlaySide): readonly Naming[] {
   const { project } = plays();
   const byEntry = groupedBy(listNamedFiles(project), ({ span }) => span);
   const loaded = [...byEntry.values()].flatMap((names) =>
-    names.map((own) => ({
-      key: [relativePath(root, own.span.source.path), own.how, own.text].join('\n'),
-      paths: own.paths,
-      isFound: (hasAlternatives(own) ? names : [own]).some(
+    names.map((named) => ({
+      key: [relativePath(root, named.span.source.path), named.how, named.text].join('\n'),
+      paths: named.paths,
+      isFound: (hasAlternatives(named) ? names : [named]).some(
         (name) => !name.isTemplated && name.paths.length > 0,
       ),
     })),
@@ -41,12 +48,14 @@ function listNamings({ root, plays }: PlaySide): readonly Naming[] {
   return [...loaded, ...listRoleFileNames(project, root)];
 }
 
+/** Whether Ansible takes the first of several files that exists. */
 function hasAlternatives({ how, span }: FileReference): boolean {
   return (
     how === 'vars_files' || span.source.text.slice(span.start, span.end).includes('first_found')
   );
 }
 
+/** The files that `include_role` names with `defaults_from` or `vars_from`. */
 function listRoleFileNames(project: Project, root: string): readonly Naming[] {
   const { files, plays } = project;
   const scopes = plays.flatMap((play) => contentsOf(project, play).scopes);

@@ -1,4 +1,8 @@
-/** Finds the changed files that neither an inventory nor its plays are known to use. */
+/**
+ * Sorts the changed files of one inventory. It *claims* a file if the inventory or one of its plays uses it, and then either
+ * compares it or lists it as not compared. The others are *unclaimed*, such as a README, or `group_vars/db.yml` where no
+ * group `db` exists. `other-files.ts` accounts for the files that no inventory claims.
+ */
 import { join } from 'node:path';
 import { isPlay } from '../../analysis/file-users/file-users.js';
 import { sideKeys, type Both } from '../model/both.js';
@@ -8,21 +12,23 @@ import { mayExist } from '../plays/created-owners.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { findReaches } from '../plays/side-users.js';
+import { listLoadedParents } from '../../analysis/playbooks/model.js';
 
-/** What one comparison has made of the files that may have changed. */
 export interface Claims {
+  /** All files that may have changed. */
   readonly all: readonly ChangedFile[];
-  /** The paths of those that it has compared, or listed as not compared. */
+  /** The new paths of the claimed files. */
   readonly claimed: ReadonlySet<string>;
   readonly unclaimed: readonly ChangedFile[];
 }
 
 export interface ChangedFiles {
   readonly all: readonly ChangedFile[];
+  /** The changed files in `group_vars` and `host_vars`, for each group or host. */
   readonly owners: readonly OwnerFiles[];
-  /** Those that differ, and that the comparison of the inventory does not cover. */
+  /** The files whose bytes differ, and that the comparison of the inventory does not cover. */
   readonly differing: readonly ChangedFile[];
-  /** Those among them that something may reach. */
+  /** The differing files that a play or the inventory may use. */
   readonly reachable: readonly ChangedFile[];
 }
 
@@ -78,13 +84,13 @@ export function withoutUnpicked(
   };
 }
 
-/** A folder of variables may be a link to that of another inventory. */
+/** The real paths of the variables files that no side loads. A file counts as loaded if any link to it is. */
 function listUnloaded(sides: Both<PlaySide>, owners: readonly OwnerFiles[]): ReadonlySet<string> {
   const listTargets = ({ paths }: OwnerFiles): readonly string[] =>
     sideKeys.flatMap((key) =>
       paths[key].map((path) => sides[key].inventory.files.system.realPath(path)),
     );
-  const loaded = new Set(owners.filter((own) => isLoaded(sides, own)).flatMap(listTargets));
+  const loaded = new Set(owners.filter((files) => isLoaded(sides, files)).flatMap(listTargets));
   return new Set(owners.flatMap(listTargets).filter((path) => !loaded.has(path)));
 }
 
@@ -97,13 +103,9 @@ function isLoaded(
   return [sides.new, sides.old].some((side) => {
     const { project } = side.plays();
     const { system } = side.inventory.files;
-    const folders = [
-      ...project.inventoryFolders,
-      ...project.plays.map(({ folder }) => folder.path),
-    ];
     return (
       mayExist(side, { kind, owner }) &&
-      [...new Set(folders)].some(
+      listLoadedParents(project).some(
         (folder) => side.identify(join(system.realPath(folder), kind, owner)) === identity,
       )
     );

@@ -1,6 +1,7 @@
 /**
- * Finds the changed files of roles that lie outside the search path of the plays that name them, and that were not
- * guessed, as when the repository has two of that name.
+ * Finds the changed files of roles that lie outside Ansible's search path. If a play names `nginx`, and the repository has both
+ * `old/nginx/` and `new/nginx/` but no `roles_path`, the review cannot pick one. It lists an edit in either as not compared,
+ * with the setting that would make Ansible find that role.
  */
 import { dirname, join } from 'node:path';
 import { listMissing } from '../../analysis/search/project-gaps.js';
@@ -12,11 +13,12 @@ import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
-import { mapBoth, type Both } from '../model/both.js';
-import { actionOf, type UncomparedFile } from '../model/model.js';
+import type { Both } from '../model/both.js';
+import type { UncomparedFile } from '../model/model.js';
 import { differs, type ChangedFile } from '../plays/changed-files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { UnfoundRole } from '../model/reasons.js';
+import { nameEdit } from './name-edit.js';
 
 interface UnfoundSearch {
   readonly files: Both<Files>;
@@ -39,34 +41,36 @@ export function listUnfoundFiles(
     .flatMap(([role, ofRole]) => {
       const edited = ofRole.filter((file) => differs(files, file));
       if (edited.length === 0 || system.kindOf(role) === undefined) return [];
-      const missing = listProjects()
-        .flatMap(listMissing)
-        .filter(({ kind }) => kind === 'missing-role');
+      const missing = listProjects().flatMap(listMissingRoles);
       const reason =
         explainUnfound(files.new, role, missing) ??
         (edited.some((file) => claimed.has(file.new))
           ? undefined
           : explainByNeighbour(files.new, role, missing));
       if (reason === undefined) return [];
-      return edited.map((file): UncomparedFile => {
-        const kinds = mapBoth(file, (path, key) => files[key].system.kindOf(path));
-        return {
-          file: displayName(system, file.new),
-          action: actionOf(kinds.old, kinds.new),
-          kind: 'content',
-          role: displayName(system, role),
-          hosts,
-          isUncertain: true,
-          reason,
-        };
-      });
+      return edited.map((file): UncomparedFile => ({
+        ...nameEdit(files, file),
+        kind: 'content',
+        role: displayName(system, role),
+        hosts,
+        isUncertain: true,
+        reason,
+      }));
     })
     .sort((left, right) => byCodePoint(left.file, right.file));
 }
 
-/** Says why a folder counts for the plays of a project, although they only name a missing role that it may be, or serve. */
+/** The roles that the plays of a project name, and that are not found. */
+export function listMissingRoles(project: Project): readonly Gap[] {
+  return listMissing(project).filter(({ kind }) => kind === 'missing-role');
+}
+
+/**
+ * For the folder of a role that no play is known to use: the missing role that it may be, or that may use it.
+ * Undefined if there is none.
+ */
 export function explainNamesake(project: Project, role: string): UnfoundRole | undefined {
-  const missing = listMissing(project).filter(({ kind }) => kind === 'missing-role');
+  const missing = listMissingRoles(project);
   const { all } = project.files;
   const reason = explainUnfound(all, role, missing) ?? explainByNeighbour(all, role, missing);
   return (
@@ -74,6 +78,7 @@ export function explainNamesake(project: Project, role: string): UnfoundRole | u
   );
 }
 
+/** The setting with which Ansible would find one of the `missing` roles in the folder `role`. */
 function explainUnfound(
   files: Files,
   role: string,

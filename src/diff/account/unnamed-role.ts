@@ -2,13 +2,13 @@
  * Explains why no play reaches an edit in a repository that is itself a role. Its playbook names a role that is not
  * found, and that role may be the repository under another name.
  */
-import { listMissing } from '../../analysis/search/project-gaps.js';
 import type { Files } from '../../ansible/files/files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { findEnclosingRole } from '../../analysis/playbooks/enclosing-role.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { linkAsRole } from '../../analysis/playbooks/needed-setting.js';
 import type { FileReason } from '../model/reasons.js';
+import { listMissingRoles } from './unfound-roles.js';
 
 /**
  * Returns the explanation for the file at `path`. Undefined unless the role of that file holds a playbook, and the
@@ -28,8 +28,7 @@ function explainInProject(project: Project, role: string): FileReason | undefine
   const { files, plays } = project;
   const play = plays.find(({ folder }) => findEnclosingRole(files, folder) === role);
   if (play === undefined) return undefined;
-  const missing = listMissing(project).filter(({ kind }) => kind === 'missing-role');
-  const names = [...new Set(missing.map(({ name }) => name))];
+  const names = [...new Set(listMissingRoles(project).map(({ name }) => name))];
   const [first, second] = names;
   if (first === undefined) return undefined;
   const name = second === undefined ? first : 'NAME';

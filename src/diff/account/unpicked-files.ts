@@ -1,6 +1,6 @@
 /**
- * Finds the changed files that no host gets. Either no task names such a file, or it only fits a computed name:
- * `keys/{{ item }}.pub` fits every key in that folder, but the evaluated tasks read only those of the users in their list.
+ * Finds the changed files that no host gets, which are called *unpicked*. Either no task names such a file, or it only fits a computed
+ * name: `keys/{{ item }}.pub` fits every key in that folder, but the evaluated tasks read only those of the users in their list.
  */
 import { isOpaque } from '../../analysis/catalog/compared-calls.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -87,7 +87,8 @@ function listVisits({ reached, causes: ofSteps }: CatalogDiff, causes: Causes): 
 
 /**
  * Whether a call may read the file in a part that was not evaluated. A missing role does not count: it is taken to read
- * only the files that a variable names. Neither does a template that is merely unreadable. */
+ * only the files that a variable names. Neither does a template that is merely unreadable.
+ */
 function mayReadUnseen({ key, host, call }: Visit, { paths }: EditedFile): boolean {
   const hasSources =
     call.files.length > 0 && call.files.every(({ source }) => source !== undefined);

@@ -5,16 +5,16 @@
 import { openFileUses } from '../../analysis/file-users/file-users.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { once } from '../../base/data/memo.js';
-import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { hasShebang } from '../../base/text/shebang.js';
 import { mapBoth, type Both } from '../model/both.js';
-import { actionOf, type UncomparedFile } from '../model/model.js';
+import type { UncomparedFile } from '../model/model.js';
 import { differs, type ChangedFile } from '../plays/changed-files.js';
 import type { SideOrigin } from '../sides/side.js';
 import { listNamedBySettings } from './named-by-settings.js';
 import type { Claims } from './unclaimed-files.js';
 import type { FileReason } from '../model/reasons.js';
+import { nameEdit } from './name-edit.js';
 
 interface UnseenSearch {
   /** One for each inventory. */
@@ -32,12 +32,13 @@ export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[]
   const files = mapBoth(sides, ({ analysis }) => analysis.files);
   const isNamed = createSettingsTest(search);
   const isUsed = createUseTest(search);
-  const describe = (file: ChangedFile, reason: FileReason): UncomparedFile => {
-    const kinds = mapBoth(file, (path, key) => files[key].system.kindOf(path));
-    const name = displayName(files.new.system, file.new);
-    const action = actionOf(kinds.old, kinds.new);
-    return { file: name, action, kind: 'settings', role: undefined, hosts, reason };
-  };
+  const describe = (file: ChangedFile, reason: FileReason): UncomparedFile => ({
+    ...nameEdit(files, file),
+    kind: 'settings',
+    role: undefined,
+    hosts,
+    reason,
+  });
   const named = search.unclaimed.filter((file) => isNamed(file) && differs(files, file));
   const paths = new Set(named.map((file) => file.new));
   const all = new Map(

@@ -75,6 +75,7 @@ export function accountForEdits(request: LedgerRequest): Ledger {
   const evidence = openEvidence(request.evidence, request.printedWords);
   const listProjects = once(request.listProjects);
   const judged: Judged[] = [];
+  /** The files that are cut into units. The others, such as templates, count by their bytes. */
   const inUnits = new Map<ChangedFile, Matching>();
   const byBytes: ChangedFile[] = [];
   const renames = request.evidence.flatMap(({ renamed }) => renamed);
@@ -85,6 +86,7 @@ export function accountForEdits(request: LedgerRequest): Ledger {
       listed.has(displayName(files.new.system, path)),
     );
     if (isListed || paths.some(evidence.isSource)) continue;
+    // A file has no kind if nothing is known to use it.
     const [kind] = paths.flatMap((path) => evidence.kindOf(path) ?? []);
     if (kind === 'settings' && file.new.endsWith('.cfg') && haveSameSettings(files, file)) continue;
     const units = mapBoth(file, (path, side) =>
@@ -175,6 +177,7 @@ function judgeUnits(
   matchings: readonly Matching[],
   { evidence, isMovedFile }: Pick<Change, 'evidence' | 'isMovedFile'>,
 ): readonly Judged[] {
+  // An edited unit may have its equal in an unchanged file that only one side runs, as after a new include.
   const gained = mapBoth(evidence.gained, (paths, side) => {
     const edited = new Set(changed.map((file) => files[side].system.realPath(file[side])));
     return paths.flatMap((path) =>
@@ -252,7 +255,7 @@ function nameLeaf({ kind, name }: PlacedUnit, { keys }: Leaf): string {
         .join('.');
 }
 
-/** Units that run, and that are in another order, need an entry of the review. */
+/** Doubts a new order of tasks or plays that run, unless the review shows it. */
 function judgeOrder(
   evidence: JoinedEvidence,
   pairs: readonly Both<PlacedUnit>[],

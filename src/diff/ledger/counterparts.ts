@@ -1,4 +1,8 @@
-/** What the other side of a change has for an edited leaf: the same literal, or another value under the same key. */
+/**
+ * Looks up what the other side of a change has for an edited value. A *leaf* is one scalar with its keys, and a *unit* is the task
+ * or variable that holds it. If `mode: 0644` becomes `mode: "0644"`, the leaf *survives*. If it becomes `mode: "0600"`, the two
+ * leaves are *rivals*.
+ */
 import { findWrittenUses } from '../../analysis/search/uses.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';

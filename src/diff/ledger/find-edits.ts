@@ -1,4 +1,7 @@
-/** Finds what a change has edited in its files: the units that only one side has, and the units in another order. */
+/**
+ * Finds what a change has edited in its files. A file is cut into *units*, such as tasks and variables. A unit is edited if the
+ * other side has no equal one, and reordered if it has one in another place.
+ */
 import { maxLength } from '../../analysis/playbooks/project-files.js';
 import type { Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

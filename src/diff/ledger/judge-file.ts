@@ -1,4 +1,7 @@
-/** The fate of a changed file that is not cut into units: one that nothing reaches, or one that counts by its bytes. */
+/**
+ * Decides the *fate* of a changed file as a whole, which says whether the review must doubt its edit (see `model.ts`). That is
+ * for files that nothing is known to use, and for those that are no YAML of Ansible, such as templates and copied files.
+ */
 import { listMissing } from '../../analysis/search/project-gaps.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { Project } from '../../analysis/playbooks/model.js';

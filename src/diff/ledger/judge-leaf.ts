@@ -1,4 +1,9 @@
-/** The fate of one leaf of an edited task, block, play or role entry. The first rule that fits wins. */
+/**
+ * Decides the *fate* of one edited value in a task, block, play or role entry, which says whether the review must doubt that
+ * edit (see `model.ts`). A new `name` is `harmless`. A `dest` that moves into a variable is `rewritten`, if the calls stay equal.
+ * A new `dest` for which the review shows nothing is `unexplained`. The first rule that fits wins.
+ * The *unit* is the task or play, and the *leaf* is the value. A *finding* is what the comparison of tasks has made of a unit.
+ */
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { otherOf } from '../model/both.js';
@@ -93,9 +98,14 @@ function judgeUntraced(evidence: JoinedEvidence, { side, path }: PlacedUnit): Fa
   return evidence.isLoaded(path) ? unexplained('no-play-runs') : skippedByAll;
 }
 
+/** Whether equal calls explain an edit, because it is one of the known ways to say the same in other words. */
 function isRewritten(change: Change, unit: PlacedUnit, leaf: Leaf, { stage }: Finding): boolean {
   const [key = ''] = leaf.keys;
   if (leaf.role === 'plumbing') return true;
+  // A `set_fact` that comes or goes as a whole is judged by its facts.
+  const isLoneFact = (part: Leaf): boolean =>
+    part.scope === 'set_fact' && !change.counterparts.survives(unit, part);
+  if (key === 'no_log' && unit.leaves.some(isLoneFact)) return true;
   if (stage === 'traced') return false;
   if (key === 'when' && leaf.role === 'condition') return true;
   if (key === 'hosts' && leaf.scope === 'play') return !isReorderedPattern(change, unit, leaf);

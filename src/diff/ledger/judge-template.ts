@@ -1,4 +1,8 @@
-/** The fate of an edited template whose files are the same on all hosts. It goes by the edited lines. */
+/**
+ * Decides the *fate* of an edited template, which says whether the review must doubt the edit (see `model.ts`). It is asked when
+ * the comparison has found no file that changes. Each edited line then needs a reason: it renders as before, or it lies in a
+ * branch that no host takes.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
@@ -11,7 +15,7 @@ import {
   withoutEffect,
   type Fate,
 } from './model.js';
-import { tidyTemplate } from './spelling.js';
+import { tidyTemplate, jinjaTag } from './spelling.js';
 
 interface TemplateLine {
   /** Without comments, and with one spelling of its tags. */
@@ -32,8 +36,6 @@ interface Branch {
   /** Whether it, or a branch before or around it, names an assumed variable. */
   readonly isAssumed: boolean;
 }
-
-const tag = /\{\{[^]{0,2000}?\}\}|\{%[^]{0,2000}?%\}/g;
 
 /** The most lines that are searched in the rendered text, which keeps the work linear. */
 const maxSearched = 2000;
@@ -111,7 +113,8 @@ function listHiddenBranches(
   return [...around].filter((branch) => {
     const texts = byBranch.get(branch)?.map(({ text }) => text) ?? [];
     const whole = texts.join('\n');
-    const hasOnlyTags = whole.replaceAll(tag, '').trim() === '' && !/^\W*for\b/.test(branch.guard);
+    const hasOnlyTags =
+      whole.replaceAll(jinjaTag, '').trim() === '' && !/^\W*for\b/.test(branch.guard);
     const names = hasOnlyTags ? whole.match(/(?<=\{\{-?)\w+/g) : null;
     return !(names?.some(isPrinted) ?? texts.every((text) => isIn(rendering, text)));
   });
@@ -125,7 +128,7 @@ const plainComment = /\{#(?![-+])(?:(?!#\})[^]){0,20000}(?<![-+])#\}\n?/g;
 
 /** Whether a rendered text has all that stands outside the tags of a line. */
 function isIn(rendering: string, line: string): boolean {
-  return line.split(tag).every((piece) => rendering.includes(piece.trim()));
+  return line.split(jinjaTag).every((piece) => rendering.includes(piece.trim()));
 }
 
 /** A line is edited too if it moves to where `placeOf` gives another answer. */
@@ -150,7 +153,7 @@ function readLines(template: string, assumedNames: ReadonlySet<string>): readonl
   const namesAssumed = (code: string): boolean =>
     (code.match(/\w+/g) ?? []).some((word) => assumedNames.has(word));
   const uncommented = template.replaceAll(/\{#[^]{0,20000}?#\}/g, '');
-  const written = uncommented.match(tag) ?? [];
+  const written = uncommented.match(jinjaTag) ?? [];
   let tagCount = 0;
   /** The current branch of each open `if` and `for`. */
   const blocks: Branch[] = [];
@@ -159,7 +162,7 @@ function readLines(template: string, assumedNames: ReadonlySet<string>): readonl
     .map((text) => {
       let branch = blocks.at(-1);
       let isAssumed = branch?.isAssumed ?? false;
-      for (const [code] of text.matchAll(tag)) {
+      for (const [code] of text.matchAll(jinjaTag)) {
         const asWritten = written[tagCount++] ?? code;
         const [, word] = /^\{%[-+]?(if|for|elif|else|endif|endfor)\b/.exec(code) ?? [];
         const closed = word?.startsWith('e') ? blocks.pop() : undefined;

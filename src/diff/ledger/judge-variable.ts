@@ -1,4 +1,9 @@
-/** The fate of one leaf of an edited variable. The first rule that fits wins. */
+/**
+ * Decides the *fate* of one edited value in a variable, which says whether the review must doubt that edit (see `model.ts`).
+ * If `port: 80` becomes `port: 81`, the edit is `shown` if the review lists a task that changes, `idle` if every host skips
+ * the tasks that read it, and `unexplained` if no task is known to read it. The first rule that fits wins.
+ * The *unit* is the variable, and the *leaf* is the value. A *finding* is what the comparison of tasks has made of something.
+ */
 import { findUses, findWrittenUses } from '../../analysis/search/uses.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { otherOf } from '../model/both.js';

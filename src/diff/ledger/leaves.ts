@@ -1,4 +1,7 @@
-/** Takes values, keywords and variables apart into leaves. */
+/**
+ * Takes values, keywords and variables apart into *leaves*. A leaf is one scalar with the keys that lead to it:
+ * `environment: {DEBUG: 1}` gives one with the keys `environment` and `DEBUG`. `model.ts` explains their scopes and roles.
+ */
 import type { Span } from '../../base/source/source.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import type { Leaf, Unit } from './model.js';

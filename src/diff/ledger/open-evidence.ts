@@ -1,4 +1,7 @@
-/** Joins the evidence of all compared inventories. An edit needs an explanation from only one of them. */
+/**
+ * Joins the *evidence* of all compared inventories, which is what the comparison of tasks has made of each task, variable and
+ * file: skipped, equal or different. The ledger asks it about each edit, and an explanation from one inventory is enough.
+ */
 import type { Project } from '../../analysis/playbooks/model.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';

@@ -1,4 +1,8 @@
-/** Cuts one item of a list of tasks into units: the task or block, its variables, and the tasks inside it. */
+/**
+ * Cuts one item of a list of tasks into *units*: the task or block, its variables, and the tasks inside it. A unit has a *leaf* for
+ * each single value. `copy: {dest: /etc/motd}` gives the leaves `dest: /etc/motd` in the scope `copy`, and `copy` in the scope `module`.
+ * A leaf is *plumbing* if it only decides which calls are made, as `loop` and the file of an include do.
+ */
 import { pushAll } from '../../base/data/arrays.js';
 import { textAt } from '../../analysis/playbooks/nodes.js';
 import { spanOf } from '../../base/source/source.js';
@@ -13,6 +17,7 @@ import {
   taskKeywords,
 } from './leaves.js';
 import type { Leaf, Unit } from './model.js';
+import { isTemplate } from './spelling.js';
 
 const blockSections = new Set(['block', 'rescue', 'always']);
 const includes = /^(?:include|(?:include|import)_(?:tasks|role)|include_vars)$/;
@@ -85,9 +90,7 @@ function isPlumbing(
   if (!includes.test(module) || isHandler) return false;
   const others = entries.filter(({ key }) => key !== call.key);
   if (module.startsWith('include')) return others.every(({ key }) => ofDynamicInclude.test(key));
-  const isTemplated = flatten('', [], call.value, 'value').some(
-    ({ value }) => value.kind === 'string' && value.value.includes('{{'),
-  );
+  const isTemplated = flatten('', [], call.value, 'value').some(({ value }) => isTemplate(value));
   return !isTemplated && !others.some(({ key }) => /^(?:loop|with_)/.test(key));
 }
 

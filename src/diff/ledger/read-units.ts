@@ -1,6 +1,7 @@
 /**
- * Cuts a YAML file of Ansible into units. It reads the text itself, and shares nothing with the comparison of
- * tasks, whose blind spots it is there to catch. Each list names what is allowed, so a forgotten name never gives an all-clear.
+ * Cuts a YAML file of Ansible into *units*: its plays, role entries, tasks and variables. Each has *leaves*, which are its single
+ * values. It reads the text itself, and shares nothing with the comparison of tasks, whose blind spots it is there to catch.
+ * Each list of keys names what is allowed, so a forgotten key never gives an all-clear.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
@@ -15,7 +16,8 @@ import {
 } from './leaves.js';
 import type { Leaf, Unit } from './model.js';
 import { readTasks } from './read-tasks.js';
-import { type PathKind } from '../../ansible/files/path-kind.js';
+import type { PathKind } from '../../ansible/files/path-kind.js';
+import { textOf } from './spelling.js';
 
 const sections = new Set(['pre_tasks', 'tasks', 'post_tasks', 'handlers']);
 
@@ -91,8 +93,4 @@ function readMetadata(entry: Entry): readonly Unit[] {
     isLabel(leaf) ? { ...leaf, role: 'label' } : leaf,
   );
   return [{ kind: 'metadata', name: key, span: entry, leaves }];
-}
-
-function textOf(node: Node | undefined): string {
-  return node?.kind === 'string' ? node.value : '';
 }

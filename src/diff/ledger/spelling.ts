@@ -1,4 +1,7 @@
-/** When two leaves are the same literal in different spellings. Everything that is not listed here is a difference. */
+/**
+ * Decides when two values in Ansible's YAML differ only in their spelling, as `become: yes` and `become: true` do, or `{{x}}` and
+ * `{{ x }}`. A *leaf* is one scalar with the keys that lead to it. Everything that is not listed here is a difference.
+ */
 import type { Node } from '../../formats/yaml/node.js';
 import { isBooleanKeyword, isBooleanOption } from '../model/boolean-options.js';
 import type { Leaf, Unit } from './model.js';
@@ -46,13 +49,17 @@ export function isTemplate(node: Node): boolean {
   return node.kind === 'string' && /\{[{%]/.test(node.value);
 }
 
-export function textOf(node: Node): string {
-  return 'value' in node ? String(node.value) : '';
+/** Empty for a map, a list or no node. */
+export function textOf(node: Node | undefined): string {
+  return node !== undefined && 'value' in node ? String(node.value) : '';
 }
+
+/** One `{{ … }}` or `{% … %}`. */
+export const jinjaTag = /\{\{[^]{0,2000}?\}\}|\{%[^]{0,2000}?%\}/g;
 
 /** Without the spaces, the choice of quotes and the spelling of facts inside Jinja's tags. */
 export function tidyTemplate(text: string): string {
-  return text.replaceAll(/\{\{[^]{0,2000}?\}\}|\{%[^]{0,2000}?%\}/g, tidyCode);
+  return text.replaceAll(jinjaTag, tidyCode);
 }
 
 /** A space still separates two words, and counts inside a string. */

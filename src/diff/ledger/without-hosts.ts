@@ -1,7 +1,8 @@
 /**
- * The ledger's stricter rules if the hosts are not known. The unseen inventory can override any default, so equal calls
- * prove nothing. An edit then passes only if it is harmless by its text alone, or if no play reaches it. A new name of a
- * task passes, for example, but a renamed variable does not.
+ * Stricter rules for the edits of a project whose inventory cannot be read. That inventory can override any default, so equal
+ * calls prove nothing. An edit then passes only if it is harmless by its text alone, or if no play reaches it. A new name of a
+ * task passes, for example, but a renamed variable does not. A *unit* is a task or variable, and its *fate* says whether
+ * the review must doubt its edit (see `model.ts`).
  */
 import type { Files } from '../../ansible/files/files.js';
 import { maxLength } from '../../analysis/playbooks/project-files.js';
@@ -73,15 +74,15 @@ export function isSameByText(files: Both<Files>, file: ChangedFile): boolean {
     const source = files[side].read(path, maxLength);
     const root = source.ok ? files[side].parse(source.value) : undefined;
     const units = listUnits(files[side], side, path) ?? [];
-    const outlines = units.flatMap((unit) => (root?.ok ? outline(root.value, unit) : []));
+    const spellings = units.flatMap((unit) => (root?.ok ? spellUnit(root.value, unit) : []));
     // The order of the variables in a file means nothing.
-    return (root?.ok && root.value.kind === 'map' ? outlines.sort() : outlines).join('\n');
+    return (root?.ok && root.value.kind === 'map' ? spellings.sort() : spellings).join('\n');
   });
   return old === current;
 }
 
-/** Empty for a unit with nothing but labels, such as `galaxy_info`. */
-function outline(root: Node, { kind, name, span, leaves }: PlacedUnit): readonly string[] {
+/** A text that is equal for units of the same meaning and place. Empty for one with nothing but labels, such as `galaxy_info`. */
+function spellUnit(root: Node, { kind, name, span, leaves }: PlacedUnit): readonly string[] {
   const texts = leaves
     .filter(({ role }) => role !== 'label')
     .map((leaf) => JSON.stringify([leaf.scope, leaf.keys, spell(leaf)]));
