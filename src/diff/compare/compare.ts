@@ -1,11 +1,10 @@
 /**
- * Compares two inventories and returns every change that affects Ansible or the consumers of
- * exports. It ignores comments, layout, an order of keys that no template shows, the order of a host's tags, and which file or
- * layer defines a value. It does no I/O: both sides are already resolved.
+ * Compares two resolved inventories, and returns every change that affects Ansible or the consumers of exports. It
+ * ignores comments, layout, the order of a host's tags, an order of keys that no template shows, and which file or
+ * layer defines a value. It reads no files.
  */
 import { findReason, locateDisabling } from '../../inventory/model/disabled-hosts.js';
 import type { Host } from '../../inventory/model/inventory.js';
-import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { compareAddedHosts } from '../inventory/added-hosts.js';
 import { compareExports, type ExportUse } from '../inventory/exports.js';
 import { findExposure, noExposure } from '../inventory/exposed-sides.js';
@@ -16,7 +15,7 @@ import { matchHosts, movedHosts, type HostMatches } from '../inventory/match-hos
 import { findTagRenames, type TagRenames } from '../inventory/match-tags.js';
 import { compareMemberOrder } from '../inventory/member-order.js';
 import { compareMemberships, compareMergedGroups } from '../inventory/memberships.js';
-import type { Change, Diff, Side } from '../model/model.js';
+import { type Change, type Diff, type Side, addedOrRemoved } from '../model/model.js';
 import { compareSecretSources, compareServices } from '../inventory/services.js';
 import { textValue } from '../inventory/compared-values.js';
 import { compareTags } from '../inventory/tags.js';
@@ -25,151 +24,120 @@ import { compareUpstreams } from '../inventory/upstreams.js';
 import { compareVariables } from '../inventory/variables.js';
 import { withRecordPlaces } from '../inventory/record-places.js';
 import { addDerivedValues } from '../derived/add-derived.js';
+import { mapBoth } from '../model/both.js';
+import { createChange } from '../inventory/create-change.js';
 
 /** `uses` are the references from other inventories to the exports, if they were looked up. */
 export function compareInventories(old: Side, current: Side, uses?: readonly ExportUse[]): Diff {
-  const matches = matchHosts(old.resolved, current.resolved);
-  const isConversion = haveOtherFormats(old, current);
-  const isOrdinary = [old, current].some(({ resolved }) => resolved.ordinaryGroups !== undefined);
-  const renames: TagRenames = isConversion
-    ? new Map()
-    : findTagRenames(old.resolved, current.resolved);
+  const sides = { old, new: current };
+  const resolved = mapBoth(sides, (side) => side.resolved);
+  const matches = matchHosts(resolved.old, resolved.new);
   const { pairs } = matches;
+  const isTyped = mapBoth(resolved, ({ ordinaryGroups }) => ordinaryGroups === undefined);
+  const isOrdinary = !isTyped.old || !isTyped.new;
+  // In a conversion, as when `inventory.yaml` replaces `hosts.ini`, options and the definitions of tags are not compared.
+  const isConversion =
+    old.documents.length > 0 && current.documents.length > 0 && isTyped.old !== isTyped.new;
+  const renames: TagRenames = isConversion ? new Map() : findTagRenames(resolved.old, resolved.new);
   const variables = compareVariables(old, current, pairs, renames);
-  const ofAdded = compareAddedHosts(old, current, {
+  const ofAddedHosts = compareAddedHosts(sides, {
     matches,
     renames,
     isConversion,
     shown: variables.changes,
   });
-  const sides = { old: old.resolved, new: current.resolved };
   // The formats order their groups in different ways, so across a conversion only the order within the groups counts.
-  const ofHosts = compareHosts(matches, old).filter(
-    ({ action }) => !isConversion || action !== 'moved',
-  );
-  const compareDefinitions = (): readonly Change[] => {
-    const tags = compareTags(old, current, pairs, renames);
-    return [
-      ...(isOrdinary ? tags.flatMap(asGroupChange) : tags),
-      ...compareGroups(old, current, pairs, renames),
-      ...compareChildOrder(old, current, renames),
-      ...compareGroupVariables(old, current, renames, [...variables.changes, ...ofAdded.changes]),
-      ...compareMergedGroups(sides, pairs),
-    ];
-  };
-  const ofGroups = isConversion ? compareMemberships(sides, pairs) : compareDefinitions();
-  let changes: readonly Change[] = [
-    ...(isConversion ? [] : compareOptions(old, current)),
+  const ofHosts = [...compareHosts(matches), ...(isConversion ? [] : compareHostOrder(pairs, old))];
+  const ofGroups = isConversion
+    ? compareMemberships(resolved, pairs)
+    : [
+        ...compareTags(sides, pairs, renames).flatMap((change) =>
+          isOrdinary ? asGroupChange(change) : change,
+        ),
+        ...compareGroups(sides, pairs, renames),
+        ...compareChildOrder(resolved, renames),
+        ...compareGroupVariables(resolved, renames, [
+          ...variables.changes,
+          ...ofAddedHosts.changes,
+        ]),
+        ...compareMergedGroups(resolved, pairs),
+      ];
+  const direct = [
+    ...(isConversion ? [] : compareOptions(sides)),
     ...ofHosts,
     ...ofGroups,
-    ...compareMemberOrder(sides, pairs, [...ofHosts, ...ofGroups], renames),
-    ...compareServices(old, current, pairs, renames),
-    ...compareSecretSources(old, current),
+    ...compareMemberOrder(resolved, pairs, [...ofHosts, ...ofGroups], renames),
+    ...compareServices(sides, pairs, renames),
+    ...compareSecretSources(sides),
     ...compareExports(old, current, uses),
-    ...compareUpstreams(old, current),
+    ...compareUpstreams(sides),
     ...compareUnreadFiles(old, current),
     ...variables.changes,
   ];
-  const split = splitReorders(addDerivedValues(changes, { old, new: current, pairs }));
-  changes = [...split.changes, ...ofAdded.changes];
-  const differences = [...variables.differences, ...ofAdded.differences];
-  const exposure = changes.length === 0 ? noExposure : findExposure(old, current, differences);
+  const split = splitReorders(addDerivedValues(direct, { ...sides, pairs }));
+  const changes = [...split.changes, ...ofAddedHosts.changes];
+  const differences = [...variables.differences, ...ofAddedHosts.differences];
   const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
   return {
-    changes: withRecordPlaces(changes, old, current),
-    sides: { old, new: current },
+    changes: withRecordPlaces(changes, sides),
+    sides,
     reordered: split.reordered,
-    ...exposure,
+    ...(changes.length === 0 ? noExposure : findExposure(old, current, differences)),
     isOrdinary,
-    hosts: {
-      touched: touched.size,
-      old: old.resolved.hosts.length,
-      new: current.resolved.hosts.length,
-    },
+    hosts: { touched: touched.size, ...mapBoth(resolved, ({ hosts }) => hosts.length) },
   };
 }
 
 /**
- * Whether only one side is typed, as when `inventory.yaml` replaces `hosts.ini`. Options and the definitions of tags
- * are then not compared.
+ * The groups of an ordinary inventory are compared as tags. This turns such a change back into that of a group. It
+ * drops the changes of `listed`, because a play does not notice whether a group lists a host or has it through a child.
  */
-function haveOtherFormats(old: Side, current: Side): boolean {
-  const formats = new Set(
-    [old, current].flatMap(({ resolved, documents }) =>
-      documents.length === 0 ? [] : resolved.ordinaryGroups === undefined,
-    ),
-  );
-  return formats.size === 2;
-}
-
-/** A play does not notice whether a group lists a host, or only contains it. */
 function asGroupChange({ keys: [key], tags, ...change }: Change): readonly Change[] {
   if (key === 'listed') return [];
   const keys = key === undefined ? [] : [key === 'order' ? 'depth' : 'parents'];
   return [{ ...change, subject: 'group', keys, ...(tags && { tags: tags.slice(0, 1) }) }];
 }
 
-function compareHosts(matches: HostMatches, old: Side): Change[] {
-  const { pairs, added, removed, renamed, disabled } = matches;
-  const base = { subject: 'host' as const, keys: [], cause: undefined };
-  const moved = movedHosts(pairs, old.resolved);
+/** Lists the added, removed and renamed hosts. Enabling or disabling a host counts as adding or removing it. */
+function compareHosts({ added, removed, renamed, disabled }: HostMatches): Change[] {
   return [
-    ...added.map((resolvedHost): Change => ({
-      ...base,
-      action: 'added',
-      name: resolvedHost.host.name,
-      old: undefined,
-      new: { span: resolvedHost.host.definition.name },
-      hosts: [resolvedHost.host.name],
-      tags: tagsOf(resolvedHost),
-      ...(disabled.old.has(resolvedHost.host.name) && { switched: { to: 'enabled' } }),
+    ...added.map(({ host, tags }): Change => ({
+      ...addedOrRemoved('host', host.name, undefined, host.definition.name),
+      hosts: [host.name],
+      tags: tags.map(({ name }) => name),
+      ...(disabled.old.has(host.name) && { switched: { to: 'enabled' } }),
     })),
-    ...removed.map((resolvedHost): Change => ({
-      ...base,
-      action: 'removed',
-      name: resolvedHost.host.name,
-      old: { span: resolvedHost.host.definition.name },
-      new: undefined,
-      hosts: undefined,
-      tags: tagsOf(resolvedHost),
-      ...describeDisabling(disabled.new.get(resolvedHost.host.name)),
+    ...removed.map(({ host, tags }): Change => ({
+      ...addedOrRemoved('host', host.name, host.definition.name, undefined),
+      tags: tags.map(({ name }) => name),
+      ...describeDisabling(disabled.new.get(host.name)),
     })),
-    ...renamed.map(({ old: oldHost, new: newHost, address }): Change => ({
-      ...base,
+    ...renamed.map(({ old: { host: old }, new: { host }, address }): Change => ({
+      ...createChange('host', host.name, [], {
+        old: { name: old.name, value: textValue(address), span: old.definition.name },
+        new: { value: textValue(address), span: host.definition.name },
+      }),
       action: 'renamed',
-      name: newHost.host.name,
-      old: {
-        name: oldHost.host.name,
-        value: textValue(address),
-        span: oldHost.host.definition.name,
-      },
-      new: { value: textValue(address), span: newHost.host.definition.name },
-      hosts: [newHost.host.name],
+      hosts: [host.name],
     })),
-    ...(moved.length === 0
-      ? []
-      : [
-          {
-            ...base,
-            action: 'moved' as const,
-            name: '',
-            old: undefined,
-            new: { span: moved[0]?.new.host.definition.name },
-            hosts: moved.map(({ new: newHost }) => newHost.host.name),
-          },
-        ]),
   ];
 }
 
-function describeDisabling(host: Host | undefined): Partial<Change> {
-  return host === undefined
-    ? {}
-    : {
-        switched: { to: 'disabled', reason: findReason(host) },
-        new: { span: locateDisabling(host).span },
-      };
+function describeDisabling(host: Host | undefined): Partial<Change> | undefined {
+  return (
+    host && {
+      switched: { to: 'disabled', reason: findReason(host) },
+      new: { span: locateDisabling(host).span },
+    }
+  );
 }
 
-function tagsOf({ tags }: ResolvedHost): readonly string[] {
-  return tags.map(({ name }) => name);
+/** Gives one change for all hosts that have moved within the inventory. */
+function compareHostOrder(pairs: HostMatches['pairs'], old: Side): Change[] {
+  const moved = movedHosts(pairs, old.resolved).map((pair) => pair.new.host);
+  if (moved[0] === undefined) return [];
+  const hosts = moved.map(({ name }) => name);
+  return [
+    { ...addedOrRemoved('host', '', undefined, moved[0].definition.name), action: 'moved', hosts },
+  ];
 }

@@ -1,10 +1,10 @@
 /**
- * Compares the values of the hosts that only the new side has. Such a host is compared with what the old side
- * would give a host with the same tags, so a value that both sides have is never shown.
- * If `db2` replaces `db1` while their tag gets another `pg_version`, only that variable is listed.
+ * Compares the variables of the hosts that only the new side has. Listing all their values would be noise, so such a
+ * host is compared with its *baseline*: what the old side would give a host with the same tags. If `db2` replaces `db1`
+ * while their tag gets another `pg_version`, only that variable is listed.
  *
- * What a host sets itself counts only where it takes the place of removed hosts with the same tags, which all set
- * another value. Variables files are left to `plays/compare-files.ts`.
+ * A value that the host sets itself is only compared if removed hosts had the same tags, and agreed on a value.
+ * Differences between variables files alone are left to `plays/`.
  */
 import { decidingIn, explainLeaves, foldValue } from '../../ansible/layers/fold.js';
 import { layersOf, listSharedLayers, type Layer } from '../../ansible/layers/host-layers.js';
@@ -12,12 +12,11 @@ import { transportKinds } from '../../ansible/layers/transport-layers.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { spanOf } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
-import { actionOf, type Change, type Side } from '../model/model.js';
-import { keyOfCompared, nodeValue } from './compared-values.js';
+import type { Change, Side } from '../model/model.js';
+import { keyOfCompared, keyOfPosition } from './compared-values.js';
 import type { HostMatches } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import {
@@ -26,32 +25,37 @@ import {
   sameValue,
   type Difference,
 } from '../../inventory/resolve/node-differences.js';
+import type { Both } from '../model/both.js';
+import { createChange, createCause, toAspects } from './create-change.js';
 
 /** The kinds of layers that hosts get through their tags or groups, and those of a single host. */
 const sharedKinds = new Set<Layer['kind']>(['inventory', 'tag', 'group', 'group_vars']);
 const hostKinds = new Set<Layer['kind']>(['host', ...transportKinds, 'host_vars']);
 
-/** An address and a socket belong to one host, and the path of a key file to one folder. */
+/**
+ * The variables that always differ: an address and an ssh socket belong to one host, and the path of a key file to one
+ * folder.
+ */
 const incomparable = /^ansible_(?:(?:ssh_)?host|control_path(?:_dir)?|ssh_private_key_file)$/;
 
 /** What the old side gives a host with certain tags. */
 interface Baseline {
   /** The layers that it would get through these tags. */
   readonly shared: readonly Layer[];
-  /** False if no old host has these tags. `shared` then lacks the variables files. */
+  /** Whether the old side has a *peer*, a host with these tags. Without one, `shared` lacks the variables files. */
   readonly hasPeer: boolean;
   /** All layers of each removed host with these tags. */
   readonly removed: readonly (readonly Layer[])[];
-  /** Whether an old host with these tags, or without a peer any old host, has this value at this path. */
+  /** Whether a peer has this value at this path. Without a peer, it asks that of all old hosts. */
   readonly wasSet: (keys: readonly string[], value: Node) => boolean;
 }
 
-interface FoundDifference extends Difference {
+interface LayerDifference extends Difference {
   /** The layer that sets the value on each side that has one, the new side first. */
   readonly deciding: readonly [Layer, ...Layer[]];
 }
 
-interface Request {
+interface AddedHostsRequest {
   readonly matches: HostMatches;
   readonly renames: TagRenames;
   /** True if only one side is a typed inventory. Their layers then have nothing in common. */
@@ -61,13 +65,12 @@ interface Request {
 }
 
 export function compareAddedHosts(
-  old: Side,
-  current: Side,
-  request: Request,
+  { old, new: current }: Both<Side>,
+  request: AddedHostsRequest,
 ): { readonly changes: readonly Change[]; readonly differences: readonly Difference[] } {
   const added = old.documents.length === 0 ? [] : request.matches.added;
   const findBaseline = createBaselineFinder(old, request);
-  const hostsByDifference = new Map<FoundDifference, string[]>();
+  const hostsByDifference = new Map<LayerDifference, string[]>();
   for (const [tags, hosts] of groupedBy(added, (host) => keyOfTags(host.tags))) {
     const listLayers = (host: ResolvedHost): readonly Layer[] => listWritten(host, current);
     const baseline = findBaseline(tags, hosts[0]);
@@ -100,7 +103,7 @@ function listWritten(host: ResolvedHost, { resolved }: Side): readonly Layer[] {
 
 function createBaselineFinder(
   old: Side,
-  { matches, renames }: Request,
+  { matches, renames }: AddedHostsRequest,
 ): (tags: string, added: ResolvedHost) => Baseline {
   const keyOf = oncePerObject((tags: ResolvedHost['tags']) => keyOfTags(tags, renames));
   const peersByTags = once(() => groupedBy(old.resolved.hosts, ({ tags }) => keyOf(tags)));
@@ -151,25 +154,25 @@ function createValueTest(old: Side, hosts: readonly ResolvedHost[]): Baseline['w
 function createComparer(
   baseline: Baseline,
   shared: readonly Layer[],
-): (listLayers: () => readonly Layer[]) => readonly FoundDifference[] {
-  const ofTags = [...listNames([...shared, ...baseline.shared])]
+): (listLayers: () => readonly Layer[]) => readonly LayerDifference[] {
+  const fromTags = [...listNames([...shared, ...baseline.shared])]
     .flatMap((name) => compareVariable(baseline.shared, shared, name))
-    .filter((difference) => isNews(difference, baseline));
+    .filter((difference) => isWorthShowing(difference, baseline));
   const [predecessor = []] = baseline.removed;
-  const replaced = listAgreed(baseline.removed);
-  if (ofTags.length + replaced.length === 0) return () => [];
+  const agreedNames = listAgreed(baseline.removed);
+  if (fromTags.length + agreedNames.length === 0) return () => [];
   return (listLayers) => {
     const layers = listLayers();
-    const ofHost = listNames(layers.filter((layer) => !isShared(layer)));
+    const namesOfHost = listNames(layers.filter((layer) => !isShared(layer)));
     const isDecidedByTags = ({ keys }: Difference): boolean =>
-      !ofHost.has(keys[0] ?? '') ||
+      !namesOfHost.has(keys[0] ?? '') ||
       explainLeaves(layers, keys)
         .flatMap(decidingIn)
         .every(({ layer }) => isShared(layer));
     return [
-      ...ofTags.filter(isDecidedByTags),
-      ...replaced
-        .filter((name) => ofHost.has(name))
+      ...fromTags.filter(isDecidedByTags),
+      ...agreedNames
+        .filter((name) => namesOfHost.has(name))
         .flatMap((name) => compareVariable(predecessor, layers, name))
         .filter(({ deciding }) => deciding.length === 2 && !deciding.some(isShared)),
     ];
@@ -177,11 +180,12 @@ function createComparer(
 }
 
 /**
- * False for a text that is only new to these tags, since it may be a credential that was moved or copied, as from the
- * `vars` of `db1` to the tag `db`. Without a peer, the old files are not known, so the new ones do not count either.
+ * Leaves out two kinds of differences. Without a peer, the old variables files are not known, so nothing counts that a
+ * file decides. And a text that an old host already had may be a credential that was moved or copied, as from the
+ * `vars` of `db1` to the tag `db`.
  */
-function isNews(
-  { keys, old, new: current, deciding }: FoundDifference,
+function isWorthShowing(
+  { keys, old, new: current, deciding }: LayerDifference,
   { hasPeer, wasSet }: Baseline,
 ): boolean {
   if (!hasPeer && deciding.some(isFile)) return false;
@@ -197,7 +201,9 @@ function listNames(layers: readonly Layer[]): ReadonlySet<string> {
   return new Set(layers.flatMap(({ vars }) => vars.entries.map(({ key }) => key)));
 }
 
-/** The variables that the first host sets itself, and that have the same value on the others. */
+/**
+ * The names of the variables that the first removed host sets itself, and that have the same value on all the others.
+ */
 function listAgreed([first = [], ...others]: Baseline['removed']): readonly string[] {
   const isAgreed = (name: string): boolean => {
     const value = foldValue(first, name);
@@ -210,12 +216,12 @@ function listAgreed([first = [], ...others]: Baseline['removed']): readonly stri
   return [...names].filter((name) => !incomparable.test(name) && isAgreed(name));
 }
 
-/** Omits the differences in which only variables files take part. */
+/** Compares one variable between two lists of layers. Omits the differences in which only variables files take part. */
 function compareVariable(
   old: readonly Layer[],
   current: readonly Layer[],
   name: string,
-): readonly FoundDifference[] {
+): readonly LayerDifference[] {
   const findLayer = (layers: readonly Layer[], keys: readonly string[]): Layer | undefined =>
     explainLeaves(layers, keys)
       .find(({ winners }) => winners.length > 0)
@@ -236,7 +242,7 @@ function compareVariable(
 
 /** Joins the hosts that have the same difference from the same place. */
 function listChanges(
-  hostsByDifference: ReadonlyMap<FoundDifference, readonly string[]>,
+  hostsByDifference: ReadonlyMap<LayerDifference, readonly string[]>,
   shown: readonly Change[],
 ): readonly Change[] {
   const keyOf = ({ name, old, new: current }: Change): string =>
@@ -245,37 +251,23 @@ function listChanges(
   const changes = Array.from(hostsByDifference, ([difference, hosts]) =>
     toChange(difference, hosts),
   ).filter((change) => !shownKeys().has(keyOf(change)));
-  const placeOf = ({ old, new: current = old }: Change): string =>
-    `${current?.span?.source.path ?? ''}:${current?.span?.start ?? 0}`;
-  return Array.from(
-    groupedBy(changes, (change) => `${keyOf(change)}\n${placeOf(change)}`).values(),
-    (equal) => {
-      const hosts = equal.flatMap((change) => change.hosts ?? []);
-      const where = { kind: 'added-hosts', isSingle: hosts.length === 1 } as const;
-      const [first] = equal;
-      return { ...first, hosts, cause: first.cause && { ...first.cause, where } };
-    },
-  );
+  const keyWithPosition = (change: Change): string =>
+    `${keyOf(change)}\n${keyOfPosition((change.new ?? change.old)?.span)}`;
+  return [...groupedBy(changes, keyWithPosition).values()].map((equal) => ({
+    ...equal[0],
+    hosts: equal.flatMap(({ hosts }) => hosts ?? []),
+  }));
 }
 
-function toChange(difference: FoundDifference, hosts: readonly string[]): Change {
-  const { keys, old, new: current, deciding } = difference;
-  const [{ kind, name, order }] = deciding;
-  return {
-    subject: 'variable',
-    action: actionOf(old, current),
-    name: nameOfDifference(difference),
+function toChange(difference: LayerDifference, hosts: readonly string[]): Change {
+  const {
     keys,
-    old: old && { value: nodeValue(old, current, keys), span: spanOf(old) },
-    new: current && { value: nodeValue(current, old, keys), span: spanOf(current) },
+    deciding: [layer, otherLayer],
+  } = difference;
+  return {
+    ...createChange('variable', nameOfDifference(difference), keys, toAspects(difference, keys)),
     hosts,
-    cause: {
-      kind: kind === 'tool' ? 'host' : kind,
-      name,
-      order,
-      reason: 'edited',
-      over: undefined,
-    },
-    isSameLayer: deciding[1]?.kind === kind && deciding[1].name === name,
+    cause: createCause(layer, 'edited'),
+    isSameLayer: otherLayer?.kind === layer.kind && otherLayer.name === layer.name,
   };
 }

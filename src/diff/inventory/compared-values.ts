@@ -1,15 +1,19 @@
-/** Builds the values that a change has on its two sides. They still hold secrets, which `publish/` hides. */
+/**
+ * Builds the values that a change has on its two sides, and the keys by which equal values are recognised. The values
+ * still hold secrets, which `publish/` hides.
+ */
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { dataToJson, nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
 import type { ComparedValue } from '../model/model.js';
+import type { Span } from '../../base/source/source.js';
 
 const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
 
 /** A value of which nothing may be shown. */
 export const secretValue: ComparedValue = { kind: 'secret' };
 
-/** One side of a changed variable, to which `keys` lead. */
+/** The value of a variable at the path `keys`. `counterpart` is the value that the other side has there. */
 export function nodeValue(
   node: Node,
   counterpart: Node | undefined,
@@ -23,7 +27,10 @@ export function textValue(text: string): ComparedValue {
   return { kind: 'label', json: JSON.stringify(text), words: text, holdsPlainText: false };
 }
 
-/** With `holdsPlainText`, the names were computed from values, which may be secrets. */
+/**
+ * A number, boolean or list of names. `holdsPlainText` says that the names were computed from values, which may be
+ * secrets.
+ */
 export function jsonValue(
   value: number | boolean | readonly string[],
   holdsPlainText = false,
@@ -34,16 +41,21 @@ export function jsonValue(
   return { kind: 'label', json: text, words: text, holdsPlainText };
 }
 
-/** On one line. Encrypted and sensitive parts are `"<redacted>"`, so two of them look the same. */
+/** A value as JSON on one line. Encrypted and sensitive parts are redacted, so two different secrets look the same. */
 export function jsonOfNode(node: Node): string {
   return nodeToJson(node, style, '');
 }
 
-/** Equal for values that look the same. */
+/** A key that is equal for values that look the same. */
 export function keyOfCompared(value: ComparedValue | undefined): string {
   if (value?.kind === 'node') return jsonOfNode(value.node);
   if (value?.kind === 'label') return value.json;
   return value?.kind === 'part' ? dataToJson(value.data, style, '') : JSON.stringify(value ?? '');
+}
+
+/** A key that is equal for spans that start at the same position of a file. */
+export function keyOfPosition(span: Span | undefined): string {
+  return span ? `${span.source.path}:${span.start}` : '';
 }
 
 /** Whether a value has a string or number that could be the plain text of a secret. */

@@ -1,7 +1,6 @@
 /**
- * Finds the consumers of an inventory's exports by searching all inventories in the given folders
- * for references. The folders are read from the new side of the diff. Errors in these inventories
- * are not reported.
+ * Finds the *consumers* of an inventory for `--consumers`: the other typed inventories that name it as an upstream and
+ * read its exports. It searches the given folders, and does not report the errors of the inventories there.
  */
 import { dirname, resolve } from 'node:path';
 import { searchFolders } from '../../ansible/environments/search-folders.js';
@@ -41,19 +40,19 @@ export function findUses(
   return ok([...new Map(uses.map((use) => [formatLocation(use.span), use])).values()]);
 }
 
+/** The references in the inventory `consumer` to the upstream whose file is at `path`. */
 function usesIn(files: System, consumer: string, path: string, parse: ParseText): ExportUse[] {
   const { files: definitions, upstreams } = loadWorkspace(files, consumer, { parse }).value;
+  if (upstreams === undefined) return [];
   const folder = files.realPath(dirname(path));
-  const names = new Set(
-    (upstreams === undefined ? [] : definitions.flatMap((file) => file.upstreams)).flatMap(
-      ({ name, directory }) =>
-        directory !== undefined &&
-        files.realPath(pathFrom(directory.span.source, directory.value)) === folder
-          ? [name]
-          : [],
-    ),
-  );
-  return (upstreams?.uses ?? [])
+  const declarations = definitions
+    .flatMap((file) => file.upstreams)
+    .filter(
+      ({ directory }) =>
+        directory && files.realPath(pathFrom(directory.span.source, directory.value)) === folder,
+    );
+  const names = new Set(declarations.map(({ name }) => name));
+  return upstreams.uses
     .filter(({ upstream }) => names.has(upstream))
     .map(({ name, exported, locate }) => ({ exported, reference: name, span: locate() }));
 }

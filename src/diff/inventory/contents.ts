@@ -1,44 +1,31 @@
 /** Compares the content of a file that a service uses. */
 import { secretValue } from './compared-values.js';
-import { actionOf, type Aspect, type Change, type TemplateFile } from '../model/model.js';
+import type { Aspect, Change, TemplateFile } from '../model/model.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { createChange } from './create-change.js';
 
-/** The change of one file of the service `name`, if there is one. */
+/** Gives one change if the file at `keys` in a service differs. Its text is left out if it `isSensitive` or opaque. */
 export function compareContents(
-  { name, keys, isSensitive }: Pick<Change, 'name' | 'keys'> & { readonly isSensitive: boolean },
-  left: TemplateFile | undefined,
-  right: TemplateFile | undefined,
+  service: string,
+  keys: readonly string[],
+  files: Both<TemplateFile | undefined>,
+  isSensitive: boolean,
 ): Change[] {
-  if (isSame(left, right)) return [];
-  const isSecret = isSensitive || isOpaque(left) || isOpaque(right);
-  return [
-    {
-      subject: 'service',
-      action: actionOf(left, right),
-      name,
-      keys,
-      old: left && describe(left, right, isSecret),
-      new: right && describe(right, left, isSecret),
-      hosts: undefined,
-      cause: undefined,
-    },
-  ];
-}
-
-function describe(
-  { source }: TemplateFile,
-  other: TemplateFile | undefined,
-  isSecret: boolean,
-): Aspect {
-  const start = other === undefined ? 0 : findFirstDifference(source.text, other.source.text);
-  const value = isSecret ? secretValue : ({ kind: 'text', text: source.text } as const);
-  return { value, span: { source, start, end: start } };
-}
-
-function isSame(left: TemplateFile | undefined, right: TemplateFile | undefined): boolean {
-  return left === undefined || right === undefined
-    ? left === right
-    : Buffer.compare(left.bytes, right.bytes) === 0;
+  const { old, new: current } = files;
+  const isSame = old && current ? Buffer.compare(old.bytes, current.bytes) === 0 : old === current;
+  if (isSame) return [];
+  const isSecret = isSensitive || isOpaque(old) || isOpaque(current);
+  const aspects = mapBoth(files, (file, side): Aspect | undefined => {
+    if (file === undefined) return undefined;
+    const { source } = file;
+    const start = findFirstDifference(source.text, files[otherOf(side)]?.source.text ?? '');
+    return {
+      value: isSecret ? secretValue : { kind: 'text', text: source.text },
+      span: { source, start, end: start },
+    };
+  });
+  return [createChange('service', service, keys, aspects)];
 }
 
 /** Whether a file is encrypted, or is not text. */

@@ -1,41 +1,42 @@
-/** Compares two components and returns the paths at which they differ for Ansible. */
+/** Compares the data that Ansible gets for a service or a secret source, and lists the paths at which it differs. */
 import { isSpecial, type Data } from '../../inventory/model/component-data.js';
 import { identical } from '../../inventory/resolve/unify.js';
+import { samePath } from './same-path.js';
+import { mapBoth, type Both } from '../model/both.js';
+import type { Side } from '../model/model.js';
+import { isOnBothSides } from './pair-lists.js';
+
+type Values = Both<Data | undefined>;
 
 interface DataDifference {
   readonly keys: readonly string[];
-  readonly old: Data | undefined;
-  readonly new: Data | undefined;
+  readonly values: Values;
 }
 
-/**
- * Lists all differences under `keys`. `isSameText` compares strings. Lists are compared as a whole.
- */
+/** Maps are compared key by key, and lists as a whole. `keys` are the path of the values. */
 export function dataDifferences(
-  old: Data | undefined,
-  current: Data | undefined,
-  keys: readonly string[],
-  isSameText: (old: string, current: string) => boolean,
+  sides: Both<Side>,
+  values: Values,
+  keys: readonly string[] = [],
 ): DataDifference[] {
-  const [before, after] = [fieldsOf(old), fieldsOf(current)];
-  if (before !== undefined && after !== undefined) {
-    return [...new Set([...after.keys(), ...before.keys()])].flatMap((key) =>
-      dataDifferences(before.get(key), after.get(key), [...keys, key], isSameText),
-    );
-  }
-  return isSame(old, current, isSameText) ? [] : [{ keys, old, new: current }];
+  const fields = mapBoth(values, fieldsOf);
+  if (!isOnBothSides(fields)) return isSame(sides, values) ? [] : [{ keys, values }];
+  return [...new Set([...fields.new.keys(), ...fields.old.keys()])].flatMap((key) =>
+    dataDifferences(
+      sides,
+      mapBoth(fields, (map) => map.get(key)),
+      [...keys, key],
+    ),
+  );
 }
 
-function isSame(
-  old: Data | undefined,
-  current: Data | undefined,
-  isSameText: (old: string, current: string) => boolean,
-): boolean {
+function isSame(sides: Both<Side>, { old, new: current }: Values): boolean {
   if (old === undefined || current === undefined) return old === current;
+  // A special value is a syntax node that plain data cannot express, such as encrypted text.
   if (isSpecial(old) || isSpecial(current))
     return isSpecial(old) && isSpecial(current) && identical(old.special, current.special);
-  if (typeof old === 'string' && typeof current === 'string')
-    return old === current || isSameText(old, current);
+  // Any string may be a path.
+  if (typeof old === 'string' && typeof current === 'string') return samePath(sides, old, current);
   return JSON.stringify(old) === JSON.stringify(current);
 }
 

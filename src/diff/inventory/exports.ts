@@ -1,6 +1,8 @@
-/** Compares the types and values of exports, and finds the references to those that changed. */
+/**
+ * Compares the exports of a typed inventory, which are the values that it publishes for other inventories. The change
+ * of an export lists the references through which those others read it.
+ */
 import { identical } from '../../inventory/resolve/unify.js';
-import { byCodePoint } from '../../base/data/order.js';
 import { typeKey, typeToData } from '../../inventory/types/data.js';
 import { markSecrets } from '../../inventory/types/sensitive-fields.js';
 import { typeText } from '../../inventory/types/type.js';
@@ -8,6 +10,9 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import type { Aspect, Change, ConsumerReference, ComparedValue, Side } from '../model/model.js';
 import { jsonValue, nodeValue, secretValue, textValue } from './compared-values.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { createChange } from './create-change.js';
+import { pairByName, indexByName, isOnBothSides } from './pair-lists.js';
 
 /** A reference from another inventory to an export of this one. */
 export interface ExportUse extends ConsumerReference {
@@ -21,96 +26,68 @@ export function compareExports(
   uses: readonly ExportUse[] | undefined,
   isSame: (left: Node, right: Node) => boolean = identical,
 ): Change[] {
-  const [before, after] = [old, current].map(
-    ({ exports }) => new Map(exports.map((exported) => [exported.name, exported])),
-  );
-  return [...new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])])]
-    .sort(byCodePoint)
-    .flatMap((name): Change[] => {
-      const [oldExport, newExport] = [before?.get(name), after?.get(name)];
-      const consumers =
-        oldExport === undefined
-          ? undefined
-          : uses
-              ?.filter(({ exported }) => exported === name)
-              .map(({ reference, span }) => ({ reference, span }));
-      const base = {
-        subject: 'export' as const,
-        name,
-        hosts: undefined,
-        cause: undefined,
-        consumers,
-      };
-      if (oldExport === undefined || newExport === undefined) {
-        return [
-          {
-            ...base,
-            action: oldExport === undefined ? 'added' : 'removed',
-            keys: [],
-            old: oldExport && wholeExport(oldExport),
-            new: newExport && wholeExport(newExport),
-          },
+  const byName = mapBoth({ old, new: current }, ({ exports }) => indexByName(exports));
+  return pairByName(byName).flatMap(([name, exports]) => {
+    const changes = isOnBothSides(exports)
+      ? compareFields(exports, isSame)
+      : [
+          createChange(
+            'export',
+            name,
+            [],
+            mapBoth(exports, (exported) => exported && describeWhole(exported)),
+          ),
         ];
-      }
-      return compareOne(oldExport, newExport, isSame).map((change) => ({
-        ...base,
-        action: 'changed',
-        ...change,
-      }));
-    });
+    const consumers =
+      exports.old &&
+      uses
+        ?.filter(({ exported }) => exported === name)
+        .map(({ reference, span }) => ({ reference, span }));
+    return changes.map((change) => ({ ...change, consumers }));
+  });
 }
 
-/** An export that exists on one side only. */
-function wholeExport(exported: OwnExport): Aspect {
+/** The type and value of an export that only one side has. */
+function describeWhole(exported: OwnExport): Aspect {
   const { name, type, value, sensitive } = exported;
   return {
     type: textValue(typeText(type)),
-    value: value && displayValue(name, value, sensitive),
+    value: value && (sensitive ? secretValue : nodeValue(value, undefined, [name])),
     span: exported,
   };
 }
 
-function compareOne(
-  oldExport: OwnExport,
-  newExport: OwnExport,
+/** Gives one change for each of the fields `type`, `sensitive` and `value` that differs. */
+function compareFields(
+  exports: Both<OwnExport>,
   isSame: (left: Node, right: Node) => boolean,
-): Pick<Change, 'keys' | 'old' | 'new'>[] {
-  const changes: Pick<Change, 'keys' | 'old' | 'new'>[] = [];
-  if (typeKey(oldExport.type) !== typeKey(newExport.type))
-    changes.push({
-      keys: ['type'],
-      old: { value: displayType(oldExport, newExport), span: oldExport.typeSpan ?? oldExport },
-      new: { value: displayType(newExport, oldExport), span: newExport.typeSpan ?? newExport },
+): Change[] {
+  const { old, new: current } = exports;
+  const changes: Change[] = [];
+  const add = (
+    key: string,
+    describe: (exported: OwnExport, counterpart: OwnExport) => Aspect | undefined,
+  ): void => {
+    const aspects = { old: describe(old, current), new: describe(current, old) };
+    changes.push({ ...createChange('export', current.name, [key], aspects), action: 'changed' });
+  };
+  if (typeKey(old.type) !== typeKey(current.type))
+    add('type', (exported, counterpart) => ({
+      value: displayType(exported, counterpart),
+      span: exported.typeSpan ?? exported,
+    }));
+  if (old.sensitive !== current.sensitive)
+    add('sensitive', (exported) => ({ value: jsonValue(exported.sensitive), span: exported }));
+  const hasSameValue =
+    old.value && current.value ? isSame(old.value, current.value) : old.value === current.value;
+  if (!hasSameValue)
+    add('value', ({ value }, counterpart) => {
+      if (value === undefined) return undefined;
+      // Anything that is secret on either side is redacted on both.
+      if (old.sensitive || current.sensitive) return { value: secretValue, span: value };
+      const marked = markSecrets(markSecrets(value, old), current);
+      return { value: nodeValue(marked, counterpart.value, [current.name]), span: value };
     });
-  if (oldExport.sensitive !== newExport.sensitive)
-    changes.push({
-      keys: ['sensitive'],
-      old: { value: jsonValue(oldExport.sensitive), span: oldExport },
-      new: { value: jsonValue(newExport.sensitive), span: newExport },
-    });
-  const isUnchanged =
-    oldExport.value === undefined || newExport.value === undefined
-      ? oldExport.value === newExport.value
-      : isSame(oldExport.value, newExport.value);
-  if (!isUnchanged) {
-    // Anything that is secret on either side is redacted on both.
-    const mark = (value: Node): Node => markSecrets(markSecrets(value, oldExport), newExport);
-    const show = (value: Node, counterpart: Node | undefined): ComparedValue =>
-      oldExport.sensitive || newExport.sensitive
-        ? secretValue
-        : nodeValue(mark(value), counterpart, [newExport.name]);
-    changes.push({
-      keys: ['value'],
-      old: oldExport.value && {
-        value: show(oldExport.value, newExport.value),
-        span: oldExport.value,
-      },
-      new: newExport.value && {
-        value: show(newExport.value, oldExport.value),
-        span: newExport.value,
-      },
-    });
-  }
   return changes;
 }
 
@@ -122,8 +99,4 @@ function displayType({ type }: OwnExport, otherExport: OwnExport): ComparedValue
       ? `${name} = ${JSON.stringify(typeToData(type.kind === 'named' ? type.type : type))}`
       : name,
   );
-}
-
-function displayValue(name: string, value: Node, isSecret: boolean): ComparedValue {
-  return isSecret ? secretValue : nodeValue(value, undefined, [name]);
 }

@@ -1,7 +1,13 @@
 /**
- * Finds what a diff may have of the plain text of a secret. A side that lacks encrypted text of the other one is
- * *exposed*: a variable that only it has may be that text. A secret that only moved, or only got a new value, is on
- * both sides. A mere reference to a secret exposes only the value in whose place it stands.
+ * Finds out whether a diff may reveal the plain text of a secret. That happens if a change encrypts a value:
+ *
+ *     old:  password: hunter2
+ *     new:  db_password: !vault …
+ *
+ * A side is *exposed* if it lacks a secret that the other side has, because any value that only it has may be that
+ * secret in plain text. A secret that has only moved, or got a new value, is on both sides and exposes neither.
+ *
+ * A reference such as `{{ vault_password }}` exposes only the value that it replaces, which `replaced-values.ts` finds.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Config, Inventory } from '../../inventory/model/inventory.js';
@@ -20,19 +26,21 @@ import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { listTagEntries } from '../../inventory/model/tag-entries.js';
 import { listAllDefaults } from '../../inventory/resolve/defaults.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 
-/** A secret, or a word in a template, which may be the name of one. Must not be printed. */
+/** A secret, or a word in a template, which may be the name of a secret. It must not be printed. */
 interface Candidate {
   /** The variable that contains it; empty if it is not in a variable. */
   readonly variable: string;
   /** The layer or section, and the keys that lead to it, without list indices. */
   readonly path: string;
-  /** Stays the same if it moves to another layer. */
+  /** Recognises it after a move to another layer: the text of a secret, or the variable with the word. */
   readonly identity: string;
   /** Undefined for a secret itself. */
   readonly word?: string;
 }
 
+/** What is needed to find a secret again on the other side. */
 export type PlacedSecret = Pick<Candidate, 'path' | 'identity'>;
 
 type Position = Pick<Candidate, 'variable' | 'path'>;
@@ -54,8 +62,8 @@ export function findExposure(
   const candidates = mapBoth(sides, candidatesOf);
   const isSecret = secretTest([...candidates.old, ...candidates.new]);
   const secrets = mapBoth(candidates, (ofSide) => ofSide.filter(isSecret));
-  // The template of a service or an export has no value that could be paired with the reference.
-  const unpaired = mapBoth(secrets, (ofSide) =>
+  // A reference in a service, an export or `compose` replaces no value of a variable, so it counts like a secret itself.
+  const exposing = mapBoth(secrets, (ofSide) =>
     ofSide.filter(
       ({ word, variable, path }) =>
         word === undefined || variable === '' || path.startsWith('compose\n'),
@@ -67,14 +75,14 @@ export function findExposure(
     return inNode.filter(isSecret);
   });
   const countReferences = (node: Node): number => secretsIn(node).length;
-  const vaults = mapBoth(sides, ({ resolved }) =>
+  const lockedFiles = mapBoth(sides, ({ resolved }) =>
     listAllFiles(resolved.hosts).flatMap(({ kind, owner, vars, isEncrypted, unread }) =>
       isEncrypted && unread !== undefined
         ? { path: `${kind} ${owner}`, identity: vars.source.text }
         : [],
     ),
   );
-  const encrypted = mapBoth(unpaired, (ofSide, key) => [...ofSide, ...vaults[key]]);
+  const encrypted = mapBoth(exposing, (ofSide, key) => [...ofSide, ...lockedFiles[key]]);
   const countEncrypted = (node: Node): number =>
     secretsIn(node).filter(({ word }) => word === undefined).length;
   const lacksEncrypted = (key: SideKey): boolean =>
@@ -86,7 +94,7 @@ export function findExposure(
   const exposedSides = sideKeys.filter(
     (key) =>
       hasOwn(encrypted[otherOf(key)], encrypted[key]) ||
-      (key === 'old' && editsVault(vaults)) ||
+      (key === 'old' && editsVault(lockedFiles)) ||
       (hasSecrets && lacksEncrypted(key)),
   );
   const written = { layers: mapBoth(sides, listLayers), countReferences };
@@ -96,18 +104,18 @@ export function findExposure(
   };
 }
 
-/** Any edit of a file that stays encrypted may have added a secret. */
+/** Whether the new side has an encrypted file with a new text. Such an edit may have added a secret. */
 export function editsVault(vaults: Both<readonly PlacedSecret[]>): boolean {
   return without(vaults.new, vaults.old, 'identity').length > 0;
 }
 
-/** Whether a secret remains after pairing those at the same path, and then the identical ones. */
+/** Whether one of `secrets` has no counterpart among `others`, either at the same path or with the same identity. */
 export function hasOwn(secrets: readonly PlacedSecret[], others: readonly PlacedSecret[]): boolean {
   const [moved, movedOthers] = [without(secrets, others, 'path'), without(others, secrets, 'path')];
   return without(moved, movedOthers, 'identity').length > 0;
 }
 
-/** Removes one candidate for each of `others` that has the same `field`. */
+/** Removes one of the `candidates` for each of `others` that has the same value in `field`. */
 function without(
   candidates: readonly PlacedSecret[],
   others: readonly PlacedSecret[],
@@ -122,17 +130,19 @@ function without(
   });
 }
 
-/** Accepts secrets, and the names of variables that contain one or read one through templates. */
+/** Returns a test that accepts secrets, and the names of the variables that contain one or read one through templates. */
 function secretTest(candidates: readonly Candidate[]): (candidate: Candidate) => boolean {
-  const names = new Set<string | undefined>([undefined]);
+  // The word of a secret itself is `undefined`, so the search starts at that and at the names of external secrets.
   const readers = new Map<string | undefined, string[]>();
   for (const { word, variable } of candidates) memo(readers, word, () => []).push(variable);
-  for (const word of readers.keys()) if (externalSecret.test(word ?? '')) names.add(word);
-  for (const name of names)
-    for (const variable of readers.get(name) ?? []) names.add(safeName(variable));
+  const starts = [...readers.keys()].filter(
+    (word) => word === undefined || externalSecret.test(word),
+  );
+  const names = reachableFrom(starts, (word) => readers.get(word)?.map((name) => safeName(name)));
   return ({ word }) => names.has(word);
 }
 
+/** The secrets and the words of templates in all variables, expressions, exports and services of a side. */
 function candidatesOf(side: Side): readonly Candidate[] {
   const {
     resolved: { inventory },
@@ -195,6 +205,7 @@ function listWritten(
   };
   for (const map of vars) add('vars', map);
   for (const { group, vars: map } of listAllDefaults(inventory)) add(`group ${group.name}`, map);
+  // The variables that an ordinary source sets inline. Many hosts share each of these maps.
   const inline = new Map<MapNode, string>();
   for (const { host, files } of resolved)
     for (const { kind, name = host.name, vars: map, rank, isDefaults } of files?.listLayers() ?? [])
@@ -203,7 +214,7 @@ function listWritten(
   for (const [map, name] of inline) add(name, map);
   for (const tag of [...tags.values()].flatMap(listTagEntries))
     add(`${tag.amendment ? 'amendment' : 'tag'} ${tag.name}`, tag.vars);
-  /** A setting of `host_defaults` or of a tag counts once, however many hosts get it. */
+  // A setting of `host_defaults` or of a tag counts once, however many hosts get it.
   const settings = new Set<Node>();
   for (const host of new Set(hosts.map(({ definition }) => definition))) {
     add(`host ${host.name.name}`, host.vars);
@@ -214,6 +225,7 @@ function listWritten(
   return layers;
 }
 
+/** Adds the secrets in a value, and the words of its templates, to `candidates`. */
 function collect(node: Node, position: Position, candidates: Candidate[]): void {
   const { variable, path } = position;
   if (isRedacted(node) || isSensitive(node))

@@ -1,7 +1,9 @@
-/** Compares what only groups show: the order of their children, and their variables. */
+/**
+ * Compares two things about the groups of typed inventories that the variables of hosts do not show: the order of their
+ * children, and the variables that the groups themselves carry.
+ */
 import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
 import { buildGroups, type Group } from '../../inventory/resolve/groups.js';
-import { byCodePoint } from '../../base/data/order.js';
 import { variableName } from '../../inventory/model/safe-name.js';
 import {
   indexSecondNames,
@@ -9,13 +11,15 @@ import {
   listTagGroups,
 } from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import type { Node } from '../../formats/yaml/node.js';
-import { jsonValue, nodeValue } from './compared-values.js';
+import { jsonValue, keyOfPosition } from './compared-values.js';
 import type { TagRenames } from './match-tags.js';
-import { actionOf, type Change, type Side } from '../model/model.js';
-import { differences } from '../../inventory/resolve/node-differences.js';
+import type { Change } from '../model/model.js';
+import { type Difference, differences } from '../../inventory/resolve/node-differences.js';
 import { hasDefaults } from '../../inventory/model/has-defaults.js';
 import { listAllDefaults, listDefaults } from '../../inventory/resolve/defaults.js';
+import { mapBoth, sideKeys, type Both } from '../model/both.js';
+import { createChange, toAspects } from './create-change.js';
+import { pairByName, findNewOrder } from './pair-lists.js';
 
 /** Maps the old name of a group to its new one. */
 export function groupRenamer(
@@ -34,92 +38,77 @@ export function groupRenamer(
   return (group) => names.get(group) ?? group;
 }
 
-/** Reports groups whose remaining children change places, which changes the order of their hosts. */
-export function compareChildOrder(old: Side, current: Side, renames: TagRenames): Change[] {
-  const sides = [old, current].map(({ resolved }) => resolved.inventory.ansible.childOrder);
-  if (!sides.includes('written')) return [];
-  const rename = groupRenamer(old.resolved, current.resolved, renames);
-  const before = new Map(
-    listMainGroups(old.resolved).map(({ name, children }) => [rename(name), children.map(rename)]),
+/** Reports the groups whose children change places. That matters only with `child_order: written`. */
+export function compareChildOrder(sides: Both<ResolvedInventory>, renames: TagRenames): Change[] {
+  const { old, new: current } = sides;
+  if (![old, current].some(({ inventory }) => inventory.ansible.childOrder === 'written'))
+    return [];
+  const rename = groupRenamer(old, current, renames);
+  const oldChildren = new Map(
+    listMainGroups(old).map(({ name, children }) => [rename(name), children.map(rename)]),
   );
-  const tagsByGroup = indexTagsByGroup(current.resolved.inventory);
-  return listMainGroups(current.resolved).flatMap(({ name, children }): Change[] => {
-    const oldChildren = before.get(name) ?? [];
-    const [oldSet, newSet] = [new Set(oldChildren), new Set(children)];
-    const oldOrder = oldChildren.filter((child) => newSet.has(child));
-    const newOrder = children.filter((child) => oldSet.has(child));
-    if (oldOrder.join() === newOrder.join()) return [];
-    const hosts = current.resolved.hosts.filter((host) =>
-      host.tags.some((tag) => tag === tagsByGroup.get(name)),
-    );
-    return [
-      {
-        subject: 'group',
-        action: 'changed',
-        name,
-        keys: ['children'],
-        old: { value: jsonValue(oldOrder), span: undefined },
-        new: { value: jsonValue(newOrder), span: tagsByGroup.get(name) },
-        hosts: hosts.map(({ host }) => host.name),
-        cause: undefined,
-      },
-    ];
+  const tagsByGroup = indexTagsByGroup(current.inventory);
+  return listMainGroups(current).flatMap(({ name, children }) => {
+    const order = findNewOrder(oldChildren.get(name) ?? [], children);
+    if (order === undefined) return [];
+    const tag = tagsByGroup.get(name);
+    const aspects = {
+      old: { value: jsonValue(order.old), span: undefined },
+      new: { value: jsonValue(order.new), span: tag },
+    };
+    const members = current.hosts.filter(({ tags }) => tag && tags.includes(tag));
+    return {
+      ...createChange('group', name, ['children'], aspects),
+      hosts: members.map(({ host }) => host.name),
+    };
   });
 }
 
-/** Reports changed variables of groups, unless the same line already shows as a change of hosts. */
+/** Reports the changed variables of groups, unless one of the `hostChanges` already shows the same edit. */
 export function compareGroupVariables(
-  old: Side,
-  current: Side,
+  sides: Both<ResolvedInventory>,
   renames: TagRenames,
   hostChanges: readonly Change[],
 ): Change[] {
-  const sides = [old, current].map(({ resolved }) => resolved.inventory.ansible.groupVariables);
-  if ([old, current].some(({ resolved }) => resolved.ordinaryGroups)) return [];
-  const rename = groupRenamer(old.resolved, current.resolved, renames);
+  const { old, new: current } = sides;
+  if (old.ordinaryGroups ?? current.ordinaryGroups) return [];
+  const rename = groupRenamer(old, current, renames);
   // Where a group has hosts, their values show what its `defaults` do.
-  const filled = new Set([
-    ...listFilled(old.resolved).map(rename),
-    ...listFilled(current.resolved),
-  ]);
-  const carries = !sides.includes(undefined);
-  const before = new Map(
-    [...findMainVariables(old.resolved, carries, (group) => filled.has(rename(group)))].map(
-      ([group, values]) => [rename(group), values],
+  const withHosts = new Set([...listUsedDefaults(old).map(rename), ...listUsedDefaults(current)]);
+  const carriesVars = [old, current].every(
+    ({ inventory }) => inventory.ansible.groupVariables !== undefined,
+  );
+  const before = findMainVariables(old, carriesVars, (group) => withHosts.has(rename(group)));
+  const byGroup = {
+    old: new Map([...before].map(([group, variables]) => [rename(group), variables])),
+    new: findMainVariables(current, carriesVars, (group) => withHosts.has(group)),
+  };
+  const shownNames = new Set(
+    hostChanges.map(({ keys }) => variableName(keys[0] ?? '', current.inventory.ansible)),
+  );
+  const shownPositions = mapBoth(
+    sides,
+    (_, side) => new Set(hostChanges.map((change) => keyOfPosition(change[side]?.span))),
+  );
+  const isAtShownPosition = (difference: Difference): boolean =>
+    sideKeys.some(
+      (side) => difference[side] && shownPositions[side].has(keyOfPosition(difference[side])),
+    );
+  return pairByName(byGroup).flatMap(([group, variables]) =>
+    pairByName(variables).flatMap(([name, values]) =>
+      differences(values.old, values.new, ['vars', name])
+        .filter((difference) => !(shownNames.has(name) && isAtShownPosition(difference)))
+        .map((difference) =>
+          createChange('group', group, difference.keys, toAspects(difference, difference.keys)),
+        ),
     ),
   );
-  const after = findMainVariables(current.resolved, carries, (group) => filled.has(group));
-  const shown = { old: locateAll(hostChanges, 'old'), new: locateAll(hostChanges, 'new') };
-  const { ansible } = current.resolved.inventory;
-  const changedNames = new Set(hostChanges.map(({ keys }) => variableName(keys[0] ?? '', ansible)));
-  const isShown = (node: Node | undefined, side: 'old' | 'new'): boolean =>
-    node !== undefined && shown[side].has(`${node.start} ${node.source.path}`);
-  const groups = [...new Set([...before.keys(), ...after.keys()])].sort(byCodePoint);
-  return groups.flatMap((group) => {
-    const [oldValues, newValues] = [before.get(group), after.get(group)];
-    const names = new Set([...(oldValues?.keys() ?? []), ...(newValues?.keys() ?? [])]);
-    return [...names].sort(byCodePoint).flatMap((name) =>
-      differences(oldValues?.get(name), newValues?.get(name), ['vars', name])
-        .filter(
-          (difference) =>
-            !changedNames.has(name) ||
-            !(isShown(difference.old, 'old') || isShown(difference.new, 'new')),
-        )
-        .map(({ keys, old: oldValue, new: newValue }): Change => ({
-          subject: 'group',
-          action: actionOf(oldValue, newValue),
-          name: group,
-          keys,
-          old: oldValue && { value: nodeValue(oldValue, newValue, keys), span: oldValue },
-          new: newValue && { value: nodeValue(newValue, oldValue, keys), span: newValue },
-          hosts: undefined,
-          cause: undefined,
-        })),
-    );
-  });
 }
 
-/** The groups without the second names of tags, which would repeat each change. */
+/**
+ * All groups, but only one for each tag. A tag may have a second group under another name, which would repeat each
+ * change.
+ */
 function listMainGroups(resolved: ResolvedInventory): readonly Group[] {
   const isMain = (name: string): boolean => !indexSecondNames(resolved.inventory).has(name);
   return buildGroups(resolved)
@@ -127,34 +116,31 @@ function listMainGroups(resolved: ResolvedInventory): readonly Group[] {
     .map((group) => ({ ...group, children: group.children.filter(isMain) }));
 }
 
-/** The groups with `defaults` that have a host. */
-function listFilled({ inventory, hosts }: ResolvedInventory): readonly string[] {
+/** The names of the groups whose `defaults` some host gets. */
+function listUsedDefaults({ inventory, hosts }: ResolvedInventory): readonly string[] {
   if (!hasDefaults(inventory)) return [];
   const reached = new Set(hosts.flatMap((host) => listDefaults(inventory, host)));
   return [...reached].map(({ group }) => group.name);
 }
 
-/** The `defaults` of the groups without hosts, and the `vars` of all groups if they carry those. */
+/**
+ * Maps groups to their variables. These are the `defaults` of the groups without hosts. With `carriesVars`, which
+ * stands for the option `group_variables`, they are also the `vars` of all groups.
+ */
 function findMainVariables(
   resolved: ResolvedInventory,
-  carries: boolean,
-  isFilled: (group: string) => boolean,
+  carriesVars: boolean,
+  hasHosts: (group: string) => boolean,
 ): ReturnType<typeof findGroupVariables> {
   const { inventory } = resolved;
-  const groups = new Map(carries ? findGroupVariables(resolved) : []);
+  const groups = new Map(carriesVars ? findGroupVariables(resolved) : []);
   for (const name of indexSecondNames(inventory).keys()) groups.delete(name);
-  for (const { group, vars } of listAllDefaults(inventory).filter(
-    (each) => !isFilled(each.group.name),
-  )) {
+  for (const { group, vars } of listAllDefaults(inventory)) {
+    if (hasHosts(group.name)) continue;
     const defaults = vars.entries.map(
       ({ key, value }) => [variableName(key, inventory.ansible), value] as const,
     );
     groups.set(group.name, new Map([...defaults, ...(groups.get(group.name) ?? [])]));
   }
   return groups;
-}
-
-function locateAll(changes: readonly Change[], side: 'old' | 'new'): ReadonlySet<string> {
-  const spans = changes.flatMap((change) => change[side]?.span ?? []);
-  return new Set(spans.map(({ start, source }) => `${start} ${source.path}`));
 }

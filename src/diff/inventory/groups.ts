@@ -1,200 +1,128 @@
 /**
- * Compares the groups that expressions create, and the options that determine group names. Changes
- * to the groups of tags and services are reported with the tag or service instead.
+ * Compares the groups that the expressions of a typed inventory create, such as those of `keyed_groups`, and the
+ * options under `ansible` that affect all groups. The hosts that a tag or service gives to its group are compared with
+ * that tag or service instead.
  */
 import type { AnsibleOptions } from '../../inventory/model/inventory.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
 import type { ConstructedGroup, GroupOrigin } from '../../inventory/resolve/constructed-groups.js';
-import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { hostCollector, namesOf } from './host-sets.js';
+import { addHost, type SharedChange } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import type { Cause, Change, ComparedValue, Side } from '../model/model.js';
+import type { Cause, Change, ComparedValue, Side, SideKey } from '../model/model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { jsonValue, textValue } from './compared-values.js';
+import { mapBoth, sideKeys, type Both } from '../model/both.js';
+import {
+  createChange,
+  createMembershipChange,
+  createCause,
+  compareLabels,
+} from './create-change.js';
+import { pairByName, isOnBothSides } from './pair-lists.js';
 
 export function compareGroups(
-  old: Side,
-  current: Side,
+  sides: Both<Side>,
   pairs: readonly HostPair[],
   renames: TagRenames,
 ): Change[] {
-  const [before, after] = [old.resolved.groups, current.resolved.groups];
-  const olderName = olderNames(old, current, renames);
-  const tagsBefore = tagGroups(old);
-  const tagsAfter = tagGroups(current);
-  const survivingNames = new Set([...after.keys()].map(olderName));
-  const names = new Set([
-    ...after.keys(),
-    ...[...before.keys()].filter((name) => !survivingNames.has(name)),
-  ]);
-  return [...names].sort(byCodePoint).flatMap((name): Change[] => {
-    const [oldGroup, newGroup] = [
-      before.get(after.has(name) ? olderName(name) : name),
-      after.get(name),
-    ];
-    const isTag = tagsBefore.has(name) || tagsAfter.has(name);
-    const base = { subject: 'group' as const, name, keys: [], cause: undefined };
-    if (!isTag && newGroup === undefined && oldGroup !== undefined)
-      return [
-        {
-          ...base,
-          action: 'removed',
-          old: { span: originOf(oldGroup)?.span },
-          new: undefined,
-          hosts: namesOf(
-            pairs.filter((pair) => oldGroup.hosts.has(pair.old.host.name)).map((pair) => pair.new),
-          ),
-        },
-      ];
-    if (!isTag && oldGroup === undefined && newGroup !== undefined)
-      return [
-        {
-          ...base,
-          action: 'added',
-          old: undefined,
-          new: { span: originOf(newGroup)?.span },
-          cause: causeOf(originOf(newGroup)),
-          hosts: [...newGroup.hosts.keys()],
-        },
-        ...compareChildren(name, oldGroup, newGroup),
-      ];
+  const groupOf = (tag: string, side: SideKey): string =>
+    tagGroup(tag, sides[side].resolved.inventory.ansible);
+  const groupsOfTags = new Set(
+    sideKeys.flatMap((side) =>
+      [...sides[side].resolved.inventory.tags.keys()].map((tag) => groupOf(tag, side)),
+    ),
+  );
+  // The group of a renamed tag is compared with the group that had the old name.
+  const oldNames = new Map(
+    [...renames].map(([from, to]) => [groupOf(to, 'new'), groupOf(from, 'old')]),
+  );
+  const oldNameOf = (name: string): string => oldNames.get(name) ?? name;
+  const constructed = mapBoth(sides, ({ resolved }) => resolved.groups);
+  const survivingNames = new Set([...constructed.new.keys()].map(oldNameOf));
+  return pairByName(constructed).flatMap(([name, { old, new: current }]) => {
+    if (current === undefined && survivingNames.has(name)) return [];
+    const groups = { old: current ? constructed.old.get(oldNameOf(name)) : old, new: current };
+    if (groupsOfTags.has(name) || isOnBothSides(groups))
+      return [...compareHosts(name, groups, pairs), ...compareChildren(name, groups)];
+    const change = createChange(
+      'group',
+      name,
+      [],
+      mapBoth(groups, (group) => group && { span: originOf(group)?.span }),
+    );
+    if (current === undefined) {
+      const formerMembers = pairs.filter((pair) => old?.hosts.has(pair.old.host.name));
+      return { ...change, hosts: formerMembers.map((pair) => pair.new.host.name) };
+    }
+    const origin = originOf(current);
     return [
-      ...compareHosts(name, oldGroup, newGroup, pairs),
-      ...compareChildren(name, oldGroup, newGroup),
+      { ...change, cause: origin && causeOf(origin), hosts: [...current.hosts.keys()] },
+      ...compareChildren(name, groups),
     ];
   });
 }
 
-function tagGroups({ resolved }: Side): ReadonlySet<string> {
-  return new Set(
-    [...resolved.inventory.tags.keys()].map((tag) => tagGroup(tag, resolved.inventory.ansible)),
-  );
-}
-
-/** The old name of a tag's group, if the tag was renamed. */
-function olderNames(old: Side, current: Side, renames: TagRenames): (name: string) => string {
-  const names = new Map(
-    [...renames].map(([oldTag, newTag]) => [
-      tagGroup(newTag, current.resolved.inventory.ansible),
-      tagGroup(oldTag, old.resolved.inventory.ansible),
-    ]),
-  );
-  return (name) => names.get(name) ?? name;
-}
-
+/** The expression that has put the first host into a group, or else the first child. */
 function originOf({ hosts, children }: ConstructedGroup): GroupOrigin | undefined {
   return [...hosts.values(), ...children.values()][0];
 }
 
-function causeOf(origin: GroupOrigin | undefined): Cause | undefined {
-  return (
-    origin && {
-      kind: origin.section,
-      name: origin.text,
-      order: undefined,
-      reason: 'edited',
-      over: undefined,
-    }
-  );
+function causeOf({ section, text }: GroupOrigin): Cause {
+  return createCause({ kind: section, name: text }, 'edited');
 }
 
+/** The hosts that have joined or left a group, with one change for each expression that is responsible. */
 function compareHosts(
   name: string,
-  oldGroup: ConstructedGroup | undefined,
-  newGroup: ConstructedGroup | undefined,
+  groups: Both<ConstructedGroup | undefined>,
   pairs: readonly HostPair[],
 ): Change[] {
-  if ((oldGroup?.hosts.size ?? 0) + (newGroup?.hosts.size ?? 0) === 0) return [];
-  const collector = hostCollector<{
-    readonly action: 'joined' | 'left';
-    readonly origin: GroupOrigin;
-  }>();
-  const add = (action: 'joined' | 'left', origin: GroupOrigin, host: ResolvedHost): void => {
-    collector.add(`${action} ${origin.section} ${origin.text}`, host, () => ({ action, origin }));
-  };
+  if (!groups.old?.hosts.size && !groups.new?.hosts.size) return [];
+  const changes = new Map<string, SharedChange>();
   for (const pair of pairs) {
-    const [before, after] = [
-      oldGroup?.hosts.get(pair.old.host.name),
-      newGroup?.hosts.get(pair.new.host.name),
-    ];
-    if (before === undefined && after !== undefined) add('joined', after, pair.new);
-    if (before !== undefined && after === undefined) add('left', before, pair.new);
+    const before = groups.old?.hosts.get(pair.old.host.name);
+    const after = groups.new?.hosts.get(pair.new.host.name);
+    const origin = before ?? after;
+    if (origin === undefined || (before && after)) continue;
+    const side = before ? 'old' : 'new';
+    addHost(changes, `${side} ${origin.section} ${origin.text}`, pair.new, () => ({
+      ...createMembershipChange('group', name, side, origin.span),
+      cause: causeOf(origin),
+    }));
   }
-  return [...collector.entries.values()].map(({ change: { action, origin }, hosts }) => ({
-    subject: 'group',
-    action,
-    name,
-    keys: [],
-    old: action === 'left' ? { span: origin.span } : undefined,
-    new: action === 'joined' ? { span: origin.span } : undefined,
-    hosts: namesOf(hosts),
-    cause: causeOf(origin),
-  }));
+  return [...changes.values()];
 }
 
-/** The child groups that expressions add to a group. */
-function compareChildren(
-  name: string,
-  oldGroup: ConstructedGroup | undefined,
-  newGroup: ConstructedGroup | undefined,
-): Change[] {
-  const [before, after] = [oldGroup, newGroup].map((group) =>
-    [...(group?.children.keys() ?? [])].sort(byCodePoint),
+/** Compares the child groups that expressions add to a group. Their names are computed, so they may hold secrets. */
+function compareChildren(name: string, groups: Both<ConstructedGroup | undefined>): Change[] {
+  const values = mapBoth(groups, (group) => {
+    const children = [...(group?.children.keys() ?? [])].sort(byCodePoint);
+    return jsonValue(children, children.length > 0);
+  });
+  return compareLabels(
+    { subject: 'group', name, keys: ['children'] },
+    values,
+    (side) => [...(groups[side]?.children.values() ?? [])][0]?.span,
   );
-  if (before?.join() === after?.join()) return [];
-  const display = (names: readonly string[] = []): ComparedValue =>
-    jsonValue(names, names.length > 0);
-  const spanOf = (group: ConstructedGroup | undefined): GroupOrigin['span'] | undefined =>
-    [...(group?.children.values() ?? [])][0]?.span;
-  return [
-    {
-      subject: 'group',
-      action: 'changed',
-      name,
-      keys: ['children'],
-      old: { value: display(before), span: spanOf(oldGroup) },
-      new: { value: display(after), span: spanOf(newGroup) },
-      hosts: undefined,
-      cause: undefined,
-    },
-  ];
 }
 
-/** Options that rename, add, remove or change all groups of a kind. */
-export function compareOptions(old: Side, current: Side): Change[] {
-  if (old.documents.length === 0 || current.documents.length === 0) return [];
-  const change = (
-    key: string,
-    valueOf: (options: AnsibleOptions) => string | boolean,
-  ): Change[] => {
-    const [before, after] = [old, current].map(({ resolved }) =>
-      valueOf(resolved.inventory.ansible),
+/** Compares the options that rename, add, remove or change all groups of a kind. Both sides must have an inventory. */
+export function compareOptions(sides: Both<Side>): Change[] {
+  if (sides.old.documents.length === 0 || sides.new.documents.length === 0) return [];
+  const inventories = mapBoth(sides, ({ resolved }) => resolved.inventory);
+  const compare = (key: string, read: (options: AnsibleOptions) => ComparedValue): Change[] =>
+    compareLabels(
+      { subject: 'option', name: `ansible.${key}`, keys: [] },
+      mapBoth(inventories, ({ ansible }) => read(ansible)),
+      (side) => spanAtKeys(sides[side].documents, inventories[side].path, ['ansible', key]),
     );
-    if (before === undefined || after === undefined || before === after) return [];
-    const aspect = (side: Side, value: string | boolean): Change['old'] => ({
-      value: typeof value === 'string' ? textValue(value) : jsonValue(value),
-      span: spanAtKeys(side.documents, side.resolved.inventory.path, ['ansible', key]),
-    });
-    return [
-      {
-        subject: 'option',
-        action: 'changed',
-        name: `ansible.${key}`,
-        keys: [],
-        old: aspect(old, before),
-        new: aspect(current, after),
-        hosts: undefined,
-        cause: undefined,
-      },
-    ];
-  };
   return [
-    ...change('group_names', ({ groupNames }) => groupNames),
-    ...change('variable_names', ({ variableNames }) => variableNames),
-    ...change('group_variables', ({ groupVariables }) => groupVariables !== undefined),
-    ...change('child_order', ({ childOrder }) => childOrder),
-    ...change('service_groups', ({ serviceGroups }) => serviceGroups),
+    ...compare('group_names', ({ groupNames }) => textValue(groupNames)),
+    ...compare('variable_names', ({ variableNames }) => textValue(variableNames)),
+    ...compare('group_variables', ({ groupVariables }) => jsonValue(groupVariables !== undefined)),
+    ...compare('child_order', ({ childOrder }) => textValue(childOrder)),
+    ...compare('service_groups', ({ serviceGroups }) => jsonValue(serviceGroups)),
   ];
 }

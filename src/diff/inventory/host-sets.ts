@@ -1,27 +1,19 @@
-/** Helpers for grouping the hosts that share a change, and for caching comparisons. */
+/** Many hosts usually have the same change. These helpers compute it once, and list all its hosts in one `Change`. */
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { memo } from '../../base/data/memo.js';
+import type { Change } from '../model/model.js';
 
-/** A change, and the hosts that share it. */
-interface SharedChange<T> {
-  readonly change: T;
-  readonly hosts: ResolvedHost[];
-}
+/** A change to which more hosts can be added. */
+export type SharedChange = Change & { readonly hosts: string[] };
 
-/** Collects hosts by key, in insertion order. `make` is called once per key. */
-export function hostCollector<T>(): {
-  readonly entries: ReadonlyMap<string, SharedChange<T>>;
-  readonly add: (key: string, host: ResolvedHost, make: () => T) => void;
-} {
-  const entries = new Map<string, SharedChange<T>>();
-  return {
-    entries,
-    add: (key, host, make) => {
-      const entry = entries.get(key);
-      if (entry === undefined) entries.set(key, { change: make(), hosts: [host] });
-      else entry.hosts.push(host);
-    },
-  };
+/** Adds a host to the change with this key. `create` is only called for the first host. */
+export function addHost(
+  changes: Map<string, SharedChange>,
+  key: string,
+  { host }: ResolvedHost,
+  create: () => Change,
+): void {
+  memo(changes, key, () => ({ ...create(), hosts: [] })).hosts.push(host.name);
 }
 
 /** Memoizes a function of two objects. */
@@ -33,8 +25,4 @@ export function memoizePairs<A extends object, B extends object, V>(
     const row = memo(cache, left, () => new Map<B, V>());
     return memo(row, right, () => make(left, right));
   };
-}
-
-export function namesOf(hosts: readonly ResolvedHost[]): readonly string[] {
-  return hosts.map(({ host }) => host.name);
 }

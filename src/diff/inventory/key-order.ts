@@ -1,7 +1,7 @@
 /**
- * Finds the maps whose keys are in another order. That is a difference only if a template's result depends on it, so
- * such a change is a candidate until `derived/` has looked at it. For example, `{{ ports | first }}` depends on the
- * order, and `{{ ports.http }}` does not.
+ * Compares two values, including the order of the keys in their maps. A new order matters only if the result of a
+ * template depends on it: `{{ ports | first }}` does, and `{{ ports.http }}` does not. Such a change has the field
+ * `reorders`, and is only reported if `derived/` finds a template that it affects.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { asSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
@@ -16,7 +16,7 @@ import {
   type Difference,
 } from '../../inventory/resolve/node-differences.js';
 
-/** Many hosts may have the same large list or map. */
+/** Maps an old list or map to a new one that has proved equal, because many hosts may have the same large value. */
 const equalValues = new WeakMap<Node, Node>();
 
 /** The differences of two values, followed by the maps that are only in another order. */
@@ -44,8 +44,8 @@ export function isSameInOrder(old: Node, current: Node): boolean {
 }
 
 /**
- * Each has the keys that both maps share as its values. The path ends at a list or a secret, for which the
- * first map inside it stands.
+ * Finds the maps whose keys have moved. The old and new value of each result is the list of the keys that both maps
+ * have. A path cannot lead into a list or a secret, so the first reordered map inside one is reported for all of it.
  */
 function listReorders(
   old: Node | undefined,
@@ -62,18 +62,20 @@ function listReorders(
   return [{ keys, old: show(first.old), new: show(first.new), reorders: 'inside' }];
 }
 
+/** The reorders in the items of two lists, or those in the keys and values of two maps. */
 function listInParts(old: Node, current: Node, keys: readonly string[]): readonly Difference[] {
   if (old.kind === 'list' && current.kind === 'list')
     return current.items.flatMap((item, index) => listReorders(old.items[index], item, keys));
   if (old.kind !== 'map' || current.kind !== 'map') return [];
   const indexOf = keyIndexer(old.entries);
   const reorders: Difference[] = [];
-  let [last, isInOrder] = [-1, true];
+  let previousIndex = -1;
+  let isInOrder = true;
   for (const { key, value } of current.entries) {
     const index = indexOf(key);
     if (index === undefined) continue;
-    isInOrder &&= index > last;
-    last = index;
+    isInOrder &&= index > previousIndex;
+    previousIndex = index;
     if (value.kind === 'map' || value.kind === 'list')
       pushAll(reorders, listReorders(old.entries[index]?.value, value, [...keys, key]));
   }
@@ -84,6 +86,7 @@ function listInParts(old: Node, current: Node, keys: readonly string[]): readonl
   ];
 }
 
+/** The keys of `map` that `other` has too, as a list. */
 function listShared(map: MapNode, other: MapNode): Node {
   const indexOf = keyIndexer(other.entries);
   const items = map.entries
@@ -92,23 +95,28 @@ function listShared(map: MapNode, other: MapNode): Node {
   return { kind: 'list', items, ...spanOf(map) };
 }
 
-/** Separates the reordered maps on which no result is known to depend. */
+/** Takes the reordered maps that affect no template out of the changes. */
 export function splitReorders(all: readonly Change[]): {
   readonly changes: readonly Change[];
   readonly reordered: readonly Change[];
 } {
-  const isOpen = ({ reorders, derived }: Change): boolean =>
+  const isIdleReorder = ({ reorders, derived }: Change): boolean =>
     reorders !== undefined && derived === undefined;
-  return { changes: all.filter((change) => !isOpen(change)), reordered: all.filter(isOpen) };
+  return {
+    changes: all.filter((change) => !isIdleReorder(change)),
+    reordered: all.filter(isIdleReorder),
+  };
 }
 
-/** Whether reading the value at a path, which begins with the variable, can show the order. */
+/** Whether a template that reads the value at `path` can see the new order of a change. */
 export function showsOrder(
   { keys, reorders }: Change,
   path: readonly (string | number)[],
 ): boolean {
-  return (
-    (reorders === 'inside' || path.length <= keys.length) &&
-    keys.every((key, depth) => depth === 0 || key === String(path[depth] ?? key))
-  );
+  return (reorders === 'inside' || path.length <= keys.length) && overlaps(keys, path);
+}
+
+/** Whether one of two paths into the same variable begins with the other. Their first keys, which name it, are ignored. */
+export function overlaps(keys: readonly string[], path: readonly (string | number)[]): boolean {
+  return keys.every((key, depth) => depth === 0 || key === String(path[depth] ?? key));
 }

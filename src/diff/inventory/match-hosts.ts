@@ -1,10 +1,13 @@
-/** Matches the hosts of both sides by name, and a removed host with an added one by its address. */
+/**
+ * Matches the hosts of both sides by name. A removed and an added host with the same address count as one renamed host.
+ */
 import { longestIncreasingSubsequence } from '../../base/data/increasing.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { findRenamed, type Rename } from '../../inventory/resolve/renames.js';
 import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
 import type { Host } from '../../inventory/model/inventory.js';
-import type { Both } from '../model/both.js';
+import { type Both, mapBoth } from '../model/both.js';
+import { indexByName } from './pair-lists.js';
 
 /** A host on both sides. The names differ if it was renamed. */
 export interface HostPair {
@@ -27,29 +30,29 @@ export function matchHosts(old: ResolvedInventory, current: ResolvedInventory): 
   const after = new Set(current.hosts.map(({ host }) => host.name));
   const oldOnly = old.hosts.filter(({ host }) => !after.has(host.name));
   const newOnly = current.hosts.filter(({ host }) => !before.has(host.name));
-  const disabled = { old: indexDisabled(old), new: indexDisabled(current) };
-  const gone = oldOnly.filter(({ host }) => !disabled.new.has(host.name));
-  const fresh = newOnly.filter(({ host }) => !disabled.old.has(host.name));
+  const disabled = mapBoth({ old, new: current }, ({ inventory }) =>
+    indexByName(listLeftOut(inventory)),
+  );
+  const removedCandidates = oldOnly.filter(({ host }) => !disabled.new.has(host.name));
+  const addedCandidates = newOnly.filter(({ host }) => !disabled.old.has(host.name));
   const renamed =
-    gone.length === 0 || fresh.length === 0 ? [] : findRenamed(old, current, gone, fresh);
-  const olderOf = new Map(renamed.map((rename) => [rename.new, rename.old]));
+    removedCandidates.length === 0 || addedCandidates.length === 0
+      ? []
+      : findRenamed(old, current, removedCandidates, addedCandidates);
+  const oldHostOf = new Map(renamed.map((rename) => [rename.new, rename.old]));
   const renamedOldHosts = new Set(renamed.map((rename) => rename.old));
   const pairs: HostPair[] = [];
   for (const resolvedHost of current.hosts) {
-    const oldHost = before.get(resolvedHost.host.name) ?? olderOf.get(resolvedHost);
+    const oldHost = before.get(resolvedHost.host.name) ?? oldHostOf.get(resolvedHost);
     if (oldHost !== undefined) pairs.push({ old: oldHost, new: resolvedHost });
   }
   return {
     pairs,
-    added: newOnly.filter((host) => !olderOf.has(host)),
+    added: newOnly.filter((host) => !oldHostOf.has(host)),
     removed: oldOnly.filter((host) => !renamedOldHosts.has(host)),
     renamed,
     disabled,
   };
-}
-
-function indexDisabled({ inventory }: ResolvedInventory): ReadonlyMap<string, Host> {
-  return new Map(listLeftOut(inventory).map((host) => [host.name, host]));
 }
 
 /** Returns the smallest set of moved hosts that explains the new order. */

@@ -8,6 +8,8 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { jsonOfNode } from './compared-values.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { listUnshared } from './pair-lists.js';
 
 /** The renamed tags, old name → new name. */
 export type TagRenames = ReadonlyMap<string, string>;
@@ -26,69 +28,54 @@ interface RenameCandidate {
 const maxPairs = 10_000;
 
 export function findTagRenames(old: ResolvedInventory, current: ResolvedInventory): TagRenames {
-  const [before, after] = [old.inventory.tags, current.inventory.tags];
-  const oldOnly = [...before.values()].filter(({ name }) => !after.has(name));
-  const newOnly = [...after.values()].filter(({ name }) => !before.has(name));
-  if (oldOnly.length === 0 || newOnly.length === 0) return new Map();
-  const common = commonHosts(old, current);
-  const [removedTags, addedTags] = [
-    candidates(old, oldOnly, common),
-    candidates(current, newOnly, common),
-  ];
+  const sides = { old, new: current };
+  const unshared = listUnshared(
+    mapBoth(sides, ({ inventory }) => [...inventory.tags.values()]),
+    ({ name }) => name,
+  );
   const renames = new Map<string, string>();
-  const matchedNames = new Set<string>();
+  if (unshared.old.length === 0 || unshared.new.length === 0) return renames;
+  const candidates = mapBoth(unshared, (tags, side) =>
+    toCandidates(tags, sides[side], sides[otherOf(side)]),
+  );
+  // Tags with identical content are matched first, so that a similar tag cannot make their match ambiguous.
   for (const isMatch of [isSame, isEdited]) {
-    const pairs = unambiguousPairs(
-      removedTags.filter(({ tag }) => !renames.has(tag.name)),
-      addedTags.filter(({ tag }) => !matchedNames.has(tag.name)),
-      isMatch,
-    );
-    for (const [oldCandidate, newCandidate] of pairs) {
-      renames.set(oldCandidate.tag.name, newCandidate.tag.name);
-      matchedNames.add(newCandidate.tag.name);
-    }
+    const newNames = new Set(renames.values());
+    const remaining = {
+      old: candidates.old.filter(({ tag }) => !renames.has(tag.name)),
+      new: candidates.new.filter(({ tag }) => !newNames.has(tag.name)),
+    };
+    for (const group of groupComparable(remaining))
+      for (const removed of group.old) {
+        const [added, secondMatch] = group.new.filter((candidate) => isMatch(removed, candidate));
+        if (added === undefined || secondMatch !== undefined) continue;
+        const hasRival = group.old.some((rival) => rival !== removed && isMatch(rival, added));
+        if (!hasRival) renames.set(removed.tag.name, added.tag.name);
+      }
   }
   return renames;
 }
 
-type IsMatch = (left: RenameCandidate, right: RenameCandidate) => boolean;
+/** Removed tags on the old side, and added ones on the new side. */
+type Candidates = Both<readonly RenameCandidate[]>;
 
-/** Pairs of tags that match only each other. */
-function unambiguousPairs(
-  removedTags: readonly RenameCandidate[],
-  addedTags: readonly RenameCandidate[],
-  isMatch: IsMatch,
-): (readonly [RenameCandidate, RenameCandidate])[] {
-  const before = groupedBy(removedTags, ({ signature }) => signature);
-  const after = groupedBy(addedTags, ({ signature }) => signature);
-  return [...before].flatMap(([signature, oldCandidates]) => {
-    const newCandidates = after.get(signature) ?? [];
-    if (oldCandidates.length * newCandidates.length <= maxPairs)
-      return pairsAmong(oldCandidates, newCandidates, isMatch);
-    const newByVariables = groupedBy(newCandidates, variablesText);
-    return [...groupedBy(oldCandidates, variablesText)].flatMap(([text, oldAlike]) => {
-      const newAlike = newByVariables.get(text) ?? [];
-      return oldAlike.length * newAlike.length <= maxPairs
-        ? pairsAmong(oldAlike, newAlike, isMatch)
-        : [];
-    });
-  });
+/** Splits the candidates into groups within which each removed tag is compared with each added one. */
+function groupComparable(candidates: Candidates): readonly Candidates[] {
+  const isSmall = (group: Candidates): boolean => group.old.length * group.new.length <= maxPairs;
+  return splitBy(candidates, ({ signature }) => signature).flatMap((group) =>
+    isSmall(group) ? group : splitBy(group, variablesText).filter(isSmall),
+  );
 }
 
-function pairsAmong(
-  oldCandidates: readonly RenameCandidate[],
-  newCandidates: readonly RenameCandidate[],
-  isMatch: IsMatch,
-): (readonly [RenameCandidate, RenameCandidate])[] {
-  return oldCandidates.flatMap((oldCandidate) => {
-    const [match, secondMatch] = newCandidates.filter((candidate) =>
-      isMatch(oldCandidate, candidate),
-    );
-    if (match === undefined || secondMatch !== undefined) return [];
-    return oldCandidates.filter((rival) => isMatch(rival, match)).length === 1
-      ? [[oldCandidate, match] as const]
-      : [];
-  });
+function splitBy(
+  candidates: Candidates,
+  keyOf: (candidate: RenameCandidate) => string,
+): readonly Candidates[] {
+  const added = groupedBy(candidates.new, keyOf);
+  return [...groupedBy(candidates.old, keyOf)].map(([key, old]) => ({
+    old,
+    new: added.get(key) ?? [],
+  }));
 }
 
 /** The variables of a tag, independent of its name. */
@@ -99,19 +86,15 @@ function variablesText({ tag: { name, vars } }: RenameCandidate): string {
     .join('\n');
 }
 
-function commonHosts(old: ResolvedInventory, current: ResolvedInventory): ReadonlySet<string> {
-  const names = new Set(old.hosts.map(({ host }) => host.name));
-  return new Set(current.hosts.flatMap(({ host }) => (names.has(host.name) ? [host.name] : [])));
-}
-
-function candidates(
-  { hosts }: ResolvedInventory,
+function toCandidates(
   tags: readonly Tag[],
-  common: ReadonlySet<string>,
+  { hosts }: ResolvedInventory,
+  otherSide: ResolvedInventory,
 ): RenameCandidate[] {
+  const hostsOfOtherSide = new Set(otherSide.hosts.map(({ host }) => host.name));
   const listed = new Map(tags.map((tag) => [tag.name, new Set<string>()]));
   for (const { host } of hosts) {
-    if (!common.has(host.name)) continue;
+    if (!hostsOfOtherSide.has(host.name)) continue;
     for (const name of host.definition.tags.names) listed.get(name)?.add(host.name);
   }
   return tags.map((tag) => {
@@ -124,7 +107,7 @@ function candidates(
 function isSame(left: RenameCandidate, right: RenameCandidate): boolean {
   const hasContent =
     (left.tag.vars?.entries.length ?? 0) + left.tag.services.length + left.hosts.length > 0;
-  return hasContent && sameVars(left.tag, right.tag) === 1;
+  return hasContent && shareOfSameVars(left.tag, right.tag) === 1;
 }
 
 /**
@@ -132,7 +115,7 @@ function isSame(left: RenameCandidate, right: RenameCandidate): boolean {
  * variables.
  */
 function isEdited(left: RenameCandidate, right: RenameCandidate): boolean {
-  return left.hosts !== '' && sameVars(left.tag, right.tag) >= 0.5;
+  return left.hosts !== '' && shareOfSameVars(left.tag, right.tag) >= 0.5;
 }
 
 function servicesText({ services }: Tag): string {
@@ -146,15 +129,15 @@ function servicesText({ services }: Tag): string {
  * Returns the fraction of variables that are the same, treating the old and new tag names as equal
  * inside values.
  */
-function sameVars({ name, vars: left }: Tag, { name: newName, vars: right }: Tag): number {
+function shareOfSameVars({ name, vars: left }: Tag, { name: newName, vars: right }: Tag): number {
   const size = Math.max(left?.entries.length ?? 0, right?.entries.length ?? 0);
-  if (size === 0 || left === undefined || right === undefined) return size === 0 ? 1 : 0;
-  const sameEntries = left.entries.filter(({ key, value }) => {
-    const rightValue = findEntry(right, key)?.value;
+  if (size === 0) return 1;
+  const sameEntries = (left?.entries ?? []).filter(({ key, value }) => {
+    const newValue = right && findEntry(right, key)?.value;
+    if (newValue === undefined) return false;
     return (
-      rightValue !== undefined &&
-      (identical(value, rightValue) ||
-        jsonOfNode(value).replaceAll(name, newName) === jsonOfNode(rightValue))
+      identical(value, newValue) ||
+      jsonOfNode(value).replaceAll(name, newName) === jsonOfNode(newValue)
     );
   });
   return sameEntries.length / size;

@@ -1,19 +1,20 @@
 /**
- * Compares which hosts Ansible has in which groups. That is what remains to be compared if the sides
- * define their groups in different ways, as before and after a conversion.
+ * Compares which hosts are in which groups, as Ansible sees them. This is needed where the definitions of the groups
+ * cannot be compared: if a typed inventory replaces an ordinary one, or is merged with other sources.
  */
 import { basename } from 'node:path';
 import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
 import { memo } from '../../base/data/memo.js';
-import { byCodePoint } from '../../base/data/order.js';
 import { startOf, type Span } from '../../base/source/source.js';
 import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { HostPair } from './match-hosts.js';
 import { addedOrRemoved, type Change } from '../model/model.js';
+import { createMembershipChange } from './create-change.js';
+import { pairByName, isOnBothSides, listUnshared } from './pair-lists.js';
 
-/** What the other sources beside a typed inventory change about its groups and their own. */
+/** Finds the changes of groups that come from the other sources which Ansible merges with a typed inventory. */
 export function compareMergedGroups(
   sides: Both<ResolvedInventory>,
   pairs: readonly HostPair[],
@@ -23,55 +24,48 @@ export function compareMergedGroups(
   return compareMemberships(sides, pairs, typed);
 }
 
-/** What also differs between the `parts` of the sides has been reported, and is left out. */
+/**
+ * Reports the groups that are added or removed, and the hosts that join or leave a group. `typedParts` are the typed
+ * inventories within the sides. Whatever also differs between those has been reported, and is left out.
+ */
 export function compareMemberships(
   sides: Both<ResolvedInventory>,
   pairs: readonly HostPair[],
-  parts?: Both<ResolvedInventory>,
+  typedParts?: Both<ResolvedInventory>,
 ): readonly Change[] {
   const read = mapBoth(sides, (side) => readBack(side));
-  const inParts = parts && mapBoth(parts, (part) => readBack(part));
+  const inParts = typedParts && mapBoth(typedParts, (part) => readBack(part));
   const spans = mapBoth(sides, locateGroups);
   const byName = mapBoth(
     sides,
     (_side, key) => new Map(pairs.map((pair) => [pair[key].host.name, pair])),
   );
-  const listOwn = (both: Both<ReadInventory>, group: string): Both<readonly HostPair[]> => {
-    const members = mapBoth(both, (own, key) =>
-      own.membersOf(group).flatMap((host) => byName[key].get(host) ?? []),
+  /** For each side, the hosts that are in the group only there. */
+  const listMoved = (inventories: Both<ReadInventory>, group: string): Both<readonly HostPair[]> =>
+    listUnshared(
+      mapBoth(inventories, (inventory, side) =>
+        inventory.membersOf(group).flatMap((host) => byName[side].get(host) ?? []),
+      ),
     );
-    return mapBoth(members, (own, key) => {
-      const others = new Set(members[otherOf(key)]);
-      return own.filter((pair) => !others.has(pair));
+  return pairByName(mapBoth(read, ({ groups }) => groups)).flatMap(([name, groups]) => {
+    if (name === 'all' || name === 'ungrouped') return [];
+    const span = mapBoth(groups, (group, side) => group && spans[side](name));
+    const moved = listMoved(read, name);
+    const movedInParts = inParts && listMoved(inParts, name);
+    const moves = (['new', 'old'] as const).flatMap((side) => {
+      const reported = new Set(movedInParts?.[side]);
+      const hosts = moved[side].flatMap((pair) => (reported.has(pair) ? [] : pair.new.host.name));
+      return hosts.length === 0
+        ? []
+        : { ...createMembershipChange('group', name, side, span[side]), hosts };
     });
-  };
-  const groups = new Set([...read.old.groups.keys(), ...read.new.groups.keys()]);
-  return [...groups]
-    .filter((name) => name !== 'all' && name !== 'ungrouped')
-    .sort(byCodePoint)
-    .flatMap((name) => {
-      const span = mapBoth(read, (own, key) =>
-        own.groups.has(name) ? spans[key](name) : undefined,
-      );
-      const [own, reported] = [listOwn(read, name), inParts && listOwn(inParts, name)];
-      const moves = (['new', 'old'] as const).flatMap((key): Change | [] => {
-        const skipped = new Set(reported?.[key]);
-        const hosts = own[key].flatMap((pair) => (skipped.has(pair) ? [] : pair.new.host.name));
-        const aspects = { old: undefined, new: undefined, [key]: { span: span[key] } };
-        const action = key === 'new' ? 'joined' : 'left';
-        return hosts.length === 0
-          ? []
-          : { subject: 'group', action, name, keys: [], ...aspects, hosts, cause: undefined };
-      });
-      const isOnOneSide = (both: Both<ReadInventory> | undefined): boolean =>
-        both?.old.groups.has(name) !== both?.new.groups.has(name);
-      return isOnOneSide(read) && !isOnOneSide(inParts)
-        ? [addedOrRemoved('group', name, span.old, span.new), ...moves]
-        : moves;
-    });
+    const differsInParts = inParts?.old.groups.has(name) !== inParts?.new.groups.has(name);
+    if (isOnBothSides(groups) || differsInParts) return moves;
+    return [addedOrRemoved('group', name, span.old, span.new), ...moves];
+  });
 }
 
-/** A group that no tag defines gets the start of the inventory. */
+/** Returns a function that gives the position of the tag behind a group, or else the start of the inventory. */
 export function locateGroups(resolved: ResolvedInventory): (group: string) => Span {
   const spans = new Map<string, Span>();
   for (const { inventory } of [resolved, resolved.merged?.whole ?? resolved])

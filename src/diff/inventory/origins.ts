@@ -1,12 +1,13 @@
 /**
- * Finds out why a host's value changed. Walks the layers of both sides, as `explain` does. Returns
- * the layer that caused the change, and the position of the value on each side.
+ * Finds out why a value of a host has changed. A host gets its variables in layers, such as those of its tags and its
+ * `host_vars`. As `explain` does, this finds the layer that wins on each side. The cause follows from the two winners:
+ * the value was edited in the same layer, the host has joined or left a tag, or another layer wins.
  */
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import { explainLeaves, type Contribution, type Leaf } from '../../ansible/layers/fold.js';
 import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
-import { memo } from '../../base/data/memo.js';
+import { memo, once } from '../../base/data/memo.js';
 import { textAt, spanOf, type Span } from '../../base/source/source.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
 import type { HostPair } from './match-hosts.js';
@@ -14,6 +15,11 @@ import type { TagRenames } from './match-tags.js';
 import type { Cause, Side } from '../model/model.js';
 import { sameResult } from './upstreams.js';
 import { countBefore } from '../../base/data/arrays.js';
+import { keyOfPosition } from './compared-values.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { createCause } from './create-change.js';
+import { indexByName } from './pair-lists.js';
 
 /** The cause, and the positions on both sides. */
 export interface Origin {
@@ -24,110 +30,79 @@ export interface Origin {
   readonly isSameLayer: boolean;
 }
 
-/** Finds origins on both sides. The layers of a host are computed once for consecutive requests. */
+/**
+ * Returns a function that finds the origin of one changed value. That gets the path of the value on each side, because
+ * the variable may be spelled differently.
+ */
 export function originFinder(
-  old: Side,
-  current: Side,
+  sides: Both<Side>,
   renames: TagRenames,
 ): (pair: HostPair, oldKeys: readonly string[], newKeys: readonly string[]) => Origin {
-  const layers = { old: lastLayers(old), new: lastLayers(current) };
-  const changedReferences = referenceChanges(old.uses, current.uses);
+  const layers = mapBoth(sides, createLayerLister);
+  const listChangedReferences = createReferenceComparer(sides);
   const newName = (name: string): string => renames.get(name) ?? name;
-  const namesBefore = cacheLast(
-    ({ tags }: ResolvedHost) => new Set(tags.map((tag) => newName(tag.name))),
-  );
-  const namesAfter = cacheLast(({ tags }: ResolvedHost) => new Set(tags.map((tag) => tag.name)));
   return (pair, oldKeys, newKeys) => {
     const after = leafAt(layers.new(pair.new), newKeys);
     const before = withNewNames(leafAt(layers.old(pair.old), oldKeys), after, newName);
-    const [winners, newWinners] = [before?.winners ?? [], after?.winners ?? []];
-    // If several lists are joined, pick the one that differs between the sides.
-    const oldWinner =
-      winners.find((winner) => !newWinners.some((counterpart) => isSame(winner, counterpart))) ??
-      winners.at(-1);
-    const newWinner =
-      newWinners.find((winner) => !winners.some((counterpart) => isSame(winner, counterpart))) ??
-      newWinners.at(-1);
-    const cause = causeOf({
-      oldWinner,
-      newWinner,
-      remover: after?.remover,
-      before,
-      after,
-      tagsBefore: namesBefore(pair.old),
-      tagsAfter: namesAfter(pair.new),
-      leavesHostVars:
-        pair.old.host.name !== pair.new.host.name &&
-        !layers.new(pair.new).some(({ kind }) => kind === 'host_vars'),
-      changedReferences,
-    });
-    const top = newWinner ?? after?.remover;
-    return {
-      old: oldWinner && spanOf(oldWinner.span),
-      new: top && spanOf(top.span),
-      cause,
-      isSameLayer:
-        oldWinner !== undefined && top !== undefined && sameLayer(oldWinner.layer, top.layer),
-    };
+    const old = pickWinner(before, after);
+    const current = pickWinner(after, before) ?? after?.remover;
+    const positions = { old: old && spanOf(old.span), new: current && spanOf(current.span) };
+    if (old && current && sameLayer(old.layer, current.layer)) {
+      const references = listChangedReferences(old.span, current.span);
+      const upstream = { kind: 'upstream', name: references.join(', ') } as const;
+      const cause = createCause(references.length > 0 ? upstream : current.layer, 'edited');
+      return { ...positions, cause, isSameLayer: true };
+    }
+    const lacksTag = ({ tags }: ResolvedHost, layer: Layer): boolean =>
+      isOfTag(layer) && !tags.some(({ name }) => newName(name) === layer.name);
+    // A renamed host leaves its `host_vars` behind, unless it has some under its new name.
+    const leavesHostVars =
+      pair.old.host.name !== pair.new.host.name &&
+      !layers.new(pair.new).some(({ kind }) => kind === 'host_vars');
+    const cause = explainOtherWinner(
+      { old: old?.layer, new: current?.layer },
+      { old: before, new: after },
+      {
+        hasJoined: (layer) => lacksTag(pair.old, layer),
+        hasLeft: (layer) =>
+          layer.kind === 'host_vars' ? leavesHostVars : lacksTag(pair.new, layer),
+      },
+    );
+    return { ...positions, cause, isSameLayer: false };
   };
 }
 
-/** The winners on both sides, with the current names of tags. */
-interface LeafChange {
-  readonly tagsBefore: ReadonlySet<string>;
-  readonly tagsAfter: ReadonlySet<string>;
-  /** True if the host is renamed, and has no `host_vars` under its new name. */
-  readonly leavesHostVars: boolean;
-  readonly oldWinner: Contribution | undefined;
-  readonly newWinner: Contribution | undefined;
-  readonly remover: Contribution | undefined;
-  readonly before: Leaf | undefined;
-  readonly after: Leaf | undefined;
-  readonly changedReferences: (old: Span, current: Span) => readonly string[];
+/** A leaf has several winners if the lists of several layers are joined. This prefers one that the other side lacks. */
+function pickWinner(
+  leaf: Leaf | undefined,
+  counterpart: Leaf | undefined,
+): Contribution | undefined {
+  const isUnchanged = (winner: Contribution): boolean =>
+    counterpart?.winners.some(
+      ({ layer, node }) => sameLayer(winner.layer, layer) && identical(winner.node, node),
+    ) === true;
+  return leaf?.winners.find((winner) => !isUnchanged(winner)) ?? leaf?.winners.at(-1);
 }
 
-function causeOf({
-  tagsBefore,
-  tagsAfter,
-  leavesHostVars,
-  oldWinner,
-  newWinner,
-  remover,
-  before,
-  after,
-  changedReferences,
-}: LeafChange): Cause | undefined {
-  const top = newWinner ?? remover;
-  const isLeft = (layer: Layer): boolean =>
-    layer.kind === 'host_vars'
-      ? leavesHostVars
-      : isOfTag(layer) && !tagsAfter.has(layer.name ?? '');
-  if (top === undefined)
-    return oldWinner && cause(oldWinner.layer, isLeft(oldWinner.layer) ? 'left' : 'silent');
-  if (oldWinner !== undefined && sameLayer(oldWinner.layer, top.layer)) {
-    const references = changedReferences(oldWinner.span, top.span);
-    return references.length === 0
-      ? cause(top.layer, 'edited')
-      : {
-          kind: 'upstream',
-          name: references.join(', '),
-          order: undefined,
-          reason: 'edited',
-          over: undefined,
-        };
-  }
-  if (isOfTag(top.layer) && !tagsBefore.has(top.layer.name ?? ''))
-    return cause(top.layer, 'joined');
-  if (oldWinner === undefined) return cause(top.layer, 'edited');
-  if (isLeft(oldWinner.layer)) return cause(oldWinner.layer, 'left');
-  if (!contributesTo(before, top.layer)) return cause(top.layer, 'edited');
-  const isOverridden =
-    after?.losers.some((loser) => sameLayer(loser.layer, oldWinner.layer)) === true;
-  return isOverridden
-    ? { ...cause(top.layer, 'wins'), over: oldWinner.layer.name ?? oldWinner.layer.kind }
-    : cause(oldWinner.layer, 'silent');
+/** The cause if different layers win on the two sides, or only one side has a value. */
+function explainOtherWinner(
+  { old, new: current }: Both<Layer | undefined>,
+  leaves: Both<Leaf | undefined>,
+  { hasJoined, hasLeft }: Record<'hasJoined' | 'hasLeft', (layer: Layer) => boolean>,
+): Cause | undefined {
+  if (current === undefined) return old && createCause(old, hasLeft(old) ? 'left' : 'silent');
+  if (hasJoined(current)) return createCause(current, 'joined');
+  if (old && hasLeft(old)) return createCause(old, 'left');
+  if (old === undefined || !contributesTo(leaves.old, current))
+    return createCause(current, 'edited');
+  // The new winner lost on the old side. Either it has overtaken the old winner, or that one has dropped the value.
+  const isOvertaken = leaves.new?.losers.some(({ layer }) => sameLayer(layer, old));
+  return isOvertaken
+    ? { ...createCause(current, 'wins'), over: old.name ?? old.kind }
+    : createCause(old, 'silent');
 }
 
+/** Whether a host gets a layer through a tag, or through a group other than `all`. */
 function isOfTag({ kind, name, rank }: Layer): boolean {
   return (
     kind === 'tag' || kind === 'tag_transport' || (rank?.group !== undefined && name !== 'all')
@@ -162,23 +137,15 @@ function withNewNames(
       ...leaf,
       winners: leaf.winners.map(rename),
       losers: leaf.losers.map(rename),
-      remover: leaf.remover && rename(leaf.remover),
     }
   );
-}
-
-function isSame(left: Contribution, right: Contribution): boolean {
-  return sameLayer(left.layer, right.layer) && identical(left.node, right.node);
 }
 
 function sameLayer(left: Layer, right: Layer): boolean {
   return left.kind === right.kind && left.name === right.name;
 }
 
-function cause({ kind, name, order }: Layer, reason: Cause['reason']): Cause {
-  return { kind: kind === 'tool' ? 'host' : kind, name, order, reason, over: undefined };
-}
-
+/** How the layers decide the value at `keys`. If that value is a map, a leaf within it stands for it. */
 function leafAt(layers: readonly Layer[], keys: readonly string[]): Leaf | undefined {
   const leaves = explainLeaves(layers, keys);
   return (
@@ -188,66 +155,49 @@ function leafAt(layers: readonly Layer[], keys: readonly string[]): Leaf | undef
   );
 }
 
-function lastLayers({ resolved }: Side): (host: ResolvedHost) => readonly Layer[] {
-  return cacheLast((host) => layersOf(host, resolved.inventory));
-}
-
-/** Caches a computed value for consecutive requests for the same host. */
-function cacheLast<T>(compute: (host: ResolvedHost) => T): (host: ResolvedHost) => T {
-  let last: { readonly host: ResolvedHost; readonly value: T } | undefined;
+/** Requests for one host follow each other, so the function keeps only the layers of the last host. */
+function createLayerLister({ resolved }: Side): (host: ResolvedHost) => readonly Layer[] {
+  let last: { readonly host: ResolvedHost; readonly layers: readonly Layer[] } | undefined;
   return (host) => {
-    if (last?.host !== host) last = { host, value: compute(host) };
-    return last.value;
+    if (last?.host !== host) last = { host, layers: layersOf(host, resolved.inventory) };
+    return last.layers;
   };
 }
 
 /**
- * Returns a function that takes an unedited value and lists the references in it whose results have
- * changed.
+ * A value such as `${network.vpc_id}` changes without an edit if its upstream does. Returns a function that lists the
+ * references with another result in a value. The list is empty if the text of the value was edited.
  */
-function referenceChanges(
-  old: readonly ReferenceUse[],
-  current: readonly ReferenceUse[],
-): (before: Span, after: Span) => readonly string[] {
-  const [before, after] = [usesWithin(old), usesWithin(current)];
+function createReferenceComparer(
+  sides: Both<Side>,
+): (old: Span, current: Span) => readonly string[] {
+  if (sides.old.uses.length === 0 || sides.new.uses.length === 0) return () => [];
+  const usesWithin = mapBoth(sides, createUseFinder);
   const cache = new Map<string, readonly string[]>();
-  return (oldSpan, newSpan) => {
-    if (old.length === 0 || current.length === 0 || textAt(oldSpan) !== textAt(newSpan)) return [];
-    const key = `${oldSpan.source.path}:${oldSpan.start} ${newSpan.source.path}:${newSpan.start}`;
-    return memo(cache, key, () => {
-      const oldResults = new Map(before(oldSpan).map((use) => [use.name, use.result]));
-      return [
-        ...new Set(
-          after(newSpan).flatMap(({ name, result }) =>
-            oldResults.has(name) && !sameResult(oldResults.get(name), result) ? [name] : [],
-          ),
-        ),
-      ];
+  return (old, current) => {
+    if (textAt(old) !== textAt(current)) return [];
+    return memo(cache, `${keyOfPosition(old)} ${keyOfPosition(current)}`, () => {
+      const oldUses = indexByName(usesWithin.old(old));
+      const changed = usesWithin.new(current).filter(({ name, result }) => {
+        const oldUse = oldUses.get(name);
+        return oldUse !== undefined && !sameResult(oldUse.result, result);
+      });
+      return [...new Set(changed.map(({ name }) => name))];
     });
   };
 }
 
-/** Returns a function that finds the references in a span. Its first call sorts them by position. */
-function usesWithin(uses: readonly ReferenceUse[]): (span: Span) => readonly ReferenceUse[] {
-  let byFile: Map<string, { readonly use: ReferenceUse; readonly span: Span }[]> | undefined;
+/** Returns a function that finds the references in a span, by binary search. */
+function createUseFinder({ uses }: Side): (span: Span) => readonly ReferenceUse[] {
+  const byFile = once(() => {
+    const located = uses.map((use) => ({ use, span: use.locate() }));
+    located.sort((left, right) => left.span.start - right.span.start);
+    return groupedBy(located, ({ span }) => span.source.path);
+  });
   return ({ source, start, end }) => {
-    if (byFile === undefined) {
-      byFile = new Map();
-      for (const use of uses) {
-        const useSpan = use.locate();
-        memo(byFile, useSpan.source.path, () => []).push({ use, span: useSpan });
-      }
-      for (const unsorted of byFile.values())
-        unsorted.sort((left, right) => left.span.start - right.span.start);
-    }
-    const sorted = byFile.get(source.path) ?? [];
-    const matches: ReferenceUse[] = [];
-    const first = countBefore(sorted, ({ span }) => span.start < start);
-    for (let index = first; index < sorted.length; index++) {
-      const entry = sorted[index];
-      if (entry === undefined || entry.span.start >= end) break;
-      matches.push(entry.use);
-    }
-    return matches;
+    const sorted = byFile().get(source.path) ?? [];
+    const indexAt = (offset: number): number =>
+      countBefore(sorted, ({ span }) => span.start < offset);
+    return sorted.slice(indexAt(start), indexAt(end)).map(({ use }) => use);
   };
 }

@@ -1,4 +1,10 @@
-/** Finds the values of variables that a reference to a secret replaces, or is replaced by. */
+/**
+ * Finds the plain text that a reference to a secret replaces, or is replaced by. That text is probably the secret, so a
+ * review hides each copy of it. Here, the result is `1234`:
+ *
+ *     old:  command: login --pin 1234
+ *     new:  command: login --pin {{ vault_pin }}
+ */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { reachableFrom } from '../../base/data/reachable.js';
@@ -15,7 +21,10 @@ interface WrittenVariables {
   readonly countReferences: (value: Node) => number;
 }
 
-/** `differences` are those of the hosts' values, since a reference may override a value of another layer. */
+/**
+ * Compares the variables as they are written in each layer. `differences` are those of the values that hosts get, which
+ * are needed too, because a reference may override the value of another layer.
+ */
 export function findReplacedValues(
   written: WrittenVariables,
   differences: readonly Difference[],
@@ -26,12 +35,9 @@ export function findReplacedValues(
       ...pairWritten(written, side),
     ];
     const lost = pairs.flatMap(([plain, reference]) => {
-      if (
-        !plain ||
-        !reference ||
-        written.countReferences(reference) <= written.countReferences(plain)
-      )
-        return [];
+      if (plain === undefined || reference === undefined) return [];
+      if (written.countReferences(reference) <= written.countReferences(plain)) return [];
+      // `texts` are the strings that the reference has replaced, and `kept` are those that stand there with it.
       const kept = new Set(textsIn(reference));
       return { kept: [...kept], texts: textsIn(plain).filter((text) => !kept.has(text)) };
     });
@@ -43,6 +49,7 @@ export function findReplacedValues(
     const readTexts = (name: string): readonly string[] =>
       definitions.get(name)?.flatMap(({ value }) => textsIn(value)) ?? [];
     const replaced = lost.flatMap(({ texts, kept }) => {
+      // If a replaced text is a template, the secret may be in the variables that it has read.
       const keptNames = new Set(kept.flatMap(listNames));
       const starts = texts.flatMap(listNames).filter((name) => !keptNames.has(name));
       const names = reachableFrom(starts, (name) => readTexts(name).flatMap(listNames));
@@ -55,6 +62,7 @@ export function findReplacedValues(
   });
 }
 
+/** A Jinja expression or statement, such as `{{ pin }}` or `{% if pin %}`. */
 const anyTag = /\{[{%][^]{0,2000}?[}%]\}/g;
 
 /** The names that a template may read. */
@@ -72,7 +80,9 @@ function listWords(text: string): readonly string[] {
   return literal.split(/[\s=:,;@/"'()[\]{}<>]+/).filter((word) => /[\p{L}\d]/u.test(word));
 }
 
-/** A whole value, and if the reference stands within a text, the words that it has pushed out. */
+/**
+ * The parts of a replaced text that may be the secret: the words that are gone, or the whole text if all its words are.
+ */
 function listSecretParts(text: string, keptWords: ReadonlySet<string>): readonly string[] {
   const words = listWords(text);
   const lostWords = words.filter((word) => !keptWords.has(word));
@@ -81,22 +91,26 @@ function listSecretParts(text: string, keptWords: ReadonlySet<string>): readonly
   return lostWords.length < words.length ? lostWords : [text];
 }
 
-/** Pairs each variable of a side with what stands for it in the same layer of the other, also under a new name. */
+/**
+ * Pairs each variable of one side with its value in the same layer of the other side. A variable that is gone there is
+ * paired with each added variable that may be its successor under a new name.
+ */
 function pairWritten(
   { layers }: WrittenVariables,
   side: SideKey,
 ): (readonly [Node, Node | undefined])[] {
-  const others = groupedBy(layers[otherOf(side)], ([name]) => name);
+  const otherLayers = groupedBy(layers[otherOf(side)], ([name]) => name);
   return [...groupedBy(layers[side], ([name]) => name)].flatMap(([name, parts]) => {
     const entries = parts.flatMap(([, ofPart]) => ofPart);
-    const counterparts = others.get(name)?.flatMap(([, ofPart]) => ofPart) ?? [];
+    const counterparts = otherLayers.get(name)?.flatMap(([, ofPart]) => ofPart) ?? [];
     const values = new Map(counterparts.map(({ key, value }) => [key, value]));
     const keys = new Set(entries.map(({ key }) => key));
     const removed = listClues(entries, values);
-    const renamed = new Set(removed.map(({ value }) => textsIn(value).join('\n')));
-    const added = groupedBy(
+    // An added variable with the text of a removed one is a mere rename, and replaces nothing.
+    const removedTexts = new Set(removed.map(({ value }) => textsIn(value).join('\n')));
+    const addedByClue = groupedBy(
       listClues(counterparts, keys)
-        .filter(({ value }) => !renamed.has(textsIn(value).join('\n')))
+        .filter(({ value }) => !removedTexts.has(textsIn(value).join('\n')))
         .flatMap(({ value, clues }) => clues.map((clue) => ({ value, clue }))),
       ({ clue }) => clue,
     );
@@ -104,17 +118,20 @@ function pairWritten(
       ...entries.map(({ key, value }) => [value, values.get(key)] as const),
       ...removed.flatMap(({ value, clues }) =>
         clues
-          .flatMap((clue) => added.get(clue)?.slice(0, maxSuccessors) ?? [])
+          .flatMap((clue) => addedByClue.get(clue)?.slice(0, maxSuccessors) ?? [])
           .map((successor) => [value, successor.value] as const),
       ),
     ];
   });
 }
 
-/** Keeps the work linear if a whole file is renamed. */
+/** The most successors for one clue. This keeps the work linear if all variables of a file are renamed. */
 const maxSuccessors = 50;
 
-/** The variables that the other side lacks. A renamed one stays in its place, or keeps a word of its name. */
+/**
+ * Lists the variables whose keys are not `shared` with the other side. The *clues* of each help to find it there under
+ * a new name: the last shared key before it, and the words of its name.
+ */
 function listClues(
   entries: readonly Entry[],
   shared: { has(key: string): boolean },

@@ -3,24 +3,22 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { roleVars } from '../../inventory/model/role-vars.js';
 import { identical } from '../../inventory/resolve/unify.js';
-import { nodeValue } from './compared-values.js';
-import { actionOf, type Change } from '../model/model.js';
+import type { Change } from '../model/model.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { createChange, toAspects } from './create-change.js';
+import { isOnBothSides } from './pair-lists.js';
 
-export function compareRoleVars(oldService: Service, newService: Service): Change[] {
-  const [before, after] = [listValues(oldService), listValues(newService)];
-  return [...new Map([...after, ...before])].flatMap(([id, { role, name }]): Change | [] => {
-    const [old, current] = [before.get(id)?.value, after.get(id)?.value];
-    if (old && current && identical(old, current)) return [];
-    return {
-      subject: 'service',
-      action: actionOf(old, current),
-      name: newService.name,
-      keys: ['role_vars', role, name],
-      old: old && { value: nodeValue(old, current, [name]), span: old },
-      new: current && { value: nodeValue(current, old, [name]), span: current },
-      hosts: undefined,
-      cause: undefined,
-    };
+export function compareRoleVars(services: Both<Service>): Change[] {
+  const variables = mapBoth(services, indexVariables);
+  return [...new Map([...variables.new, ...variables.old])].flatMap(([id, { role, name }]) => {
+    const values = mapBoth(variables, (byId) => byId.get(id)?.value);
+    if (isOnBothSides(values) && identical(values.old, values.new)) return [];
+    return createChange(
+      'service',
+      services.new.name,
+      ['role_vars', role, name],
+      toAspects(values, [name]),
+    );
   });
 }
 
@@ -30,7 +28,8 @@ interface RoleVariable {
   readonly value: Node;
 }
 
-function listValues({ components }: Service): ReadonlyMap<string, RoleVariable> {
+/** The variables of all roles of a service. Each key joins the name of the role and that of the variable. */
+function indexVariables({ components }: Service): ReadonlyMap<string, RoleVariable> {
   return new Map(
     [...roleVars(components)].flatMap(([role, { entries }]) =>
       entries.map(({ key: name, value }) => [`${role} ${name}`, { role, name, value }] as const),

@@ -1,4 +1,8 @@
-/** Compares services and secret sources, component by component, and finds the hosts that gained or lost a service. */
+/**
+ * Compares the services of two typed inventories: their definitions, the hosts that have them, and the declarations of
+ * the secret sources. A service is a set of components, such as packages, files, units and roles, that a tag assigns to
+ * its hosts.
+ */
 import { componentData } from '../../inventory/model/component-data.js';
 import { secretSourceData } from '../../inventory/model/secret-source-data.js';
 import type { Service } from '../../inventory/model/inventory.js';
@@ -9,271 +13,182 @@ import { byCodePoint } from '../../base/data/order.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { Span } from '../../base/source/source.js';
 import { dataDifferences } from './data-differences.js';
-import { memoizePairs, hostCollector, namesOf } from './host-sets.js';
+import { memoizePairs, addHost, type SharedChange } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import { addedOrRemoved, actionOf, type Cause, type Change, type Side } from '../model/model.js';
+import { addedOrRemoved, type Cause, type Change, type Side, type Aspect } from '../model/model.js';
 import { spanAtKeys } from './span-at-keys.js';
-import { samePath } from './same-path.js';
 import { jsonValue, textValue } from './compared-values.js';
 import { compareTemplates, findUnitEffects } from './templates.js';
 import { compareRoleVars } from './role-vars.js';
 import { compareServiceTasks } from './service-tasks.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { createChange, createCause } from './create-change.js';
+import { pairByName, isOnBothSides } from './pair-lists.js';
 
 export function compareServices(
-  old: Side,
-  current: Side,
+  sides: Both<Side>,
   pairs: readonly HostPair[],
   renames: TagRenames,
 ): Change[] {
-  return [...compareDefinitions(old, current), ...compareMembers(pairs, renames)];
+  return [...compareDefinitions(sides), ...compareMembers(pairs, renames)];
 }
 
-function compareDefinitions(old: Side, current: Side): Change[] {
-  const [before, after] = [old.resolved.inventory.services, current.resolved.inventory.services];
-  return namesOfBoth(before, after).flatMap((name): Change[] => {
-    const [oldService, newService] = [before.get(name), after.get(name)];
-    if (oldService === undefined || newService === undefined)
-      return [addedOrRemoved('service', name, oldService, newService)];
+/** The parts of a service that run only on the hosts where it is `present`. */
+const taskKeys = new Set(['roles', 'pre_tasks', 'tasks', 'post_tasks']);
+
+function compareDefinitions(sides: Both<Side>): Change[] {
+  const defined = mapBoth(sides, ({ resolved }) => resolved.inventory.services);
+  return pairByName(defined).flatMap(([name, services]) => {
+    if (!isOnBothSides(services))
+      return addedOrRemoved('service', name, services.old, services.new);
     const changes = [
-      ...compareOrder(oldService, newService),
-      ...compareComponents(old, current, oldService, newService),
-      ...compareRoleVars(oldService, newService),
-      ...compareTemplates(old, current, oldService, newService),
-      ...compareServiceTasks(old, current, name),
+      ...compareOrder(services),
+      ...compareComponents(sides, services),
+      ...compareRoleVars(services),
+      ...compareTemplates(sides, services),
+      ...compareServiceTasks(sides, name),
     ];
     if (changes.length === 0) return [];
-    const findHosts = (states: readonly string[]): readonly string[] =>
-      namesOf(
-        current.resolved.hosts.filter(({ services }) =>
-          services.some(
-            ({ service, tagService }) =>
-              service === newService && states.includes(tagService.state),
-          ),
-        ),
-      );
-    const [hosts, present] = [findHosts(['present', 'absent']), findHosts(['present'])];
+    const managedHosts = listHosts(sides.new, services.new, ['present', 'absent']);
+    const presentHosts = listHosts(sides.new, services.new, ['present']);
     return changes.map((change) => {
-      const effects = findUnitEffects(newService.components, change.keys);
-      if (/^(?:roles|(?:pre_|post_)?tasks)$/.test(change.keys[0] ?? ''))
-        return { ...change, hosts: present };
-      return effects === undefined ? { ...change, hosts } : { ...change, hosts: present, effects };
+      const effects = findUnitEffects(services.new.components, change.keys);
+      const needsPresence = effects !== undefined || taskKeys.has(change.keys[0] ?? '');
+      return { ...change, hosts: needsPresence ? presentHosts : managedHosts, effects };
     });
   });
 }
 
-function namesOfBoth(
-  before: ReadonlyMap<string, unknown>,
-  after: ReadonlyMap<string, unknown>,
+/** The names of the hosts that have a service in one of these states. */
+function listHosts(
+  { resolved }: Side,
+  wanted: Service,
+  states: readonly string[],
 ): readonly string[] {
-  return [...new Set([...before.keys(), ...after.keys()])].sort(byCodePoint);
+  const isWanted = ({ service, tagService }: Assignment): boolean =>
+    service === wanted && states.includes(tagService.state);
+  return resolved.hosts
+    .filter(({ services }) => services.some(isWanted))
+    .map(({ host }) => host.name);
 }
 
-function compareOrder(oldService: Service, newService: Service): Change[] {
-  const aspect = ({ order, orderSpan, ...span }: Service): Change['old'] => ({
-    value: jsonValue(order ?? 0),
-    span: orderSpan ?? span,
-  });
-  return oldService.order === newService.order
-    ? []
-    : [
-        {
-          subject: 'service',
-          action: 'changed',
-          name: newService.name,
-          keys: ['order'],
-          old: aspect(oldService),
-          new: aspect(newService),
-          hosts: undefined,
-          cause: undefined,
-        },
-      ];
+function compareOrder(services: Both<Service>): Change[] {
+  if (services.old.order === services.new.order) return [];
+  const aspects = mapBoth(services, (service) => ({
+    value: jsonValue(service.order ?? 0),
+    span: service.orderSpan ?? service,
+  }));
+  return [createChange('service', services.new.name, ['order'], aspects)];
 }
 
-function compareComponents(
-  old: Side,
-  current: Side,
-  oldService: Service,
-  newService: Service,
-): Change[] {
-  const isSamePath = pathComparer(old, current);
+/** Compares the components field by field. `role-vars.ts` compares the variables of roles. */
+function compareComponents(sides: Both<Side>, services: Both<Service>): Change[] {
+  // An inline template is hidden on both sides if either side marks it as sensitive.
   const sensitiveByPath = new Map<string, boolean>();
-  for (const { components } of [oldService, newService])
+  for (const { components } of [services.old, services.new])
     for (const { keys, config } of serviceFiles(components)) {
       const path = pathText([...keys, 'template', 'inline']);
       if (sensitiveByPath.get(path) !== true) sensitiveByPath.set(path, hidesContent(config));
     }
-  return dataDifferences(
-    { ...componentData(oldService.components), role_vars: undefined },
-    { ...componentData(newService.components), role_vars: undefined },
-    [],
-    isSamePath,
-  ).map(({ keys, old: before, new: after }) => ({
-    subject: 'service',
-    action: actionOf(before, after),
-    name: newService.name,
-    keys,
-    old:
-      before === undefined
-        ? undefined
-        : {
-            value: { kind: 'part', data: before, keys, sensitiveByPath },
-            span: spanInService(old, oldService, keys),
-          },
-    new:
-      after === undefined
-        ? undefined
-        : {
-            value: { kind: 'part', data: after, keys, sensitiveByPath },
-            span: spanInService(current, newService, keys),
-          },
-    hosts: undefined,
-    cause: undefined,
+  const fields = mapBoth(services, ({ components }) => ({
+    ...componentData(components),
+    role_vars: undefined,
   }));
+  return dataDifferences(sides, fields).map(({ keys, values }) => {
+    const aspects = mapBoth(values, (data, side): Aspect | undefined => {
+      if (data === undefined) return undefined;
+      return {
+        value: { kind: 'part', data, keys, sensitiveByPath },
+        span: spanInService(sides[side], services[side], keys),
+      };
+    });
+    return createChange('service', services.new.name, keys, aspects);
+  });
 }
 
-/** Returns a function that compares paths, allowing for inventories in different folders. */
-function pathComparer(old: Side, current: Side): (oldPath: string, newPath: string) => boolean {
-  const folders = { old: old.folder, new: current.folder };
-  return (left, right) => samePath(folders, left, right);
-}
-
+/** A service is defined under `services.NAME`, or at the top of a file of its own. */
 function spanInService({ documents }: Side, service: Service, keys: readonly string[]): Span {
   const base = service.file === undefined ? ['services', service.name] : [];
   return spanAtKeys(documents, service.components.path, [...base, ...keys]) ?? service;
 }
 
-interface AssignmentChange {
-  readonly name: string;
-  readonly oldAssignment: Assignment | undefined;
-  readonly newAssignment: Assignment | undefined;
-  readonly cause: Cause | undefined;
-}
-
-/** The hosts that gained or lost a service, or have it in another state. */
+/** Finds the hosts that gained or lost a service, or have it in another state. */
 function compareMembers(pairs: readonly HostPair[], renames: TagRenames): Change[] {
-  const changesOf = memoizePairs(changedServices);
-  const collector = hostCollector<AssignmentChange>();
-  for (const pair of pairs) {
-    for (const { name, oldAssignment, newAssignment } of changesOf(
-      pair.old.services,
-      pair.new.services,
-    )) {
-      const cause = causeOf(pair, oldAssignment, newAssignment, (tag) => renames.get(tag) ?? tag);
+  const listChanged = memoizePairs(listChangedStates);
+  const changes = new Map<string, SharedChange>();
+  for (const pair of pairs)
+    for (const [name, assignments] of listChanged(pair.old.services, pair.new.services)) {
+      const cause = causeOf(pair, assignments, renames);
+      const { old, new: current } = assignments;
       const key = [
         name,
-        oldAssignment?.tagService.state,
-        oldAssignment?.tag.name,
-        newAssignment?.tagService.state,
-        newAssignment?.tag.name,
+        old?.tagService.state,
+        old?.tag.name,
+        current?.tagService.state,
+        current?.tag.name,
         cause?.reason,
       ].join(' ');
-      collector.add(key, pair.new, () => ({ name, oldAssignment, newAssignment, cause }));
+      addHost(changes, key, pair.new, () => ({ ...toMemberChange(name, assignments), cause }));
     }
-  }
-  return [...collector.entries.values()]
-    .map(({ change, hosts }) => memberChange(change, hosts))
-    .sort((a, b) => byCodePoint(a.name, b.name));
+  return [...changes.values()].sort((left, right) => byCodePoint(left.name, right.name));
 }
 
-const membershipActions = { added: 'joined', removed: 'left', changed: 'changed' } as const;
+/** How a host has one service on each side: through which tag, and in which state. */
+type Assignments = Both<Assignment | undefined>;
 
-function memberChange(
-  { name, oldAssignment, newAssignment, cause }: AssignmentChange,
-  hosts: readonly ResolvedHost[],
-): Change {
-  const aspect = (assignment: Assignment | undefined): Change['old'] =>
-    assignment && { value: textValue(assignment.tagService.state), span: assignment.tagService };
-  const action = actionOf(oldAssignment, newAssignment);
-  return {
-    subject: 'service',
-    action: membershipActions[action],
-    name,
-    keys: action === 'changed' ? ['state'] : [],
-    old: aspect(oldAssignment),
-    new: aspect(newAssignment),
-    hosts: namesOf(hosts),
-    cause,
-  };
-}
-
-function changedServices(
-  before: readonly Assignment[],
-  after: readonly Assignment[],
-): readonly Pick<AssignmentChange, 'name' | 'oldAssignment' | 'newAssignment'>[] {
-  const [oldByName, newByName] = [before, after].map(
+function listChangedStates(
+  old: readonly Assignment[],
+  current: readonly Assignment[],
+): readonly (readonly [service: string, assignments: Assignments])[] {
+  const byService = mapBoth(
+    { old, new: current },
     (assignments) =>
       new Map(assignments.map((assignment) => [assignment.service.name, assignment])),
   );
-  return namesOfBoth(oldByName ?? new Map(), newByName ?? new Map())
-    .map((name) => ({
-      name,
-      oldAssignment: oldByName?.get(name),
-      newAssignment: newByName?.get(name),
-    }))
-    .filter(
-      (change) => change.oldAssignment?.tagService.state !== change.newAssignment?.tagService.state,
-    );
+  return pairByName(byService).filter(
+    ([, assignments]) => assignments.old?.tagService.state !== assignments.new?.tagService.state,
+  );
 }
 
+function toMemberChange(name: string, assignments: Assignments): Change {
+  const aspects = mapBoth(
+    assignments,
+    (assignment) =>
+      assignment && { value: textValue(assignment.tagService.state), span: assignment.tagService },
+  );
+  if (isOnBothSides(assignments)) return createChange('service', name, ['state'], aspects);
+  return { ...createChange('service', name, [], aspects), action: aspects.new ? 'joined' : 'left' };
+}
+
+/** Blames the tag that assigns the service on the new side, or else the one that did on the old side. */
 function causeOf(
-  { old, new: current }: HostPair,
-  oldAssignment: Assignment | undefined,
-  newAssignment: Assignment | undefined,
-  newName: (tag: string) => string,
+  pair: HostPair,
+  { old, new: current }: Assignments,
+  renames: TagRenames,
 ): Cause | undefined {
-  const base = { kind: 'tag' as const, over: undefined };
-  if (newAssignment !== undefined) {
-    const isNew = !old.tags.some(({ name }) => newName(name) === newAssignment.tag.name);
-    return {
-      ...base,
-      name: newAssignment.tag.name,
-      order: newAssignment.tag.order,
-      reason: isNew ? 'joined' : 'edited',
-    };
-  }
-  if (oldAssignment === undefined) return undefined;
-  const name = newName(oldAssignment.tag.name);
-  return {
-    ...base,
-    name,
-    order: oldAssignment.tag.order,
-    reason: current.tags.some((tag) => tag.name === name) ? 'silent' : 'left',
-  };
+  const tag = (current ?? old)?.tag;
+  if (tag === undefined) return undefined;
+  const newName = (name: string): string => renames.get(name) ?? name;
+  const layer = { kind: 'tag', name: newName(tag.name), order: tag.order } as const;
+  const hasTag = ({ tags }: ResolvedHost): boolean =>
+    tags.some(({ name }) => newName(name) === layer.name);
+  if (current) return createCause(layer, hasTag(pair.old) ? 'edited' : 'joined');
+  return createCause(layer, hasTag(pair.new) ? 'silent' : 'left');
 }
 
 /** Compares the declarations of secret sources. The secrets themselves are never read. */
-export function compareSecretSources(old: Side, current: Side): Change[] {
-  const [before, after] = [
-    old.resolved.inventory.secretSources,
-    current.resolved.inventory.secretSources,
-  ];
-  return namesOfBoth(before, after).flatMap((name): Change[] => {
-    const [oldSource, newSource] = [before.get(name), after.get(name)];
-    const base = { subject: 'secret_source' as const, name, hosts: undefined, cause: undefined };
-    if (oldSource === undefined || newSource === undefined)
-      return [addedOrRemoved('secret_source', name, oldSource, newSource)];
-    const isSame =
-      dataDifferences(
-        secretSourceData([oldSource]),
-        secretSourceData([newSource]),
-        [],
-        pathComparer(old, current),
-      ).length === 0;
-    const aspect = ({ file, ...span }: typeof oldSource): Change['old'] => ({
-      value: textValue(file?.value ?? ''),
-      span: file?.span ?? span,
-    });
-    return isSame
-      ? []
-      : [
-          {
-            ...base,
-            action: 'changed',
-            keys: ['file'],
-            old: aspect(oldSource),
-            new: aspect(newSource),
-          },
-        ];
+export function compareSecretSources(sides: Both<Side>): Change[] {
+  const declared = mapBoth(sides, ({ resolved }) => resolved.inventory.secretSources);
+  return pairByName(declared).flatMap(([name, sources]) => {
+    if (!isOnBothSides(sources))
+      return addedOrRemoved('secret_source', name, sources.old, sources.new);
+    const fields = mapBoth(sources, (source) => secretSourceData([source]));
+    if (dataDifferences(sides, fields).length === 0) return [];
+    const aspects = mapBoth(sources, (source) => ({
+      value: textValue(source.file?.value ?? ''),
+      span: source.file?.span ?? source,
+    }));
+    return createChange('secret_source', name, ['file'], aspects);
   });
 }

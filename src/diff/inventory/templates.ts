@@ -1,4 +1,7 @@
-/** Compares the template files of services, and finds what a changed template sets off. */
+/**
+ * Compares the content of the files that a service templates or copies, and finds the units that restart or reload if
+ * such a file changes.
+ */
 import { locate } from '../sides/service-files.js';
 import { compareContents } from './contents.js';
 import type { Components, Config, Service } from '../../inventory/model/inventory.js';
@@ -8,44 +11,40 @@ import {
   type ServiceFile,
 } from '../../inventory/model/service-files.js';
 import type { Change, Side, TemplateFile } from '../model/model.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { isOnBothSides } from './pair-lists.js';
 
-/** One change for each file that both sides use, directly or included, with other content. */
-export function compareTemplates(
-  old: Side,
-  current: Side,
-  oldService: Service,
-  newService: Service,
-): Change[] {
-  const nameOf = ({ keys, config }: ServiceFile): string =>
+/** Gives one change for each file that both sides use, directly or through an include, with different content. */
+export function compareTemplates(sides: Both<Side>, services: Both<Service>): Change[] {
+  const identify = ({ keys, config }: ServiceFile): string =>
     [...keys, fieldOf(config), config.template?.inline === undefined].join('\n');
-  const before = new Map(serviceFiles(oldService.components).map((file) => [nameOf(file), file]));
-  return serviceFiles(newService.components).flatMap((newFile): Change[] => {
-    const oldFile = before.get(nameOf(newFile));
-    const [oldPath, newPath] = [oldFile && locate(oldFile.config), locate(newFile.config)];
-    if (oldPath === undefined || newPath === undefined) return [];
-    const [oldContent, newContent] = [old.templates?.get(oldPath), current.templates?.get(newPath)];
-    const isSensitive = [oldFile, newFile].some((file) => file && hidesContent(file.config));
-    const compare = (
-      keys: readonly string[],
-      left?: TemplateFile,
-      right?: TemplateFile,
-    ): Change[] =>
+  const oldConfigs = new Map(
+    serviceFiles(services.old.components).map((file) => [identify(file), file.config]),
+  );
+  return serviceFiles(services.new.components).flatMap((file) => {
+    const configs = { old: oldConfigs.get(identify(file)), new: file.config };
+    const paths = mapBoth(configs, (config) => config && locate(config));
+    if (!isOnBothSides(paths)) return [];
+    const contents = mapBoth(paths, (path, side) => sides[side].templates?.get(path));
+    const isSensitive = [configs.old, configs.new].some((config) => config && hidesContent(config));
+    const compare = (keys: readonly string[], files: Both<TemplateFile | undefined>): Change[] =>
       compareContents(
-        {
-          name: newService.name,
-          keys: [...newFile.keys, fieldOf(newFile.config), ...keys],
-          isSensitive,
-        },
-        left,
-        right,
+        services.new.name,
+        [...file.keys, fieldOf(file.config), ...keys],
+        files,
+        isSensitive,
       );
+    const included = [...(contents.new?.included?.keys() ?? [])].filter((name) =>
+      contents.old?.included?.has(name),
+    );
     return [
-      ...compare(['content'], oldContent, newContent),
-      ...[...(newContent?.included ?? [])]
-        .filter(([name]) => oldContent?.included?.has(name) === true)
-        .flatMap(([name, file]) =>
-          compare(['includes', name], oldContent?.included?.get(name), file),
+      ...compare(['content'], contents),
+      ...included.flatMap((name) =>
+        compare(
+          ['includes', name],
+          mapBoth(contents, (content) => content?.included?.get(name)),
         ),
+      ),
     ];
   });
 }
@@ -54,14 +53,23 @@ function fieldOf({ copy }: Config): string {
   return copy === undefined ? 'template' : 'copy';
 }
 
-/** What happens to the units of a service if the content of the file at `keys` changes; undefined for other keys. */
+/**
+ * The units that restart or reload after a change at `keys` in a service. Undefined unless the change is in the
+ * `template`, `copy` or `state` of a file, which has one of these paths:
+ *
+ *     configs.NAME
+ *     processes.NAME.KEY
+ *     processes.NAME.overrides.NAME
+ */
 export function findUnitEffects(
   { processes }: Components,
   keys: readonly string[],
 ): Change['effects'] {
   const [kind, name = ''] = keys;
-  const field = keys[kind === 'configs' ? 2 : 3 + Number(keys[2] === 'overrides')];
-  if (!/^(?:configs|processes) (?:template|copy|state)$/.test(`${kind} ${field}`)) return undefined;
+  if (kind !== 'configs' && kind !== 'processes') return undefined;
+  const depthInProcess = keys[2] === 'overrides' ? 4 : 3;
+  const field = keys[kind === 'configs' ? 2 : depthInProcess];
+  if (field !== 'template' && field !== 'copy' && field !== 'state') return undefined;
   const running = processes.filter(({ state }) => state === 'running');
   const trigger = kind === 'configs' ? `config.${name}` : undefined;
   const restarted = running.filter(

@@ -1,9 +1,14 @@
-/** Compares the text of the `group_vars` and `host_vars` files whose variables cannot be read. */
+/**
+ * Compares the files in `group_vars` and `host_vars` whose variables cannot be read, such as encrypted ones. Only their
+ * text can be compared, so a change names the file and the hosts that load it.
+ */
 import { memo } from '../../base/data/memo.js';
 import { listFiles, type VarsFile } from '../../inventory/resolve/host-files.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { secretValue } from './compared-values.js';
-import { actionOf, type Aspect, type Change, type Side } from '../model/model.js';
+import type { Change, Side } from '../model/model.js';
+import { mapBoth } from '../model/both.js';
+import { createChange } from './create-change.js';
 
 interface UsedFile {
   readonly file: VarsFile;
@@ -11,29 +16,20 @@ interface UsedFile {
 }
 
 export function compareUnreadFiles(old: Side, current: Side): Change[] {
-  const [oldFiles, newFiles] = [findUnreadFiles(old), findUnreadFiles(current)];
+  const sides = { old, new: current };
+  const byPath = mapBoth(sides, findUnreadFiles);
   // A file that both sides read is the same one, also if the inventory has moved.
-  const isShared = (path: string): boolean => oldFiles.has(path) && newFiles.has(path);
-  const before = withRelativePaths(oldFiles, old, isShared);
-  const after = withRelativePaths(newFiles, current, isShared);
-  const remaining = new Set(current.resolved.hosts.map(({ host }) => host.name));
-  return [...new Map([...before, ...after])].flatMap(([key, { file, hosts }]): Change[] => {
-    const [oldFile, newFile] = [before.get(key)?.file, after.get(key)?.file];
-    if (oldFile?.vars.source.text === newFile?.vars.source.text) return [];
-    const describe = (side: VarsFile | undefined): Aspect | undefined =>
-      side && { value: secretValue, span: side.vars };
-    return [
-      {
-        subject: 'file',
-        action: actionOf(oldFile, newFile),
-        name: file.vars.source.name,
-        keys: [],
-        old: describe(oldFile),
-        new: describe(newFile),
-        hosts: hosts.filter((host) => remaining.has(host)),
-        cause: undefined,
-      },
-    ];
+  const isShared = (path: string): boolean => byPath.old.has(path) && byPath.new.has(path);
+  const byKey = mapBoth(byPath, (files, side) => withRelativePaths(files, sides[side], isShared));
+  const newHosts = new Set(current.resolved.hosts.map(({ host }) => host.name));
+  return [...new Map([...byKey.old, ...byKey.new])].flatMap(([key, { file, hosts }]) => {
+    const spans = mapBoth(byKey, (files) => files.get(key)?.file.vars);
+    if (spans.old?.source.text === spans.new?.source.text) return [];
+    const aspects = mapBoth(spans, (span) => span && { value: secretValue, span });
+    return {
+      ...createChange('file', file.vars.source.name, [], aspects),
+      hosts: hosts.filter((host) => newHosts.has(host)),
+    };
   });
 }
 

@@ -1,27 +1,30 @@
-/** Compares the values of upstream references. Each changed value is reported once. */
+/**
+ * Compares the upstreams of two typed inventories. An upstream is another inventory whose exports this one reads
+ * through references such as `${network.vpc_id}`. A changed export is reported once, however often it is read.
+ */
 import { identical } from '../../inventory/resolve/unify.js';
-import { byCodePoint } from '../../base/data/order.js';
 import { typeKey } from '../../inventory/types/data.js';
 import { typeText } from '../../inventory/types/type.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { pathFrom } from '../../base/source/path-from.js';
-import type { Span } from '../../base/source/source.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
-import { addedOrRemoved, type Change, type ComparedValue, type Side } from '../model/model.js';
+import {
+  addedOrRemoved,
+  type Change,
+  type ComparedValue,
+  type Side,
+  type Aspect,
+} from '../model/model.js';
 import { secretValue, nodeValue, textValue } from './compared-values.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { createChange } from './create-change.js';
+import { pairByName, indexByName, isOnBothSides } from './pair-lists.js';
 
 type UseResult = ReferenceUse['result'];
 type UsableResult = Exclude<UseResult, { kind: 'failed' }>;
 
-/** Whether two references have the same value and type. */
-export function sameResult(old: UseResult | undefined, current: UseResult | undefined): boolean {
-  if (
-    old === undefined ||
-    current === undefined ||
-    old.kind === 'failed' ||
-    current.kind === 'failed'
-  )
-    return old?.kind === current?.kind;
+/** Whether a reference gives the same type and value on both sides. Two failed references count as the same. */
+export function sameResult(old: UseResult, current: UseResult): boolean {
   return sameType(old, current) && sameValue(old, current);
 }
 
@@ -39,108 +42,66 @@ function sameValue(old: UseResult, current: UseResult): boolean {
     : old.kind === current.kind;
 }
 
-/**
- * Reports changed upstream declarations, and references that exist on both sides but have a new
- * value.
- */
-export function compareUpstreams(old: Side, current: Side): Change[] {
-  return [...compareDeclared(old, current), ...compareValues(old.uses, current.uses)];
+/** Lists the changed declarations of upstreams, and then the references whose type or value has changed. */
+export function compareUpstreams(sides: Both<Side>): Change[] {
+  // Of several references to one export, the first one counts.
+  const references = mapBoth(sides, ({ uses }) => indexByName(uses.toReversed()));
+  return [
+    ...compareDeclarations(sides),
+    ...pairByName(references).flatMap(([, uses]) =>
+      isOnBothSides(uses) ? compareResults(uses) : [],
+    ),
+  ];
 }
 
-function compareDeclared(old: Side, current: Side): Change[] {
-  const [before, after] = [old, current].map(
-    (side) =>
-      new Map(side.resolved.inventory.upstreams.map((upstream) => [upstream.name, upstream])),
-  );
-  const sourceOf = (
-    side: Side,
-    directory: { readonly value: string; readonly span: Span } | undefined,
-  ): string =>
-    directory === undefined
-      ? ''
-      : relativePath(side.folder, pathFrom(directory.span.source, directory.value));
-  return [...new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])])]
-    .sort(byCodePoint)
-    .flatMap((name): Change[] => {
-      const [oldUpstream, newUpstream] = [before?.get(name), after?.get(name)];
-      const base = { subject: 'upstream' as const, name, hosts: undefined, cause: undefined };
-      if (oldUpstream === undefined || newUpstream === undefined)
-        return [addedOrRemoved('upstream', name, oldUpstream, newUpstream)];
-      if (sourceOf(old, oldUpstream.directory) === sourceOf(current, newUpstream.directory))
-        return [];
-      const aspect = ({ directory }: typeof oldUpstream): Change['old'] => ({
-        value: textValue(directory?.value ?? ''),
-        span: directory?.span,
-      });
-      return [
-        {
-          ...base,
-          action: 'changed',
-          keys: ['source'],
-          old: aspect(oldUpstream),
-          new: aspect(newUpstream),
-        },
-      ];
-    });
-}
-
-/** Compares the results of references. Repeated references are compared only once. */
-function compareValues(old: readonly ReferenceUse[], current: readonly ReferenceUse[]): Change[] {
-  const [before, after] = [byName(old), byName(current)];
-  return [...after.keys()].sort(byCodePoint).flatMap((name): Change[] => {
-    const [oldUse, newUse] = [before.get(name), after.get(name)];
-    if (oldUse === undefined || newUse === undefined || sameResult(oldUse.result, newUse.result))
-      return [];
-    const change = (keys: readonly string[], display: typeof displayResult): Change => ({
-      subject: 'upstream',
-      action: 'changed',
-      name,
-      keys,
-      old: aspectOf(oldUse, newUse, display),
-      new: aspectOf(newUse, oldUse, display),
-      hosts: undefined,
-      cause: undefined,
-      origins: newUse.origins(),
-    });
-    return [
-      ...(sameType(oldUse.result, newUse.result) ? [] : [change(['type'], displayType)]),
-      ...(sameValue(oldUse.result, newUse.result) ? [] : [change([], displayResult)]),
-    ];
+function compareDeclarations(sides: Both<Side>): Change[] {
+  const declared = mapBoth(sides, ({ resolved }) => indexByName(resolved.inventory.upstreams));
+  return pairByName(declared).flatMap(([name, upstreams]) => {
+    if (!isOnBothSides(upstreams))
+      return addedOrRemoved('upstream', name, upstreams.old, upstreams.new);
+    // The paths are relative to each inventory, so that two copies of a project are equal.
+    const folders = mapBoth(upstreams, ({ directory }, side) =>
+      directory
+        ? relativePath(sides[side].folder, pathFrom(directory.span.source, directory.value))
+        : '',
+    );
+    if (folders.old === folders.new) return [];
+    const aspects = mapBoth(upstreams, ({ directory }) => ({
+      value: textValue(directory?.value ?? ''),
+      span: directory?.span,
+    }));
+    return createChange('upstream', name, ['source'], aspects);
   });
 }
 
-function byName(uses: readonly ReferenceUse[]): ReadonlyMap<string, ReferenceUse> {
-  const usesByName = new Map<string, ReferenceUse>();
-  for (const use of uses) if (!usesByName.has(use.name)) usesByName.set(use.name, use);
-  return usesByName;
+/** Gives one change if the type of a reference differs, and one if its value does. */
+function compareResults(uses: Both<ReferenceUse>): Change[] {
+  const { name } = uses.new;
+  const change = (keys: readonly string[], display: typeof displayResult): Change => {
+    const aspects = mapBoth(uses, ({ result, locate }, side): Aspect => {
+      if (result.kind === 'failed') return { span: locate() };
+      return {
+        value: display(result, name, uses[otherOf(side)].result),
+        span: result.exported ?? locate(),
+      };
+    });
+    return { ...createChange('upstream', name, keys, aspects), origins: uses.new.origins() };
+  };
+  return [
+    ...(sameType(uses.old.result, uses.new.result) ? [] : [change(['type'], displayType)]),
+    ...(sameValue(uses.old.result, uses.new.result) ? [] : [change([], displayResult)]),
+  ];
 }
 
-function aspectOf(
-  { name, result: lookup, locate }: ReferenceUse,
-  counterpart: ReferenceUse,
-  display: typeof displayResult,
-): Change['old'] {
-  return lookup.kind === 'failed'
-    ? { value: undefined, span: locate() }
-    : { value: display(name, lookup, counterpart.result), span: lookup.exported ?? locate() };
-}
-
-function displayType(_: string, { type }: UsableResult): ComparedValue {
+function displayType({ type }: UsableResult): ComparedValue {
   return textValue(typeText(type));
 }
 
-function displayResult(
-  name: string,
-  result: UsableResult,
-  counterpart: ReferenceUse['result'],
-): ComparedValue {
+/** `name` is that of the reference, such as `network.vpc_id`. `counterpart` is its result on the other side. */
+function displayResult(result: UsableResult, name: string, counterpart: UseResult): ComparedValue {
   if (result.kind === 'unknown')
     return { kind: 'unapplied', ref: name, type: typeText(result.type), reason: result.reason };
-  return result.sensitive
-    ? secretValue
-    : nodeValue(
-        result.value,
-        'value' in counterpart ? counterpart.value : undefined,
-        name.split('.').slice(1),
-      );
+  if (result.sensitive) return secretValue;
+  const otherValue = 'value' in counterpart ? counterpart.value : undefined;
+  return nodeValue(result.value, otherValue, name.split('.').slice(1));
 }

@@ -1,8 +1,9 @@
 /**
- * Compares host variables path by path. Hosts with the same difference and the same cause are
- * reported together. Merged variables are shared between hosts, and each pair of objects is
- * compared only once. Unchanged files have identical nodes on both sides, which are skipped at no
- * cost.
+ * Compares the variables of the hosts that both sides have, path by path. Hosts with the same difference and the same
+ * cause are reported in one change.
+ *
+ * An inventory may have very many hosts, but they share their merged variables, so each pair of objects is compared
+ * only once. The nodes of an unchanged file are the same objects on both sides, and are skipped.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -15,7 +16,7 @@ import { derivedSocketValue } from '../../inventory/resolve/control-path.js';
 import { ownValues } from '../../inventory/resolve/received-values.js';
 import type { Variable } from '../../inventory/resolve/variables.js';
 import { listTagEntries } from '../../inventory/model/tag-entries.js';
-import { memoizePairs, namesOf } from './host-sets.js';
+import { memoizePairs, type SharedChange } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import { actionOf, type Cause, type Change, type Side } from '../model/model.js';
@@ -26,12 +27,15 @@ import { definitionComparer } from './same-definition.js';
 import { samePath } from './same-path.js';
 import { sameLayers } from './same-layers.js';
 import { sameTransport } from './same-transport.js';
-import { jsonOfNode, nodeValue } from './compared-values.js';
+import { jsonOfNode, nodeValue, keyOfPosition } from './compared-values.js';
+import { mapBoth, sideKeys, type Both } from '../model/both.js';
+import { pairByName } from './pair-lists.js';
 
-/** A difference of one variable, with its name on both sides. */
+/** A difference within one variable. */
 interface VariableDifference extends Difference {
+  /** The path on the old side, which may spell the variable differently. */
   readonly oldKeys: readonly string[];
-  /** The safe name of the variable. */
+  /** The name of the variable as Ansible accepts it, such as `a_b` for `a-b`. */
   readonly variable: string;
   /**
    * True if, on each side, all hosts with this difference get the variable from the same single
@@ -42,13 +46,6 @@ interface VariableDifference extends Difference {
 
 type VariableDifferences = readonly VariableDifference[];
 
-/** A difference with its origin, and the hosts that have it. */
-interface SharedDifference {
-  readonly difference: VariableDifference;
-  readonly origin: Origin;
-  readonly hosts: ResolvedHost[];
-}
-
 /** All changes to the variables of hosts that exist on both sides, and the values behind them. */
 export function compareVariables(
   old: Side,
@@ -56,123 +53,91 @@ export function compareVariables(
   pairs: readonly HostPair[],
   renames: TagRenames,
 ): { readonly changes: readonly Change[]; readonly differences: readonly Difference[] } {
-  const compareHost = hostComparer(old, current, renames);
-  const originOf = sharedOrigins(old, current, renames);
-  const shared = new Map<string, SharedDifference>();
-  const byObject = new Map<VariableDifference, Map<Origin, SharedDifference>>();
-  for (const pair of pairs) {
+  const sides = { old, new: current };
+  const compareHost = hostComparer(sides, renames);
+  const originOf = sharedOrigins(sides, renames);
+  const changes = new Map<string, SharedChange>();
+  // The key of a change is slow to compute, so the change is first looked up by its two objects.
+  const byObjects = new Map<VariableDifference, Map<Origin, SharedChange>>();
+  for (const pair of pairs)
     for (const difference of compareHost(pair)) {
       const origin = originOf(pair, difference);
-      const row = memo(byObject, difference, () => new Map<Origin, SharedDifference>());
-      let sharedChange = row.get(origin);
-      if (sharedChange === undefined) {
-        const key = keyOf(difference, origin);
-        sharedChange = shared.get(key);
-        if (sharedChange === undefined)
-          shared.set(key, (sharedChange = { difference, origin, hosts: [] }));
-        row.set(origin, sharedChange);
-      }
-      sharedChange.hosts.push(pair.new);
+      const byOrigin = memo(byObjects, difference, () => new Map<Origin, SharedChange>());
+      const change = memo(byOrigin, origin, () =>
+        memo(changes, keyOfChange(difference, origin), () => toChange(difference, origin)),
+      );
+      change.hosts.push(pair.new.host.name);
     }
-  }
   return {
-    changes: [...shared.values()].map(changeOf),
-    differences: [...byObject.keys()].filter(({ reorders }) => reorders === undefined),
+    changes: [...changes.values()],
+    differences: [...byObjects.keys()].filter(({ reorders }) => reorders === undefined),
   };
 }
 
-function changeOf({ difference, origin, hosts }: SharedDifference): Change {
+function toChange(difference: VariableDifference, origin: Origin): SharedChange {
   const { keys, oldKeys, old, new: current, reorders } = difference;
   const name = nameOfDifference(difference);
-  const before = nameOfDifference({ ...difference, keys: oldKeys });
+  const oldName = nameOfDifference({ ...difference, keys: oldKeys });
   return {
     subject: 'variable',
     action: reorders === undefined ? actionOf(old, current) : 'moved',
-    ...(reorders && { reorders }),
+    reorders,
     name,
     keys,
     old: old && {
-      ...(before === name ? {} : { name: before }),
+      name: oldName === name ? undefined : oldName,
       value: nodeValue(old, current, oldKeys),
       span: origin.old,
     },
     new: current && { value: nodeValue(current, old, keys), span: origin.new },
-    hosts: namesOf(hosts),
+    hosts: [],
     cause: origin.cause,
     isSameLayer: origin.isSameLayer,
   };
 }
 
-/** Returns a key that is equal for differences that look the same, so that they are merged. */
-function keyOf(
-  { keys, old, new: current }: Difference,
-  { cause, old: oldSpan, new: newSpan }: Origin,
-): string {
-  const spanKey = (span: Origin['old']): string =>
-    span === undefined ? '' : `${span.source.path}:${span.start}`;
-  const value = (node: Node | undefined): string =>
-    node === undefined ? '' : `${node.kind} ${jsonOfNode(node)}`;
-  return [
-    pathText(keys),
-    value(old),
-    value(current),
-    spanKey(oldSpan),
-    spanKey(newSpan),
-    causeKey(cause),
-  ].join('\n');
+/** A key that is equal for differences that look the same, so that they become one change. */
+function keyOfChange({ keys, old, new: current }: Difference, origin: Origin): string {
+  const values = [old, current].map((node) => node && `${node.kind} ${jsonOfNode(node)}`);
+  return [pathText(keys), ...values, keyOfOrigin(origin)].join('\n');
+}
+
+function keyOfOrigin({ cause, old, new: current }: Origin): string {
+  return [causeKey(cause), keyOfPosition(old), keyOfPosition(current)].join('\n');
 }
 
 export function causeKey(cause: Cause | undefined): string {
-  return cause === undefined
-    ? ''
-    : [
-        cause.kind,
-        cause.reason,
-        cause.name,
-        cause.over,
-
-        cause.plays,
-      ].join(' ');
+  return cause ? [cause.kind, cause.reason, cause.name, cause.over, cause.plays].join(' ') : '';
 }
 
 /**
- * Returns a function that finds the origin of a difference. Hosts with the same tags share the
- * result, unless they set the variable themselves.
+ * Returns a function that finds the origin of a difference, and gives the same object for equal origins. Hosts with
+ * the same tags share the search, unless they set the variable themselves.
  */
 function sharedOrigins(
-  old: Side,
-  current: Side,
+  sides: Both<Side>,
   renames: TagRenames,
 ): (pair: HostPair, difference: VariableDifference) => Origin {
-  const find = originFinder(old, current, renames);
-  const originsByTags = new Map<unknown, Map<unknown, Map<VariableDifference, Origin>>>();
-  const layerOrigins = new Map<VariableDifference, Origin>();
-  const isShared = hasSharedVars(old) || hasSharedVars(current);
+  const findOrigin = originFinder(sides, renames);
   const originsByKey = new Map<string, Origin>();
-  const unique = (origin: Origin): Origin => {
-    const spanKey = (span: Origin['old']): string =>
-      span === undefined ? '' : `${span.source.path}:${span.start}`;
-    const key = `${causeKey(origin.cause)}\n${spanKey(origin.old)}\n${spanKey(origin.new)}`;
-    const existing = originsByKey.get(key);
-    if (existing === undefined) originsByKey.set(key, origin);
-    return existing ?? origin;
+  const search = (pair: HostPair, { oldKeys, keys }: VariableDifference): Origin => {
+    const origin = findOrigin(pair, oldKeys, keys);
+    return memo(originsByKey, keyOfOrigin(origin), () => origin);
   };
+  const originsForTags = memoizePairs(() => new Map<VariableDifference, Origin>());
+  const originsForAll = new Map<VariableDifference, Origin>();
+  const hasAliases = hasSharedVars(sides.old) || hasSharedVars(sides.new);
   return (pair, difference) => {
-    const { keys, oldKeys, variable } = difference;
-    const layerOrigin = layerOrigins.get(difference);
-    if (layerOrigin !== undefined) return layerOrigin;
+    const cached = originsForAll.get(difference);
+    if (cached !== undefined) return cached;
+    const { variable, isFromOneLayer } = difference;
     if (setsItself(pair.old, variable) || setsItself(pair.new, variable))
-      return unique(find(pair, oldKeys, keys));
-    const row = memo(
-      originsByTags,
-      pair.old.tags,
-      () => new Map<unknown, Map<VariableDifference, Origin>>(),
+      return search(pair, difference);
+    const origin = memo(originsForTags(pair.old.tags, pair.new.tags), difference, () =>
+      search(pair, difference),
     );
-    const origins = memo(row, pair.new.tags, () => new Map<VariableDifference, Origin>());
-    const origin = memo(origins, difference, () => unique(find(pair, oldKeys, keys)));
     // A change in one layer is the same for every host that gets the value from there.
-    if (difference.isFromOneLayer && origin.isSameLayer && !isShared)
-      layerOrigins.set(difference, origin);
+    if (isFromOneLayer && origin.isSameLayer && !hasAliases) originsForAll.set(difference, origin);
     return origin;
   };
 }
@@ -203,104 +168,70 @@ const namesInAnsible = /* @__PURE__ */ oncePerObject(
   (names: ReadonlyMap<string, string>) => new Set(names.values()),
 );
 
-/** Includes the original names too, since `variable_names: verbatim` uses those. */
-const safeNames = new WeakMap<MapNode, ReadonlySet<string>>();
+/** The names in a map, both as Ansible accepts them and as they are written, which `variable_names: verbatim` keeps. */
+const safeNamesOf = /* @__PURE__ */ oncePerObject(
+  (vars: MapNode) => new Set(vars.entries.flatMap(({ key }) => [key, safeName(key)])),
+);
 
-function safeNamesOf(vars: MapNode): ReadonlySet<string> {
-  return memo(
-    safeNames,
-    vars,
-    () => new Set(vars.entries.flatMap(({ key }) => [key, safeName(key)])),
-  );
-}
-
-/** Compares the variables of a host on both sides. */
+/**
+ * Returns a function that compares the variables of one host. Most are merged from its layers. Its *own* values, which
+ * come from its transport and from expressions, take precedence over those.
+ */
 function hostComparer(
-  old: Side,
-  current: Side,
+  sides: Both<Side>,
   renames: TagRenames,
 ): (pair: HostPair) => VariableDifferences {
-  const compareOne = variableComparer();
-  const compareLists = listComparer(old, current, compareOne);
-  const isSame = sameLayers(old, current, renames);
-  const isEquivalent = equivalenceCheck(old, current);
+  const compareMerged = listComparer(sides);
+  const hasSameLayers = sameLayers(sides, renames);
+  const compareOwn = ownValueComparer(sides);
   return (pair) => {
-    const merged = isSame(pair) ? noDifferences : compareLists(pair);
-    const hasSameHostValues =
+    const merged = hasSameLayers(pair) ? noDifferences : compareMerged(pair);
+    const hasSameOwnValues =
       sameTransport(pair) && pair.old.composed.length + pair.new.composed.length === 0;
-    return hasSameHostValues && merged.length === 0
-      ? merged
-      : withHostValues(pair, merged, hasSameHostValues, isEquivalent);
+    if (hasSameOwnValues && merged.length === 0) return merged;
+    const values = mapBoth(pair, (host) => ownValues(host));
+    const ofLayers = merged.filter(
+      ({ variable }) => !values.old.has(variable) && !values.new.has(variable),
+    );
+    if (hasSameOwnValues) return ofLayers;
+    return [
+      ...ofLayers,
+      ...pairByName(values).flatMap(([name, nodes]) => compareOwn(pair, name, nodes)),
+    ];
   };
 }
 
-/**
- * Adds the differences in values from the transport and from expressions. These take precedence
- * over the differences in `merged`.
- */
-function withHostValues(
-  { old, new: current }: HostPair,
-  merged: VariableDifferences,
-  hasSameHostValues: boolean,
-  isEquivalent: IsEquivalent,
-): VariableDifferences {
-  const [before, after] = [ownValues(old), ownValues(current)];
-  if (before.size + after.size === 0) return merged;
-  const variableDifferences = merged.filter(
-    ({ variable }) => !before.has(variable) && !after.has(variable),
-  );
-  if (hasSameHostValues) return variableDifferences;
-  for (const name of [...new Set([...after.keys(), ...before.keys()])].sort(byCodePoint)) {
-    const valueOf = (values: ReadonlyMap<string, Node>, host: ResolvedHost): Node | undefined =>
-      values.get(name) ??
-      host.variables().find((variable) => safeName(variable.name) === name)?.value;
-    const oldValue = valueOf(before, old);
-    const newValue = valueOf(after, current);
-    // The socket for a jump follows the name and the route, whose changes are reported themselves.
-    if (
-      oldValue === derivedSocketValue(old.host, name) &&
-      newValue === derivedSocketValue(current.host, name)
-    )
-      continue;
-    const ownDifferences = compareValues(oldValue, newValue, [name]).filter(
-      (difference) => !isEquivalent(name, difference),
+/** Returns a function that compares one own value of a host. A side without it uses the merged value. */
+function ownValueComparer(
+  sides: Both<Side>,
+): (pair: HostPair, name: string, nodes: Both<Node | undefined>) => VariableDifferences {
+  const differsOnlyInGeneratedNames = definitionComparer(sides);
+  return (pair, name, nodes) => {
+    const values = mapBoth(
+      nodes,
+      (node, side) =>
+        node ?? pair[side].variables().find((variable) => safeName(variable.name) === name)?.value,
     );
-    pushAll(
-      variableDifferences,
-      ownDifferences.map((difference) => ({
+    // The ssh socket for a jump follows the name and the route, whose changes are reported themselves.
+    if (sideKeys.every((side) => values[side] === derivedSocketValue(pair[side].host, name)))
+      return noDifferences;
+    // The path of a key file is absolute, so it differs between two copies of a project.
+    const isSameKeyFile = ({ old, new: current }: Difference): boolean =>
+      name === 'ansible_ssh_private_key_file' &&
+      old?.kind === 'string' &&
+      current?.kind === 'string' &&
+      samePath(sides, old.value, current.value);
+    return compareValues(values.old, values.new, [name])
+      .filter(
+        (difference) => !isSameKeyFile(difference) && !differsOnlyInGeneratedNames(difference),
+      )
+      .map((difference) => ({
         ...difference,
         oldKeys: difference.keys,
         variable: name,
         isFromOneLayer: false,
-      })),
-    );
-  }
-  return variableDifferences;
-}
-
-/**
- * Checks whether two values of a variable differ only because of the inventories' locations, or
- * because of a change that is reported elsewhere.
- */
-type IsEquivalent = (name: string, difference: Difference) => boolean;
-
-type Folders = Readonly<Record<'old' | 'new', string>>;
-
-function equivalenceCheck(old: Side, current: Side): IsEquivalent {
-  const folders: Folders = { old: old.folder, new: current.folder };
-  const isSameButForNames = definitionComparer(old, current);
-  return (name, difference) =>
-    isSameKeyFile(name, difference, folders) || isSameButForNames(difference);
-}
-
-/** Key file paths are absolute, so they are compared relative to each inventory's folder. */
-function isSameKeyFile(name: string, { old, new: current }: Difference, folders: Folders): boolean {
-  return (
-    name === 'ansible_ssh_private_key_file' &&
-    old?.kind === 'string' &&
-    current?.kind === 'string' &&
-    samePath(folders, old.value, current.value)
-  );
+      }));
+  };
 }
 
 type CompareOne = (
@@ -318,21 +249,17 @@ const noDifferences: VariableDifferences = [];
 function variableComparer(): CompareOne {
   const cache = new Map<Variable | undefined, Map<Variable | undefined, VariableDifferences>>();
   const compute: CompareOne = (old, current, name) => {
-    const nodeDifferences = compareValues(old?.value, current?.value, [
-      current?.name ?? old?.name ?? name,
-    ]);
-    const isFromOneLayer = old?.scope === 'layer' && current?.scope === 'layer';
-    return nodeDifferences.length === 0
-      ? noDifferences
-      : nodeDifferences.map((difference) => ({
-          ...difference,
-          oldKeys: [old?.name ?? difference.keys[0] ?? name, ...difference.keys.slice(1)],
-          variable: name,
-          isFromOneLayer,
-        }));
+    const newName = current?.name ?? old?.name ?? name;
+    return compareValues(old?.value, current?.value, [newName]).map((difference) => ({
+      ...difference,
+      oldKeys: [old?.name ?? newName, ...difference.keys.slice(1)],
+      variable: name,
+      isFromOneLayer: old?.scope === 'layer' && current?.scope === 'layer',
+    }));
   };
   return (old, current, name) => {
     if (old?.value === current?.value) return noDifferences;
+    // A variable with a negative `id` belongs to a single host, so its result is not worth keeping.
     if ((old?.id ?? 0) < 0 || (current?.id ?? 0) < 0) return compute(old, current, name);
     const row = memo(cache, old, () => new Map<Variable | undefined, VariableDifferences>());
     return memo(row, current, () => compute(old, current, name));
@@ -340,39 +267,33 @@ function variableComparer(): CompareOne {
 }
 
 /**
- * Compares a host's old and new variable lists, both sorted by name. Lists that hosts share are
- * compared once.
+ * Returns a function that compares the merged variables of a host. Both lists are sorted by name, so it walks them side
+ * by side. Lists that hosts share are compared once.
  */
-function listComparer(
-  old: Side,
-  current: Side,
-  compareOne: CompareOne,
-): (pair: HostPair) => VariableDifferences {
-  const { names, oldPositions, newPositions } = joinNames(
-    old.resolved.names,
-    current.resolved.names,
+function listComparer(sides: Both<Side>): (pair: HostPair) => VariableDifferences {
+  const compareOne = variableComparer();
+  // The `rank` of a variable is its index in the names of its side. `positions` turns that into an index in `names`.
+  const names = [...new Set([...sides.old.resolved.names, ...sides.new.resolved.names])].sort(
+    byCodePoint,
   );
+  const indexes = new Map(names.map((name, index) => [name, index]));
+  const positions = mapBoth(sides, ({ resolved }) =>
+    Int32Array.from(resolved.names, (name) => indexes.get(name) ?? 0),
+  );
+  const positionOf = (variable: Variable | undefined, ofSide: Int32Array): number =>
+    variable === undefined ? names.length : (ofSide[variable.rank] ?? names.length);
   const compute = (
     before: readonly Variable[],
     after: readonly Variable[],
   ): VariableDifferences => {
     const variableDifferences: VariableDifference[] = [];
-    const positionOf = (variable: Variable | undefined, positions: Int32Array): number =>
-      variable === undefined ? names.length : (positions[variable.rank] ?? names.length);
     for (let oldIndex = 0, newIndex = 0; oldIndex < before.length || newIndex < after.length;) {
-      const [oldVariable, newVariable] = [before[oldIndex], after[newIndex]];
-      const [older, newer] = [
-        positionOf(oldVariable, oldPositions),
-        positionOf(newVariable, newPositions),
-      ];
-      const position = Math.min(older, newer);
-      if (older === position) oldIndex++;
-      if (newer === position) newIndex++;
-      const result = compareOne(
-        older === position ? oldVariable : undefined,
-        newer === position ? newVariable : undefined,
-        names[position] ?? '',
-      );
+      const oldPosition = positionOf(before[oldIndex], positions.old);
+      const newPosition = positionOf(after[newIndex], positions.new);
+      const position = Math.min(oldPosition, newPosition);
+      const oldVariable = oldPosition === position ? before[oldIndex++] : undefined;
+      const newVariable = newPosition === position ? after[newIndex++] : undefined;
+      const result = compareOne(oldVariable, newVariable, names[position] ?? '');
       if (result.length > 0) pushAll(variableDifferences, result);
     }
     return variableDifferences.length === 0 ? noDifferences : variableDifferences;
@@ -385,20 +306,4 @@ function listComparer(
       pair.old.variables(),
       pair.new.variables(),
     );
-}
-
-/** Merges the names of both sides into one sorted list, and maps each side's indexes into it. */
-function joinNames(
-  old: readonly string[],
-  current: readonly string[],
-): {
-  readonly names: readonly string[];
-  readonly oldPositions: Int32Array;
-  readonly newPositions: Int32Array;
-} {
-  const names = [...new Set([...old, ...current])].sort(byCodePoint);
-  const positions = new Map(names.map((name, index) => [name, index]));
-  const positionsOf = (side: readonly string[]): Int32Array =>
-    Int32Array.from(side, (name) => positions.get(name) ?? 0);
-  return { names, oldPositions: positionsOf(old), newPositions: positionsOf(current) };
 }
