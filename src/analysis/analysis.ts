@@ -1,8 +1,8 @@
 /**
- * One analysis of a project, from which every command gets its answers. It reads what a question
- * needs and keeps the result, but no answer depends on what was asked before. It never changes:
- * `change` gives a new analysis, which parses only the changed file again, and keeps what Ansible has
- * said unless a source has changed.
+ * The entry point from which every command opens its inventories. An `Analysis` reads what a question needs and keeps
+ * the result, but no answer depends on what was asked before.
+ * It never changes. After an edit, `change` gives a new analysis, which parses only the changed file again. It also
+ * keeps what Ansible has answered about an ordinary inventory, unless one of its sources has changed.
  */
 import type { Outcome } from '../base/diagnostics/diagnostic.js';
 import type { System } from '../base/platform/system.js';
@@ -24,14 +24,17 @@ export interface Analysis {
   listEnvironments(folder: string): readonly Environment[];
   /**
    * Reads an environment with the settings of its `ansible.cfg`, and merges its sources as Ansible does.
-   * The diagnostics are those of loading. `loadTyped` takes the place of `openTyped`, which reads states.
+   * The diagnostics are those of loading. `loadTyped` replaces `openTyped`, for a caller that must not read
+   * the state files of other inventories.
    */
   open(
     environment: Environment,
     options: OpenOptions,
     loadTyped?: LoadTyped,
   ): Promise<Outcome<OpenInventory>>;
+  /** Opens an inventory in our own format. */
   openTyped(path: string): Promise<Outcome<OpenInventory>>;
+  /** Opens an inventory in Ansible's formats, by asking Ansible. */
   openOrdinary(request: OrdinaryRequest): Promise<Outcome<OpenInventory>>;
   /** With `text` in place of what the disk has. Without it, the file is read again, and may be new or gone. */
   change(path: string, text?: string): Analysis;
@@ -45,7 +48,10 @@ export function openAnalysis(system: System): Analysis {
   return createAnalysis(system, openFiles(system));
 }
 
-/** States are read from the `machine`, because another run may be writing them. */
+/**
+ * `machine` is the real system, from which state files are read, because another run may be writing them. `kept` has
+ * the earlier answers of Ansible.
+ */
 export function createAnalysis(
   machine: System,
   files: Files,
@@ -65,13 +71,13 @@ export function createAnalysis(
         return withConfig(config).open({ ...environment, config: undefined }, options, loadTyped);
       const request = { ...options, sources };
       if (typed === undefined) return analysis.openOrdinary(request);
-      const openOwn = (): Promise<Outcome<OpenInventory>> =>
+      const openTypedPart = (): Promise<Outcome<OpenInventory>> =>
         loadTyped ? Promise.resolve(loadTyped(files, typed)) : analysis.openTyped(typed);
-      if (sources.every((source) => source === typed)) return openOwn();
+      if (sources.every((source) => source === typed)) return openTypedPart();
       return files.keep(
         loadMixed,
         JSON.stringify([typed, request, loadTyped === undefined]),
-        async () => loadMixed(await openOwn(), request, kept),
+        async () => loadMixed(await openTypedPart(), request, kept),
       );
     },
     listEnvironments: (folder) =>
@@ -99,6 +105,9 @@ export function createAnalysis(
   return analysis;
 }
 
+/**
+ * Records in each kept answer that a file has changed on disk, so that the answer is checked before it is used again.
+ */
 function noteSaved(kept: KeptAnswers, path: string): KeptAnswers {
   return new Map(
     [...kept].map(([key, answer]) => [key, { ...answer, saved: new Set(answer.saved).add(path) }]),

@@ -1,6 +1,10 @@
 /**
- * Finds the files that name a path: as the `src` of a task, in a lookup, in the `include` of a template,
- * or in the value of a variable. A templated name counts if it could name it.
+ * Finds the *namers* of a path: the places in other files that may name it, as the `src` of a task, in a lookup, in the
+ * `include` of a template, or in the value of a variable. No file is parsed, and a templated name counts if it could
+ * fit.
+ *
+ *     src: keys/{{ item }}.pub    a *source*: the key says that it names a file, and in which subfolders
+ *     motd_file: motd.txt         a *mere word*: any other value, which a variable may pass on to a task
  */
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { memo, oncePerObject, once } from '../../base/data/memo.js';
@@ -16,18 +20,19 @@ import {
   type FileName,
 } from './file-names.js';
 import { fitsPattern, hasFixedText, wildcard } from '../jinja/name-pattern.js';
-import { maxLength, openProjectFiles } from '../playbooks/project-files.js';
+import { openProjectFiles, readSource } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
-import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import {
   classifyPath,
   liesIn,
   findVarsParent,
   type ProjectPlace,
 } from '../../ansible/files/path-kind.js';
+import { listVarsFolders } from '../playbooks/all-files.js';
 
-/** Where the relative names in a file start. */
+/** The folders in which the relative names of one file may start. */
 export interface Origins {
+  /** The folder of the role that has the file. */
   readonly role: string | undefined;
   /** The roles that depend on that role or call it, also through others. */
   readonly outerRoles: readonly string[];
@@ -39,13 +44,16 @@ export interface Namer extends Pick<FileName, 'range'> {
   readonly file: string;
   /** True if the name can lead to a file that is copied or rendered, whose layout matters too. */
   readonly readsText: boolean;
-  /** True for a mere word that fits only a folder above the file, or fits through a template. */
+  /**
+   * True for a mere word that does not end in the name of the file: it fits only a folder above it, or fits through a
+   * template.
+   */
   readonly isVague: boolean;
-  /** True if the name ends in that of the file. */
+  /** True if the name ends in the name of the file. */
   readonly isByName: boolean;
   /** True for a mere word in an unknown folder, such as `{{ output }}/compose.yaml`, which may mean any file of that name. */
   readonly isNamesake: boolean;
-  /** True for the source of a task or lookup that has a computed part, such as `keys/{{ item }}.pub`. */
+  /** True for a source that has a computed part, such as `keys/{{ item }}.pub`. */
   readonly isComputed: boolean;
 }
 
@@ -53,13 +61,13 @@ type OriginFinder = (file: string) => Origins;
 
 type NamerSearch = (path: string, originsOf: OriginFinder) => readonly Namer[];
 
-interface Written extends FileName {
+interface WrittenName extends FileName {
   readonly file: string;
 }
 
 /**
- * Returns a function that gives the places which name a path. `listLoaded` gives the files that the inventory and the plays load,
- * since no search finds the hidden ones among them, or JSON.
+ * Returns a function that gives the namers of a path. `listLoaded` gives the files that the inventory and the plays
+ * load. They are searched too, since the walk of the project skips hidden files and JSON.
  */
 export function openNamers(
   all: Files,
@@ -102,9 +110,7 @@ export function listReaders(all: Files, root: string): readonly string[] {
   return all.keep(listReaders, root, () => {
     const files = openProjectFiles(all, [root]);
     const walk = walkProject(all, root);
-    const inVarsFolders = walk.varsParents
-      .flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
-      .flatMap((folder) => (files.admits(folder) ? files.listFiles(folder) : []));
+    const inVarsFolders = listVarsFolders(files, walk.varsParents).flatMap(files.listFiles);
     return [...walk.files, ...inVarsFolders].filter(
       (path) => mayNameFiles({ files: all, root }, path) && files.admits(path),
     );
@@ -113,7 +119,10 @@ export function listReaders(all: Files, root: string): readonly string[] {
 
 const includesTemplate = /\{%[-+]?\s*(?:include|import|from|extends)\b/;
 
-/** A template can have any name, and finds the files that it includes below its own folder. */
+/**
+ * The files at or above a folder that include other templates, and that `listReaders` misses because of their ending. A
+ * template can have any name, and finds what it includes below its own folder.
+ */
 function listTemplatesAround(all: Files, root: string, folder: string): readonly string[] {
   const listIn = (parent: string): readonly string[] =>
     (all.system.listFolder(parent) ?? [])
@@ -121,8 +130,10 @@ function listTemplatesAround(all: Files, root: string, folder: string): readonly
       .filter((path) => {
         if (mayNameFiles({ files: all, root }, path) || all.system.realPath(path) !== path)
           return false;
-        const source = all.system.kindOf(path) === 'file' ? all.read(path, maxLength) : undefined;
-        return source?.ok === true && includesTemplate.test(source.value.text);
+        return (
+          all.system.kindOf(path) === 'file' &&
+          includesTemplate.test(readSource(all, path)?.text ?? '')
+        );
       });
   return pathAndParents(folder)
     .filter((parent) => isWithin(root, parent))
@@ -139,22 +150,24 @@ function listNames(place: ProjectPlace, source: Source): readonly FileName[] {
 }
 
 interface NameIndex {
-  /** These two have the names by their last part. */
-  readonly literal: ReadonlyMap<string, readonly Written[]>;
-  readonly templated: ReadonlyMap<string, readonly Written[]>;
+  /** Maps the last part of a name to the names that have it, if that part is fixed. */
+  readonly literal: ReadonlyMap<string, readonly WrittenName[]>;
+  /** The same for last parts with a wildcard. */
+  readonly templated: ReadonlyMap<string, readonly WrittenName[]>;
   /** The names that start with `../`. */
   readonly climbing: ReadonlySet<string>;
 }
 
 function indexNames(all: Files, root: string, readers: readonly string[]): NameIndex {
-  const [literal, templated] = [new Map<string, Written[]>(), new Map<string, Written[]>()];
+  const literal = new Map<string, WrittenName[]>();
+  const templated = new Map<string, WrittenName[]>();
   const specific = new Map<string, boolean>();
   const climbing = new Set<string>();
   for (const file of readers) {
-    const source = all.read(file, maxLength);
-    if (!source.ok) continue;
+    const source = readSource(all, file);
+    if (source === undefined) continue;
     // Most words recur in many files, and a large project has hundreds of thousands.
-    for (const { path, folders, range } of listNames({ files: all, root }, source.value)) {
+    for (const { path, folders, range } of listNames({ files: all, root }, source)) {
       if (path.startsWith('../')) climbing.add(path);
       if (folders === undefined && !memo(specific, path, isSpecific)) continue;
       const last = lastPartOf(path, folders);
@@ -165,20 +178,20 @@ function indexNames(all: Files, root: string, readers: readonly string[]): NameI
   return { literal, templated, climbing };
 }
 
-/** `root` is the folder of the project. */
+/** Returns a search among the names in the files `readers`. `root` is the folder of the project. */
 function indexNamers(all: Files, root: string, readers: readonly string[]): NamerSearch {
   const { literal, templated, climbing } = indexNames(all, root, readers);
-  const candidates = new Map<string, readonly Written[]>();
-  const listCandidates = (name: string): readonly Written[] => [
+  const candidates = new Map<string, readonly WrittenName[]>();
+  const listCandidates = (name: string): readonly WrittenName[] => [
     ...(literal.get(name) ?? []),
-    ...[...templated].flatMap(([last, own]) =>
-      fitsPattern(last.split(wildcard), name) ? own : [],
+    ...[...templated].flatMap(([last, names]) =>
+      fitsPattern(last.split(wildcard), name) ? names : [],
     ),
   ];
   const isWord = (place: string): boolean =>
     literal.get(basename(place))?.some(({ folders }) => folders === undefined) === true;
   // `{{ folder }}/{{ file }}` can be a path whose folder and file are both the values of variables.
-  const isPutTogether = ({ path, folders }: Written, place: string): boolean =>
+  const isPutTogether = ({ path, folders }: WrittenName, place: string): boolean =>
     folders !== undefined &&
     path === `${wildcard}/${wildcard}` &&
     dirname(place) !== root &&
@@ -186,34 +199,36 @@ function indexNamers(all: Files, root: string, readers: readonly string[]): Name
     findVarsParent({ files: all, root }, place) === undefined &&
     [place, dirname(place)].every(isWord);
   const compiled = oncePerObject((originsOf: OriginFinder) =>
-    oncePerObject((name: Written) => {
+    oncePerObject((name: WrittenName) => {
       const origins = originsOf(name.file);
       const folder = findCopiedFolder(all, name, origins);
-      return folder === undefined ? compile(name, root, origins) : [fitting(folder)];
+      return folder === undefined ? toPathTests(name, root, origins) : [fitting(folder)];
     }),
   );
   return (path, originsOf) => {
     const testsOf = compiled(originsOf);
-    const ways = [...climbing].filter((word) => mayClimbTo(word, path));
-    const leadsOut = (name: Written): boolean =>
-      fillIn(name, ways).some((filled) =>
-        compile(filled, root, originsOf(name.file)).some((fits) => fits(path)),
+    const climbingWords = [...climbing].filter((word) => mayClimbTo(word, path));
+    const leadsOut = (name: WrittenName): boolean =>
+      fillIn(name, climbingWords).some((filled) =>
+        toPathTests(filled, root, originsOf(name.file)).some((fits) => fits(path)),
       );
     const places = pathAndParents(path).filter((place) => place.startsWith(root + sep));
     // `{{ folder }}/{{ name }}` renders no file of tasks, just because some value leads to the folder of its role.
-    const isFarFetched = (name: Written): boolean =>
+    const isFarFetched = (name: WrittenName): boolean =>
       basename(name.path) === wildcard &&
       liesIn({ files: all, root }, path, 'tasks', 'handlers', 'meta') &&
-      ![name.path, ...ways].some((way) => /\/(?:tasks|handlers|meta)\b/.test(way)) &&
+      ![name.path, ...climbingWords].some((word) => /\/(?:tasks|handlers|meta)\b/.test(word)) &&
       !testsOf(name).some((fits) => places.some(fits));
+    // A name may lead to the file itself, or to a folder above it.
+    const leadsTo = (name: WrittenName, place: string): boolean => {
+      const fitsPlace = (): boolean => testsOf(name).some((fits) => fits(place));
+      if (place !== path) return mayNameFolder(name) && fitsPlace();
+      return fitsPlace() || isPutTogether(name, place) || leadsOut(name);
+    };
     return places
       .flatMap((place) =>
         memo(candidates, basename(place), listCandidates).filter(
-          (name) =>
-            name.file !== path &&
-            (place === path || mayNameFolder(name)) &&
-            (testsOf(name).some((fits) => fits(place)) ||
-              (place === path && (isPutTogether(name, place) || leadsOut(name)))),
+          (name) => name.file !== path && leadsTo(name, place),
         ),
       )
       .filter((name) => !(readsText(name) && isFarFetched(name)))
@@ -221,11 +236,11 @@ function indexNamers(all: Files, root: string, readers: readonly string[]): Name
   };
 }
 
-function readsText({ folders }: Written): boolean {
+function readsText({ folders }: WrittenName): boolean {
   return folders?.includes('templates') === true && !folders.includes('vars');
 }
 
-function toNamer(written: Written, path: string): Namer {
+function toNamer(written: WrittenName, path: string): Namer {
   const { file, range, folders, path: name } = written;
   return {
     file,
@@ -245,7 +260,7 @@ function mayClimbTo(value: string, path: string): boolean {
 }
 
 /** Puts values such as `../other/ann` into each computed part of a source such as `keys/{{ item }}.pub`. */
-function fillIn(name: Written, values: readonly string[]): readonly Written[] {
+function fillIn(name: WrittenName, values: readonly string[]): readonly WrittenName[] {
   const { path, folders } = name;
   if (folders === undefined || values.length === 0) return [];
   return [...path.matchAll(new RegExp(`(?<=/)${wildcard}`, 'g'))].flatMap(({ index }) =>
@@ -285,7 +300,7 @@ function fitting(pattern: string): PathTest {
  */
 function findCopiedFolder(
   { system }: Files,
-  { path, folders, file }: Written,
+  { path, folders, file }: WrittenName,
   { role }: Origins,
 ): string | undefined {
   if (folders?.includes('files') !== true || !/^\w[\w./-]*$/.test(path)) return undefined;
@@ -293,8 +308,8 @@ function findCopiedFolder(
   return system.kindOf(folder) === 'folder' ? folder : undefined;
 }
 
-/** The paths to which a name can lead. */
-function compile(name: Written, root: string, origins: Origins): readonly PathTest[] {
+/** Tests for the paths to which a name can lead. It fits a path that passes any of them. */
+function toPathTests(name: WrittenName, root: string, origins: Origins): readonly PathTest[] {
   const { file, folders = searchedFolders } = name;
   const path = name.path.replace(/(?<=.)\/$/, '');
   if (isAbsolute(path)) return [(place) => path === place || endsAlike(path, root, place)];
@@ -307,6 +322,7 @@ function compile(name: Written, root: string, origins: Origins): readonly PathTe
   );
   // Beside a playbook, `{{ name }}` would be every file and folder of the project.
   if (!hasFixedText(path.split(wildcard))) return inSubfolders;
+  // A name that starts with a template stays in its folder, or it would fit all that lies below.
   const staysFlat = path.replace(/^(?:\.\.?\/)+/, '').startsWith(wildcard);
   const beside = parents.map((parent): PathTest => {
     const pattern = resolve(parent, path);
@@ -317,9 +333,12 @@ function compile(name: Written, root: string, origins: Origins): readonly PathTe
   return [...inSubfolders, ...beside, ...inOuterRoles];
 }
 
-/** Folders such as `templates` are left out: they count for the plays of their own role, which are fewer. */
-function inOuterRole(name: Written, root: string, role: string): PathTest {
-  const tests = compile(name, root, { role, outerRoles: [], folders: [] });
+/**
+ * Tests for the paths to which a name leads in a role that calls its own. Folders such as `templates` are left out:
+ * their files count for the plays of that role anyway.
+ */
+function inOuterRole(name: WrittenName, root: string, role: string): PathTest {
+  const tests = toPathTests(name, root, { role, outerRoles: [], folders: [] });
   const isInPart = (place: string): boolean =>
     partOfRole.test(relativePath(role, place).split('/')[0] ?? '');
   return (place) => tests.some((fits) => fits(place)) && !isInPart(place);
@@ -327,14 +346,20 @@ function inOuterRole(name: Written, root: string, role: string): PathTest {
 
 const partOfRole = /^(?:files|templates|vars|defaults|tasks|handlers)$/;
 
-/** The project may be at another place where it runs. */
+/**
+ * Whether an absolute name ends in the path that a file has within the project. The project may lie elsewhere where it
+ * runs.
+ */
 function endsAlike(path: string, root: string, place: string): boolean {
   const depth = place.slice(root.length + 1).split(sep).length;
   const tail = path.split('/').slice(-depth);
   return depth > 1 && isSpecific(tail[0] ?? '') && fitting(join(root, ...tail))(place);
 }
 
-/** `{{ settings }}/nginx/{{ name }}` does not mean the role `nginx`, but `{{ roles }}/nginx/files` does. */
+/**
+ * The test for a name that starts in an unknown folder. `{{ settings }}/nginx/{{ name }}` does not mean the role
+ * `nginx`, but `{{ roles }}/nginx/files` does.
+ */
 function belowAnyFolder(path: string): PathTest {
   const [, first = '', second = ''] = path.replaceAll('../', '').split('/');
   const fits = fitting(path.replaceAll('../', '').replaceAll('/', sep));

@@ -1,6 +1,9 @@
 /**
- * The words of a file that can be the name of another file. They are found in its text, so they are
- * known for a file with errors too. It may find too many, but never too few.
+ * Lists the words of a file that may be the name of another file. It scans the text without parsing it, so a file with
+ * errors has names too. It may find too many, but never too few.
+ *
+ *     src: keys/{{ user }}.pub    the path `keys/*.pub`, looked for in `files/` and `templates/`
+ *     motd_file: motd.txt         a *mere word*, which a variable may pass on to a task
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -8,11 +11,14 @@ import { describeLookup } from '../../formats/jinja/template-files.js';
 import { wildcard } from '../jinja/name-pattern.js';
 
 export interface FileName {
-  /** A path with wildcards. `inRole` stands for `role_path`, and a dot for the other known folders. */
+  /**
+   * A path in which `wildcard` stands for a template, `inRole` for `{{ role_path }}`, and a dot for
+   * `{{ playbook_dir }}` or `{{ inventory_dir }}`.
+   */
   readonly path: string;
-  /** The subfolders in which Ansible looks. Undefined for a mere word, which a variable may pass on. */
+  /** The subfolders in which Ansible looks for it. Undefined for a mere word. */
   readonly folders: readonly string[] | undefined;
-  /** The item of the file's list that has it, such as a play. */
+  /** The range of the top-level item that has it, such as a play. */
   readonly range?: Pick<Span, 'start' | 'end'> | undefined;
 }
 
@@ -21,7 +27,7 @@ export const inRole = '\x01';
 const content = ['files', 'templates'];
 export const searchedFolders: readonly string[] = [...content, 'vars', 'tasks'];
 
-/** The keys whose value is the name of a file, without the name of their collection. */
+/** Maps each key whose value names a file to the subfolders in which Ansible looks for it. */
 const foldersByKey: ReadonlyMap<string, readonly string[]> = new Map([
   ...'src script template with_file with_fileglob with_filetree with_template with_ini with_csvfile'
     .split(' ')
@@ -57,7 +63,9 @@ function listInYaml(code: string): readonly FileName[] {
       words.add(word);
     return /^\{\{ *item[\w.]* *\}\}$/.test(whole) && hasOnlyWrittenLoops ? item : mask(whole);
   });
+  // Set inside a value of several lines whose words all name files, such as the list of `vars_files`.
   let block: { readonly column: number; readonly folders: readonly string[] } | undefined;
+  // The keys `file` and `dir` name a file of the project only as arguments of an include.
   const operand = /\b(?:include_|import_|load_vars)/.test(code) ? ['vars', 'tasks'] : undefined;
   // In `"a\n{{ b }}"`, no name starts with the `n`.
   const lines = masked
@@ -86,7 +94,10 @@ function listInYaml(code: string): readonly FileName[] {
   return [...names, ...[...words, ...phrases].map((path) => ({ path, folders: undefined }))];
 }
 
-/** The other words of a template are text for the host. */
+/**
+ * The names in lookups, and in `include`, `import`, `from` and `extends`. The other words of a template are text for
+ * the host.
+ */
 export const listNamesInTemplate = oncePerObject(({ text }: Source): readonly FileName[] => [
   ...listInLookups(text),
   ...[...text.matchAll(/\{%[-+]?\s*(?:include|import|from|extends)\b([^%]{1,400})/g)].flatMap(
@@ -104,6 +115,7 @@ const expression = /\{\{[^]{0,1000}?\}\}|\{%[^]{0,1000}?%\}/g;
 /** Stands for the item of a loop whose items are written down, and are therefore words of the file. */
 const item = '\x02';
 const anyWildcard = new RegExp(`[*?${item}]`, 'g');
+/** Captures a word that may be a path, and the `:` or `=` after it if it is a key. */
 const wordOrKey = new RegExp(
   String.raw`([\p{L}\w@+./*?${wildcard}${inRole}${item}-]+)(["']? *:(?=\s|$)|=)?`,
   'gu',
@@ -112,6 +124,7 @@ const wordOrKey = new RegExp(
 /** Keeps the work on a long line linear. */
 const maxLine = 500;
 
+/** Captures a value in double quotes, in single quotes, or without quotes. */
 const scalar = /"([^"]+)"|'([^']+)'|(?<=: |- |\[|, )(?!\S+:\s)([^\s"'{[&!][^,"'\]}#:]*)/g;
 
 /** The values with a space or a parenthesis that look like the name of a file, as in `src: my file.conf`. */
@@ -124,10 +137,7 @@ function listPhrases(line: string): readonly string[] {
   });
 }
 
-function findFolders(key: string, ofOperand: FileName['folders']): FileName['folders'] {
-  return key === 'file' || key === 'dir' ? ofOperand : foldersByKey.get(key);
-}
-
+/** The character that stands for an expression in a path. */
 function mask(code: string): string {
   if (/^[{ ]*role_path[ }]*$/.test(code)) return inRole;
   return /^[{ ]*(?:playbook|inventory)_dir[ }]*$/.test(code) ? '.' : wildcard;
@@ -137,14 +147,20 @@ function toPath(word: string): string {
   return word.replace(anyWildcard, wildcard);
 }
 
-/** The arguments of a module are not all names, but the items of a loop and a folded text are. */
+/**
+ * Whether the lines below a key are names too. `rest` is the line after the key. The items of a loop and a folded text
+ * are names, but the arguments of a module are not.
+ */
 function opensBlock(key: string, rest: string): boolean {
   return /^(?:with_|vars_files$|src$)/.test(key)
     ? /: *(?:[>|].?)?\s*$/.test(rest)
     : /: *[>|]/.test(rest);
 }
 
-/** Descriptions, conditions and the paths on a host name no file of the project. */
+/**
+ * Whether a word under this key may name a file of the project. Conditions, descriptions of several words, and the
+ * paths on a host do not.
+ */
 function mayBeLocal(key: string, word: string, line: string): boolean {
   if (/^(?:dest|creates|removes|hosts|tags|when|notify|listen|register|role)$/.test(key))
     return false;
@@ -160,6 +176,7 @@ function isFolderKey(key: string): boolean {
   return /(?:dir|directory|folder|path|root|src|source)s?$/.test(key);
 }
 
+/** Matches the start of `lookup('file', …`, and captures the plugin. */
 const lookup = /\b(?:lookup|query|q) *\(\s*["']((?:\w+\.\w+\.)?\w+)["']\s*,/g;
 function listInLookups(text: string): readonly FileName[] {
   return [...text.matchAll(lookup)].flatMap(({ 0: start, 1: plugin = '', index }) => {
@@ -181,10 +198,15 @@ function unquote(literal: string): string {
   );
 }
 
-/** The expressions up to the closing parenthesis: `playbook_dir ~ '/a/' ~ name` is `./a/*`. */
+/**
+ * Spells the arguments of a call as paths, up to its closing parenthesis: `playbook_dir ~ '/a/' ~ name` gives `./a/*`.
+ * The strings in nested calls are listed on their own.
+ */
 function listArguments(code: string): readonly string[] {
-  const [paths, inner]: [string[], string[]] = [[''], []];
-  let [depth, isFilter] = [0, false];
+  const paths = [''];
+  const inner: string[] = [];
+  let depth = 0;
+  let isFilter = false;
   for (const [token] of code.matchAll(/'[^']*'|"[^"]*"|\w+ *=(?!=)|[\w.]+|[(),:|~+]/g)) {
     if (token === '(') depth++;
     else if (token === ')' && depth-- === 0) break;
@@ -198,4 +220,8 @@ function listArguments(code: string): readonly string[] {
     if (depth === 0) isFilter = token === '|' || (isFilter && /^\w/.test(token));
   }
   return [...paths, ...inner].filter((path) => path !== '');
+}
+
+function findFolders(key: string, ofOperand: FileName['folders']): FileName['folders'] {
+  return key === 'file' || key === 'dir' ? ofOperand : foldersByKey.get(key);
 }

@@ -1,11 +1,16 @@
 /**
- * Who reaches a file: the plays that run, render or load it, and the variables that name it. It may
- * find too many, but never too few.
+ * Finds the *users* of a file: the plays that run, render or load it, or the hosts whose variables name it. `diff`
+ * needs them to know what a changed file can affect. It may find too many, but never too few.
+ *
+ * A file has *direct* users if Ansible loads it by its place (`loaded-places.ts`). It also gets the users of its
+ * *namers*, the files that may name it (`file-namers.ts`), and so on along a chain:
+ *
+ *     site.yml  ->  roles/web/defaults/main.yml (`banner: motd.txt`)  ->  motd.txt
  */
 import { basename, join } from 'node:path';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { Play, Project } from '../playbooks/model.js';
+import { type Play, type Project, listLoadedParents } from '../playbooks/model.js';
 import { isUnreadCode, listFilesOfScope } from '../playbooks/reads.js';
 import { contentsOf } from '../playbooks/scopes.js';
 import { openNamers, type Namer, type Origins } from './file-namers.js';
@@ -23,13 +28,16 @@ import { listRoleCallers } from './role-callers.js';
 export type { FileUse, FileUser };
 export { isPlay };
 
-/** `sources` are the files of the inventory. The function takes the real path of a file or folder. */
+/**
+ * Returns a function that gives the use of a real path, or undefined if nothing uses it. `sources` are the files of the
+ * inventory.
+ */
 export function openFileUses(
   project: Project,
   sources: readonly string[],
 ): (path: string) => FileUse | undefined {
   const { files, root } = project;
-  const ownFiles = new Set(sources.map((path) => files.system.realPath(path)));
+  const inventoryFiles = new Set(sources.map((path) => files.system.realPath(path)));
   const listPaths = (path: string): readonly string[] => [
     path,
     ...listLinkedPaths(files.all, root, path),
@@ -37,16 +45,16 @@ export function openFileUses(
   const uses = new Map<string, FileUse | undefined>();
   const findDirect = (path: string): FileUse | undefined =>
     memo(uses, path, () =>
-      ownFiles.has(path)
+      inventoryFiles.has(path)
         ? { users: ['all'], kind: 'variables', role: undefined }
-        : joinUses(listPaths(path).flatMap((own) => findDirectUse(project, own) ?? [])),
+        : joinUses(listPaths(path).flatMap((alias) => findDirectUse(project, alias) ?? [])),
     );
   const listLoaded = (): readonly string[] => [
-    ...ownFiles,
-    ...listLoadedPaths(project).filter((path) => files.isOwn(path)),
+    ...inventoryFiles,
+    ...listLoadedPaths(project).filter(files.isOwn),
   ];
   const listNamers = openNamers(files.all, root, listLoaded, openOrigins(project, findDirect));
-  // The roles of a file that a play is known to run have their users already.
+  // The files that call the role around a path. Those that a play is known to run have given the role its users already.
   const listUnknownCallers = (path: string): readonly string[] =>
     listRoleCallers(files.all, root, path).filter((caller) => findDirect(caller) === undefined);
   const mayBeUsed = ({ file }: Namer): boolean =>
@@ -56,17 +64,17 @@ export function openFileUses(
     // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
     if (direct?.kind === 'playbook' || direct?.kind === 'settings') return direct;
     const users = new Set(direct?.users);
-    const ownPaths = listPaths(path);
-    // A vague word mostly names the role that has the file.
+    const aliases = listPaths(path);
+    // If the file has direct users, a word that only fits a folder above it mostly names its role, and adds none.
     const counts = ({ isVague }: Namer): boolean => !isVague || direct === undefined;
-    const namedIn = addUsers(users, new Set(ownPaths), {
+    const namedIn = addUsers(users, new Set(aliases), {
       project,
       findDirect,
       listUnknownCallers,
-      listNamers: (named) => listNamers(named).filter(counts),
+      listNamers: (file) => listNamers(file).filter(counts),
     });
     if (users.size === 0) return undefined;
-    const namers = ownPaths.flatMap(listNamers);
+    const namers = aliases.flatMap(listNamers);
     const readsText = namers.some((namer) => namer.readsText && findDirect(namer.file));
     const kind = readsText ? 'content' : (direct?.kind ?? 'content');
     const listComputed = (): FileUse['computedNamers'] =>
@@ -87,21 +95,25 @@ interface UserSearch {
   readonly listUnknownCallers: (path: string) => readonly string[];
 }
 
-/** Adds the users of the files that name those of `chain`, directly or not. Returns the first such file that is known to be used. */
+/**
+ * Adds the users of the files that name those in `chain`, directly or through others. Returns the first namer that has
+ * direct users.
+ */
 function addUsers(
   users: Set<FileUser>,
   chain: Set<string>,
   { project, findDirect, listNamers, listUnknownCallers }: UserSearch,
 ): string | undefined {
   let first: string | undefined;
-  for (const named of chain) {
-    const namers = listNamers(named);
-    for (const play of listUnseenReaders(project, named, namers)) users.add(play);
-    for (const caller of listUnknownCallers(named)) chain.add(caller);
+  for (const file of chain) {
+    const namers = listNamers(file);
+    for (const play of listUnseenReaders(project, file, namers)) users.add(play);
+    for (const caller of listUnknownCallers(file)) chain.add(caller);
     for (const namer of namers) {
       const use = findDirect(namer.file);
       if (use) first ??= namer.file;
-      if (mayHaveOtherUsers(use)) chain.add(namer.file);
+      // A template of a role may also be rendered from outside the role, so its own namers count too.
+      if (use === undefined || use.kind === 'content') chain.add(namer.file);
       for (const user of narrowToPlay(use?.users ?? [], namer)) users.add(user);
     }
   }
@@ -109,8 +121,8 @@ function addUsers(
 }
 
 /**
- * Undefined unless only computed names lead to a file. The fixed part of one, such as `'keys/'` in `'keys/' + item`, is
- * also found as a vague word.
+ * Returns the namers if all of them compute the name, and otherwise undefined. The fixed part of a computed name, such
+ * as `'keys/'` in `'keys/' + item`, is found as a vague namer of its own.
  */
 function keepIfComputed(
   project: Project,
@@ -141,17 +153,15 @@ function narrowReadme(
   return computedNamers?.length === 0 ? undefined : { ...use, computedNamers };
 }
 
-/** If the names that lead to a file are only guesses, a role that is not installed may be what really reads it. */
+/**
+ * If all namers of a file are only guesses, a role that is not installed may be what really reads it. Returns the plays
+ * that have such a role.
+ */
 function listRivalReaders(project: Project, namers: readonly Namer[]): readonly Play[] {
   if (!namers.every(({ isVague, isNamesake }) => isVague || isNamesake)) return [];
   return project.plays.filter((play) =>
     contentsOf(project, play).gaps.some(({ kind }) => kind === 'missing-role'),
   );
-}
-
-/** A template of a role may be rendered from outside it too. */
-function mayHaveOtherUsers(direct: FileUse | undefined): boolean {
-  return direct === undefined || direct.kind === 'content';
 }
 
 function joinUses(uses: readonly FileUse[]): FileUse | undefined {
@@ -166,14 +176,13 @@ function joinUses(uses: readonly FileUse[]): FileUse | undefined {
   );
 }
 
+/** Returns a function that gives the folders in which the relative names of a file may start. */
 function openOrigins(
   project: Project,
   findDirect: (path: string) => FileUse | undefined,
 ): (file: string) => Origins {
   const { root, inventoryFolders } = project;
-  const everywhere = once(() => [
-    ...new Set([root, ...inventoryFolders, ...project.plays.map(({ folder }) => folder.path)]),
-  ]);
+  const everywhere = once(() => [...new Set([root, ...listLoadedParents(project)])]);
   const origins = new Map<string, Origins>();
   const findOrigins = (file: string): Origins => {
     const { users = [], role } = findDirect(file) ?? {};
@@ -188,7 +197,10 @@ function openOrigins(
   return (file) => memo(origins, file, findOrigins);
 }
 
-/** Code that was not read may use the `files` and `templates` beside the playbook that nothing names. */
+/**
+ * The plays that may use a file in `files/` or `templates/` beside their playbook through code that could not be read.
+ * None if something names the file outright.
+ */
 function listUnseenReaders(
   project: Project,
   path: string,
@@ -216,10 +228,10 @@ const hasUnreadCode = oncePerObject((project: Project) =>
   }),
 );
 
-/** A name in a play is not one of the other plays of its playbook. */
+/** If the name is written in one play of a playbook, only that play uses the file. */
 function narrowToPlay(users: readonly FileUser[], { file, range }: Namer): readonly FileUser[] {
   const isAround = ({ node: { source, start } }: Play): boolean =>
     range !== undefined && source.path === file && range.start <= start && start < range.end;
-  const own = users.filter((user) => isPlay(user) && isAround(user));
-  return own.length === 0 ? users : own;
+  const around = users.filter((user) => isPlay(user) && isAround(user));
+  return around.length === 0 ? users : around;
 }

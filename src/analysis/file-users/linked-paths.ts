@@ -1,4 +1,7 @@
-/** The other paths that the symbolic links of a project give a file. */
+/**
+ * Lists the other paths that the symbolic links of a project give a file. With the link `roles/web -> ../shared/web`,
+ * the file `shared/web/tasks/main.yml` is also `roles/web/tasks/main.yml`.
+ */
 import { join } from 'node:path';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import type { Files } from '../../ansible/files/files.js';
@@ -19,7 +22,10 @@ export function listLinkedPaths(all: Files, root: string, path: string): readonl
     });
 }
 
-/** A link to a folder around it, as in the tests of a role, would give every file another path. */
+/**
+ * All links of the project, except those to a folder above themselves. Such a link, as in the tests of a role, would
+ * give every file another path.
+ */
 function listLinks(all: Files, root: string): readonly Link[] {
   const { system } = all;
   const folders = [root];

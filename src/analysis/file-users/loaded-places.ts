@@ -1,6 +1,10 @@
-/** The files and folders that Ansible loads for the plays of a project, and for whom. */
+/**
+ * Says for whom Ansible loads a file by its place in the project: a playbook for its plays, `roles/web/templates/` for
+ * the plays that use the role, `group_vars/db.yml` for the hosts of `db`, and `ansible.cfg` and plugins for all plays
+ * beside them. Files that only a name in a task or variable leads to are left to `file-users.ts`.
+ */
 import { basename, dirname, join } from 'node:path';
-import { pushAll } from '../../base/data/arrays.js';
+import { pushAll, addIfNew } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
@@ -9,13 +13,20 @@ import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { listCollections } from '../playbooks/collections.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
 import { hasRoleFiles, listRoleFolders } from '../playbooks/locations.js';
-import type { Play, PlaybookFolder, Project, RoleUse, Playbook } from '../playbooks/model.js';
+import {
+  type Play,
+  type PlaybookFolder,
+  type Project,
+  type RoleUse,
+  type Playbook,
+  listPlayFolders,
+} from '../playbooks/model.js';
 import { fitsPattern, toPattern, wildcard } from '../jinja/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import { listRequirements, readRequired } from '../playbooks/requirements.js';
 import { listNamesakes } from '../playbooks/tracked-roles.js';
-import { contentsOf, linksOf } from '../playbooks/scopes.js';
+import { contentsOf, linksOf, listLinkedRoles } from '../playbooks/scopes.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { Namer } from './file-namers.js';
 
@@ -24,34 +35,34 @@ export type FileUser = Play | { readonly kind: VarsKind; readonly owner: string 
 
 export interface FileUse {
   readonly users: readonly FileUser[];
-  /** What it is to Ansible. The layout of `content` matters too, such as that of a template. */
+  /** What the file is to Ansible. `content` is copied, rendered or run as it is, so its layout matters too. */
   readonly kind: 'playbook' | 'tasks' | 'variables' | 'settings' | 'content';
   /** The folder of the role that has it. */
   readonly role: string | undefined;
   /** If no play loads it: a file in use whose names may lead to it. */
   readonly namedIn?: string | undefined;
-  /** Set if only computed names lead to it, so that its users may all pick other files. */
+  /** The places that name the file, if all of them compute the name. Its users may then all pick other files. */
   readonly computedNamers?: readonly Namer[] | undefined;
 }
 
 type LoadedPlace = Omit<FileUse, 'users'> & { readonly users: Set<FileUser> };
 
-/** `path` is a real path. The files that tasks, templates and variables name are not found here. */
+/** The use of a real path. Undefined if Ansible does not load it by its place. */
 export function findDirectUse(project: Project, path: string): FileUse | undefined {
   const { files } = project;
   const { places } = listPlaces(project);
   const around = pathAndParents(path).flatMap((place) => [
     ...(places.get(place) ?? []),
-    ...listOpenUses(project, place),
+    ...listUsesAsUnknownRole(project, place),
   ]);
   // A link or submodule stands for all that is in it.
   const inside =
     files.system.kindOf(path) === 'folder'
-      ? [...places].flatMap(([place, own]) => (isWithin(path, place) ? own : []))
+      ? [...places].flatMap(([place, uses]) => (isWithin(path, place) ? uses : []))
       : [];
   const all = [...around, ...inside];
   const users = [...new Set(all.flatMap((place) => [...place.users]))];
-  const owner = findOwner(project, path);
+  const owner = findVarsOwner(project, path);
   if (owner !== undefined) return { users: [owner, ...users], kind: 'variables', role: undefined };
   const [first] = all;
   if (first === undefined) return isUnreadPlaybook(project, path) ? unreadPlaybook : undefined;
@@ -63,26 +74,34 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
   return { users, kind: isContent ? 'content' : first.kind, role };
 }
 
-/** If `part` is a folder such as `tasks`, the plays whose unknown roles may be the folder around it. */
-function listOpenUses(project: Project, part: string): readonly LoadedPlace[] {
+/**
+ * A play may use roles whose names we cannot tell, as with `include_role: {name: "{{ app }}"}`. If `part` is a folder
+ * such as `tasks`, this gives the plays that may so use the role around it.
+ */
+function listUsesAsUnknownRole(project: Project, part: string): readonly LoadedPlace[] {
   const { openRoles } = listPlaces(project);
   const [kind, role] = [findKindOfPart(basename(part)), dirname(part)];
   if (kind === undefined || openRoles.size === 0) return [];
   const isRole = hasRoleFiles(project.files.system, role);
   const plays = pathAndParents(dirname(role)).flatMap((parent) =>
-    (openRoles.get(parent) ?? []).flatMap(({ play, isHome }) =>
-      (parent === dirname(role) ? isHome || isRole : isHome && isRole) ? play : [],
-    ),
+    (openRoles.get(parent) ?? []).flatMap(({ play, hasOnlyRoles }) => {
+      const isDirectlyInside = parent === dirname(role);
+      const mayBeMeant = isDirectlyInside ? hasOnlyRoles || isRole : hasOnlyRoles && isRole;
+      return mayBeMeant ? play : [];
+    }),
   );
   const users = new Set(plays.filter((play) => mayUseRole(project, play, basename(role))));
   return users.size === 0 ? [] : [{ users, kind, role }];
 }
 
-/** A home has nothing but roles, also in its subfolders. */
+/**
+ * The folders in which Ansible looks for roles. `hasOnlyRoles` is false for those that hold other things too, such as
+ * that of the playbook.
+ */
 function listRoleParents(
   { files: { system } }: Project,
   folder: PlaybookFolder,
-): readonly (readonly [path: string, isHome: boolean])[] {
+): readonly (readonly [path: string, hasOnlyRoles: boolean])[] {
   const ofCollections = listCollections(system, folder).map(({ path }) => join(path, 'roles'));
   return [
     ...[...listRoleFolders(system, folder), ...ofCollections].map((path) => [path, true] as const),
@@ -93,8 +112,8 @@ function listRoleParents(
 /** The playbooks, and the files of tasks and variables. In a role, other files than YAML and JSON are left out. */
 export function listLoadedPaths(project: Project): readonly string[] {
   const { files } = project;
-  return [...listPlaces(project).places].flatMap(([path, own]) => {
-    if (own.every(({ kind }) => kind === 'content' || kind === 'settings')) return [];
+  return [...listPlaces(project).places].flatMap(([path, uses]) => {
+    if (uses.every(({ kind }) => kind === 'content' || kind === 'settings')) return [];
     if (files.system.kindOf(path) !== 'folder') return path;
     return files.listFiles(path).filter((file) => variablesName.test(basename(file)));
   });
@@ -104,12 +123,13 @@ const variablesName = /^[^.]+$|\.(?:ya?ml|json)$/;
 
 const unreadPlaybook: FileUse = { users: ['all'], kind: 'playbook', role: undefined };
 
-/** Also one whose imports all lead nowhere. */
+/** Whether a file is a playbook that could not be read, or whose imports all lead nowhere. */
 function isUnreadPlaybook({ gaps, files }: Project, path: string): boolean {
   return gaps.some(({ span: { source } }) => files.system.realPath(source.path) === path);
 }
 
-function findOwner(
+/** The group or host of a file in a `group_vars` or `host_vars` that Ansible reads. */
+function findVarsOwner(
   { plays, inventoryFolders, files, root }: Project,
   path: string,
 ): FileUser | undefined {
@@ -131,15 +151,17 @@ function findKindOfPart(name: string): FileUse['kind'] | undefined {
   return /^(?:templates|files)$/.test(name) || pluginFolder.test(name) ? 'content' : undefined;
 }
 
-/** What Ansible loads for the plays, by real path, and the folders of which they may use any role. */
+/**
+ * `places` maps real paths to their uses. `openRoles` maps a folder of roles to the plays that may use any role in it.
+ */
 const listPlaces = oncePerObject((project: Project) => {
   const { files } = project;
   const places = new Map<string, LoadedPlace[]>();
-  const openRoles = new Map<string, { readonly play: Play; readonly isHome: boolean }[]>();
+  const openRoles = new Map<string, { readonly play: Play; readonly hasOnlyRoles: boolean }[]>();
   const add: Add = (path, kind, users, role) => {
-    const own = memo(places, files.system.realPath(path), () => []);
-    const place = own.find((other) => other.kind === kind) ?? { users: new Set(), kind, role };
-    if (!own.includes(place)) own.push(place);
+    const uses = memo(places, files.system.realPath(path), () => []);
+    const place = uses.find((use) => use.kind === kind) ?? { users: new Set(), kind, role };
+    if (!uses.includes(place)) uses.push(place);
     for (const user of users) place.users.add(user);
   };
   const playsOfRoles = new Map<string, Set<Play>>();
@@ -148,15 +170,15 @@ const listPlaces = oncePerObject((project: Project) => {
     for (const { source } of play.service ? [] : [play.node, ...play.importVars])
       add(source.path, 'playbook', [play]);
     const { scopes, gaps } = contentsOf(project, play);
-    for (const { use, taskFiles } of scopes) {
-      for (const path of taskFiles) add(path, 'tasks', [play]);
-      if (use !== undefined) memo(playsOfRoles, use.role.path, () => new Set()).add(play);
-    }
-    for (const path of followNamesakes(project, play))
-      memo(playsOfRoles, path, () => new Set()).add(play);
+    for (const path of scopes.flatMap(({ taskFiles }) => taskFiles)) add(path, 'tasks', [play]);
+    const roles = [
+      ...scopes.flatMap(({ use }) => use?.role.path ?? []),
+      ...followNamesakes(project, play),
+    ];
+    for (const role of roles) memo(playsOfRoles, role, () => new Set()).add(play);
     if (gaps.some(hidesRoles))
-      for (const [parent, isHome] of listRoleParents(project, play.folder))
-        memo(openRoles, files.system.realPath(parent), () => []).push({ play, isHome });
+      for (const [parent, hasOnlyRoles] of listRoleParents(project, play.folder))
+        memo(openRoles, files.system.realPath(parent), () => []).push({ play, hasOnlyRoles });
     for (const { name } of gaps.filter(({ kind }) => kind === 'missing-role'))
       for (const parent of listRoleFolders(files.system, play.folder))
         add(join(parent, name), 'content', [play], join(parent, name));
@@ -165,7 +187,7 @@ const listPlaces = oncePerObject((project: Project) => {
     for (const name of files.listNames(role)) {
       const kind = findKindOfPart(name);
       // The plugins of a role stay loaded for the rest of a run.
-      const users = pluginFolder.test(name) ? listFellows(project, plays) : plays;
+      const users = pluginFolder.test(name) ? withPlaysOfSameRun(project, plays) : plays;
       if (kind !== undefined) add(join(role, name), kind, users, role);
     }
   for (const { paths, plays } of listNamedFiles(project))
@@ -174,7 +196,10 @@ const listPlaces = oncePerObject((project: Project) => {
   return { places, openRoles };
 });
 
-/** The machine that deploys may find a missing role in any folder of that name. Returns these, and the roles that they use. */
+/**
+ * The machine that deploys may find a missing role in any folder of that name. Returns these folders, and the roles
+ * that they use.
+ */
 function followNamesakes(project: Project, play: Play): ReadonlySet<string> {
   const toUses = (gap: Gap): readonly RoleUse[] =>
     listNamesakes(project.files, gap, play.folder).map((role) => ({
@@ -188,10 +213,9 @@ function followNamesakes(project: Project, play: Play): ReadonlySet<string> {
   const paths = new Set<string>();
   const uses = contentsOf(project, play).gaps.flatMap(toUses);
   for (const use of uses) {
-    if (paths.has(use.role.path)) continue;
-    paths.add(use.role.path);
-    const { entries, calls, gaps } = linksOf(project, play, use);
-    pushAll(uses, [...entries, ...calls.map((call) => call.use), ...gaps.flatMap(toUses)]);
+    if (!addIfNew(paths, use.role.path)) continue;
+    const links = linksOf(project, play, use);
+    pushAll(uses, [...listLinkedRoles(links), ...links.gaps.flatMap(toUses)]);
   }
   return paths;
 }
@@ -205,8 +229,8 @@ type Add = (
 
 /** The settings and plugins with which Ansible runs. */
 function addSurroundings(project: Project, add: Add): void {
-  for (const folder of new Set(project.plays.map((play) => play.folder))) {
-    const plays = listFellows(
+  for (const folder of listPlayFolders(project)) {
+    const plays = withPlaysOfSameRun(
       project,
       new Set(project.plays.filter((play) => play.folder === folder)),
     );
@@ -224,6 +248,7 @@ function addSurroundings(project: Project, add: Add): void {
   }
 }
 
+/** Whether one of the roles of a play that we cannot tell may have this name. */
 function mayUseRole(project: Project, play: Play, role: string): boolean {
   return contentsOf(project, play)
     .gaps.filter(hidesRoles)
@@ -231,16 +256,20 @@ function mayUseRole(project: Project, play: Play, role: string): boolean {
       // A dot may end the name of a collection, or be part of that of the role.
       const last = toPattern(name).join(wildcard).replace(/^.*\//s, '');
       const names = [last, last.replace(/^.*\./s, '')];
-      return kind !== 'templated' || names.some((own) => fitsPattern(own.split(wildcard), role));
+      return (
+        kind !== 'templated' ||
+        names.some((candidate) => fitsPattern(candidate.split(wildcard), role))
+      );
     });
 }
 
+/** Whether the play may use further roles behind this gap. */
 function hidesRoles({ kind, isRole }: Gap): boolean {
   return kind === 'limit' || kind === 'encrypted' || (kind === 'templated' && isRole === true);
 }
 
 /** The plays, and those that run in a playbook with one of them. */
-function listFellows(project: Project, plays: ReadonlySet<Play>): readonly Play[] {
+function withPlaysOfSameRun(project: Project, plays: ReadonlySet<Play>): readonly Play[] {
   const playbooks = new Set([...plays].flatMap((play) => listPlaybooks(project, play)));
   return [...new Set([...plays, ...[...playbooks].flatMap((playbook) => playbook.plays)])];
 }
@@ -259,7 +288,7 @@ function listPluginsBeside({ files }: Project, folder: string): readonly string[
     .flatMap((name) => (pluginSettings.includes(name) ? join(folder, name) : []));
 }
 
-/** Those beside the playbook, of the settings, and of the collections in the project. */
+/** The folders of plugins: those that the settings name, those beside the playbook, and those of collections. */
 function listPluginFolders(project: Project, folder: PlaybookFolder): readonly string[] {
   const { files, root } = project;
   const { path, config } = folder;
@@ -293,6 +322,7 @@ export function listLoadingPlays(project: Project, path: string): readonly Play[
 export function listPlaybooks(project: Project, user: FileUser): readonly Playbook[] {
   return (indexPlaybooks(project).get(user) ?? []).map(({ playbook }) => playbook);
 }
+
 const indexPlaybooks = oncePerObject(({ playbooks }: Project) =>
   groupedBy(
     playbooks.flatMap((playbook) => playbook.plays.map((play) => ({ play, playbook }))),

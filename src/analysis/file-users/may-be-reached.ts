@@ -1,18 +1,20 @@
 /**
- * Rules out that anything reaches a file, such as a page of documentation, without reading a play. It asks the same search for
- * names as `file-users.ts`, with every folder in which a name may start.
+ * A quick test for whether Ansible may use a file at all, such as a page of documentation, without reading any play. It
+ * follows the files that may name it, as `file-users.ts` does, until it comes to one that Ansible may load. It may say
+ * yes too often, but never too seldom.
  */
 import { dirname } from 'node:path';
 import { once } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
-import { maxLength } from '../playbooks/project-files.js';
+import { readSource } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import { openNamers, type Namer } from './file-namers.js';
 import { listLinkedPaths } from './linked-paths.js';
 import { liesIn, classifyPath } from '../../ansible/files/path-kind.js';
 
+/** Settings, plugins and requirements. */
 const ofAnsible = /\.(?:cfg|py|ps1)$|(?:requirements[^/]*|galaxy)\.ya?ml$/;
 
 /** `sources` are the files of the inventory. Links and submodules always count. */
@@ -32,8 +34,9 @@ export function mayBeReached(
     const { kind, role, isInRoles } = classifyPath({ files: all, root }, file);
     // A role also finds files in the roles that call it, which only the plays show.
     const isOfRole = (isInRoles || role !== undefined) && !/\.(?:md|rst)$/.test(file);
-    const isOwn = kind !== 'other' || isOfRole || ofAnsible.test(file) || sources.includes(file);
-    if (!isPlain || !isWithin(root, file) || isOwn || isPlaybook(all, file)) return true;
+    const mayBeLoaded =
+      kind !== 'other' || isOfRole || ofAnsible.test(file) || sources.includes(file);
+    if (!isPlain || !isWithin(root, file) || mayBeLoaded || isPlaybook(all, file)) return true;
     if (listLinkedPaths(all, root, file).length > 0) return true;
     for (const namer of listNamers(file)) chain.add(namer.file);
   }
@@ -72,8 +75,9 @@ function openNamersWithoutPlays(
   }));
 }
 
+/** A YAML file that cannot be read counts too. */
 export function isPlaybook(all: Files, path: string): boolean {
   if (!/\.ya?ml(?:\.sample)?$/.test(path)) return false;
-  const source = all.read(path, maxLength);
-  return !source.ok || looksLikePlaybook(source.value.text);
+  const source = readSource(all, path);
+  return source === undefined || looksLikePlaybook(source.text);
 }

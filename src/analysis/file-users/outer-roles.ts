@@ -1,25 +1,25 @@
 /** The roles above a role. Ansible also searches their folders for the files that its tasks name. */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Project } from '../playbooks/model.js';
-import { contentsOf, linksOf } from '../playbooks/scopes.js';
+import { linksOf, listLinkedRoles } from '../playbooks/scopes.js';
+import { reachableFrom } from '../../base/data/reachable.js';
+import { listScopes } from '../playbooks/scope-files.js';
 
 /** The folders of the roles that depend on `role` or call it in any play, also through others. */
 export function listOuterRoles(project: Project, role: string): readonly string[] {
-  const roles = new Set([role]);
-  for (const inner of roles)
-    for (const outer of indexCallers(project).get(inner) ?? []) roles.add(outer);
-  return [...roles].slice(1);
+  return [...reachableFrom([role], (inner) => indexCallers(project).get(inner))].slice(1);
 }
 
-/** `parents` of a scope would not do, because `contentsOf` follows only some of the ways to a role. */
+/**
+ * Maps the folder of a role to those of the roles that name it. The `parents` of a scope would not do, because
+ * `contentsOf` follows only some of the chains that lead to a role.
+ */
 const indexCallers = oncePerObject((project: Project) => {
   const callers = new Map<string, Set<string>>();
-  for (const play of project.plays)
-    for (const { use } of contentsOf(project, play).scopes) {
-      if (use === undefined) continue;
-      const { entries, calls } = linksOf(project, play, use);
-      for (const { role } of [...entries, ...calls.map((call) => call.use)])
-        memo(callers, role.path, () => new Set<string>()).add(use.role.path);
-    }
+  for (const { play, use } of listScopes(project)) {
+    if (use === undefined) continue;
+    for (const { role } of listLinkedRoles(linksOf(project, play, use)))
+      memo(callers, role.path, () => new Set<string>()).add(use.role.path);
+  }
   return callers;
 });

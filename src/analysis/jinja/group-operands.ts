@@ -56,27 +56,35 @@ export const listGroupOperands = oncePerObject(
           operand,
           patterns: splitHostPattern(describeHostPattern(operand)),
         }));
-      if (/(?:^|\.)group_names,(?:contains|superset)$/.test(args.slice(0, 2).map(stringOf).join()))
-        return args.slice(2).map(toNames);
+      if (selectsByGroup(args)) return args.slice(2).map(toNames);
       const list = findListOfGroups(reader, statements);
       if (list === undefined) return [];
       const [inner, outer] = climb(reader);
+      // `groups.web`
       if (
-        outer?.type === 'attribute' &&
         list === 'groups' &&
+        outer?.type === 'attribute' &&
         !/^(?:items|values)$/.test(outer.name)
       )
         return [toNames({ ...outer, type: 'constant', value: outer.name })];
       const compared = outer && listCompared(outer, inner, list);
       if (compared) return compared.map(toNames);
       const selected = outer && readSelection(outer);
-      // A host's own list of groups has no group without hosts.
+      // Any other use of `groups` may read every group. One of `group_names` sees only the groups of its host.
       return selected || list === 'groups' ? [{ reader, patterns: selected ?? [anyName] }] : [];
     });
   },
 );
 
-/** The name of the list of groups that a node gives, or `item` for a name that loops over one. */
+/** Whether these are the arguments of `selectattr('group_names', 'contains', X)`, or the same with `superset`. */
+function selectsByGroup(args: readonly JinjaNode[]): boolean {
+  return /(?:^|\.)group_names,(?:contains|superset)$/.test(args.slice(0, 2).map(stringOf).join());
+}
+
+/**
+ * Returns `groups`, `group_names` or `inventory_tags` if the node is that variable, and `item` if it is the variable of
+ * a loop over one of them.
+ */
 function findListOfGroups(
   node: JinjaNode,
   statements: readonly JinjaStatement[],
@@ -100,6 +108,7 @@ const listLoopsOverGroups = oncePerObject(
   },
 );
 
+/** Whether `outer` gives the same names as `inner`, as `groups.keys()` and `groups | list` do. */
 function keepsMembers(outer: JinjaNode, inner: JinjaNode): boolean {
   if (outer.type === 'attribute') return outer.name === 'keys' || outer.name === 'get';
   if (outer.type === 'call') return outer.callee === inner && outer.args.positional.length === 0;
@@ -111,7 +120,10 @@ function keepsMembers(outer: JinjaNode, inner: JinjaNode): boolean {
 const comparesMembers =
   /^(?:intersect|difference|extract|in|eq|equalto|==|contains|subset|superset)$/;
 
-/** What an expression looks up in a list of groups, or compares with it. */
+/**
+ * The operands that `outer` looks up in a list of groups, or compares with it. `name` is the result of
+ * `findListOfGroups`. Undefined if `outer` does something else.
+ */
 function listCompared(
   outer: JinjaNode,
   list: JinjaNode,
@@ -159,13 +171,17 @@ export function describeHostPattern(expression: JinjaNode): string {
     .join(',');
 }
 
+/** Whether a node gives the hosts of a group, as `groups.web | first` does. */
 function givesMembers(node: JinjaNode): boolean {
   if (node.type === 'filter') return givesMembers(node.value);
   const { root, steps = [] } = readAccess(node) ?? {};
   return root === 'groups' && steps.length > 1;
 }
 
-/** Brackets hold a subscript or a choice of characters. */
+/**
+ * Splits a pattern of hosts such as `web*:!db[0]` into patterns of names. A regular expression, which starts with `~`,
+ * may match any name.
+ */
 export function splitHostPattern(text: string): readonly NamePattern[] {
   if (text.includes('~')) return [anyName];
   return text

@@ -1,4 +1,9 @@
-/** The expressions that give a name of a template its value: through `set`, `for`, or the calls of a macro. */
+/**
+ * Finds the expressions that give a local name of a template its value: through `set`, `for`, or the calls of a macro.
+ * For the last `key` below, that is `'port_' ~ stage`:
+ *
+ *     {% set key = 'port_' ~ stage %}{{ vars[key] }}
+ */
 import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import {
   walkStatements,
@@ -12,7 +17,10 @@ interface Binding {
   readonly part: ValueKeys;
 }
 
-/** Every `set` before the name counts, back to the loop or macro that binds it, since each may stand in a branch. */
+/**
+ * Every `set` before the name counts, since each may stand in a branch. A loop or macro that binds the name hides the
+ * earlier ones.
+ */
 export function listBindings(
   statements: readonly JinjaStatement[],
   { name, start }: JinjaNode & { type: 'name' },
@@ -33,6 +41,7 @@ export function listBindings(
       outer.type === 'of file' && outer.statement.type === 'macro' ? outer.statement : undefined;
     const position = macro?.parameters.findIndex((parameter) => parameter.name === name) ?? -1;
     if (macro === undefined || position < 0) return;
+    // The parameter counts only if the name stands in the body of this macro.
     if (!collectFromExpressions(macro.body, (node) => node.start).includes(start)) return;
     const passed = collectFromExpressions(statements, (node) =>
       node.type === 'call' && node.callee.type === 'name' && node.callee.name === macro.name

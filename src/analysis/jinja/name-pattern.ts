@@ -1,4 +1,7 @@
-/** What the fixed text of a templated name says about its result, without evaluating it. */
+/**
+ * Matches names against a template without evaluating it. The fixed text of `web_{{ stage }}.yml` gives the pattern
+ * `['web_', '.yml']`, which fits `web_prod.yml` but not `db.yml`.
+ */
 import { spellName } from '../../formats/jinja/template-files.js';
 import { posix } from 'node:path';
 import { codeRanges } from '../../formats/jinja/scan-jinja.js';
@@ -11,12 +14,16 @@ export function isTemplated(text: string): boolean {
   return text.includes('{{') || text.includes('{%');
 }
 
-/** Replaces each expression with the result of `replace`, and statements with that for empty code. */
+/**
+ * Replaces each `{{ code }}` with `replace(code)`. All from the first `{%` to the last `%}` is replaced as one, with
+ * `replace('')`.
+ */
 export function replaceTemplates(text: string, replace: (code: string) => string): string {
   const [open, close] = [text.indexOf('{%'), text.lastIndexOf('%}')];
   const plain =
     open < 0 ? text : `${text.slice(0, open)}{{}}${text.slice(Math.max(open, close) + 2)}`;
-  let [result, offset] = ['', 0];
+  let result = '';
+  let offset = 0;
   for (const { start, end } of codeRanges(plain, 'template')) {
     result += plain.slice(offset, plain.lastIndexOf('{{', start - 2));
     result += replace(plain.slice(start, end).trim());
@@ -33,6 +40,7 @@ export function toPattern(text: string): NamePattern {
   return replaceTemplates(text, () => wildcard).split(wildcard);
 }
 
+/** Whether a pattern has a letter or digit. */
 export function hasFixedText(pattern: NamePattern): boolean {
   return pattern.some((part) => /[\p{L}\p{N}]/u.test(part));
 }
@@ -66,6 +74,7 @@ export function mayNamePath(
 ): boolean {
   const text = posix.normalize(replaceTemplates(name, () => wildcard)).replace(/\/$/, '');
   if (!text.startsWith('/')) {
+    // A leading `~`, `.` or `..` says nothing about the end of the path.
     const end = text.replace(/^(?:(?:~[^/]*|\.\.?)(?:\/|$))+/, '');
     return end === '' || fitsPattern(`${wildcard}/${end}`.split(wildcard), path);
   }
@@ -79,11 +88,17 @@ export function patternOfNode(node: JinjaNode): NamePattern {
 }
 
 export const anyName: NamePattern = ['', ''];
-/** Keeps the longest word of each alternative of a regular expression, which each match contains, or starts with. */
+
+/**
+ * Patterns that fit at least all that a regular expression matches. Each alternative keeps its longest word, so
+ * `^db_\d+|_port` gives `db_*` and `*_port*`.
+ */
 export function patternsOfRegex(parts: NamePattern): readonly NamePattern[] {
   const expression = parts.join(' ');
+  // With flags such as `(?i)` or an optional group, no word is certain.
   if (/\(\?[a-z]|\)[?*{]/.test(expression)) return [anyName];
   return expression.split('|').map((alternative) => {
+    // Drop escapes, character classes, and letters that are optional or repeated.
     const fixed = alternative.replaceAll(/\\+.|\[[^\]]{0,200}\]|\w?\{[\d,]*\}|\w[?*]/g, ' ');
     const words: readonly string[] = fixed.match(/\w+/g) ?? [];
     const longest = words.reduce((best, word) => (word.length > best.length ? word : best), '');

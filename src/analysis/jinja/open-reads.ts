@@ -18,9 +18,12 @@ export interface OpenRead {
   readonly node: JinjaNode;
   readonly pattern: NamePattern;
   /**
-   * - `key`: the node gives the name, for `vars` or the lookup `vars`. `hostvars`: it does so for an entry of `hostvars`.
-   * - `selection`: all variables that fit are read. `option`: it is a setting of a lookup.
-   * - `file`: a template file reads it, and may also read groups and other hosts. `plugin`: so may a lookup that is not known.
+   * - `key`: the node gives the name, as in `vars[name]` or `lookup('vars', name)`.
+   * - `hostvars`: the node gives the name, as in `hostvars[host][name]`.
+   * - `selection`: all variables that fit are read, as with `q('varnames', '^db_')` or `vars.items()`.
+   * - `option`: a lookup reads its own settings from these variables.
+   * - `file`: a lookup renders a template file, which may also read groups and other hosts.
+   * - `plugin`: a lookup that we do not know may read anything.
    */
   readonly through: 'key' | 'hostvars' | 'selection' | 'option' | 'file' | 'plugin';
 }
@@ -53,6 +56,7 @@ function readByKey(node: JinjaNode, through: 'key' | 'hostvars'): OpenRead {
   return { node, pattern: patternOfNode(node), through };
 }
 
+/** Whether the expression around `vars` picks a single variable. */
 function takesOneKey(node: JinjaNode | undefined): boolean {
   if (node?.type === 'attribute') return !/^(?:keys|items|values)$/.test(node.name);
   return node !== undefined && readAccess(node)?.root === 'vars';
@@ -84,5 +88,8 @@ function listReadsOfLookup(
   });
 }
 
-/** Only a text that matches can pick a variable by a name that it does not spell out. */
+/**
+ * Matches the lookups `vars`, `varnames` and `merge_variables`, and `vars[…]` or `vars.get`. It is narrower than
+ * `mayReadOpenly`, which matches any lookup.
+ */
 export const picksVariables = /["'.](?:vars|varnames|merge_variables)["']|\bvars *(?:\[|\.get)/;

@@ -1,4 +1,7 @@
-/** Parses each text with Jinja in it once, for all who ask what it reads: both sides of a change, and all their environments. */
+/**
+ * Parses a piece of Jinja, and maps the places in its syntax tree back to its file. Each text is parsed once for all
+ * callers, such as the two sides of a change and all their environments.
+ */
 import { memo } from '../../base/data/memo.js';
 import type { Spanned, Source, Span } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
@@ -12,6 +15,8 @@ import {
   type JinjaStatement,
   type JinjaNode,
 } from '../../formats/jinja/template-files.js';
+
+/** A piece of Jinja in a file: the whole of a template, or one string in YAML. */
 export interface JinjaCode extends Spanned<string> {
   readonly form: TemplateForm;
   /** Other delimiters that a task or lookup gives. Those of a `#jinja2:` header need not be given. */
@@ -27,7 +32,9 @@ export function codeOfFile(source: Source, options = noOptions): JinjaCode {
   return { value: source.text, span, form: 'file', options };
 }
 
-/** Once the kept texts have this many characters, they are dropped. An editor makes a new text with each key. */
+/**
+ * The cache is emptied once its texts have this many characters, since an editor makes a new text with each keystroke.
+ */
 const maxKeptLength = 2_000_000;
 const kept = { trees: new Map<string, Map<string, SyntaxCheck>>(), length: 0 };
 
@@ -55,8 +62,8 @@ export function rangeOfNode(code: JinjaCode, { start, end }: TextRange): TextRan
 }
 
 /**
- * The place of a word in a node, which may also have parentheses, quotes or an object. It is that of the node if the word is not
- * there, and that of the whole value if YAML has folded or escaped it.
+ * The span of a node in its file, or with `word` that of this word in the node, such as `port` in `db['port']`. It is
+ * the span of the whole string if YAML has folded or escaped the text.
  */
 export function spanOfNode(
   code: JinjaCode,

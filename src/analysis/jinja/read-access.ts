@@ -13,7 +13,7 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 
 export interface Access {
   readonly through: NameRead['through'];
-  /** The name that the text starts with, such as `vars`. A template may have bound it. */
+  /** The name that the text starts with, such as `db` or `vars`. It may be a local name of the template. */
   readonly root: string;
   /** Set for an access through `hostvars`: the expression that names the host. */
   readonly host?: JinjaNode | undefined;
@@ -30,7 +30,10 @@ interface AccessStep {
   readonly word: string | undefined;
   /** The node that has the word. For an attribute, it is all of `db.port`, with the word at its end. */
   readonly node: JinjaNode;
-  /** Set if the spelling itself allows the word to be missing. */
+  /**
+   * Set if the spelling itself allows the word to be missing: `default` for `db.get('port')`, and `test` for
+   * `'port' in db`.
+   */
   readonly allowedBy?: 'default' | 'test';
 }
 
@@ -112,6 +115,7 @@ function stepOf(node: JinjaNode): AccessStep {
   return { word: node.type === 'constant' ? String(node.value) : undefined, node };
 }
 
+/** Reads `object` as an access, and appends one key. */
 function addStep(
   object: JinjaNode,
   step: AccessStep,

@@ -1,6 +1,10 @@
 /**
- * Finds the reads in one expression. The walk hands a guard down from the node that offers it, such as `default`, for as
- * long as Ansible hands an undefined value up: through keys, filters, tests and calls, but not through operators.
+ * Finds the variables that one expression reads, each with its *guard*: what the author has written for the case that
+ * it is not set. A guard reaches down as far as Ansible passes an undefined value up: through keys, filters, tests and
+ * calls, but not through operators.
+ *
+ *     db.port | int | default(80)    guards `db` and `db.port`
+ *     (a + b) | default(0)           guards neither `a` nor `b`
  */
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { partsOf, stringOf } from '../../formats/jinja/expressions.js';
@@ -24,14 +28,14 @@ export interface ReadScope {
   readonly tested: Nested | undefined;
   /** True if the text may be evaluated without this place. */
   readonly isInBranch: boolean;
-  /** Gets each access, with a guard for each of its constant steps, and the expression that it is. */
+  /** Is called for each access to a variable, with one guard for each of its constant steps. */
   readonly report: (
     access: Access,
     guards: readonly Guard[],
     node: JinjaNode,
     scope: ReadScope,
   ) => void;
-  /** Gets each string among the terms of a lookup, since Ansible renders the templates in them. */
+  /** Is called for each string among the terms of a lookup, since Ansible renders the templates in them. */
   readonly visitTerm: (term: JinjaNode, scope: ReadScope) => void;
 }
 
@@ -107,6 +111,7 @@ function visitAccess(access: Access, node: JinjaNode, scope: ReadScope, guard: G
   for (const fallback of fallbacks) visitFallback(fallback, scope, guard);
 }
 
+/** Visits the `b` of `a | default(b)`, which is needed only if `a` is not set. */
 function visitFallback(node: JinjaNode, scope: ReadScope, outer: Guard): void {
   const guard = outer.kind === 'none' ? optionalBy('fallback') : outer;
   visitExpression(node, { ...scope, isInBranch: true }, guard);

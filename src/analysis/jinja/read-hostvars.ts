@@ -37,13 +37,20 @@ interface HostvarsReads {
   readonly seesOtherHosts: boolean;
 }
 
-/** The part of `hostvars` that an expression gives. Undefined stands for any other value. */
+/**
+ * What an expression gives. Undefined stands for any other value.
+ * - `hostvars`: the whole of it.
+ * - `entries`: a list of the entries of hosts, as from `map('extract', hostvars)`.
+ * - `entry`: the variables of one host, as in `hostvars[host]`.
+ * - `entry of the same host`: `hostvars[inventory_hostname]`.
+ */
 type Part = 'hostvars' | 'entries' | 'entry' | 'entry of the same host';
 
 interface HostvarsSearch {
   readonly reads: HostvarsRead[];
   /** The names that hold a part anywhere in the template. Scopes are ignored, which only adds reads. */
   readonly holders: Map<string, Part>;
+  /** True if the template gives `inventory_hostname` another value. */
   readonly rebindsHost: boolean;
   seesOtherHosts: boolean;
 }
@@ -58,6 +65,7 @@ export function findHostvarsReads(statements: readonly JinjaStatement[]): Hostva
   const holderCount = holders.size;
   // A macro or a loop may use a name above the place that binds it.
   if (holderCount > 1) searchTemplate(search, statements);
+  // If the second pass finds further names, give up: any variable may be read.
   if (holders.size > holderCount) noteRead(search, 'entry');
   const { reads, seesOtherHosts } = search;
   return { reads, seesOtherHosts, bindsHosts: rebindsHost || holderCount > 1 };
@@ -143,6 +151,7 @@ function followAccess(search: HostvarsSearch, access: Access): Part | undefined 
   const [first, ...keys] = steps;
   if (host !== undefined)
     return takeKey(search, entryOf(search, host), first?.word, first?.node ?? host);
+  // `loop.previtem` and `loop.nextitem` may be entries if a loop goes over some.
   const isNeighbour = first?.word === 'loop' && /^(?:prev|next)item$/.test(keys[0]?.word ?? '');
   const start = isNeighbour && search.holders.size > 1 ? 'entries' : undefined;
   return keys.reduce<Part | undefined>(

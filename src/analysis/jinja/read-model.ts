@@ -1,4 +1,7 @@
-/** A read of a variable, as plain data. `README.md` has worked examples. */
+/**
+ * One place in Jinja that reads a variable, as plain data. `{{ db.port | default(80) }}` is a read of the name `db`
+ * with the key `port`, and both have the guard `default`. `../names/README.md` has more examples.
+ */
 import type { Span } from '../../base/source/source.js';
 
 export interface NameRead {
@@ -13,7 +16,9 @@ export interface NameRead {
   readonly guard: Guard;
   /** The constant keys after the name, up to the first computed one. `'web' in groups` has the key `web`. */
   readonly keys: readonly KeyRead[];
-  /** True if its own text may be evaluated without it, as in a branch, the body of a loop or macro, or a fallback. */
+  /**
+   * True if the text may be evaluated without this read, as in a branch, the body of a loop or macro, or a fallback.
+   */
   readonly isInBranch: boolean;
   /** What becomes of the value, after its keys. */
   readonly purpose: Purpose;
@@ -57,7 +62,10 @@ export function optionalBy(by: OptionalBy): Guard {
   return { kind: 'optional', by };
 }
 
-/** Whether a guard shows that the author knows that the name may be unset. A fallback is what the author relies on. */
+/**
+ * Whether a guard shows that the author knows that the name may be unset. The `x` in `y | default(x)` does not count:
+ * the author relies on it.
+ */
 export function expectsUnset(guard: Guard): boolean {
   return guard.kind !== 'none' && guard.by !== 'fallback';
 }

@@ -1,4 +1,10 @@
-/** Says what a text does with the value of each expression in it. `read-model.ts` explains the purposes. */
+/**
+ * Says what a text does with the value of each expression in it:
+ *
+ *     {% if x %}      `truth`: `x` is taken as true or false as it is
+ *     {{ x | bool }}  `decoded`: what `x` stands for is asked in another way
+ *     {{ x }}         `value`: anything else
+ */
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { partsOf, stringOf } from '../../formats/jinja/expressions.js';
 import {

@@ -11,7 +11,7 @@ import { optionalBy, unguarded } from './read-model.js';
 type StatementOf<Type> = Extract<JinjaStatement, { type: Type }>;
 
 interface BodyScope extends ReadScope {
-  /** The innermost words of `bound`, to which `set` adds. */
+  /** The innermost names of `bound`, to which `set` adds. */
   readonly locals: Set<string>;
   /** All names that the template binds. A macro or block runs later than it is written, and may see any of them. */
   readonly everBound: ReadonlySet<string>;
@@ -98,6 +98,10 @@ function visitFor(statement: StatementOf<'for'>, scope: BodyScope): void {
   visitBody(otherwise, enter(inBranch, []));
 }
 
+/**
+ * Visits the statements that mostly occur in template files: `include`, `import`, `macro`, `call`, `block`, `with` and
+ * the like.
+ */
 function visitFileStatement(outer: StatementOf<'of file'>, scope: BodyScope): void {
   const { statement } = outer;
   if ('file' in statement) visitExpression(statement.file, scope);

@@ -1,4 +1,7 @@
-/** The reads of one text with Jinja in it: a template file, a string in YAML, or a condition. */
+/**
+ * Lists the variables that one piece of Jinja reads: a template file, a string in YAML, or a condition. Each read gets
+ * its place in the file, its keys, and what the author has written for the case that it is not set.
+ */
 import { parseCode, spanOfNode, rangeOfNode, type JinjaCode } from './parse-code.js';
 import { findHostvarsReads } from './read-hostvars.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
@@ -27,6 +30,7 @@ export function listReadsOfText(code: JinjaCode, tested?: Nested): readonly Name
     const purpose = purposes.get(node) ?? 'value';
     reads.push({ name, span, guard, through, keys, isInBranch, purpose });
   };
+  // Ansible renders the templates in a term of a lookup, as in `lookup('file', '{{ name }}.pub')`.
   const visitTerm: ReadScope['visitTerm'] = (term, scope) => {
     const { start, end } = rangeOfNode(code, term);
     const part = { text: code.value.slice(start, end), offset: start };

@@ -1,4 +1,9 @@
-/** The gaps for roles and playbooks that are missing because their Git submodule is not checked out. */
+/**
+ * Explains a missing role or playbook by a Git submodule that is not checked out. The result is a gap, the record of
+ * something that could not be read, with a message such as:
+ *
+ *     the role `web` is in the submodule `roles/web`, which is not checked out (run `git submodule update --init`)
+ */
 import { join, resolve, sep } from 'node:path';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -10,7 +15,7 @@ import type { Gap, ProjectFiles } from './project-files.js';
 
 const advice = 'run `git submodule update --init`';
 
-/** Follows the names of several roles or playbooks. */
+/** The end of a message that starts with the names of several roles or playbooks. */
 export const inAbsentSubmodules = `are missing, and Ansible looks for them in submodules that are not checked out (${advice})`;
 
 /** The gap for a role that was not found, if Ansible would look for it in such a submodule. */
@@ -19,15 +24,16 @@ export function noteRoleInSubmodule(
   folder: PlaybookFolder,
   { name, span }: { readonly name: string; readonly span: Span },
 ): Gap | undefined {
-  const absent = listEmptySubmodules(files.all, folder.path);
-  if (absent.length === 0) return undefined;
+  const submodules = listEmptySubmodules(files.all, folder.path);
+  if (submodules.length === 0) return undefined;
   const { system } = files;
   const places = listRolePlaces(files, folder, name);
   const collection = /^(\w+)\.(\w+)\./.exec(name)?.slice(1) ?? [];
-  const ending = sep + join('ansible_collections', ...collection);
-  const exact = absent.find((path) => places.includes(path) || path.endsWith(ending));
+  const collectionFolder = sep + join('ansible_collections', ...collection);
+  const exact = submodules.find((path) => places.includes(path) || path.endsWith(collectionFolder));
   // A submodule with many roles need not have this one.
-  const path = exact ?? absent.find((parent) => places.some((place) => isWithin(parent, place)));
+  const path =
+    exact ?? submodules.find((parent) => places.some((place) => isWithin(parent, place)));
   if (path === undefined) return undefined;
   const submodule = displayName(system, path);
   const message = `the role \`${name}\` ${exact ? 'is' : 'may be'} ${describePlace(submodule)}`;

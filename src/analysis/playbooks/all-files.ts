@@ -5,12 +5,13 @@ import { decodeLeniently } from '../../base/source/decode.js';
 import { isReport } from '../../base/text/report-mark.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
-import { mapsOf } from './fields.js';
+import { entriesIn } from './fields.js';
 import { listRoleFolders } from './locations.js';
-import type { Project, Role } from './model.js';
+import { type Project, type Role, listLoadedParents } from './model.js';
 import { walkProject } from './project-walk.js';
 import { findRoleFiles, listPart } from './roles.js';
 import { contentsOf } from './scopes.js';
+import type { ProjectFiles } from './project-files.js';
 
 interface ProjectRoles {
   /** The roles that a play uses, and the others in the project's folders of roles. */
@@ -31,7 +32,7 @@ export const listRoles = oncePerObject((project: Project): ProjectRoles => {
       if (isRole === true && kind !== 'templated') missing.add(name);
   }
   const parents = new Set(plays.flatMap(({ folder }) => listRoleFolders(files.system, folder)));
-  for (const parent of [...parents].filter((folder) => files.admits(folder)))
+  for (const parent of [...parents].filter(files.admits))
     for (const name of files.listNames(parent)) {
       const path = join(parent, name);
       if (files.system.kindOf(path) !== 'folder' || !files.admits(path)) continue;
@@ -43,9 +44,9 @@ export const listRoles = oncePerObject((project: Project): ProjectRoles => {
 
 /** The variables in `defaults/main` of a role. */
 export function readDefaults({ files }: Project, role: Role): readonly Entry[] {
-  return findRoleFiles(files, role, 'defaults')
-    .flatMap((path) => mapsOf(files.parseIf(path).root))
-    .flatMap(({ entries }) => entries);
+  return findRoleFiles(files, role, 'defaults').flatMap((path) =>
+    entriesIn(files.parseIf(path).root),
+  );
 }
 
 /** The YAML files in `defaults/` and `vars/` of all roles, whether or not a play loads them. */
@@ -58,11 +59,10 @@ export function listRoleVarsFiles(project: Project): readonly string[] {
 const binary =
   /\.(?:png|jpe?g|gif|ico|svg|pdf|gz|xz|bz2|zip|tgz|tar|rpm|deb|iso|img|jar|so|pyc|woff2?|ttf)$/i;
 
-function mayHaveText(path: string): boolean {
-  return !binary.test(path);
-}
-
-/** A report names every file and variable, so all of them would seem to be in use. */
+/**
+ * Whether a file is a page written by the command `report`. It names every file and variable, so all of them would seem
+ * to be in use.
+ */
 function isOwnReport({ files }: Project, path: string): boolean {
   if (!path.endsWith('.html') || !files.admits(path)) return false;
   if (files.system.kindOf(path) !== 'file') return false;
@@ -72,20 +72,28 @@ function isOwnReport({ files }: Project, path: string): boolean {
 
 /** The files of the project, with its variables folders, and those of the installed roles that it uses. */
 export const listProjectFiles = oncePerObject((project: Project): readonly string[] => {
-  const { files, root, inventoryFolders, plays } = project;
-  const roots = [
-    ...new Set([root, ...inventoryFolders, ...plays.map(({ folder }) => folder.path)]),
-  ].filter((folder) => files.admits(folder));
-  const walks = [...new Set(roots.map((folder) => files.system.realPath(folder)))].map((folder) =>
-    walkProject(files.all, folder),
-  );
+  const { files, root } = project;
+  const roots = [root, ...listLoadedParents(project)]
+    .filter(files.admits)
+    .map((folder) => files.system.realPath(folder));
+  const walks = [...new Set(roots)].map((folder) => walkProject(files.all, folder));
   const walked = walks.flatMap((walk) => walk.files);
-  const inVarsFolders = [...new Set(walks.flatMap(({ varsParents }) => varsParents))]
-    .flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
-    .filter((folder) => files.admits(folder))
-    .flatMap((folder) => files.listFiles(folder));
+  const inVarsFolders = listVarsFolders(
+    files,
+    walks.flatMap(({ varsParents }) => varsParents),
+  ).flatMap(files.listFiles);
   const inRoles = listRoles(project).installed.flatMap(({ path }) => files.listFiles(path));
   return [...new Set([...walked, ...inVarsFolders, ...inRoles])].filter(
-    (path) => mayHaveText(path) && !isOwnReport(project, path),
+    (path) => !binary.test(path) && !isOwnReport(project, path),
   );
 });
+
+/** The paths of `group_vars` and `host_vars` in these folders, as far as they may be read. They need not exist. */
+export function listVarsFolders(
+  files: ProjectFiles,
+  parents: readonly string[],
+): readonly string[] {
+  return parents
+    .flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
+    .filter(files.admits);
+}

@@ -1,4 +1,11 @@
-/** Presents values that may be unknown to the evaluator. Of a value with several options, each evaluation gets one. */
+/**
+ * Hands variables to the evaluator of templates, which needs one definite value for each. If a variable has several
+ * possible values (*options*), the template is evaluated once for each combination of the options that it reads:
+ *
+ *     stage: "test" or "prod"    "{{ stage }}.yml" is evaluated twice, and gives "test.yml" or "prod.yml"
+ *
+ * A variable that is unknown becomes a node that stands for "only a run decides".
+ */
 import { once } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -12,7 +19,7 @@ export interface Lookups {
   readonly read: (name: string) => Value;
   /** Ansible's own variables, such as `role_path`. Undefined for any other name, and for one that the project replaces. */
   readonly readMagic: (name: string) => Value | undefined;
-  /** Without them, `groups` is unknown. */
+  /** The hosts of each group. Without them, `groups` is unknown. */
   readonly members?: Members;
   /** What Ansible gives a name that nothing sets, such as `ansible_host`. */
   readonly readDefault?: (name: string) => Node | undefined;
@@ -29,11 +36,11 @@ const undecided = undecidedAt(nowhere);
 /** Goes through the combinations of the options that a template reads. */
 export interface Choices {
   readonly lookups: Lookups;
-  /** The node that this combination has for a value. */
+  /** The node that the current combination has for the variable `name`. Undefined if the variable is not set. */
   readonly choose: (name: string, value: Value) => Node | undefined;
   /** Whether a value with several options was read. */
   readonly hasOptions: () => boolean;
-  /** False after the last combination. */
+  /** Moves on to the next combination. Returns false if there is none. */
   readonly advance: () => boolean;
   /** The last unknown value that was read. */
   readonly findUnknown: () => UnknownValue | undefined;
@@ -41,6 +48,7 @@ export interface Choices {
 
 /** Without `triesOptions`, a value with several options counts as unknown. */
 export function openChoices(lookups: Lookups, triesOptions = true): Choices {
+  /** The variables with options that were read so far, each with the index of its current option. */
   const picks: { readonly name: string; readonly count: number; index: number }[] = [];
   let unknown: UnknownValue | undefined;
   return {
@@ -68,7 +76,10 @@ export function openChoices(lookups: Lookups, triesOptions = true): Choices {
   };
 }
 
-/** The evaluator has no inventory here, so it must not answer for Ansible's variables itself. */
+/**
+ * Adapts `Lookups` to the evaluator. That has no inventory here, so Ansible's own variables come from `lookups` too.
+ * `isTask` is false for an entry of `hostvars`, in which `ansible_host` has no default.
+ */
 export function toVariables(
   lookups: Lookups,
   choose: Choices['choose'],

@@ -1,4 +1,9 @@
-/** Where the collections of a playbook are: installed, beside it, the very repository that holds it, or among Ansible's Python packages. */
+/**
+ * Finds the collections that a playbook can use. They are searched in this order:
+ * - installed ones, in `collections/` beside the playbook or on the path of the settings;
+ * - *source collections*: folders with a `galaxy.yml`, such as the repository that holds the playbook;
+ * - those among Ansible's Python packages.
+ */
 import { dirname, join, resolve, sep } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
@@ -18,7 +23,10 @@ export function oncePerFolder<T>(
   return (system, folder) => bySystem(system)(folder);
 }
 
-/** Where a CI job has installed the requirements. It is searched after Ansible's own folders, and Ansible never sees it. */
+/**
+ * The folder in which our CI job has installed the requirements, if any. We search it after the folders of Ansible,
+ * which never sees it.
+ */
 export function listGalaxyFolders(
   system: System,
   kind: 'roles' | 'collections',
@@ -27,6 +35,7 @@ export function listGalaxyFolders(
   return home ? [resolve(system.cwd, home, kind)] : [];
 }
 
+/** The folders named `ansible_collections` in which collections may be installed. */
 const listCollectionFolders = oncePerFolder((system, { path, config, run }) =>
   [
     ...[run?.start ?? [], path].flat().map((folder) => join(folder, 'collections')),
@@ -35,12 +44,14 @@ const listCollectionFolders = oncePerFolder((system, { path, config, run }) =>
   ].map((folder) => join(folder, 'ansible_collections')),
 );
 
+/** The paths in a folder, without hidden ones. */
 export function listVisible(system: System, folder: string): readonly string[] {
   return (system.listFolder(folder) ?? []).flatMap((name) =>
     name.startsWith('.') ? [] : join(folder, name),
   );
 }
 
+/** Paths such as `…/ansible_collections/acme/web`. */
 export const listInstalledCollections = oncePerFolder((system, folder) =>
   listCollectionFolders(system, folder)
     .flatMap((parent) => listVisible(system, parent))
@@ -48,7 +59,7 @@ export const listInstalledCollections = oncePerFolder((system, folder) =>
     .filter((path) => /[/\\]\w+[/\\]\w+$/.test(path)),
 );
 
-/** Those that are installed, and those whose sources stand in for them. */
+/** The installed collections and the source collections, each with a name such as `acme.web`. */
 export const listCollections = oncePerFolder((system, folder) => [
   ...listInstalledCollections(system, folder).map((path) => ({
     name: path.split(sep).slice(-2).join('.'),
@@ -57,7 +68,10 @@ export const listCollections = oncePerFolder((system, folder) => [
   ...[...listSourceCollections(system, folder)].map(([name, path]) => ({ name, path })),
 ]);
 
-/** The collections whose sources hold the folder or the working directory, or lie directly in the latter, by their names. */
+/**
+ * Maps the names of source collections to their folders. Such a folder is at or above the playbook or the working
+ * directory, or lies directly in the working directory.
+ */
 export const listSourceCollections = oncePerFolder(
   (system, { path }): ReadonlyMap<string, string> => {
     const start = runFolder(system);
@@ -75,7 +89,7 @@ export const listSourceCollections = oncePerFolder(
 /** Enough for the keys, which come first in every `galaxy.yml`. */
 const maxStart = 64 * 1024;
 
-/** Such as `acme.web`, from the `galaxy.yml` in the folder. */
+/** The name in the `galaxy.yml` of a folder, such as `acme.web`. */
 export function readCollectionName(system: System, folder: string): string | undefined {
   const path = join(folder, 'galaxy.yml');
   const read = system.kindOf(path) === 'file' ? system.readFile(path) : undefined;
@@ -94,14 +108,15 @@ export function findCollection(
   name: string,
 ): string | undefined {
   if (!/^\w+\.\w+$/.test(name)) return undefined;
-  return (
-    findInstalled(system, folder, name) ??
-    listSourceCollections(system, folder).get(name) ??
-    // Every role searches `ansible.legacy`, which is no folder.
-    (/^ansible\.(?:builtin|legacy)$/.test(name)
-      ? undefined
-      : findIn(system, folder.listPackaged(), name))
-  );
+  const home =
+    findInstalled(system, folder, name) ?? listSourceCollections(system, folder).get(name);
+  // Every role searches `ansible.legacy`, which is no folder. Looking for the Python packages is slow.
+  if (home !== undefined || isBuiltinCollection(name)) return home;
+  return findIn(system, folder.listPackaged(), name);
+}
+
+export function isBuiltinCollection(name: string): boolean {
+  return /^ansible\.(?:builtin|legacy)$/.test(name);
 }
 
 function findInstalled(system: System, folder: PlaybookFolder, name: string): string | undefined {
@@ -129,7 +144,10 @@ export function findCollectionPlaybook(
     .find((path) => system.kindOf(path) === 'file');
 }
 
-/** The installed collection that holds a playbook, if `folder` finds that very copy under its name. */
+/**
+ * The name of the installed collection that holds a playbook. Undefined if there is none, or if that name leads to
+ * another copy.
+ */
 export function findCollectionAround(
   system: System,
   folder: PlaybookFolder,
@@ -140,6 +158,6 @@ export function findCollectionAround(
   if (index < 0 || index + 3 > parts.length) return undefined;
   const name = parts.slice(index + 1, index + 3).join('.');
   const home = findInstalled(system, folder, name) ?? findIn(system, folder.listPackaged(), name);
-  const own = parts.slice(0, index + 3).join(sep);
-  return home !== undefined && system.realPath(home) === system.realPath(own) ? name : undefined;
+  const around = parts.slice(0, index + 3).join(sep);
+  return home !== undefined && system.realPath(home) === system.realPath(around) ? name : undefined;
 }

@@ -1,6 +1,12 @@
 /**
- * Computes the value of a `set_fact`, or the items of a loop, part by part. Each part gets its own origin, and one
- * that is unknown or secret leaves the others known.
+ * Computes the value of a `set_fact`, or the items of a loop, part by part. A part that is unknown or secret leaves the
+ * others known:
+ *
+ *     set_fact:
+ *       db: "{{ {'port': 5432, 'host': probe.stdout} }}"    # `db.port` is known, and `db.host` is not
+ *
+ * Each part also gets its *origin*: the values that it was computed from, and whether one of them is hidden as a
+ * secret.
  */
 import { spanOf } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -23,18 +29,20 @@ import type { Evaluation } from '../templates/template-inventory.js';
 import { mapAt, textAt, undecidedAt, hasUnknownPart } from './nodes.js';
 import { knownValue, unknownValue, type Value, type UnknownValue } from './value.js';
 
+/** One value to evaluate. */
 export interface Job {
   readonly evaluator: Evaluator;
   readonly scope: TemplateScope;
+  /** The value as it is written, with its templates. */
   readonly written: Node;
-  /** True if the evaluator notes what it reads. */
+  /** True if the evaluator records the values that it reads, so that origins can list them. */
   readonly notesReads: boolean;
-  /** Why a result does not count as known, if it does not. */
+  /** Says why a result does not count as known. Undefined if it is known. */
   readonly findUnknown: (result: Evaluation) => UnknownValue | undefined;
 }
 
 interface Progress extends Job {
-  /** Why the first part that is not known is not. */
+  /** The cause of the first unknown part. */
   unknown: UnknownValue | undefined;
   /** The parts of an earlier result that were taken over as they are. */
   readonly reused: Set<Node>;
@@ -47,11 +55,14 @@ export function computeParts(job: Job): Value {
   const { evaluator, scope, written } = job;
   const progress: Progress = { ...job, unknown: undefined, reused: new Set() };
   const raw = evaluator.parts.convert(written, [''], scope);
-  const node = split(progress, raw, undefined, 0);
+  const node = computeContainer(progress, raw, undefined, 0);
   return node ? conclude(progress, node) : unknownValue('unsupported', written);
 }
 
-/** The result is a list. An item that is a text and not known stays as it is written, so that its fixed text counts in a name. */
+/**
+ * Computes the list of items of `with_PLUGIN`, or of `loop` without a plugin. An item that is an unknown text stays as
+ * it is written, so that its fixed text still narrows the name of a file.
+ */
 export function computeItems(job: Job, plugin: string | undefined): Value {
   const { evaluator, scope, written } = job;
   const { finish, interpreter, convert, stack } = evaluator.parts;
@@ -85,30 +96,32 @@ export function computeItems(job: Job, plugin: string | undefined): Value {
   );
 }
 
+/** The value of the whole: known if all parts are, and otherwise unknown with the parts attached. */
 function conclude({ unknown }: Progress, node: Node): Value {
   if (unknown === undefined) return knownValue(node);
   return node.kind === 'unknown' ? unknown : { ...unknown, parts: node };
 }
 
-/** Undefined for `omit`. In `x: "{{ x + [item] }}"`, the items of the earlier iterations are not evaluated again. */
+/** Computes one item or entry. Returns undefined for `omit`. `outer` is the origin of the list or map around it. */
 function computePart(progress: Progress, raw: Raw, outer: Origin, depth: number): Node | undefined {
   const { evaluator, written, reused, findUnknown } = progress;
+  // In `x: "{{ x + [item] }}"`, the items from earlier iterations of the task are not evaluated again.
   const earlier = typeof raw === 'object' && raw !== null ? computedNodes.get(raw) : undefined;
-  const isOwn = earlier?.source === written.source && earlier.start === written.start;
-  if (isOwn && !reused.has(earlier) && !hasUnknownPart(earlier)) {
+  const isOfSameTask = earlier?.source === written.source && earlier.start === written.start;
+  if (isOfSameTask && !reused.has(earlier) && !hasUnknownPart(earlier)) {
     reused.add(earlier);
     return earlier;
   }
   const whole = evaluator.parts.finish(written, () => raw);
   const isLimited = whole.kind === 'unknown' && whole.obstacle.kind === 'limit';
-  const isMixed = whole.readsHidden || findUnknown(whole) !== undefined;
-  return isMixed && !isLimited && depth < maxDepth
-    ? split(progress, raw, outer, depth)
+  const hasSecretOrUnknownPart = whole.readsHidden || findUnknown(whole) !== undefined;
+  return hasSecretOrUnknownPart && !isLimited && depth < maxDepth
+    ? computeContainer(progress, raw, outer, depth)
     : toNode(progress, whole, outer);
 }
 
 /** Evaluates only the outside of a list or map, and then each of its parts. */
-function split(
+function computeContainer(
   progress: Progress,
   raw: Raw,
   outer: Origin | undefined,
@@ -137,6 +150,7 @@ function split(
   return withOwnOrigin(node, origin);
 }
 
+/** Turns a result that is not split further into a node with its origin. Returns undefined for `omit`. */
 function toNode(
   progress: Progress,
   result: Evaluation,
@@ -151,11 +165,11 @@ function toNode(
   return outer ? withOwnOrigin(result.value, origin) : result.value;
 }
 
-/** A part also depends on what has made the list or map around it. */
+/** The origin of a part, which includes that of the list or map around it. */
 function originOf({ notesReads }: Job, result: Evaluation, outer: Origin | undefined): Origin {
-  const own = result.kind === 'value' ? result.inputs : undefined;
+  const inputs = result.kind === 'value' ? result.inputs : undefined;
   return {
-    inputs: notesReads ? [outer?.inputs ?? [], own ?? []] : undefined,
+    inputs: notesReads ? [outer?.inputs ?? [], inputs ?? []] : undefined,
     readsHidden: result.readsHidden || outer?.readsHidden === true,
     notes: distinctNotes([
       ...(outer?.notes ?? []),

@@ -1,6 +1,11 @@
 /**
- * The groups that plays may read, also without spelling out their names, as in `groups['cache_' ~ site]` or
- * `hosts: "cache_{{ site }}"`. It may find too many, but only the fixed text of a name rules a group out.
+ * Lists the places that may read a group, also without spelling out its name. Each gets a pattern with the fixed text
+ * of the name:
+ *
+ *     groups['cache_' ~ site]      cache_*
+ *     hosts: "cache_{{ site }}"    cache_*
+ *
+ * It may find too many: a group is ruled out only if it does not fit the pattern.
  */
 import { findKind } from '../../ansible/files/file-kind.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -28,11 +33,15 @@ import {
 } from '../jinja/name-pattern.js';
 import { listFilesOfPlays } from './reads.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
+import { parseQuietly } from './read-yaml.js';
 
 interface GroupRead {
   readonly pattern: NamePattern;
   readonly span: Span;
-  /** What gives the name. Undefined if the read takes all groups, or those that a regular expression selects. */
+  /**
+   * The Jinja expression or YAML value that gives the name. Undefined if the read takes all groups, or those that a
+   * regular expression selects.
+   */
   readonly name?: Expression | Node | undefined;
 }
 
@@ -43,7 +52,7 @@ export interface Expression {
   readonly code: JinjaCode;
 }
 
-/** Also searches `others`, such as the files of an inventory. */
+/** Searches the project, and also the files in `others`, such as those of an inventory. */
 export function listGroupReads(project: Project, others: readonly Source[]): readonly GroupRead[] {
   const inOthers = others.filter(({ text }) => mayReadGroups.test(text));
   return [...listInProject(project), ...inOthers.flatMap((source) => listInFile(project, source))];
@@ -54,21 +63,20 @@ const listInProject = oncePerObject((project: Project): readonly GroupRead[] => 
     const hosts = nodeAt(node, 'hosts');
     return hosts && stringsIn(itemsOf(hosts)).some(isTemplated) ? listInPatterns(hosts) : [];
   });
-  const own = listProjectFiles(project).filter(
+  const projectFiles = listProjectFiles(project).filter(
     (path) => !/\.(?:md|rst|adoc)$/.test(path) && !classifyPath(project, path).isInCollections,
   );
-  const sources = [...new Set([...listFilesOfPlays(project), ...own])].flatMap(
+  const sources = [...new Set([...listFilesOfPlays(project), ...projectFiles])].flatMap(
     (path) => project.files.readIf(path, (text) => mayReadGroups.test(text)) ?? [],
   );
   return [...inHosts, ...sources.flatMap((source) => listInFile(project, source))];
 });
 
 function listInFile(project: Project, source: Source): readonly GroupRead[] {
-  const parsed = ['typed', 'dynamic'].includes(findKind(source))
-    ? project.files.all.parse(source)
+  const inventory = ['typed', 'dynamic'].includes(findKind(source))
+    ? parseQuietly(project.files, source)
     : undefined;
-  const codes =
-    parsed?.ok === true ? listCodesOfInventory(parsed.value) : listCodesOfFile(project, source);
+  const codes = inventory ? listCodesOfInventory(inventory) : listCodesOfFile(project, source);
   const inCodes = codes.flatMap((code) =>
     (mayReadGroups.test(code.value) ? listGroupOperands(parseCode(code).statements) : []).flatMap(
       ({ reader, operand, patterns }) => {
@@ -86,14 +94,16 @@ function listInFile(project: Project, source: Source): readonly GroupRead[] {
   return [...inCodes, ...loops.flatMap(listInPatterns)];
 }
 
+/** The groups that patterns of hosts may name, as in the value of `hosts` or `with_inventory_hostnames`. */
 function listInPatterns(patterns: Node): readonly GroupRead[] {
   return stringsIn(itemsOf(patterns))
     .map((text) =>
       replaceTemplates(text, (code) => {
         const [output] = parseText(code, 'expression').statements;
         const described = output?.type === 'output' ? describeHostPattern(output.value) : wildcard;
-        // The text around a template belongs to each of its branches.
-        return described.includes(',') && !/^\{\{[^{}]*\}\}$/.test(text) ? wildcard : described;
+        // `db_{{ 'a' if x else 'b' }}` must not become `db_a,b`, since `db_` belongs to both branches.
+        const hasTextAround = !/^\{\{[^{}]*\}\}$/.test(text);
+        return described.includes(',') && hasTextAround ? wildcard : described;
       }),
     )
     .flatMap(splitHostPattern)

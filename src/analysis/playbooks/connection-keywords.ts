@@ -23,11 +23,15 @@ export const keywordOfVariable: ReadonlyMap<string, string> = new Map([
   ['ansible_become_method', 'become_method'],
 ]);
 
+/** Maps each keyword to a function that lists the tasks of the files that have this keyword. */
 const listers = oncePerObject(
   (_project: Project) => new Map<string, ReturnType<typeof taskLister>>(),
 );
 
-/** Those of the play, its roles and its tasks. A task does not count if it is delegated, or has the variable in `vars`. */
+/**
+ * The keywords that `variable` overrides in a play, its roles and its tasks. A task does not count if it is delegated,
+ * or sets the variable in its own `vars`.
+ */
 export function listKeywords(project: Project, play: Play, variable: string): readonly Entry[] {
   const keyword = keywordOfVariable.get(variable);
   const isExempt = (owner: Node): boolean =>
@@ -38,6 +42,7 @@ export function listKeywords(project: Project, play: Play, variable: string): re
   const listTasks = memo(listers(project), keyword, () =>
     taskLister(project, (text) => text.includes(`${keyword}:`)),
   );
+  // A chain is a play, an entry of a role, or a task with the blocks around it.
   const chains = listDistinctScopes(project, [play]).flatMap((scope): (readonly MapNode[])[] => [
     mapsOf(scope.use?.node ?? play.node),
     ...listTasks(scope).map(({ blocks, node }) => [...blocks, node]),
@@ -46,12 +51,14 @@ export function listKeywords(project: Project, play: Play, variable: string): re
   return [...owners].flatMap((owner) => findEntry(owner, keyword) ?? []);
 }
 
-/** False if either is a template. */
+/** Whether a keyword and the variable that overrides it have different values. False if either is a template. */
 export function contradicts({ key, value }: Entry, ofVariable: Node): boolean {
-  const [own, other] = [value, ofVariable].map((node) => {
+  const [keywordValue, variableValue] = [value, ofVariable].map((node) => {
     const text = textOf(node);
     if (isTemplated(text ?? '')) return undefined;
     return key === 'become' ? flagOf(node) : text && shortConnectionName(text);
   });
-  return own !== undefined && other !== undefined && own !== other;
+  return (
+    keywordValue !== undefined && variableValue !== undefined && keywordValue !== variableValue
+  );
 }

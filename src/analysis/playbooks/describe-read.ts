@@ -1,4 +1,7 @@
-/** Turns a value that a template reads into the inputs of its result. */
+/**
+ * Describes the *inputs* of a computed value: the strings, numbers and secrets that its template has read. With
+ * `url: "https://{{ domain }}"`, the inputs of `url` are its own text and the value of `domain`.
+ */
 import { memo } from '../../base/data/memo.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { textAt } from '../../base/source/source.js';
@@ -11,8 +14,12 @@ import type { Path } from '../templates/convert-value.js';
 import { originOfResult, type Origin } from '../templates/origin.js';
 import { keyOfValue } from './nodes.js';
 
-const ownTexts = new WeakMap<Node, boolean>();
+const hasOwnTextByNode = new WeakMap<Node, boolean>();
 
+/**
+ * The inputs that reading `node` at `path` adds. A list or map adds none, and a template only if it has text of its
+ * own.
+ */
 export function describeRead(node: Node, path: Path, isTemplate: boolean): readonly Input[] {
   // What a task has written itself is no variable, and has no name.
   const name = path[0] === '' ? '' : pathText(path);
@@ -25,38 +32,28 @@ export function describeRead(node: Node, path: Path, isTemplate: boolean): reado
   const text = String(node.value);
   const writtenIn = node.source.path;
   if (isTemplate)
-    return memo(ownTexts, node, () => hasOwnText(text))
+    return memo(hasOwnTextByNode, node, () => hasOwnText(text))
       ? [{ kind: 'string', name, text, writtenIn }]
       : [];
   if (typeof node.value !== 'string') return [{ kind: 'scalar', name, text, writtenIn }];
-  // The result of a task may be made of other strings, and so does not pass for the value of a variable.
-  return [
-    {
-      kind: 'string',
-      name: node.kind === 'string' || textAt(node).includes(text) ? name : '',
-      text,
-      writtenIn,
-    },
-  ];
+  // A string that a task has computed may be made of other strings, so it gets no name.
+  const isWritten = node.kind === 'string' || textAt(node).includes(text);
+  return [{ kind: 'string', name: isWritten ? name : '', text, writtenIn }];
 }
 
-/** Whether a template has words outside its code, or strings that are not just keys. */
+/**
+ * Whether a template has words outside its tags, or a string other than a key (`['port']`) or a separator (`(',')`).
+ */
 function hasOwnText(template: string): boolean {
-  const outside = template.split(/\{[{%#]/).map((part, index) =>
-    index === 0
-      ? part
-      : part
-          .split(/[}%#]\}/)
-          .slice(1)
-          .join(),
-  );
-  return (
-    /[\p{L}\d]/u.test(outside.join()) ||
-    /["'][^"']*\w/.test(template.replaceAll(/\[["']\w+["']\]|\(["']\W*["']\)/g, ''))
-  );
+  const outsideTags = template.replaceAll(/\{[{%#][^]*?(?:[}%#]\}|(?=\{[{%#])|$)/g, '');
+  const withoutKeys = template.replaceAll(/\[["']\w+["']\]|\(["']\W*["']\)/g, '');
+  return /[\p{L}\d]/u.test(outsideTags) || /["'][^"']*\w/.test(withoutKeys);
 }
 
-/** Equal for values that were made from the same. It must not be shown. */
+/**
+ * A key that is equal for values which were computed from the same inputs. It may hold secrets, so it must not be
+ * shown.
+ */
 export function keyOfOrigin(node: Node | undefined): string {
   const origins = [...new Set(node ? listOrigins(node) : [])];
   const inputs = listInputs(origins.map((origin) => origin.inputs ?? []));

@@ -26,23 +26,27 @@ export function findEnclosingRole(
  * form `ansible-role-NAME` or `NAMESPACE.NAME`. With another namespace than the role's, it is somebody else's role.
  */
 export function goesByName(files: ProjectFiles, role: string, written: string): boolean {
-  const [meta] = ['main.yml', 'main.yaml']
+  const meta = ['main.yml', 'main.yaml']
     .map((name) => join(role, 'meta', name))
-    .filter((path) => files.system.kindOf(path) === 'file');
+    .find((path) => files.system.kindOf(path) === 'file');
   const info = meta === undefined ? undefined : nodeAt(files.parseIf(meta).root, 'galaxy_info');
   const read = (key: string): string | undefined => textOf(nodeAt(info, key));
-  const [wanted, ofFolder] = [splitName(written), splitName(basename(role))];
+  const wanted = splitName(written);
+  const ofFolder = splitName(basename(role));
   const namespace = read('namespace') ?? ofFolder.namespace;
   if (wanted.namespace !== undefined && namespace !== undefined)
     if (wanted.namespace !== unifySpelling(namespace)) return false;
   return [ofFolder.name, splitName(read('role_name') ?? '').name].includes(wanted.name);
 }
 
-function splitName(text: string): { readonly namespace?: string; readonly name: string } {
-  const [, namespace, name = ''] = /^(?:(\w+)\.)?(?:ansible_(?:role_)?)?(.*)$/s.exec(
-    unifySpelling(text),
-  ) ?? [''];
-  return namespace === undefined ? { name } : { namespace, name };
+/** `acme.ansible-role-web` has the namespace `acme` and the name `web`. */
+function splitName(text: string): {
+  readonly namespace: string | undefined;
+  readonly name: string;
+} {
+  const [, namespace, name = ''] =
+    /^(?:(\w+)\.)?(?:ansible_(?:role_)?)?(.*)$/s.exec(unifySpelling(text)) ?? [];
+  return { namespace, name };
 }
 
 /** Galaxy writes names in lower case and with underscores. */

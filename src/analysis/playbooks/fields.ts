@@ -1,7 +1,9 @@
 /** Lenient access to the fields of plays and tasks: a value of the wrong kind counts as absent. */
-import type { MapNode, Node } from '../../formats/yaml/node.js';
+import type { MapNode, Node, Entry } from '../../formats/yaml/node.js';
 import { collectFromNodes } from '../../formats/yaml/walk.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
+/** The text of a string or of a whole number. */
 export function textOf(node: Node | undefined): string | undefined {
   if (node?.kind === 'string' || node?.kind === 'unsafe') return node.value;
   return node?.kind === 'int' ? String(node.value) : undefined;
@@ -13,11 +15,12 @@ export function itemsOf(node: Node | undefined): readonly Node[] {
   return node.kind === 'list' ? node.items : [node];
 }
 
-/** A map of variables, or the list of such maps that older versions accept too. */
+/** The maps in a list, or a single map. Older versions of Ansible accept both for `vars`. */
 export function mapsOf(node: Node | undefined): readonly MapNode[] {
   return itemsOf(node).filter((item) => item.kind === 'map');
 }
 
+/** The value of a keyword such as `become`. A text is true unless it spells false, as `no` and `off` do. */
 export function flagOf(node: Node | undefined): boolean | undefined {
   if (node?.kind === 'bool') return node.value;
   const text = textOf(node);
@@ -29,4 +32,14 @@ export function stringsIn(nodes: readonly Node[], withKeys = false): readonly st
   return collectFromNodes(nodes, (node, entry) =>
     [withKeys ? entry?.key : undefined, textOf(node)].filter((text) => text !== undefined),
   ).flat();
+}
+
+/** All strings in the value of a keyword such as `tags` or `hosts`. */
+export function stringsAt(owner: Node | undefined, key: string): readonly string[] {
+  return stringsIn(itemsOf(nodeAt(owner, key)));
+}
+
+/** The entries of a map, or of a list of maps. */
+export function entriesIn(node: Node | undefined): readonly Entry[] {
+  return mapsOf(node).flatMap(({ entries }) => entries);
 }

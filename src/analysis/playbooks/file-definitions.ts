@@ -1,6 +1,8 @@
 /**
- * The variables that a file defines. These facts depend only on its text, and are computed once. What
- * a plain map of variables is for depends on where it lies and on what loads it.
+ * Lists the variables that one file sets: through `vars`, `set_fact`, `register`, the parameters of roles, and so on.
+ * The result depends only on the text of the file, and is computed once.
+ * The keys of a plain map of variables get the kind `file`. The caller knows where the file lies and what loads it, and
+ * may replace that kind.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -9,10 +11,11 @@ import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import type { PlayVarsKind, VarsKind } from '../../inventory/resolve/layer.js';
-import { itemsOf, mapsOf, textOf } from './fields.js';
+import { itemsOf, mapsOf, textOf, entriesIn } from './fields.js';
 import { fitsPattern, hasFixedText, isTemplated, toPattern } from '../jinja/name-pattern.js';
 import { listParameters, nameOfRoleEntry } from './roles.js';
-import { listAssigned, listRegistered, readTasks, taskSections, type Task } from './tasks.js';
+import { listAssigned, listRegistered, readTasks, type Task, listSections } from './tasks.js';
+import { addIfNew } from '../../base/data/arrays.js';
 
 export interface Definition {
   readonly name: string;
@@ -22,13 +25,13 @@ export interface Definition {
   readonly owner?: string | undefined;
   /** The value if it is written down, and otherwise the name. */
   readonly span: Span;
-  /** The key, if it is that of a map of variables. */
+  /** The place of the key, if the definition is an entry in a map of variables. */
   readonly key?: Span;
   /** Undefined if it is not written down, or if it is in an inventory, which decides what is secret. */
   readonly value?: Node | undefined;
-  /** True if a template decides whether this sets the name. */
+  /** True if the name is a template that may give this name, as in `set_fact: {"{{ kind }}_port": 80}`. */
   readonly isComputed?: boolean;
-  /** True for a name of `register` with a map, which need not get the whole result. */
+  /** True if `register` is a map from names to expressions, so that the name may get only a part of the result. */
   readonly isPart?: boolean;
 }
 
@@ -58,6 +61,7 @@ export const definitionsInMeta = oncePerObject((root: Node): Definitions =>
 /** For an inventory in YAML or JSON, typed or not. */
 export const definitionsInInventory = oncePerObject((root: Node): Definitions =>
   collect((add) => {
+    // Maps the `vars` of each item in a service's `roles` to the name of that role.
     const roleOf = new Map<Entry | undefined, string | undefined>();
     walkNodes(root, (node, entry) => {
       for (const item of entry?.key === 'roles' ? mapsOf(node) : [])
@@ -65,7 +69,8 @@ export const definitionsInInventory = oncePerObject((root: Node): Definitions =>
       const owner = entry && roleOf.get(entry);
       const kind = owner === undefined ? 'inventory' : 'role_entry_vars';
       const hosts = entry?.key === 'hosts' ? entriesOf(node).map(({ value }) => value) : [];
-      for (const map of entry?.key === 'vars' || entry?.key === 'compose' ? [node] : hosts)
+      const holdsVariables = entry?.key === 'vars' || entry?.key === 'compose';
+      for (const map of holdsVariables ? [node] : hosts)
         for (const { key, value } of entriesOf(map))
           add(key.replaceAll('-', '_'), { kind, owner, span: value });
     });
@@ -81,6 +86,10 @@ export const definitionsInIni = oncePerObject((source: Source): Definitions =>
   }),
 );
 
+/**
+ * Runs `read`, and indexes the definitions that it adds. A templated name counts only in `set_fact`, and only if it has
+ * fixed text.
+ */
 function collect(read: (add: Add) => void): Definitions {
   const byName = new Map<string, Definition[]>();
   const computed: (readonly [readonly string[], Omit<Definition, 'name'>])[] = [];
@@ -89,16 +98,16 @@ function collect(read: (add: Add) => void): Definitions {
     else if (definition.kind === 'set_fact' && hasFixedText(toPattern(name)))
       computed.push([toPattern(name), { ...definition, value: undefined, isComputed: true }]);
   });
+  const listOfName = (name: string): Definition[] => [
+    ...(byName.get(name) ?? []),
+    ...computed.flatMap(([pattern, definition]) =>
+      fitsPattern(pattern, name) ? { ...definition, name } : [],
+    ),
+  ];
   return (name) =>
-    (name === undefined
-      ? [...byName.values()].flat()
-      : [
-          ...(byName.get(name) ?? []),
-          ...computed.flatMap(([pattern, definition]) =>
-            fitsPattern(pattern, name) ? { ...definition, name } : [],
-          ),
-        ]
-    ).sort((a, b) => a.span.start - b.span.start);
+    (name === undefined ? [...byName.values()].flat() : listOfName(name)).sort(
+      (a, b) => a.span.start - b.span.start,
+    );
 }
 
 function addEntries(
@@ -120,25 +129,18 @@ function isImport({ entries }: MapNode): boolean {
   return entries.some(({ key }) => key.endsWith('import_playbook'));
 }
 
-function varsOf(node: Node): readonly Entry[] {
-  return mapsOf(nodeAt(node, 'vars')).flatMap(({ entries }) => entries);
-}
-
 function addPlay(add: Add, play: MapNode): void {
-  addEntries(add, varsOf(play), isImport(play) ? 'import_vars' : 'play_vars');
+  addEntries(add, entriesIn(nodeAt(play, 'vars')), isImport(play) ? 'import_vars' : 'play_vars');
   for (const prompt of mapsOf(nodeAt(play, 'vars_prompt')))
     addName(add, nodeAt(prompt, 'name'), 'vars_prompt');
   addRoleEntries(add, nodeAt(play, 'roles'));
-  for (const key of taskSections) {
-    const list = nodeAt(play, key);
-    if (list !== undefined) addTasks(add, readTasks(list));
-  }
+  for (const list of listSections(play)) addTasks(add, readTasks(list));
 }
 
 function addRoleEntries(add: Add, list: Node | undefined): void {
   for (const node of itemsOf(list)) {
     addEntries(add, listParameters(node), 'role_params', nameOfRoleEntry(node));
-    addEntries(add, varsOf(node), 'role_entry_vars', nameOfRoleEntry(node));
+    addEntries(add, entriesIn(nodeAt(node, 'vars')), 'role_entry_vars', nameOfRoleEntry(node));
   }
 }
 
@@ -148,8 +150,8 @@ function addTasks(add: Add, tasks: readonly Task[]): void {
     const { node, action, args } = task;
     const role = action.endsWith('_role') ? textOf(nodeAt(args, 'name')) : undefined;
     for (const map of [...task.vars, ...mapsOf(nodeAt(args, 'apply', 'vars'))]) {
-      if (seen.has(map)) continue;
-      seen.add(map);
+      // The `vars` of a block come up with each of its tasks.
+      if (!addIfNew(seen, map)) continue;
       if (role === undefined || map !== nodeAt(node, 'vars'))
         addEntries(add, map.entries, 'task vars');
       else addEntries(add, map.entries, 'role_entry_vars', role);
@@ -163,7 +165,10 @@ function addTasks(add: Add, tasks: readonly Task[]): void {
   }
 }
 
-/** Only a text that matches can define a variable without having its name. */
+/**
+ * Whether a text may have a `set_fact` with a templated name. No other text can set a variable without containing its
+ * name.
+ */
 export function computesDefinitions(text: string): boolean {
   return text.includes('set_fact') && /[}%]\}\w*["']? *[:=]/.test(text);
 }

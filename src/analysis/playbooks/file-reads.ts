@@ -1,6 +1,6 @@
 /**
- * The variables that a file or a value reads, certainly or possibly. These facts depend only on its text. An index of words picks
- * the pieces of Jinja that a question needs, and only these are parsed.
+ * Finds where a file or a value reads a variable, certainly or possibly. The result depends only on the text. An index
+ * of words picks the pieces of Jinja that contain the name in question, and only these are parsed.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject, once, memo } from '../../base/data/memo.js';
@@ -38,17 +38,23 @@ export interface Use {
 export interface Reads {
   /** Every word that `find` has an answer for, apart from computed names. */
   words(): Iterable<string>;
-  /** In the order of the text, with computed names last. */
+  /** The places that may read a variable, in the order of the text. Reads through a computed name come last. */
   find(name: string): readonly Use[];
-  /** The reads by name of all variables. */
+  /** All reads that spell out the name of their variable, except those through `hostvars`. */
   listNamed(): readonly Pick<NameRead, 'name' | 'span'>[];
-  /** The variables of its own host that it may read, and does not spell out. */
+  /**
+   * The *open* reads, which do not spell out the name, as in `lookup('vars', 'port_' ~ stage)`. Those through
+   * `hostvars` are omitted.
+   */
   listOpen(): readonly PlacedOpenRead[];
 }
 
 export interface PlacedOpenRead extends Omit<OpenRead, 'node'> {
   readonly span: Span;
-  /** A template that gives the name, if the variables alone decide it. */
+  /**
+   * A template that evaluates to the name. Undefined if there is none, or if the name depends on a local variable of
+   * the text.
+   */
   readonly template: string | undefined;
 }
 
@@ -66,7 +72,7 @@ export const readsInTemplate = oncePerObject((source: Source): Reads =>
   openReads([codeOfFile(source)]),
 );
 
-/** A plugin gets a variable by its name in quotes. */
+/** In a plugin, every word in quotes may be the name of a variable. */
 export const readsInPython = oncePerObject((source: Source): Reads =>
   openReads([], listMatches(codeOfFile(source), /(?<=["'])\w+(?=["'])/g)),
 );
@@ -79,7 +85,7 @@ export const readsInInventory = oncePerObject((root: Node): Reads =>
   ),
 );
 
-/** Any word but the name of a filter. */
+/** Matches each word of an expression, except the name of a filter after `|`. */
 const wordOfCode = /(?<![\p{L}\w]|\| ?)[\p{L}_][\p{L}\w]*/gu;
 
 function listMatches(code: JinjaCode, pattern: RegExp, start = 0, end?: number): readonly Word[] {
@@ -90,6 +96,10 @@ function listMatches(code: JinjaCode, pattern: RegExp, start = 0, end?: number):
   }));
 }
 
+/**
+ * The words inside the tags of a template. All words count in a bare expression, and if a `#jinja2:` header may change
+ * the tags.
+ */
 function listWords(code: JinjaCode): readonly Word[] {
   const hasTags = code.form !== 'expression' && !code.value.startsWith('#jinja2:');
   return codeRanges(code.value, hasTags ? 'template' : 'expression').flatMap(({ start, end }) =>
@@ -97,6 +107,9 @@ function listWords(code: JinjaCode): readonly Word[] {
   );
 }
 
+/**
+ * `codes` are the pieces of Jinja. `otherWords` are further words that count as possible reads without being parsed.
+ */
 function openReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = []): Reads {
   const byWord = once(() =>
     groupedBy([...codes.flatMap(listWords), ...otherWords], ({ word }) => word),
@@ -104,22 +117,19 @@ function openReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = []
   const indexCertain = oncePerObject((code: JinjaCode) =>
     groupedBy(listCertain(code), ({ name }) => name),
   );
-  const parsed = new Set(codes);
+  const jinjaCodes = new Set(codes);
   const listAllOpen = once(() => codes.flatMap(listOpenInCode));
-  const listComputed = once(() =>
-    listAllOpen().filter(
-      ({ pattern, through }) =>
-        pattern.length === 1 || (through !== 'option' && pattern.join('').length >= minFixedLength),
-    ),
-  );
+  const listComputed = once(() => listAllOpen().filter(isSpecific));
   const list = (name: string): readonly Use[] => {
     const byStart = new Map<number, Use>();
-    // Only `vars` can read a name such as `app-port`.
-    const [first = ''] = name.split('-', 1);
-    for (const [code, words] of groupedBy(byWord().get(first) ?? [], (word) => word.code)) {
-      for (const { through, span } of parsed.has(code) ? (indexCertain(code).get(name) ?? []) : [])
+    // A name such as `app-port`, which only `vars['app-port']` can read, is indexed under `app`.
+    const [firstWord = ''] = name.split('-', 1);
+    for (const [code, words] of groupedBy(byWord().get(firstWord) ?? [], (word) => word.code)) {
+      for (const { through, span } of jinjaCodes.has(code)
+        ? (indexCertain(code).get(name) ?? [])
+        : [])
         byStart.set(span.start, { how: through, span });
-      for (const { start } of first === name ? words : []) {
+      for (const { start } of firstWord === name ? words : []) {
         const span = wordSpan(code, { start, end: start + name.length });
         memo(byStart, span.start, (): Use => ({ how: 'word', span }));
       }
@@ -142,7 +152,17 @@ function openReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = []
 /** A computed name with less fixed text would count as a use of too many variables. */
 const minFixedLength = 3;
 
-/** `hostvars` and `vars` count as read themselves. In a text that cannot be parsed, the tokens say which words are variables. */
+/** Whether an open read says enough about the name to count as a use of the variables that fit it. */
+function isSpecific({ pattern, through }: PlacedOpenRead): boolean {
+  return (
+    pattern.length === 1 || (through !== 'option' && pattern.join('').length >= minFixedLength)
+  );
+}
+
+/**
+ * The reads that spell out their name, including the names `hostvars` and `vars` themselves. In a text that cannot be
+ * parsed, the tokens say which words are variables.
+ */
 function listCertain(code: JinjaCode): readonly Pick<NameRead, 'name' | 'span' | 'through'>[] {
   const isParsed = parseCode(code).statements.length > 0;
   const tokens =
@@ -163,7 +183,10 @@ function listCertain(code: JinjaCode): readonly Pick<NameRead, 'name' | 'span' |
   ];
 }
 
-/** A key of which nothing is fixed, as in `vars[name]`, may be any text that the template has put together before. */
+/**
+ * The open reads in one piece of Jinja. For `vars[name]`, each value that the template gives `name` with `set` or `for`
+ * adds a pattern.
+ */
 function listOpenInCode(code: JinjaCode): readonly PlacedOpenRead[] {
   if (!mayReadOpenly.test(code.value)) return [];
   const { statements } = parseCode(code);

@@ -14,20 +14,23 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere, type Source } from '../../base/source/source.js';
 import { findHome, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
-import { maxEntries, maxLength, type ProjectFiles } from './project-files.js';
+import { maxEntries, type ProjectFiles, readSource } from './project-files.js';
 import { isNestedProject, walkProject } from './project-walk.js';
 import type { Files } from '../../ansible/files/files.js';
 import { hasPlaySections, looksLikePlaybook } from '../../ansible/files/file-kind.js';
-import { classifyPath } from '../../ansible/files/path-kind.js';
+import { liesIn } from '../../ansible/files/path-kind.js';
 import { holdsPlaybook } from '../../ansible/environments/find-environments.js';
 import { createOwnerTest, mayUseInventory } from '../../ansible/environments/playbook-owners.js';
 import type { Project } from './model.js';
 import { hasPlayWithMisspelledHosts, isEvidentPlaybook } from './play-signs.js';
+import { parseQuietly } from './read-yaml.js';
 
 /**
- * The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working directory. An inventory
- * that is kept apart from the playbooks, inside or outside their repository, belongs to the project that uses it.
- * `mayBeCopy` is true if its repository may be a copy of that project, so that it stays a root even without playbooks.
+ * Finds the root of the project for the inventory in `folder`. That is usually the Git working tree of the inventory.
+ * But an inventory may be kept in a repository of its own, without playbooks. It then belongs to the project that uses
+ * it: the one around the `ansible.cfg` in use, or around the working directory.
+ * Pass `mayBeCopy` if the inventory's repository may be a copy of that project. It then stays the root even without
+ * playbooks.
  */
 export function findRoot(
   system: System,
@@ -37,19 +40,19 @@ export function findRoot(
 ): string {
   const tree = workTreeOf(system, folder);
   if (tree === undefined) return system.realPath(findRootOfSettings(system, config));
-  const home = findHome(config);
-  const start = home ?? runFolder(system);
+  const configFolder = findHome(config);
+  const start = configFolder ?? runFolder(system);
   const inventoryRoot = system.realPath(tree);
   const userRoot = system.realPath(workTreeOf(system, start) ?? start);
   const hasConfig = (path: string): boolean =>
     system.kindOf(join(path, 'ansible.cfg')) !== undefined;
   if (inventoryRoot === userRoot || hasConfig(inventoryRoot)) return inventoryRoot;
-  if (home !== undefined && isWithin(userRoot, inventoryRoot)) return userRoot;
+  if (configFolder !== undefined && isWithin(userRoot, inventoryRoot)) return userRoot;
   const hasProject = pathAndParents(folder).some(
-    (parent) => isWithin(tree, parent) && (hasConfig(parent) || startsPlaybooks(system, parent)),
+    (parent) => isWithin(tree, parent) && (hasConfig(parent) || hasPlaybooks(system, parent)),
   );
   if (hasProject || mayBeCopy) return inventoryRoot;
-  return home !== undefined || startsPlaybooks(system, start) ? userRoot : inventoryRoot;
+  return configFolder !== undefined || hasPlaybooks(system, start) ? userRoot : inventoryRoot;
 }
 
 /**
@@ -60,50 +63,58 @@ export function findRoot(
  *     lab/ansible.cfg    inventory = /srv/lab/hosts
  */
 function findRootOfSettings(system: System, config: AnsibleConfig): string {
-  const home = findHome(config);
+  const configFolder = findHome(config);
   const here = runFolder(system);
-  if (home === undefined) return here;
-  const isNested = config.start === home && home !== here && isWithin(here, home);
-  const tree = workTreeOf(system, home);
-  if (tree === undefined) return isNested && startsPlaybooks(system, here) ? here : home;
-  return tree === home || isNested || !startsPlaybooks(system, home) ? tree : home;
+  if (configFolder === undefined) return here;
+  const isNested =
+    config.start === configFolder && configFolder !== here && isWithin(here, configFolder);
+  const tree = workTreeOf(system, configFolder);
+  if (tree === undefined) return isNested && hasPlaybooks(system, here) ? here : configFolder;
+  return tree === configFolder || isNested || !hasPlaybooks(system, configFolder)
+    ? tree
+    : configFolder;
 }
 
 /** Whether a playbook lies in this folder, or in its `playbooks`. */
-function startsPlaybooks(system: System, folder: string): boolean {
+function hasPlaybooks(system: System, folder: string): boolean {
   return holdsPlaybook(system, folder) || holdsPlaybook(system, join(folder, 'playbooks'));
 }
 
 interface PlaybookSearch {
   readonly root: string;
-  /** A folder that holds one of these is searched, whatever its name. */
+  /**
+   * The folders of the inventory and of `ansible.cfg`. A folder that holds one of these is searched, whatever its name.
+   */
   readonly ownFolders: readonly string[];
   /** Files that are known to be something else, and need not be read again. */
   readonly otherFiles: ReadonlySet<string>;
   readonly openFolder: Project['openFolder'];
 }
 
-/** A subfolder with an `ansible.cfg` is another project. Its playbooks count if we have none, and it may use our inventory. */
+/**
+ * Lists the playbooks of a project. A subfolder with an `ansible.cfg` is another project. Its playbooks count only if
+ * the project itself has none, and the subfolder may use our inventory.
+ */
 export function findPlaybookFiles(files: ProjectFiles, search: PlaybookSearch): readonly string[] {
   const isOurs = (folder: string): boolean =>
     search.ownFolders.some((inUse) => isWithin(folder, inUse));
   const playbooks = searchFolders(files, search, isOurs);
   if (playbooks.length > 0) return playbooks;
-  const borrowers = new Set<string>();
+  const usersOfInventory = new Set<string>();
   const enters = (folder: string): boolean => {
     if (isOurs(folder)) return true;
     if (
       isNestedProject(files.system, folder) &&
       mayUseInventory(files.all, folder, search.ownFolders)
     )
-      borrowers.add(folder);
-    return borrowers.has(folder);
+      usersOfInventory.add(folder);
+    return usersOfInventory.has(folder);
   };
   walkProject(files.all, search.root, enters);
-  return borrowers.size === 0 ? [] : searchFolders(files, search, enters);
+  return usersOfInventory.size === 0 ? [] : searchFolders(files, search, enters);
 }
 
-/** `enters` is asked for each folder that a search would skip. */
+/** `enters` says whether to search a folder that is usually skipped, such as `roles` or another project. */
 function searchFolders(
   files: ProjectFiles,
   { root, ownFolders, otherFiles, openFolder }: PlaybookSearch,
@@ -117,8 +128,9 @@ function searchFolders(
     files.note('limit', name, nowhere, message);
   }
   const paths = new Set(walk.files);
-  const written = findHome(files.all.config());
-  const home = written && system.realPath(written);
+  const configFolder = findHome(files.all.config());
+  const home = configFolder && system.realPath(configFolder);
+  // `site.yml.sample` counts only if there is no `site.yml`.
   const candidates = walk.files.filter(
     (path) =>
       (/\.ya?ml(?:\.sample)?$/.test(path) || isUnenteredFolder(system, path)) &&
@@ -127,40 +139,45 @@ function searchFolders(
   );
   const evident = new Set(candidates.filter((path) => mayBePlaybook(files.all, path)));
   const folders = new Set([home ?? root, ...[...evident].map((path) => dirname(path))]);
-  const isBroken = (path: string): boolean => {
-    const source = files.all.read(path, maxLength);
-    if (!source.ok || !hasPlaySections(source.value.text)) return false;
-    if (!folders.has(dirname(path)))
-      return isLonePlaybook({ files, openFolder }, root, source.value);
+  const isPlaybookWithSlip = (path: string): boolean => {
+    const source = readSource(files.all, path);
+    if (source === undefined || !hasPlaySections(source.text)) return false;
+    if (!folders.has(dirname(path))) return isLonePlaybook({ files, openFolder }, root, source);
     const content = files.parseIf(path).root;
     return content === undefined || isEvidentPlaybook({ files, openFolder }, content);
   };
-  const playbooks = candidates.filter((path) => evident.has(path) || isBroken(path));
+  const playbooks = candidates.filter((path) => evident.has(path) || isPlaybookWithSlip(path));
   const ownHome = home && isWithin(root, home) ? home : undefined;
-  const isOfOther = createOwnerTest(files.all, ownHome, ownFolders, playbooks);
-  return playbooks.filter((path) => !isOfOther(path));
+  const isOfOtherProject = createOwnerTest(files.all, ownHome, ownFolders, playbooks);
+  return playbooks.filter((path) => !isOfOtherProject(path));
 }
 
-/** Whether a file with no playbook beside it is one whose `hosts` is misspelled. Variables and files to copy are none. */
+/**
+ * Whether a file in a folder without playbooks is a playbook whose `hosts` is misspelled. Files of variables and files
+ * to copy never are.
+ */
 function isLonePlaybook(
   finder: Pick<Project, 'files' | 'openFolder'>,
   root: string,
   source: Source,
 ): boolean {
   const { files } = finder;
-  const { kind } = classifyPath({ files, root }, source.path);
-  const parsed = dataKinds.has(kind) ? undefined : files.all.parse(source);
-  return parsed?.ok === true && hasPlayWithMisspelledHosts(finder, parsed.value);
+  if (
+    liesIn(
+      { files, root },
+      source.path,
+      'vars',
+      'defaults',
+      'group_vars',
+      'host_vars',
+      'files',
+      'templates',
+    )
+  )
+    return false;
+  const content = parseQuietly(files, source);
+  return content !== undefined && hasPlayWithMisspelledHosts(finder, content);
 }
-
-const dataKinds: ReadonlySet<string> = new Set([
-  'vars',
-  'defaults',
-  'group_vars',
-  'host_vars',
-  'files',
-  'templates',
-]);
 
 /** A folder whose name is not UTF-8 may hold playbooks. Reading it as one records the gap. */
 function isUnenteredFolder(system: System, path: string): boolean {
@@ -170,10 +187,13 @@ function isUnenteredFolder(system: System, path: string): boolean {
 /** Enough to recognize a playbook. */
 const maxStart = 64 * 1024;
 
-/** Also true for one that is too large, is not UTF-8 or cannot be opened. Reading it records the gap. */
+/**
+ * Whether a file looks like a playbook. Of one that is too large or not UTF-8, the start decides. One that may not be
+ * opened counts, so that reading it reports the problem.
+ */
 function mayBePlaybook(all: Files, path: string): boolean {
-  const source = all.read(path, maxLength);
-  if (source.ok) return looksLikePlaybook(source.value.text);
+  const source = readSource(all, path);
+  if (source) return looksLikePlaybook(source.text);
   const read = all.system.readFile(path);
   return 'bytes' in read
     ? looksLikePlaybook(decodeLeniently(read.bytes.subarray(0, maxStart)))

@@ -1,4 +1,9 @@
-/** Words for what could not be read. Each role and file is named once, and many of a kind share a line. */
+/**
+ * Words the *gaps* of a project: the roles, playbooks and files that plays need and that could not be read. Each is
+ * named once, and many of one kind share a line:
+ *
+ *     plays may see other values, because 4 roles are not installed: `db`, `mail`, `proxy`, `web`
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { unlockHelp } from '../../base/source/git-crypt.js';
@@ -16,18 +21,60 @@ export const gapLead = 'plays may see other values, because';
 
 const maxSeparateLines = 3;
 
-const plurals: Readonly<Record<Gap['kind'], string>> = {
-  'missing-role': 'roles are not installed',
-  'missing-playbook': 'playbooks are missing',
-  'missing-file': 'files do not exist',
-  encrypted: 'files are encrypted',
-  invalid: 'files have errors',
-  outside: 'paths are outside the project',
-  templated: 'names are known only in a run',
-  cycle: 'files or roles are in cycles',
-  limit: 'limits were reached',
+interface Wording {
+  /** Names a single gap. Its name takes the place of `…`. */
+  readonly single: string;
+  /** The noun for counting gaps, as in "2 missing roles". */
+  readonly noun: string;
+  /** Follows a count in a sentence, as in "4 roles are not installed". */
+  readonly clause: string;
+}
+
+const wordings: Readonly<Record<Gap['kind'], Wording>> = {
+  'missing-role': {
+    single: 'the missing role …',
+    noun: 'missing role',
+    clause: 'roles are not installed',
+  },
+  'missing-playbook': {
+    single: 'the missing playbook …',
+    noun: 'missing playbook',
+    clause: 'playbooks are missing',
+  },
+  'missing-file': {
+    single: 'the missing file …',
+    noun: 'missing file',
+    clause: 'files do not exist',
+  },
+  encrypted: {
+    single: 'the encrypted file …',
+    noun: 'encrypted file',
+    clause: 'files are encrypted',
+  },
+  invalid: {
+    single: 'the unreadable file …',
+    noun: 'unreadable file',
+    clause: 'files have errors',
+  },
+  outside: {
+    single: '…, which is outside the project',
+    noun: 'outside file',
+    clause: 'paths are outside the project',
+  },
+  templated: {
+    single: '…, which only a run finds',
+    noun: 'templated include',
+    clause: 'names are known only in a run',
+  },
+  cycle: { single: 'the cycle in …', noun: 'cycle', clause: 'files or roles are in cycles' },
+  limit: {
+    single: 'what lies beyond a limit',
+    noun: 'overlong part',
+    clause: 'limits were reached',
+  },
 };
 
+/** One line for each gap, or one line for all gaps of a kind if there are many. */
 export function describeGaps(
   gaps: Iterable<Gap>,
   maxNames = 10,
@@ -50,39 +97,27 @@ export function describeGaps(
       kind,
       text:
         submodule === undefined
-          ? `${similar.length} ${plurals[kind]}: ${list}`
+          ? `${similar.length} ${wordings[kind].clause}: ${list}`
           : `${list} ${inAbsentSubmodules}`,
     };
   });
 }
 
-const nouns: Readonly<Record<Gap['kind'], readonly [one: string, many: string]>> = {
-  'missing-role': ['the missing role …', 'missing role'],
-  'missing-playbook': ['the missing playbook …', 'missing playbook'],
-  'missing-file': ['the missing file …', 'missing file'],
-  encrypted: ['the encrypted file …', 'encrypted file'],
-  invalid: ['the unreadable file …', 'unreadable file'],
-  outside: ['…, which is outside the project', 'outside file'],
-  templated: ['…, which only a run finds', 'templated include'],
-  cycle: ['the cycle in …', 'cycle'],
-  limit: ['what lies beyond a limit', 'overlong part'],
-};
-
 export type Unread = Pick<Gap, 'kind' | 'name'>;
 
 /** Such as "2 missing roles or 1 encrypted file". A single one is named. */
 export function summarizeUnread(all: readonly Unread[]): string {
-  const distinct = [...new Map(all.map((one) => [`${one.kind} ${one.name}`, one])).values()];
+  const distinct = distinctGaps(all);
   const [first, second] = distinct;
   if (first !== undefined && second === undefined)
-    return nouns[first.kind][0].replace('…', () => `\`${shorten(first.name, 70)}\``);
+    return wordings[first.kind].single.replace('…', () => `\`${shorten(first.name, 70)}\``);
   const counts = [...groupedBy(distinct, ({ kind }) => kind)].map(([kind, { length }]) =>
-    counted(length, nouns[kind][1]),
+    counted(length, wordings[kind].noun),
   );
   return [counts.slice(0, -1).join(', '), counts.at(-1)].filter(Boolean).join(' or ');
 }
 
-/** A variables file that was not read. */
+/** Describes a layer of variables whose file could not be read, for `summarizeUnread`. */
 export function toUnread({
   vars,
   isEncrypted,
@@ -95,12 +130,12 @@ const gapsOfWarnings = new WeakMap<Diagnostic, readonly Gap[]>();
 
 /** Replaces several warnings from `warnOfGaps` with one that only counts. */
 export function foldGapWarnings(all: readonly Diagnostic[]): readonly Diagnostic[] {
-  const own = all.filter((one) => gapsOfWarnings.has(one));
-  const gaps = distinctGaps(own.flatMap((one) => gapsOfWarnings.get(one) ?? []));
+  const gapWarnings = all.filter((warning) => gapsOfWarnings.has(warning));
+  const gaps = distinctGaps(gapWarnings.flatMap((warning) => gapsOfWarnings.get(warning) ?? []));
   if (gaps.length < 2) return all;
   const message = `plays may see other values from ${summarizeUnread(gaps)}`;
   const folded = diagnostic('ansible/unread-play-file', nowhere, message, { help: namesHelp });
-  return [folded, ...all.filter((one) => !own.includes(one))];
+  return [folded, ...all.filter((warning) => !gapWarnings.includes(warning))];
 }
 
 /** The encrypted files that a warning from `warnOfGaps` asks a password for. */
@@ -111,6 +146,7 @@ export function listEncryptedOf(warning: Diagnostic): readonly Gap[] {
 
 export const namesHelp = '--verbose names them';
 
+/** One warning for each line of `describeGaps`. */
 export function warnOfGaps(gaps: Iterable<Gap>): readonly Diagnostic[] {
   const all = [...gaps];
   const needsPassword = all.some((gap) => gap.kind === 'encrypted' && !isOfGitCrypt(gap));

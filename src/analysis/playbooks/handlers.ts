@@ -1,43 +1,41 @@
 /** The names by which the tasks of a play can notify its handlers. It may find too many, but never too few. */
 import { pushAll } from '../../base/data/arrays.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { itemsOf, stringsIn, textOf } from './fields.js';
-import type { SearchStart } from './locate-files.js';
+import { itemsOf, stringsIn } from './fields.js';
+import { type SearchStart, startOfPlay } from './locate-files.js';
 import type { Play, Project, TaskScope, RoleUse } from './model.js';
 import { isTemplated, mayBe } from '../jinja/name-pattern.js';
-import { listPart, findRoleFiles } from './roles.js';
-import { keyOfFiles } from './scope-files.js';
+import { listPart, findRoleFiles, fileArgument } from './roles.js';
 import { linksOf, contentsOf, isTaskFile, locateTasks } from './scopes.js';
 import { includesTasks, readTasks } from './tasks.js';
+import { oncePerFiles } from './scope-files.js';
 
 interface Handlers {
-  /** Their names and the topics that they listen to, as they are written. */
+  /** The names of the handlers and the topics that they listen to, as they are written. */
   readonly names: ReadonlySet<string>;
+  /** Whether `notify` with this name may reach one of the handlers. */
   readonly mayHave: (name: string) => boolean;
 }
 
 /** Stands for the handlers in a file that cannot be read. */
 const anyName = '{{ any }}';
 
-/** With those of all roles that the play may lead to. */
+/**
+ * The handlers of a play and of all roles that it may use. If a part of the play cannot be read, any name may be one.
+ */
 export function handlersOfPlay(project: Project, play: Play): Handlers {
-  const scopes = contentsOf(project, play).scopes;
-  const names = [...new Set(scopes.map((scope) => handlersOfScope(project, scope)))].flatMap(
-    (handlers) => [...handlers.names],
-  );
-  return toHandlers(contentsOf(project, play).gaps.length > 0 ? [anyName] : names);
+  const { scopes, gaps } = contentsOf(project, play);
+  const parts = new Set(scopes.map((scope) => handlersOfScope(project, scope)));
+  return toHandlers(gaps.length > 0 ? [anyName] : [...parts].flatMap(({ names }) => [...names]));
 }
 
-const ofScopes = oncePerObject(
-  (_project: Project) => new Map<unknown, Map<string | undefined, Handlers>>(),
-);
+const handlersByFile = oncePerFiles(() => new Map<string | undefined, Handlers>());
 
-/** Those of one role, or those that the play has itself. */
+/** The handlers of one use of a role, or those that the play has itself. */
 export function handlersOfScope(project: Project, scope: TaskScope): Handlers {
-  const byFile = memo(ofScopes(project), keyOfFiles(scope), () => new Map());
-  return memo(byFile, textOf(nodeAt(scope.use?.args, 'handlers_from')), () =>
+  return memo(handlersByFile(project, scope), fileArgument(scope.use?.args, 'handlers'), () =>
     toHandlers(listNames(project, scope)),
   );
 }
@@ -47,7 +45,7 @@ function toHandlers(written: readonly string[]): Handlers {
   const templated = [...names].filter(isTemplated);
   const mayHave = (notified: string): boolean =>
     [notified, withShortRole(notified)].some(
-      (name) => names.has(name) || templated.some((own) => mayBe(own, name)),
+      (name) => names.has(name) || templated.some((template) => mayBe(template, name)),
     );
   return { names, mayHave };
 }
@@ -57,26 +55,28 @@ function withShortRole(name: string): string {
   return name.replace(/^\S*[./](?=[^\s./]+ : )/, '');
 }
 
+/** A handler of a role also answers to `ROLE : NAME`. */
 function listNames(project: Project, { play, use }: TaskScope): readonly string[] {
   const role = use?.role;
-  const place = { project, folder: play.folder, role, file: play.node.source.path };
+  const place = { ...startOfPlay(project, play), role };
   const { names, isComplete } = readHandlers(place, play, use);
-  const own = stringsIn(names);
-  const qualified = role ? own.map((name) => withShortRole(`${role.name} : ${name}`)) : [];
-  return [...own, ...qualified, ...(isComplete ? [] : [anyName])];
+  const plain = stringsIn(names);
+  const qualified = role ? plain.map((name) => withShortRole(`${role.name} : ${name}`)) : [];
+  return [...plain, ...qualified, ...(isComplete ? [] : [anyName])];
 }
 
 interface WrittenHandlers {
-  /** Their names and the topics that they listen to. */
+  /** The values of `name` and `listen`. */
   readonly names: readonly Node[];
   /** False if a file with more of them cannot be read. */
   readonly isComplete: boolean;
 }
 
 /**
- * Those of the role of the place, or else of the play, or else of the file; with the files that they import.
- * With a `use` of the role, only the file that this use loads counts. Ansible finds no handler by the name of a
- * block or an import, and none behind `include_tasks`, which is a handler itself.
+ * Reads the handlers of `place.role`. Without a role it reads those of `play`, and without a play those in
+ * `place.file`. With a `use` of the role, only the file of handlers that this use loads counts.
+ * Imports are followed. Ansible finds no handler by the name of a block or an import, and none behind `include_tasks`,
+ * which is a handler itself.
  */
 export function readHandlers(
   place: SearchStart,
@@ -85,9 +85,8 @@ export function readHandlers(
 ): WrittenHandlers {
   const { project, role, file } = place;
   const { files } = project;
-  const isChosen =
-    use !== undefined && !isTemplated(textOf(nodeAt(use.args, 'handlers_from')) ?? '');
-  const inRole = isChosen
+  const hasKnownFile = use !== undefined && !isTemplated(fileArgument(use.args, 'handlers') ?? '');
+  const inRole = hasKnownFile
     ? findRoleFiles(files, use.role, 'handlers', use.args)
     : role && listPart(files, role, 'handlers').filter(isTaskFile);
   const paths = new Set(inRole ?? (play ? [] : [file]));

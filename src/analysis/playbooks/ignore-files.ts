@@ -15,7 +15,10 @@ import type { Project } from './model.js';
 /** Why a checkout cannot tell whether a file exists. */
 type KeptOut = 'outside' | 'ignored' | 'broken link' | 'absent submodule';
 
-/** Undefined if the checkout around `folder` would have the file at `path`, were there one. */
+/**
+ * Says why `path` may exist where Ansible runs although the checkout around `folder` lacks it. Undefined if there is no
+ * such reason.
+ */
 export function explainKeptOut(
   { files, root }: Project,
   path: string,
@@ -33,6 +36,7 @@ export function mayBeIgnored(project: Project, bases: readonly string[], name: s
   return bases.some((base) => explainKeptOut(project, resolve(base, name)) === 'ignored');
 }
 
+/** Whether the outermost missing part of a path is listed in its folder, as a link without a target is. */
 function passesBrokenLink(system: System, path: string): boolean {
   const missing =
     pathAndParents(path).findLast((part) => system.kindOf(part) === undefined) ?? path;

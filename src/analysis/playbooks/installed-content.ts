@@ -11,27 +11,30 @@ import { listInstalledCollections, listVisible } from './collections.js';
 import { hasRoleFiles, listRoleFolders } from './locations.js';
 import type { PlaybookFolder } from './model.js';
 
-/** Returns a function that says whether a real path is in content that a folder of playbooks can use. */
+/**
+ * Returns a function that says whether a real path lies in a role or collection that a folder of playbooks can use.
+ * `roots` are the folders of the project.
+ */
 export function installedContentTest(
   system: System,
   roots: readonly string[],
 ): (folder: PlaybookFolder, path: string) => boolean {
   const isOutside = (path: string): boolean =>
     !roots.some((root) => isWithin(root, system.realPath(path)));
-  // A link in the project can lead anywhere, and must not open its target for reading.
+  // A link in the project can lead anywhere, so its target counts only if it looks like a collection.
   const isCollection = (path: string): boolean =>
     [path, dirname(path)].some(
       (folder) =>
         isOutside(folder) && system.realPath(folder).includes(`${sep}ansible_collections${sep}`),
     ) || ['galaxy.yml', 'MANIFEST.json'].some((name) => system.listFolder(path)?.includes(name));
-  const roleFolders = oncePerObject((folder: PlaybookFolder) =>
+  const outsideRoleFolders = oncePerObject((folder: PlaybookFolder) =>
     listRoleFolders(system, folder).filter(
       (parent) => parent !== join(folder.path, 'roles') && isOutside(parent),
     ),
   );
-  const homes = oncePerObject((folder: PlaybookFolder): ReadonlySet<string> => {
+  const collectionsAndLinkedRoles = oncePerObject((folder: PlaybookFolder): ReadonlySet<string> => {
     const collections = listInstalledCollections(system, folder).filter(isCollection);
-    const linkedRoles = roleFolders(folder)
+    const linkedRoles = outsideRoleFolders(folder)
       .flatMap((parent) => listVisible(system, parent))
       .filter((path) => !isWithin(system.realPath(dirname(path)), system.realPath(path)))
       .filter((path) => hasRoleFiles(system, path));
@@ -39,13 +42,13 @@ export function installedContentTest(
   });
   const roles = new Map<string, boolean>();
   const isRole = (folder: PlaybookFolder, path: string): boolean =>
-    roleFolders(folder).some((parent) => isWithin(system.realPath(parent), dirname(path))) &&
+    outsideRoleFolders(folder).some((parent) => isWithin(system.realPath(parent), dirname(path))) &&
     memo(roles, path, () => hasRoleFiles(system, path));
   return (folder, path) => {
     const parents = pathAndParents(path);
     return (
       parents.some((parent) => isRole(folder, parent)) ||
-      parents.some((parent) => homes(folder).has(parent)) ||
+      parents.some((parent) => collectionsAndLinkedRoles(folder).has(parent)) ||
       parents.some(
         (parent) =>
           basename(parent) === 'ansible_collections' && folder.listPackaged().includes(parent),

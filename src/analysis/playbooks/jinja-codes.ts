@@ -1,4 +1,7 @@
-/** Lists the texts of a file or value that Ansible may pass to Jinja. The keys alone decide, so it may list too many. */
+/**
+ * Lists the pieces of Jinja in a file or value: the strings with templates, and the expressions without braces under
+ * keys such as `when`. Only the key decides what is an expression, so a variable named `when` is listed too.
+ */
 import { isTemplateFile } from '../../ansible/files/path-kind.js';
 import { pushAll } from '../../base/data/arrays.js';
 import type { Source } from '../../base/source/source.js';
@@ -9,7 +12,11 @@ import { walkNodes } from '../../formats/yaml/walk.js';
 import { codeOfFile, maskTemplates, type JinjaCode } from '../jinja/parse-code.js';
 import { itemsOf } from './fields.js';
 import type { Project } from './model.js';
-/** The files of a typed inventory, and the configuration of a plugin such as `constructed`, have expressions without braces. */
+import { parseQuietly } from './read-yaml.js';
+/**
+ * The expressions without braces in `compose`, `groups` and `keyed_groups`. A plugin such as `constructed` has these
+ * keys at the top, and a typed inventory under `ansible`.
+ */
 export function listInventoryExpressions(root: Node): readonly Node[] {
   return [root, nodeAt(root, 'ansible')]
     .flatMap(listExpressions)
@@ -43,8 +50,10 @@ function listBareCode(node: Node, key: string): readonly Node[] {
 
 /** A file that is a template, or is not valid YAML, is one text. */
 export function listCodesOfFile(project: Project, source: Source): readonly JinjaCode[] {
-  const parsed = isTemplateFile(project, source.path) ? undefined : project.files.all.parse(source);
-  return parsed?.ok === true ? listCodes(parsed.value) : [codeOfFile(source)];
+  const root = isTemplateFile(project, source.path)
+    ? undefined
+    : parseQuietly(project.files, source);
+  return root ? listCodes(root) : [codeOfFile(source)];
 }
 
 export function listCodesOfInventory(root: Node): readonly JinjaCode[] {
@@ -64,12 +73,16 @@ export function listCodes(root: Node): readonly JinjaCode[] {
     if (entry && key.includes('{{')) codes.push({ value: key, span: entry, form: 'value' });
     pushAll(codes, listBareCode(node, key).flatMap(toExpression));
     if (node.kind !== 'string') return;
-    const [, action = key, args = node.value] =
-      (/^(?:local_)?action$/.test(key) ? /^(\S+) +(.*)$/.exec(node.value) : null) ?? [];
-    const isDebug =
-      shortPluginName(action) === 'debug' && /^(?:verbosity=\d+ +)?var=[^{]*$/.test(args);
+    const isDebug = isDebugOfVariable(key, node.value);
     if (isDebug || node.value.includes('{'))
       codes.push({ value: node.value, span: node, form: isDebug ? 'expression' : 'value' });
   });
   return codes;
+}
+
+/** Recognises `debug: var=port` and `action: debug var=port`, whose argument is an expression. */
+function isDebugOfVariable(key: string, text: string): boolean {
+  const [, module = key, args = text] =
+    (/^(?:local_)?action$/.test(key) ? /^(\S+) +(.*)$/.exec(text) : null) ?? [];
+  return shortPluginName(module) === 'debug' && /^(?:verbosity=\d+ +)?var=[^{]*$/.test(args);
 }

@@ -18,25 +18,27 @@ const otherForms: Partial<Record<KeywordList, readonly string[]>> = {
   handler: ['local_action'],
 };
 
-function readLists({ lists }: typeof newestCore): Record<KeywordList, ReadonlySet<string>> {
-  const entries = Object.entries(lists).map(([list, keys]) => [
+/** For each part of a playbook, the keys that any of these versions accepts. */
+function listKeywords(
+  ...cores: (typeof newestCore)[]
+): Readonly<Record<KeywordList, ReadonlySet<string>>> {
+  const entries = (Object.keys(newestCore.lists) as KeywordList[]).map((list) => [
     list,
-    new Set([...keys.split(/\s+/), ...(otherForms[list as KeywordList] ?? [])]),
+    new Set(
+      cores.flatMap(({ lists }) => [...lists[list].split(/\s+/), ...(otherForms[list] ?? [])]),
+    ),
   ]);
   return Object.fromEntries(entries) as Record<KeywordList, ReadonlySet<string>>;
 }
 
-const ofOldest = readLists(oldestCore);
-const ofNewest = readLists(newestCore);
+const ofOldest = listKeywords(oldestCore);
+const ofNewest = listKeywords(newestCore);
+export const keywordsOf = listKeywords(newestCore, oldestCore);
 
-export const keywordsOf = Object.fromEntries(
-  Object.entries(ofNewest).map(([list, keys]): [string, ReadonlySet<string>] => [
-    list,
-    new Set([...keys, ...ofOldest[list as KeywordList]]),
-  ]),
-) as Readonly<Record<KeywordList, ReadonlySet<string>>>;
-
-/** The versions that certainly lack a key. If only one of the two lists has it, those between them are left open. */
+/**
+ * The versions that certainly reject a key, or undefined if all accept it. We have lists only for the oldest and the
+ * newest version, so if just one of them lacks the key, only that version is returned.
+ */
 export function findCoresWithout(list: KeywordList, key: string): Cores | undefined {
   const { first, last } = allCores;
   if (ofNewest[list].has(key)) return ofOldest[list].has(key) ? undefined : { first, last: first };

@@ -16,15 +16,22 @@ import {
   locate,
   type Located,
   type SearchStart,
+  startOfPlay,
 } from './locate-files.js';
-import type { Project, RoleUse, TaskScope, Play } from './model.js';
-import { listDistinctScopes, listTasks, type PlacedTask, keyOfFiles } from './scope-files.js';
-import { contentsOf } from './scopes.js';
+import { type Project, type RoleUse, type TaskScope, type Play, listPlayFolders } from './model.js';
+import {
+  listDistinctScopes,
+  listTasks,
+  type PlacedTask,
+  keyOfFiles,
+  listScopes,
+} from './scope-files.js';
 import { nameOfFile } from './tasks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 
+/** One name of a file, with the files that it leads to. */
 export interface FileReference extends Located {
   readonly how: 'vars_files' | 'include_vars' | 'lookup';
   readonly span: Span;
@@ -34,37 +41,38 @@ export interface FileReference extends Located {
   readonly plays: readonly Play[];
 }
 
-/** The paths are real paths of files. Lookups are listed only if they name a variables folder. */
+/** The names in `vars_files` and `include_vars`, and the lookups that name a path in `group_vars` or `host_vars`. */
 export function listLoadedFiles(project: Project): readonly FileReference[] {
-  const reference = referenceMaker(project);
   const lookedUp = listLookups(project).map(({ span, text }) => {
-    const places = [...new Set(project.plays.map(({ folder }) => folder))].map(
-      (folder): SearchStart => ({
-        project,
-        folder,
-        file: span.source.path,
-      }),
+    const located = listPlayFolders(project).map((folder) =>
+      locate({ project, folder, file: span.source.path }, 'files', text),
     );
-    const paths = [...new Set(places.flatMap((place) => locate(place, 'files', text).paths))];
-    return reference('lookup', span, text, { paths, isTemplated: text.includes('{{') });
+    const { paths } = joinLocated(located);
+    return withRealFiles(project, {
+      how: 'lookup',
+      span,
+      text,
+      plays: [],
+      paths,
+      isTemplated: text.includes('{{'),
+    });
   });
   return [...listNamedFiles(project), ...lookedUp];
 }
 
 /** Like `listLoadedFiles`, without the lookups, which are found only by reading every file. */
 export function listNamedFiles(project: Project): readonly FileReference[] {
-  const reference = referenceMaker(project);
   const named = project.plays.flatMap((play) =>
-    // Alternatives share the span of their list, as the names of one task do.
-    itemsOf(nodeAt(play.node, 'vars_files')).flatMap((entry) =>
-      itemsOf(entry).map((item) => {
-        const [text, place] = [
-          textOf(item) ?? '',
-          { project, folder: play.folder, file: item.source.path },
-        ];
+    // An entry may be a list of alternatives. They share the span of that list, as the names of one task do.
+    itemsOf(nodeAt(play.node, 'vars_files')).flatMap((span) =>
+      itemsOf(span).map((item): FileReference => {
+        const text = textOf(item) ?? '';
         return {
-          ...reference('vars_files', entry, text, locate(place, 'vars', text)),
+          how: 'vars_files',
+          span,
+          text,
           plays: [play],
+          ...locate(startOfPlay(project, play), 'vars', text),
         };
       }),
     ),
@@ -72,65 +80,55 @@ export function listNamedFiles(project: Project): readonly FileReference[] {
   const scopes = project.plays.flatMap((play) => listDistinctScopes(project, [play]));
   const included = [...groupedBy(scopes, keyOfFiles).values()].flatMap((alike) =>
     listIncludeTasks(project, alike[0]).flatMap((task) =>
-      listSpellings(nameOfFile(task), task).map((text) => ({
-        ...reference(
-          'include_vars',
-          task.node,
-          text,
-          locateEachWay(task, (place) => locate(place, 'vars', text)),
-        ),
+      listSpellings(nameOfFile(task), task).map((text): FileReference => ({
+        how: 'include_vars',
+        span: task.node,
+        text,
         plays: alike.map(({ play }) => play),
+        ...locateForAllCallers(task.place, text),
       })),
     ),
   );
-  return [...named, ...included];
+  return [...named, ...included].map((reference) => withRealFiles(project, reference));
 }
 
-function referenceMaker(
-  project: Project,
-): (how: FileReference['how'], span: Span, text: string, located: Located) => FileReference {
-  return (how, span, text, { paths, isTemplated, isCut }) => ({
-    ...(isCut && { isCut }),
-    how,
-    span,
-    text,
-    plays: [],
-    isTemplated,
-    paths: enterFolders(project, paths).map((path) => project.files.system.realPath(path)),
-  });
+/** Replaces each folder among the paths with its files, and resolves links. */
+function withRealFiles({ files }: Project, reference: FileReference): FileReference {
+  const paths = reference.paths.flatMap((path) =>
+    files.system.kindOf(path) === 'folder' && files.admits(path) ? files.listFiles(path) : path,
+  );
+  return { ...reference, paths: paths.map((path) => files.system.realPath(path)) };
 }
 
+/** The `include_vars` tasks of a play or role. */
 export function listIncludeTasks(project: Project, scope: TaskScope): readonly PlacedTask[] {
   return listTasks(project, scope, (text) => /(?:include|load)_vars/.test(text)).filter(
     ({ action }) => action === 'include_vars',
   );
 }
 
-/** Scopes with the same files share the answer, so it covers each way in which a play reaches the role. */
-function locateEachWay({ place }: PlacedTask, locateAt: (place: SearchStart) => Located): Located {
-  const ways = place.role && listWays(place.project).get(place.role.path);
+/**
+ * A role also finds files in the roles that call it. This tries every chain of callers that the project has for the
+ * role.
+ */
+function locateForAllCallers(place: SearchStart, name: string): Located {
+  const chains = place.role && indexCallerChains(place.project).get(place.role.path);
   return joinLocated(
-    [...(ways?.values() ?? [[]])].map((parents) => locateAt({ ...place, parents })),
+    [...(chains?.values() ?? [[]])].map((parents) => locate({ ...place, parents }, 'vars', name)),
   );
 }
 
-const listWays = oncePerObject((project: Project) => {
-  const ways = new Map<string, Map<string, readonly RoleUse[]>>();
-  for (const { use, parents } of project.plays.flatMap((play) => contentsOf(project, play).scopes))
-    if (use !== undefined)
-      memo(ways, use.role.path, () => new Map()).set(
-        parents.map(({ role }) => role.path).join('\n'),
-        parents,
-      );
-  return ways;
+/** Maps the path of a role to the distinct chains of roles through which plays reach it. */
+const indexCallerChains = oncePerObject((project: Project) => {
+  const chains = new Map<string, Map<string, readonly RoleUse[]>>();
+  for (const { use, parents } of listScopes(project)) {
+    const key = parents.map(({ role }) => role.path).join('\n');
+    if (use) memo(chains, use.role.path, () => new Map()).set(key, parents);
+  }
+  return chains;
 });
 
-function enterFolders({ files }: Project, paths: readonly string[]): readonly string[] {
-  return paths.flatMap((path) =>
-    files.system.kindOf(path) === 'folder' && files.admits(path) ? files.listFiles(path) : path,
-  );
-}
-
+/** The names in lookups such as `lookup('file', 'group_vars/' ~ name)`. */
 function listLookups(project: Project): readonly { span: Span; text: string }[] {
   const namesFolder = (text: string): boolean => /(?:group|host)_vars/.test(text);
   const mayHaveCode = (path: string): boolean =>

@@ -1,11 +1,17 @@
-/** The names that Ansible evaluates while it loads a playbook, before it knows any host or role. */
+/**
+ * Evaluates the templates in names that Ansible needs while it loads a playbook, before it knows any host:
+ *
+ *     - import_playbook: "{{ playbook_dir }}/{{ stage }}.yml"
+ *
+ * Only `playbook_dir`, the values of `-e` and the variables written in the playbook or its `vars_files` are known then.
+ */
 import { once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import { listExtraVars } from '../../ansible/vars-files/extra-vars.js';
 import { itemsOf, mapsOf, stringsIn } from './fields.js';
-import { locate } from './locate-files.js';
+import { locate, startOfPlay } from './locate-files.js';
 import type { Play, PlaybookFolder, Project } from './model.js';
 import { isTemplated, replaceTemplates } from '../jinja/name-pattern.js';
 import { textAt, undecidedAt } from './nodes.js';
@@ -14,7 +20,10 @@ import { resolveOne } from './resolve-name.js';
 import { knownValue, notSet, unknownValue, type Value } from './value.js';
 import { createTemplateRunner } from './variables.js';
 
-/** Highest first. A place that may set any variable is undefined. */
+/**
+ * Maps of variables, the one with the highest precedence first. `undefined` stands for a source that may set any
+ * variable.
+ */
 type VarsMaps = readonly (MapNode | undefined)[];
 
 /** Returns the name as it is written unless all of it is known. The values of `-e` beat those of `listVars`. */
@@ -27,7 +36,7 @@ export function resolveOnLoading(
   if (!isTemplated(name)) return name;
   const inFolder = replaceTemplates(name, (code) => (code === 'playbook_dir' ? folder.path : '{{'));
   if (!isTemplated(inFolder)) return inFolder;
-  const maps = once(() => [...listGiven(files), ...listVars()]);
+  const maps = once(() => [...listExtraVarsMaps(files), ...listVars()]);
   const read = (variable: string): Value => {
     for (const vars of maps()) {
       if (vars === undefined) return unknownValue('input', span);
@@ -45,21 +54,23 @@ export function resolveOnLoading(
   return reach === 'known' ? text : name;
 }
 
-/** A file that cannot be read is among the gaps of every play. */
-function listGiven(files: ProjectFiles): VarsMaps {
+/** The variables of `-e`. A file that cannot be read is skipped here, since every play reports it. */
+function listExtraVarsMaps(files: ProjectFiles): VarsMaps {
   return listExtraVars(files.all)
     .flatMap((from) => (typeof from === 'string' ? mapsOf(files.parseIf(from).root) : from))
     .reverse();
 }
 
-/** For an entry of `roles`, or an import among the tasks of a play. The roles before it may set any variable too. */
+/**
+ * Evaluates the name in an entry of `roles`, or in an import among the tasks of a play. A variable that the play does
+ * not set is unknown, since an earlier role may set it.
+ */
 export function resolveInPlay(project: Project, play: Play, name: string, span: Span): string {
   const { node, folder, importVars } = play;
   return resolveOnLoading(name, span, { files: project.files, folder }, () => {
-    const place = { project, folder, file: node.source.path };
     const inFiles = itemsOf(nodeAt(node, 'vars_files')).flatMap((entry) =>
       stringsIn([entry]).flatMap((text) => {
-        const { paths, isTemplated: isGuess } = locate(place, 'vars', text);
+        const { paths, isTemplated: isGuess } = locate(startOfPlay(project, play), 'vars', text);
         return paths.flatMap((path): readonly (MapNode | undefined)[] => {
           const { root, gap } = project.files.parseIf(path);
           if (gap !== undefined) return [undefined];
@@ -76,6 +87,7 @@ export function resolveInPlay(project: Project, play: Play, name: string, span: 
   });
 }
 
+/** For a file that only may be loaded: keeps its names, and makes its values unknown. */
 function asUndecided(vars: MapNode): MapNode {
   return {
     ...vars,

@@ -1,15 +1,16 @@
 /**
- * Finds the files that a play or task names. A template in a name matches any text within one segment
- * of the path, so a templated name has candidates.
+ * Finds the files that a play or task names, in the folders where Ansible looks for them. A template in a name matches
+ * any text within one segment of the path, so `{{ os }}.yml` may lead to several *candidates*, such as
+ * `vars/Debian.yml` and `vars/RedHat.yml`.
  */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
 import { stringsIn } from './fields.js';
 import { explainKeptOut } from './ignore-files.js';
-import type { PlaybookFolder, Project, Role, RoleUse } from './model.js';
+import type { PlaybookFolder, Project, Role, RoleUse, Play } from './model.js';
 import { fitsPattern, isTemplated, replaceTemplates, wildcard } from '../jinja/name-pattern.js';
 import { inputsOf, type Task } from './tasks.js';
-import type { Gap, ProjectFiles } from './project-files.js';
+import { type Gap, type ProjectFiles, noteUnfound } from './project-files.js';
 import type { ResolvedName } from './resolve-name.js';
 import type { Span } from '../../base/source/source.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -20,7 +21,10 @@ export interface SearchStart {
   readonly project: Project;
   readonly folder: PlaybookFolder;
   readonly role?: Role | undefined;
-  /** The uses through which the play reaches the role, outermost first. Their files count after its own, except for tasks. */
+  /**
+   * The roles through which the play reaches `role`, outermost first. Ansible searches their folders after that of
+   * `role`, except for files of tasks.
+   */
   readonly parents?: readonly RoleUse[];
   /** The path of the file that has the name. */
   readonly file: string;
@@ -31,10 +35,15 @@ export interface Located {
   readonly paths: readonly string[];
   readonly isTemplated: boolean;
   /** True if more paths fit the name than are listed. */
-  readonly isCut?: boolean;
+  readonly isCut?: boolean | undefined;
 }
 
 const maxCandidates = 1000;
+
+/** For the names that are written in a play itself. */
+export function startOfPlay(project: Project, { folder, node }: Play): SearchStart {
+  return { project, folder, file: node.source.path };
+}
 
 /** `subfolder` is the folder that Ansible tries first, such as `vars` or `templates`. */
 export function locate(place: SearchStart, subfolder: string, name: string): Located {
@@ -48,37 +57,39 @@ export function locate(place: SearchStart, subfolder: string, name: string): Loc
   const callers = /^(?:tasks|handlers)$/.test(subfolder) ? [] : listCallers(place);
   const bases = listBases(place, subfolder, path, callers);
   if (!path.includes(wildcard)) {
-    const base = bases.find((one) => project.files.system.kindOf(resolve(one, path)) !== undefined);
+    const base = bases.find(
+      (parent) => project.files.system.kindOf(resolve(parent, path)) !== undefined,
+    );
     return { paths: base === undefined ? [] : [resolve(base, path)], isTemplated: false };
   }
   const starts = bases.filter((base) => !lacksFixedName(path) || basename(base) === subfolder);
   const fitting = (isAbsolute(path) ? ['/'] : starts).map((base) =>
     expandPattern(project.files, base, path),
   );
+  // The variable in `{{ folder }}/a.yml` may also name one of the known folders itself.
   if (path.startsWith(`${wildcard}/`))
     for (const base of [...bases, project.root, ...project.inventoryFolders])
       fitting.push(expandPattern(project.files, base, path.slice(2)));
-  const paths = fitting.flatMap((each) => each.paths);
-  const isCut = fitting.some((each) => each.isCut);
-  const isShadowed = (other: string): boolean =>
+  const { paths, isCut } = joinLocated(fitting);
+  // A file of the role hides the one with the same name in a role that calls it.
+  const isShadowed = (candidate: string): boolean =>
     role !== undefined &&
     callers.some(
       (caller) =>
-        other.startsWith(caller) && paths.includes(role.path + other.slice(caller.length)),
+        candidate.startsWith(caller) && paths.includes(role.path + candidate.slice(caller.length)),
     );
-  const isCandidate = (other: string): boolean =>
-    !isShadowed(other) && !(subfolder === 'vars' && holdsTasks(project, other));
-  return {
-    paths: [...new Set(paths)].filter(isCandidate),
-    isTemplated: true,
-    ...(isCut && { isCut }),
-  };
+  const isCandidate = (candidate: string): boolean =>
+    !isShadowed(candidate) && !(subfolder === 'vars' && holdsTasks(project, candidate));
+  return { paths: paths.filter(isCandidate), isTemplated: true, isCut };
 }
 
-/** Ansible also looks for variables beside a task, where `{{ system }}_{{ version }}.yml` fits other files of tasks. */
-function holdsTasks({ files, root }: Project, path: string): boolean {
-  const isBesideTasks = /\.ya?ml$/.test(path) && liesIn({ files, root }, path, 'tasks', 'handlers');
-  return isBesideTasks && files.parseIf(path).root?.kind === 'list';
+/**
+ * Whether a candidate is a list of tasks. Ansible also looks for variables beside a task, where
+ * `{{ system }}_{{ version }}.yml` fits such files.
+ */
+function holdsTasks(project: Project, path: string): boolean {
+  const isBesideTasks = /\.ya?ml$/.test(path) && liesIn(project, path, 'tasks', 'handlers');
+  return isBesideTasks && project.files.parseIf(path).root?.kind === 'list';
 }
 
 /** The folders in which Ansible looks for a relative path, in order. */
@@ -101,7 +112,10 @@ export function listBases(
   return bases;
 }
 
-/** Whether a name may lead to a place of which the checkout cannot tell what it has, other than by `.gitignore`. */
+/**
+ * Whether a name may lead outside the checkout, through a broken link, or into a submodule that is not checked out. The
+ * file may then exist where Ansible runs.
+ */
 export function leavesCheckout(place: SearchStart, subfolder: string, name: string): boolean {
   return (
     (isAbsolute(name) || name.includes('../')) &&
@@ -120,6 +134,7 @@ function listInWorkingFolder(
   return [join(project.files.system.realPath(folder.config.start), subfolder)];
 }
 
+/** The folders of the roles that call the role of a place, innermost first. */
 function listCallers({ role, parents = [] }: SearchStart): readonly string[] {
   return parents.flatMap((use) => (use.role.path === role?.path ? [] : use.role.path)).reverse();
 }
@@ -140,22 +155,22 @@ export function joinLocated(all: readonly Located[]): Located {
   return {
     paths: [...new Set(all.flatMap(({ paths }) => paths))],
     isTemplated: all.some((located) => located.isTemplated),
-    ...(all.some((located) => located.isCut) && { isCut: true }),
+    isCut: all.some((located) => located.isCut),
   };
 }
 
 /** What a name leads to for one host. */
 export interface Found extends Pick<Located, 'isCut'> {
-  /** Only those that may be read. */
+  /** The paths that may be read. */
   readonly paths: readonly string[];
-  /** False if they are candidates. */
+  /** False if the paths are only candidates. */
   readonly isKnown: boolean;
   /** True if it also leads to a path that may not be read. */
   readonly isOutside?: boolean;
   readonly gap?: Gap | undefined;
 }
 
-/** For a name that has been evaluated as far as possible. */
+/** Like `locate`, for a name whose templates have been evaluated for one host as far as possible. */
 export function locateResolved(
   place: SearchStart,
   subfolder: string,
@@ -167,13 +182,13 @@ export function locateResolved(
     : locate(place, subfolder, text);
   const nestedPaths = reach === 'known' ? listNestedPaths(place, subfolder, text) : [];
   const beside = reach === 'fitting' ? listBeside(place, subfolder, text) : [];
-  const all = [...located.paths, ...nestedPaths, ...beside];
-  const paths = [...new Set(all)].filter((path) => place.project.files.admits(path));
+  const all = [...new Set([...located.paths, ...nestedPaths, ...beside])];
+  const paths = all.filter(place.project.files.admits);
   const isKnown = reach === 'known' && paths.length < 2;
   return {
     paths,
     isKnown,
-    isOutside: paths.length < new Set(all).size,
+    isOutside: paths.length < all.length,
     ...(located.isCut && { isCut: true }),
   };
 }
@@ -184,21 +199,27 @@ function listNestedPaths(place: SearchStart, subfolder: string, name: string): r
   return locate(place, subfolder, `vars/${name}`).paths;
 }
 
-/** `locate` skips the files beside playbooks and tasks for a name such as `{{ ansible_system }}.yml`. */
+/**
+ * The candidates that `locate` skips for a name without fixed text, such as `{{ ansible_system }}.yml`: files beside
+ * the playbook or task that are named like a fact, and have content of the right kind.
+ */
 function listBeside(place: SearchStart, subfolder: string, name: string): readonly string[] {
   const { project, folder, role, file } = place;
   const path = replaceTemplates(name, () => wildcard);
   if (!lacksFixedName(path)) return [];
-  const fits = (text: string): boolean =>
+  const hasRightContent = (text: string): boolean =>
     subfolder === 'vars' ? !/^- /m.test(text) : /^- /m.test(text) && !looksLikePlaybook(text);
-  // Facts are capitalized, or are named after the few systems that there are.
+
   return [...new Set([role?.path ?? [], dirname(file), folder.path].flat())]
     .flatMap((base) => expandPattern(project.files, base, path).paths)
-    .filter((other) => other !== file && mayBeFact(basename(other)))
-    .filter((other) => project.files.readIf(other, fits));
+    .filter((candidate) => candidate !== file && mayBeFact(basename(candidate)))
+    .filter((candidate) => project.files.readIf(candidate, hasRightContent));
 }
 
-/** Whether a name could be that of a system, a distribution or a processor. */
+/**
+ * Whether a name could be the value of a fact: it is capitalized, or names a system, a distribution, a processor or a
+ * package manager.
+ */
 export function mayBeFact(name: string): boolean {
   return /^[A-Z]|linux|bsd|debian|ubuntu|redhat|rhel|centos|fedora|rocky|suse|darwin|windows|amazon|alpine|gentoo|x86|amd64|aarch|arm|ppc|s390|^(?:apt|dnf|yum|zypper|pacman|apk|systemd)\b/.test(
     name,
@@ -210,51 +231,49 @@ function lacksFixedName(path: string): boolean {
   return /^(?:\.ya?ml)?$/.test(path.replaceAll(wildcard, ''));
 }
 
-/** The gap of a name, if it leads to nothing that may be read, or may lead to more than was found. */
+/**
+ * Records a gap if a name leads to nothing that may be read, or may lead to more than was found. `written` is the name
+ * before it was evaluated.
+ */
 export function noteUnlocated(
   { files }: Project,
   { paths, isOutside, isCut }: Pick<Found, 'paths' | 'isOutside' | 'isCut'>,
   { text, written, reach }: ResolvedName & { readonly written: string },
   span: Span,
 ): Gap | undefined {
-  const note = (kind: Gap['kind'], name: string, reason: string): Gap =>
-    files.note(kind, name, span, `\`${name}\` ${reason}`);
   if (isCut === true) return noteCut(files, written, span);
   if (reach === 'open' || (reach === 'fitting' && paths.length === 0))
-    return note('templated', written, 'is a name that only a run decides');
-  if (isOutside === true) return note('outside', text, 'is outside the project');
-  return paths.length === 0 ? note('missing-file', text, 'does not exist') : undefined;
+    return noteUnfound(files, 'templated', { name: written, span });
+  if (isOutside === true) return noteUnfound(files, 'outside', { name: text, span });
+  return paths.length === 0 ? noteUnfound(files, 'missing-file', { name: text, span }) : undefined;
 }
 
-/** The gap of a name that more paths fit than are read. */
+/** Records the gap for a name that has more candidates than the limit. */
 export function noteCut(files: ProjectFiles, name: string, span: Span): Gap {
   const message = `more than ${maxCandidates} files fit \`${name}\`, and only the first ${maxCandidates} are read`;
   return files.note('limit', name, span, message);
 }
 
-/** The names that a task's loop or `vars` give for a name without fixed text, or else the name itself. */
+/**
+ * What a name may stand for. For a name that is nothing but a template, such as `{{ item }}`, these are the strings in
+ * the task's loop and `vars`. Any other name stands for itself.
+ */
 export function listSpellings(name: string, task: Task): readonly string[] {
-  if (!isTemplated(name) || replaceTemplates(name, () => '').trim() !== '') return [name];
-  const inputs = stringsIn(inputsOf(task)).filter(
-    (text) => replaceTemplates(text, () => '').trim() !== '',
-  );
+  const hasText = (text: string): boolean => replaceTemplates(text, () => '').trim() !== '';
+  if (!isTemplated(name) || hasText(name)) return [name];
+  const inputs = stringsIn(inputsOf(task)).filter(hasText);
   return inputs.length === 0 ? [name] : inputs;
 }
 
-interface PatternMatches {
-  readonly paths: readonly string[];
-  readonly isCut: boolean;
-}
-
 /** Many plays name the same `vars/{{ stage }}.yml`, in a folder that grows with the project. */
-const expansions = oncePerObject((_files: ProjectFiles) => new Map<string, PatternMatches>());
+const expansions = oncePerObject((_files: ProjectFiles) => new Map<string, Located>());
 
 /** The existing paths below `base` that fit a path with wildcards. */
-export function expandPattern(files: ProjectFiles, base: string, path: string): PatternMatches {
+export function expandPattern(files: ProjectFiles, base: string, path: string): Located {
   return memo(expansions(files), `${base}\n${path}`, () => listFitting(files, base, path));
 }
 
-function listFitting(files: ProjectFiles, base: string, path: string): PatternMatches {
+function listFitting(files: ProjectFiles, base: string, path: string): Located {
   let paths = [base];
   let isCut = false;
   const segments = path.split('/');
@@ -274,6 +293,7 @@ function listFitting(files: ProjectFiles, base: string, path: string): PatternMa
   }
   return {
     paths: paths.filter((candidate) => files.system.kindOf(candidate) !== undefined),
+    isTemplated: true,
     isCut,
   };
 }

@@ -1,8 +1,6 @@
 /**
- * Where Ansible looks for the roles of a playbook.
- * Outside the project, a folder in `roles_path` counts as a role only if it has YAML files in `tasks/`,
- * `defaults/`, `vars/`, `meta/` or `handlers/`. A link counts as a collection only if its target has
- * `galaxy.yml` or `MANIFEST.json`, or is below a folder `ansible_collections`.
+ * Finds a role by its name, where Ansible looks for it: in collections, in `roles/` beside the playbook, in
+ * `roles_path`, beside the role that depends on it, beside the playbook, and in the working directory.
  */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { once } from '../../base/data/memo.js';
@@ -40,7 +38,10 @@ export const privateRoleVars = {
   ini: ['defaults.private_role_vars'],
 } as const;
 
-/** If the working directory has no settings of the project, the nearest above the playbook count. */
+/**
+ * Pairs a folder of playbooks with its settings. If the `ansible.cfg` in use is not one of the project, the nearest one
+ * at or above the folder counts.
+ */
 export function openPlaybookFolder(
   all: Files,
   path: string,
@@ -48,10 +49,10 @@ export function openPlaybookFolder(
 ): PlaybookFolder {
   const { system, machine } = all;
   const { file } = all.config();
-  const hasOwn =
+  const keepsConfig =
     system.env.ANSIBLE_CONFIG !== undefined ||
     (file !== undefined && isWithin(project.root, system.realPath(file.path)));
-  const nearest = (hasOwn ? [] : pathAndParents(path))
+  const nearest = (keepsConfig ? [] : pathAndParents(path))
     .filter((folder) => isWithin(project.root, folder))
     .map((folder) => join(folder, 'ansible.cfg'))
     .find(
@@ -60,7 +61,7 @@ export function openPlaybookFolder(
     );
   const config =
     nearest === undefined ? all.config() : readAnsibleConfig(startWithConfig(system, nearest));
-  // A revision does not have a virtual environment that lies in the project.
+  // This asks the machine, because a Git revision lacks a virtual environment that lies in the project.
   const listPackaged = once(() =>
     listPackageFolders(machine, config)
       .map((folder) => join(folder, 'ansible_collections'))
@@ -70,11 +71,15 @@ export function openPlaybookFolder(
   return { ...project, path, config, listPackaged };
 }
 
+export function findAnsibleHome(system: System): string {
+  return expandPath(system, system.cwd, system.env.ANSIBLE_HOME ?? '~/.ansible');
+}
+
 /** The value of `roles_path`. */
 export function listRolesPaths(system: System, config: AnsibleConfig): readonly string[] {
   return (
     config.get(rolesPath)?.value ?? [
-      join(expandPath(system, system.cwd, system.env.ANSIBLE_HOME ?? '~/.ansible'), 'roles'),
+      join(findAnsibleHome(system), 'roles'),
       '/usr/share/ansible/roles',
       '/etc/ansible/roles',
     ]
@@ -90,7 +95,10 @@ export const listRoleFolders = oncePerFolder((system, { path, config }) =>
   ].filter((folder) => system.kindOf(folder) === 'folder'),
 );
 
-/** The project's `roles_path` can name any folder, such as `/`, whose subfolders are not roles. */
+/**
+ * Whether a folder has YAML files in `tasks/`, `defaults/`, `vars/`, `meta/` or `handlers/`. This check is needed
+ * because `roles_path` can name any folder, such as `/`.
+ */
 export function hasRoleFiles(system: System, path: string): boolean {
   return ['tasks', 'defaults', 'vars', 'meta', 'handlers'].some((part) =>
     system
@@ -99,11 +107,12 @@ export function hasRoleFiles(system: System, path: string): boolean {
   );
 }
 
+/** What decides, besides its name, which role is meant. */
 export interface RoleSearch {
   readonly folder: PlaybookFolder;
   /** The keyword `collections`. */
   readonly collections: readonly string[];
-  /** The role that names the other as a dependency. */
+  /** Set for a dependency: the role that depends on it. */
   readonly parent?: Role | undefined;
   /** True for `include_role`, whose role is looked up while the play runs. */
   readonly isIncluded?: boolean;
@@ -128,8 +137,8 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
   };
   const inCollection = findIn(qualified === null ? listSearched(search) : [qualified[1] ?? '']);
   if (inCollection !== undefined) return inCollection;
-  const others = [...(parent ? [dirname(parent.path)] : []), folder.path, folder.config.start];
-  for (const place of [...listRoleFolders(system, folder), ...others]) {
+  const lastResorts = [...(parent ? [dirname(parent.path)] : []), folder.path, folder.config.start];
+  for (const place of [...listRoleFolders(system, folder), ...lastResorts]) {
     const path = resolve(place, name);
     if (!isRole(path)) continue;
     return {
@@ -141,7 +150,9 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
   }
   // A playbook among the sources of a collection finds its roles once that is installed.
   const sources = /^\w+$/.test(name) ? [...listSourceCollections(system, folder)] : [];
-  return findIn(sources.flatMap(([own, home]) => (isWithin(home, folder.path) ? own : [])));
+  return findIn(
+    sources.flatMap(([collection, home]) => (isWithin(home, folder.path) ? collection : [])),
+  );
 }
 
 /** A role that is written as a path has the name of its folder. */
@@ -150,7 +161,9 @@ export function nameOfRole(written: string, path: string): string {
   return isPath ? basename(path) : written;
 }
 
-/** The collections in which Ansible looks for a short name. The keyword does not count for dependencies. */
+/**
+ * The collections in which Ansible looks for a short name. The keyword `collections` does not count for dependencies.
+ */
 function listSearched({
   folder: { run },
   collections,
@@ -158,6 +171,9 @@ function listSearched({
   isIncluded,
 }: RoleSearch): readonly string[] {
   if (parent !== undefined) return [parent.collection ?? [], parent.defaultCollection ?? []].flat();
-  const first = isIncluded === true && collections.length === 0 ? run?.atEnd : run?.atLoad;
-  return first === undefined || collections.includes(first) ? collections : [first, ...collections];
+  const defaultCollection =
+    isIncluded === true && collections.length === 0 ? run?.atEnd : run?.atLoad;
+  return defaultCollection === undefined || collections.includes(defaultCollection)
+    ? collections
+    : [defaultCollection, ...collections];
 }

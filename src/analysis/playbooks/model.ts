@@ -2,20 +2,20 @@
 import { positionAt } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
-import { itemsOf, stringsIn } from './fields.js';
+import { stringsAt } from './fields.js';
 import type { ProjectFiles, Gap } from './project-files.js';
 
 export interface Project {
   /** The real path of the folder that is searched. */
   readonly root: string;
   readonly files: ProjectFiles;
+  /** The folders of the sources of the inventory in use. */
   readonly inventoryFolders: readonly string[];
   readonly playbooks: readonly Playbook[];
   /** The plays of all playbooks, each once, and those that stand for services. */
   readonly plays: readonly Play[];
-  /** Equal folders give the same object. */
+  /** Gives a folder of playbooks with its settings. Equal paths give the same object. */
   readonly openFolder: (path: string) => PlaybookFolder;
   /** The playbooks that could not be read. */
   readonly gaps: readonly Gap[];
@@ -29,7 +29,7 @@ export interface Playbook {
   readonly paths: readonly string[];
   /** In the order in which they run, with those of imported playbooks. */
   readonly plays: readonly Play[];
-  /** For each of these, the `when` and `tags` of the imports that lead to it, outermost first. */
+  /** For each item of `plays`, the `when` and `tags` of the imports that lead to it, outermost first. */
   readonly imports: readonly (readonly MapNode[])[];
 }
 
@@ -43,17 +43,22 @@ export interface PlaybookFolder {
   readonly inventoryFolders: readonly string[];
   /** The `ansible_collections` among Ansible's Python packages. They are looked for on the first call. */
   readonly listPackaged: () => readonly string[];
-  /** Set if the playbooks that lead here change where roles are found. Each such way is a folder of its own. */
+  /**
+   * Set if the playbooks that import this one change where its roles are found. The same path then has one
+   * `PlaybookFolder` for each value of `run`.
+   */
   readonly run?: RunCollections;
 }
 
 /**
- * Ansible first looks for a short name in its default collection. That is the collection of the last
- * playbook that it has read from one, and stays so for all that follow.
+ * What the other playbooks of a run change about the search for roles. Ansible first looks for a short name in its
+ * *default collection*. Reading a playbook of a collection makes that collection the default, for all plays that
+ * follow.
  */
 export interface RunCollections {
-  /** The default collection when the play is read, and when all plays have been. */
+  /** The default collection when the play is read. */
   readonly atLoad: string | undefined;
+  /** The default collection when all plays have been read. */
   readonly atEnd: string | undefined;
   /** The folder of the playbook that is run, if it has `collections/`. */
   readonly start: string | undefined;
@@ -70,7 +75,7 @@ export interface Play {
   readonly service?: { readonly hosts: ReadonlySet<string> };
 }
 
-/** Its roles are in `roles/` of the folder. */
+/** A play that stands for a service of a typed inventory. Its roles are in `roles/` of the path `folder`. */
 export type ServicePlay = Omit<Play, 'folder'> & { readonly folder: string };
 
 export interface Role {
@@ -84,7 +89,7 @@ export interface Role {
   readonly needs?: NeededSetting;
 }
 
-/** What makes Ansible find a role. */
+/** The entry that a search path in `ansible.cfg` needs for Ansible to find a role. */
 export interface NeededSetting {
   readonly setting: 'roles_path' | 'collections_path';
   /** The absolute path of the folder that the setting lacks. */
@@ -106,6 +111,7 @@ export interface RoleUse {
   readonly how: 'roles' | 'dependency' | 'import_role' | 'include_role';
   /** The entry or the task. */
   readonly node: Node;
+  /** The keys of an entry that are no keywords, such as `port` in `{role: web, port: 80}`. */
   readonly params: MapNode | undefined;
   readonly vars: readonly MapNode[];
   /** The arguments of the task, such as `public` and `vars_from`. */
@@ -139,7 +145,12 @@ export function describePlay({ name, node, service }: Play): string {
 
 /** The value of `hosts`, as it is written. */
 export function patternOf({ node }: Play): string {
-  return stringsIn(itemsOf(nodeAt(node, 'hosts'))).join();
+  return stringsAt(node, 'hosts').join();
+}
+
+/** The folders of the playbooks, each once. */
+export function listPlayFolders({ plays }: Project): readonly PlaybookFolder[] {
+  return [...new Set(plays.map(({ folder }) => folder))];
 }
 
 /** The folders of the inventory and of the playbooks, beside which Ansible reads `group_vars` and `host_vars`. */

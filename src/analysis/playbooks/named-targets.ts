@@ -12,16 +12,19 @@ import { listFilesOfPlays } from './reads.js';
 
 export interface NamedTarget {
   readonly name: string;
-  /** Only a pattern can also name a host. */
+  /** Where the name stands. Only in a pattern can it also be that of a host. */
   readonly how: 'pattern' | 'groups' | 'group_names';
   readonly span: Span;
   /** Set for a pattern. */
   readonly play?: Play;
-  /** The other names in the same pattern or expression. */
+  /** Whether the same pattern or expression also has this name. */
   readonly isBeside: (name: string) => boolean;
 }
 
-/** Also searches `others`, such as the files of an inventory. Only files with a wanted name are parsed. */
+/**
+ * Searches the plays, and also the files in `others`, such as those of an inventory. Only files with a wanted name are
+ * parsed.
+ */
 export function listNamedTargets(
   project: Project,
   others: readonly Source[],
@@ -41,6 +44,7 @@ export function listNamedTargets(
   ].filter(({ name }) => isWanted(name));
 }
 
+/** Captures `web` in `groups['web']`, `groups.get('web')`, `groups.web` and `'web' in group_names`. */
 const namesGroup =
   /\bgroups(?:\.get\(|\[)[\s"'\\]*([\p{L}\w.-]+)|\bgroups\.(\w+)|["']([\p{L}\w.-]+)["'\\]+\s+(?:not\s+)?in\s+group_names/gu;
 
@@ -77,17 +81,19 @@ function withNeighbours(all: readonly Omit<NamedTarget, 'isBeside'>[]): readonly
   return all.map((target) => ({ ...target, isBeside: (name) => names.has(name) }));
 }
 
+/** A key that may name a group, unlike the index in `group_names[0]` or the method in `groups.keys()`. */
+const groupName = /^(?!(?:\d+|keys|items|values)$)[\p{L}\w.-]+$/u;
+
 function listInCode(project: Project, source: Source): readonly NamedTarget[] {
   return listCodesOfFile(project, source).flatMap((code) => {
     const reads = code.value.includes('group') ? listReadsOfText(code) : [];
     return withNeighbours(
-      reads.flatMap(({ name: how, keys: [first] }) =>
-        (how === 'groups' || how === 'group_names') &&
-        first &&
-        /^(?!(?:\d+|keys|items|values)$)[\p{L}\w.-]+$/u.test(first.key)
-          ? { name: first.key, how, span: first.span }
-          : [],
-      ),
+      reads.flatMap(({ name: how, keys: [group] }) => {
+        const readsGroups = how === 'groups' || how === 'group_names';
+        return readsGroups && group && groupName.test(group.key)
+          ? { name: group.key, how, span: group.span }
+          : [];
+      }),
     );
   });
 }

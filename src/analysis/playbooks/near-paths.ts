@@ -1,4 +1,7 @@
-/** Finds the existing path that a missing one is a slip for. The slip may be in the name of the file or of a folder. */
+/**
+ * Finds the existing path that a missing one is a typo (a *slip*) for, such as `templates/nginx.conf` for
+ * `tempaltes/nginx.conf`. The slip may be in the name of the file or of a folder.
+ */
 import { resolve } from 'node:path';
 import type { ProjectFiles } from './project-files.js';
 import { findMisspelled, likelyNames } from '../../base/text/suggest.js';

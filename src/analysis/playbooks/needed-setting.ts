@@ -1,4 +1,8 @@
-/** The setting with which Ansible would find a role outside its search path, and the words for it. */
+/**
+ * Works out the setting with which Ansible would find a role that lies outside its search path, and words the advice:
+ *
+ *     add `shared` to `roles_path` in ansible.cfg, or to ANSIBLE_ROLES_PATH
+ */
 import { basename, dirname, join, sep } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { dismiss, notify } from '../../base/platform/notices.js';
@@ -19,7 +23,7 @@ interface RoleName {
   readonly searches: (collection: string) => boolean;
 }
 
-/** Undefined if no setting gives the folder `role` this name. */
+/** The setting with which `name` would lead to the folder `role`. Undefined if there is none. */
 export function findNeededSetting(
   system: System,
   role: string,
@@ -28,25 +32,24 @@ export function findNeededSetting(
   const addTo = (setting: NeededSetting['setting'], folder: string): NeededSetting =>
     describeNeed(system, config, setting, folder);
   const inRoles = role.lastIndexOf(`${sep}roles${sep}`);
-  const home = role.slice(0, Math.max(inRoles, 0));
-  const isLaidOut = basename(dirname(dirname(home))) === 'ansible_collections';
-  const collection = isLaidOut
-    ? home.split(sep).slice(-2).join('.')
-    : home && readCollectionName(system, home);
+  const aboveRoles = role.slice(0, Math.max(inRoles, 0));
+  const isInstalledCollection = basename(dirname(dirname(aboveRoles))) === 'ansible_collections';
+  const collection = isInstalledCollection
+    ? aboveRoles.split(sep).slice(-2).join('.')
+    : aboveRoles && readCollectionName(system, aboveRoles);
   const shortName = role.slice(inRoles).split(sep).slice(2).join('.');
-  if (
-    collection &&
-    (name === `${collection}.${shortName}` || (name === shortName && searches(collection)))
-  )
-    return isLaidOut
-      ? { ...addTo('collections_path', join(home, '..', '..', '..')), collection }
-      : { ...addTo('collections_path', home), collection, needsLink: true };
-  return !isLaidOut && role.endsWith(sep + name)
+  const namesRoleIn = (owner: string): boolean =>
+    name === `${owner}.${shortName}` || (name === shortName && searches(owner));
+  if (collection && namesRoleIn(collection))
+    return isInstalledCollection
+      ? { ...addTo('collections_path', join(aboveRoles, '..', '..', '..')), collection }
+      : { ...addTo('collections_path', aboveRoles), collection, needsLink: true };
+  return !isInstalledCollection && role.endsWith(sep + name)
     ? addTo('roles_path', role.slice(0, -name.length - 1))
     : undefined;
 }
 
-/** What Ansible needs to find the folder `role` under a name that the folder need not have. */
+/** The link with which Ansible would find the folder `role` under another name. */
 export function linkAsRole(
   system: System,
   role: string,
@@ -83,7 +86,7 @@ export function adviseOnSettings(
     if (linkName !== undefined)
       return `link the folder ${entries} as ${quote(linkName)} in a folder of ${quote(setting)}`;
     const place = `ansible_collections/${collection.replace('.', '/')}`;
-    // Any other name of the file is text from the project.
+    // Any other path comes from the project, so it is quoted.
     const settings = file === 'ansible.cfg' ? file : quote(file);
     return needsLink
       ? `link ${entries} as ${quote(place)} in a folder of ${quote(setting)}`
@@ -96,7 +99,7 @@ export function notifyOfGuess(system: System, needs: NeededSetting): void {
   notify(system, describeGuess(needs));
 }
 
-/** For a command whose result names the guessed roles among these. */
+/** Withdraws the notices of `notifyOfGuess` for these roles, for a command whose own output names the guesses. */
 export function dismissGuesses(
   system: System,
   roles: readonly { readonly needs?: NeededSetting | undefined }[],

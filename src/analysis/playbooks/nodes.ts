@@ -1,4 +1,7 @@
-/** Builds the values that a run computes. Each has the place of the text that it comes from. */
+/**
+ * Builds YAML nodes for values that are computed and not written. Each node gets the span of the text that it comes
+ * from, so that messages can point there.
+ */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf, type Span } from '../../base/source/source.js';
@@ -12,7 +15,7 @@ export function textAt(span: Span, value: string): Node {
 
 const templatesAt = oncePerObject((_span: Span) => new Map<string, Node>());
 
-/** Equal calls give the same node, so that the evaluator can reuse its result. */
+/** Like `textAt`, but equal calls give the same node, so that the evaluator can reuse its result. */
 export function templateAt(span: Span, value: string): Node {
   return memo(templatesAt(span), value, () => textAt(span, value));
 }

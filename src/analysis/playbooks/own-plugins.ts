@@ -6,7 +6,7 @@ import { walkProject } from './project-walk.js';
 
 interface OwnPlugins {
   readonly modules: ReadonlySet<string>;
-  /** Unlike a module, these can read any variable. */
+  /** Action plugins. Unlike a module, these can read any variable. */
   readonly actions: ReadonlySet<string>;
   readonly lookups: ReadonlySet<string>;
   readonly hasVarsPlugin: boolean;

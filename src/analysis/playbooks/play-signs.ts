@@ -1,5 +1,5 @@
 /**
- * Tells a playbook, even one with a slip, from the other lists that have keys such as `hosts` or `roles`:
+ * Tells a playbook, even one with a typo, from the other lists that have keys such as `hosts` or `roles`:
  *
  *     - {hosts: web, rules: [shop]}          # a playbook, if the role `shop` exists
  *     - {hosts: [a, b], rules: [ssh, http]}  # otherwise a table of firewall zones
@@ -19,6 +19,7 @@ type RoleFinder = Pick<Project, 'files' | 'openFolder'>;
 
 /** Data hardly has these keys, or a typo of one. */
 const onlyOfPlays = ['import_playbook', 'pre_tasks', 'post_tasks', 'gather_facts', 'become'];
+/** The keys that suggest a play. Those that are not in `onlyOfPlays` need more evidence. */
 const signs = [...onlyOfPlays, 'tasks', 'handlers', 'roles'];
 
 /** Beside `roles` or a typo of it, these keys make a play. `sudo` is a keyword of early versions. */
@@ -27,7 +28,7 @@ const supporting = /^(?:vars_files|vars_prompt|remote_user|become_\w+|serial|sud
 /** The form of a role from Galaxy or from a collection. */
 const qualifiedName = /^\w[\w-]*(?:\.[\w-]+){1,2}$/;
 
-/** Whether a file, or an item of it, has a sign of a play. `hosts` is none, since data has that key too. */
+/** Whether an item of a file is evidently a play. `hosts` alone is no evidence, since data has that key too. */
 export function isEvidentPlaybook(finder: RoleFinder, root: Node): boolean {
   return mapsOf(root).some((item) => !isRuleset(item) && hasSign(finder, item));
 }
@@ -37,8 +38,6 @@ export function isEvidentPlaybook(finder: RoleFinder, root: Node): boolean {
  * too, so the item needs tasks or a role that exists, and only keys of a play.
  */
 export function hasPlayWithMisspelledHosts(finder: RoleFinder, root: Node): boolean {
-  const isOfPlay = ({ key }: Entry): boolean =>
-    keywordsOf.play.has(key) || findMisspelled(key, keywordsOf.play) !== undefined;
   const hasWork = (entry: Entry): boolean =>
     entry.key === 'roles'
       ? listNames(entry).some(
@@ -48,7 +47,7 @@ export function hasPlayWithMisspelledHosts(finder: RoleFinder, root: Node): bool
   return mapsOf(root).some(
     ({ entries }) =>
       entries.some(({ key }) => findMisspelled(key, ['hosts']) !== undefined) &&
-      entries.every(isOfPlay) &&
+      entries.every(hasKeyOfPlay) &&
       entries.some(hasWork),
   );
 }
@@ -58,12 +57,13 @@ function isRuleset(item: MapNode): boolean {
   return nodeAt(item, 'sources') !== undefined && nodeAt(item, 'rules') !== undefined;
 }
 
+/** Whether the key is a keyword of a play, or a typo of one. */
+function hasKeyOfPlay({ key }: Entry): boolean {
+  return keywordsOf.play.has(key) || findMisspelled(key, keywordsOf.play) !== undefined;
+}
+
 function hasSign(finder: RoleFinder, item: MapNode): boolean {
-  const hasOnlyKeywords = once(() =>
-    item.entries.every(
-      ({ key }) => keywordsOf.play.has(key) || findMisspelled(key, keywordsOf.play) !== undefined,
-    ),
-  );
+  const hasOnlyKeywords = once(() => item.entries.every(hasKeyOfPlay));
   const isSupported = once(() => item.entries.some(({ key }) => supporting.test(key)));
   return item.entries.some((entry) => {
     const { key, value } = entry;
@@ -71,16 +71,16 @@ function hasSign(finder: RoleFinder, item: MapNode): boolean {
     const intended = signs.includes(key) ? key : findMisspelled(key, signs);
     if (intended === undefined) return false;
     if (onlyOfPlays.includes(intended)) return true;
+    if (key === 'roles') return isSupported() || hasRoles(finder, item, entry, hasOnlyKeywords());
     if (intended === 'roles')
-      return key === 'roles'
-        ? isSupported() || hasRoles(finder, item, entry, hasOnlyKeywords())
-        : hasOnlyKeywords() && (isSupported() || hasMisspelledRoles(finder, entry));
+      return hasOnlyKeywords() && (isSupported() || hasMisspelledRoles(finder, entry));
+    // What is left is `tasks` or `handlers`. A typo of these needs both kinds of evidence.
     const hasMaps = mapsOf(value).length > 0;
     return key === intended ? hasMaps || hasOnlyKeywords() : hasMaps && hasOnlyKeywords();
   });
 }
 
-/** A list of users or of the nodes of a cluster has `roles` too. */
+/** Whether the key `roles` is that of a play. A list of users, or of the nodes of a cluster, has this key too. */
 function hasRoles(
   finder: RoleFinder,
   item: MapNode,
@@ -98,7 +98,10 @@ function hasRoles(
   );
 }
 
-/** `rules` and `role` are words of their own, so their values decide. */
+/**
+ * Whether a key that is close to `roles` is a typo of it. `rules` and `role` are words of their own, so for these the
+ * values must be roles.
+ */
 function hasMisspelledRoles(finder: RoleFinder, entry: Entry): boolean {
   const { key, value } = entry;
   if (key !== 'rules' && (key !== 'role' || value.kind === 'list')) return true;

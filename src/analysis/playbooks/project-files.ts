@@ -1,7 +1,7 @@
 /**
- * The files of playbooks and roles, and a record of what could not be read.
- * Gives out nothing from outside the project and the folders of installed content. No
- * message quotes a file, which may hold secrets.
+ * Reads and parses the files of playbooks and roles, and records a *gap* for each thing that could not be read.
+ * It gives out nothing from outside the project and the folders of installed roles and collections. No message quotes a
+ * file, since that may hold secrets.
  */
 import { join, sep } from 'node:path';
 import { memo } from '../../base/data/memo.js';
@@ -17,6 +17,8 @@ import { isGitCryptText, isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Decrypter, Files } from '../../ansible/files/files.js';
 import { isVisible } from '../../ansible/files/hidden-entries.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { addIfNew } from '../../base/data/arrays.js';
 
 /** Something that a play needs, and that could not be read. */
 export interface Gap {
@@ -38,19 +40,21 @@ export interface Gap {
   readonly message: string;
   /** True if `name` is that of a role. */
   readonly isRole?: boolean;
-  /** The submodule that lacks it because it is not checked out. */
+  /** Set if the role or playbook is missing because this Git submodule is not checked out. */
   readonly submodule?: string;
 }
 
-/** Whether the file is valid YAML that Ansible refuses, such as a play without `hosts`. Nothing of it runs, so it reads nothing. */
+/**
+ * Whether the gap is for valid YAML that Ansible refuses, such as a play without `hosts`. Nothing in such a file runs.
+ */
 export function hasWrongShape({ kind, span }: Gap): boolean {
-  // The span of a syntax error is no node.
+  // The span of such a gap is a YAML node, while that of a syntax error is a plain span.
   return kind === 'invalid' && 'kind' in span;
 }
 
 const lockedByGitCrypt = 'is encrypted with git-crypt';
 
-/** Whether it is a file that no vault password opens. */
+/** Whether the gap is for a file of git-crypt, which no vault password opens. */
 export function isOfGitCrypt({ kind, message }: Gap): boolean {
   return kind === 'encrypted' && message.endsWith(lockedByGitCrypt);
 }
@@ -66,19 +70,43 @@ export type TextTest = (text: string) => boolean;
 
 /** Ansible refuses a file whose content is of the wrong kind. `expected` is such as "a list of plays". */
 export function noteWrongKind(files: ProjectFiles, { source }: Node, expected: string): Gap {
-  const { name } = source;
+  const { name, path } = source;
   return files.note(
     'invalid',
     name,
-    startOf({ ...source, text: '' }),
+    startOf({ path, name, text: '' }),
     `\`${name}\` is not ${expected}`,
   );
 }
 
+/** Records that a name leads to nothing that can be read, as in "the task file `a.yml` does not exist". */
+export function noteUnfound(
+  files: ProjectFiles,
+  kind: 'templated' | 'outside' | 'missing-file' | 'missing-role',
+  { name, span, noun }: { name: string; span: Span; noun?: 'role' | 'playbook' | 'task file' },
+): Gap {
+  const reasons = {
+    templated: `${noun ? 'has' : 'is'} a name that only a run decides`,
+    outside: 'is outside the project',
+    'missing-file': 'does not exist',
+    'missing-role': 'is not installed',
+  };
+  const message = `${noun ? `the ${noun} ` : ''}\`${name}\` ${reasons[kind]}`;
+  return (noun === 'role' ? files.noteRole : files.note)(kind, name, span, message);
+}
+
+/** The text of any file, also outside the project. Undefined if it is missing, too large or not text. */
+export function readSource(all: Files, path: string): Source | undefined {
+  const read = all.read(path, maxLength);
+  return read.ok ? read.value : undefined;
+}
+
+/** For `readIf`: passes all files that are not encrypted as a whole. */
+export const isPlainText: TextTest = (text) => !isVaultText(text);
+
 /** Whether a file is encrypted as a whole. Unlike its text from `readIf`, this does not change once it is decrypted. */
 export function isEncrypted({ all }: ProjectFiles, path: string): boolean {
-  const source = all.read(path, maxLength);
-  return source.ok && isVaultText(source.value.text);
+  return isVaultText(readSource(all, path)?.text ?? '');
 }
 
 export interface ProjectFiles {
@@ -86,20 +114,24 @@ export interface ProjectFiles {
   readonly all: Files;
   readonly system: System;
   /** The file, if its text passes the test and it may be read. */
-  readIf(path: string, test: TextTest): Source | undefined;
+  readIf(path: string, test?: TextTest): Source | undefined;
   /** Parses the file if its text passes the test. Every value of an encrypted file is sensitive. */
   parseIf(path: string, test?: TextTest): ParsedFile;
   /** All files below a folder, except hidden ones that are no templates. */
-  listFiles(folder: string): readonly string[];
+  readonly listFiles: (folder: string) => readonly string[];
+  /** The names in a folder, without hidden ones. */
   listNames(folder: string): readonly string[];
   /** Whether the path, with its links resolved, is in the project or in installed content. */
-  admits(path: string): boolean;
-  /** Whether it is in the project, even as part of a collection. */
-  isOwn(path: string): boolean;
+  readonly admits: (path: string) => boolean;
+  /** Whether the path is in the project, even as part of a collection. */
+  readonly isOwn: (path: string) => boolean;
+  /** Whether the path is outside the project, or in a collection. */
   isInstalled(path: string): boolean;
   /** Records a gap. Equal calls return the same object. */
-  note(kind: Gap['kind'], name: string, span: Span, message: string): Gap;
+  readonly note: (kind: Gap['kind'], name: string, span: Span, message: string) => Gap;
+  /** Like `note`, for a gap whose name is that of a role. */
   noteRole: ProjectFiles['note'];
+  /** Like `note`, for a gap with further fields. */
   keepGap(gap: Gap): Gap;
   /** The gaps that were met so far. */
   gaps(): readonly Gap[];
@@ -109,13 +141,15 @@ export interface ProjectFiles {
 
 /** No playbook or template is that large, and parsing it would take seconds. */
 export const maxLength = 4 * 1024 * 1024;
+/** A listing of folders stops after this many files and folders. */
 export const maxEntries = 100_000;
 
+/** The text of a file, or why there is none. */
 type Content = Source | { readonly kind: Gap['kind']; readonly reason: string };
 
 /**
- * `roots` are the real paths of the project's folders. `isInInstalled` decides about the other real
- * paths.
+ * `roots` are the real paths of the project's folders. `isInInstalled` says whether a real path outside them may be
+ * read too.
  */
 export function openProjectFiles(
   all: Files,
@@ -130,16 +164,17 @@ export function openProjectFiles(
   /** The encrypted files that were asked for, and whether decrypting them has been tried. */
   const encrypted = new Map<string, boolean>();
   const contentOf = (path: string): Content => memo(contents, path, () => readContent(all, path));
-  const { note, ...others } = gapKeeper(gaps);
+  const keeper = gapKeeper(gaps);
   const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => {
     const name = displayName(system, path);
-    return { gap: note(kind, name, startOf({ path, name, text: '' }), `\`${name}\` ${reason}`) };
+    const span = startOf({ path, name, text: '' });
+    return { gap: keeper.note(kind, name, span, `\`${name}\` ${reason}`) };
   };
   const parse = (path: string, source: Source): ParsedFile => {
     if (!places.admits(path)) return unread('outside', path, 'is outside the project');
     const result = all.parse(source);
-    const isSecret = encrypted.has(path) || all.isUnlocked(path);
     if (!result.ok) return unread('invalid', path, describeError(result.error));
+    const isSecret = encrypted.has(path) || all.isUnlocked(path);
     return { root: isSecret ? asSensitive(result.value) : result.value };
   };
   return {
@@ -147,9 +182,8 @@ export function openProjectFiles(
     ...openFolders(system, places.admits),
     all,
     system,
-    note,
-    ...others,
-    readIf(path, test) {
+    ...keeper,
+    readIf(path, test = () => true) {
       const source = contentOf(path);
       return 'text' in source && test(source.text) && places.admits(path) ? source : undefined;
     },
@@ -199,10 +233,15 @@ function keyOf(kind: Gap['kind'], name: string, path: string, start = 0): string
 }
 
 /** The first gap of each kind and name. */
-export function distinctGaps(gaps: Iterable<Gap>): readonly Gap[] {
-  const distinct = new Map<string, Gap>();
-  for (const gap of gaps) memo(distinct, `${gap.kind} ${gap.name}`, () => gap);
-  return [...distinct.values()];
+export function distinctGaps<T extends Pick<Gap, 'kind' | 'name'>>(
+  gaps: Iterable<T>,
+): readonly T[] {
+  return firstOfEach(gaps, ({ kind, name }) => `${kind} ${name}`);
+}
+
+/** Keeps the first item for each key. */
+export function firstOfEach<T>(items: Iterable<T>, keyOfItem: (item: T) => unknown): readonly T[] {
+  return Array.from(groupedBy(items, keyOfItem).values(), ([first]) => first);
 }
 
 function describeError({ span, code }: Diagnostic): string {
@@ -229,10 +268,10 @@ function openPlaces(
   roots: readonly string[],
   isInInstalled: (path: string) => boolean,
 ): Pick<ProjectFiles, 'admits' | 'isOwn' | 'isInstalled'> {
-  const own = roots.map((folder) => join(folder, sep));
+  const prefixes = roots.map((folder) => join(folder, sep));
   const isOwn = (path: string): boolean => {
     const target = system.realPath(path);
-    return own.some((folder) => target.startsWith(folder) || target + sep === folder);
+    return prefixes.some((folder) => target.startsWith(folder) || target + sep === folder);
   };
   return {
     isOwn,
@@ -246,15 +285,14 @@ function openFolders(
   system: System,
   admits: (path: string) => boolean,
 ): Pick<ProjectFiles, 'listFiles' | 'listNames'> {
-  const [names, lists] = [
-    new Map<string, readonly string[]>(),
-    new Map<string, readonly string[]>(),
-  ];
+  const names = new Map<string, readonly string[]>();
+  const lists = new Map<string, readonly string[]>();
   const list = (folder: string): readonly string[] =>
     system.listFolder(folder)?.filter((name) => !name.startsWith('.')) ?? [];
-  const listNames = (folder: string): readonly string[] => memo(names, folder, list);
+
   const collect = (start: string): readonly string[] => {
-    const [files, folders]: [string[], string[]] = [[], [start]];
+    const files: string[] = [];
+    const folders = [start];
     const entered = new Set<string>();
     for (const folder of folders)
       for (const name of system.listFolder(folder) ?? []) {
@@ -262,14 +300,14 @@ function openFolders(
         const path = folder + sep + name;
         if (files.length + folders.length > maxEntries) return files;
         if (system.kindOf(path) !== 'folder') files.push(path);
-        else if (admits(path) && !entered.has(system.realPath(path))) {
-          entered.add(system.realPath(path));
-          folders.push(path);
-        }
+        else if (admits(path) && addIfNew(entered, system.realPath(path))) folders.push(path);
       }
     return files;
   };
-  return { listNames, listFiles: (folder) => memo(lists, folder, collect) };
+  return {
+    listNames: (folder) => memo(names, folder, list),
+    listFiles: (folder) => memo(lists, folder, collect),
+  };
 }
 
 const maxNameLength = 300;

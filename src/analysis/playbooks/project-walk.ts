@@ -1,6 +1,7 @@
 /**
- * The one list of the files of a project. Roles, templates, tests and other projects are parts of
- * their own, and each part is walked once, when the first view enters it.
+ * Lists the files of a project. The tree is divided into *parts*: a new one starts at each folder that a search for
+ * playbooks skips, such as `roles`, `tests` or another project. Each caller chooses the parts that it wants, and each
+ * part is read from disk only once.
  */
 import { basename, join } from 'node:path';
 import { pushAll } from '../../base/data/arrays.js';
@@ -11,7 +12,7 @@ import { listRolesPaths } from './locations.js';
 import { maxEntries } from './project-files.js';
 
 interface ProjectWalk {
-  /** Without those in `group_vars` and `host_vars`. */
+  /** All files except those in `group_vars` and `host_vars`. */
   readonly files: readonly string[];
   /** The folders that have `group_vars` or `host_vars`. */
   readonly varsParents: readonly string[];
@@ -22,16 +23,19 @@ interface ProjectWalk {
 interface Part extends ProjectWalk {
   /** The folders at which other parts start. */
   readonly parts: readonly string[];
+  /** The number of its files and folders. */
   readonly size: number;
 }
 
-/** `enters` is asked for each folder at which a part starts. */
+/** `enters` is asked for each folder at which a part starts. By default, all parts are listed. */
 export function walkProject(
   all: Files,
   root: string,
   enters: (folder: string) => boolean = () => true,
 ): ProjectWalk {
-  const [files, varsParents, folders]: [string[], string[], string[]] = [[], [], [root]];
+  const files: string[] = [];
+  const varsParents: string[] = [];
+  const folders = [root];
   let size = 0;
   for (const folder of folders) {
     const part = all.keep(walkPart, folder, () => walkPart(all, folder));
@@ -44,7 +48,7 @@ export function walkProject(
   return { files, varsParents, isComplete: true };
 }
 
-/** The view without roles and collections. */
+/** Like `walkProject`, without roles and collections. */
 export function walkOutsideRoles(all: Files, root: string): ProjectWalk {
   return all.keep(walkOutsideRoles, root, () =>
     walkProject(all, root, (folder) => !/^(?:roles|ansible_collections)$/.test(basename(folder))),
@@ -54,7 +58,8 @@ export function walkOutsideRoles(all: Files, root: string): ProjectWalk {
 function walkPart(all: Files, start: string): Part {
   const { system } = all;
   const roleFolders = all.keep(listRolesPaths, '', () => listRolesPaths(system, all.config()));
-  const [folders, parts]: [string[], string[]] = [[start], []];
+  const folders = [start];
+  const parts: string[] = [];
   const skipsFolder = (folder: string): boolean => {
     const isPart = isSkippedFolder(system, folder) || roleFolders.includes(folder);
     (isPart ? parts : folders).push(folder);
@@ -94,7 +99,10 @@ export function isNestedProject(system: System, folder: string): boolean {
   );
 }
 
-/** The walk lists the folder anyway, so a name that it lacks costs no request. */
+/**
+ * Like `kindOf`, but it looks at the listing of the folder first. The walk needs that anyway, so an absent name costs
+ * no system call.
+ */
 function findKindIn(system: System, folder: string, name: string): ReturnType<System['kindOf']> {
   return system.listFolder(folder)?.includes(name) ? system.kindOf(join(folder, name)) : undefined;
 }

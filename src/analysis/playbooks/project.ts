@@ -64,8 +64,8 @@ function readProject(all: Files, request: ProjectRequest): Project {
   const config = all.config();
   const inventoryFolders = findSourceFolders(system, request.inventories);
   const root = request.root ?? findRoot(system, inventoryFolders[0] ?? runFolder(system), config);
-  const named = (request.playbooks ?? []).map((path) => resolve(system.cwd, path));
-  const otherRoots = named
+  const namedPlaybooks = (request.playbooks ?? []).map((path) => resolve(system.cwd, path));
+  const otherRoots = namedPlaybooks
     .map((path) => dirname(system.realPath(path)))
     .filter((folder) => !isWithin(root, folder))
     .map((folder) => workTreeOf(system, folder) ?? folder);
@@ -76,30 +76,32 @@ function readProject(all: Files, request: ProjectRequest): Project {
       openPlaybookFolder(all, folder, { root, inventoryFolders }),
     );
   /** The folders whose settings say what is installed. They are all known once the plays are read. */
-  const users = new Set(inventoryFolders.map(openFolder));
+  const playbookFolders = new Set(inventoryFolders.map(openFolder));
   const isUsable = installedContentTest(system, roots);
-  const ofExtraVars = listExtraVars(all).flatMap((one) =>
-    typeof one === 'string' ? system.realPath(one) : [],
+  const extraVarsFiles = listExtraVars(all).flatMap((vars) =>
+    typeof vars === 'string' ? system.realPath(vars) : [],
   );
   const files = openProjectFiles(
     all,
     roots,
-    (path) => ofExtraVars.includes(path) || [...users].some((folder) => isUsable(folder, path)),
+    (path) =>
+      extraVarsFiles.includes(path) ||
+      [...playbookFolders].some((folder) => isUsable(folder, path)),
   );
   const ownFolders = [...inventoryFolders, ...(config.file ? [dirname(config.file.path)] : [])];
   const paths =
-    named.length > 0 || request.isSearched === false
-      ? named
+    namedPlaybooks.length > 0 || request.isSearched === false
+      ? namedPlaybooks
       : findPlaybookFiles(files, {
           root,
           ownFolders: ownFolders.map((folder) => system.realPath(folder)),
           otherFiles: new Set(request.inventoryFiles),
           openFolder,
         }).filter((path) => isWithin(system.realPath(request.within ?? '/'), path));
-  const inRun = runFolderOpener();
+  const withRun = runFolderOpener();
   const readPlays = playReader(files, (path, run) => {
-    const folder = inRun(openFolder(dirname(path)), run);
-    users.add(folder);
+    const folder = withRun(openFolder(dirname(path)), run);
+    playbookFolders.add(folder);
     return folder;
   });
   const playbooks = paths
@@ -114,11 +116,14 @@ function readProject(all: Files, request: ProjectRequest): Project {
     plays,
     openFolder,
     gaps: files.gaps(),
-    isNamed: named.length > 0,
+    isNamed: namedPlaybooks.length > 0,
   };
 }
 
-/** Returns a function that gives the same object for equal runs, and the plain folder where the run changes nothing. */
+/**
+ * Returns a function that attaches `run` to a folder. Equal arguments give the same object, and a run that does not
+ * change where roles are found gives the folder itself.
+ */
 function runFolderOpener(): (folder: PlaybookFolder, run?: RunCollections) => PlaybookFolder {
   const folders = new Map<string, PlaybookFolder>();
   return (folder, run) => {

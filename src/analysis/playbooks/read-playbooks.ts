@@ -1,6 +1,8 @@
-/** Reads the plays of a playbook, with those of the playbooks that it imports. */
+/**
+ * Reads the plays of a playbook in the order in which they run, following `import_playbook`. An import that cannot be
+ * followed, and a play without `hosts`, are recorded as gaps in `ProjectFiles`.
+ */
 import { join, resolve } from 'node:path';
-import { itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
@@ -12,15 +14,19 @@ import { mapsOf, textOf } from './fields.js';
 import { resolveOnLoading } from './loading-names.js';
 import type { Play, Playbook, PlaybookFolder, RunCollections } from './model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
-import { noteWrongKind, type ProjectFiles } from './project-files.js';
+import { noteWrongKind, type ProjectFiles, noteUnfound } from './project-files.js';
 import { taskSections } from './tasks.js';
 
 /** How deeply playbooks, task files and roles may include each other. */
 export const maxDepth = 64;
 const maxImports = 2000;
 
-/** The plays of a playbook, and Ansible's default collection after it has read them. */
-interface ReadPlays extends Omit<Playbook, 'path'> {
+/** One playbook with its imports. */
+interface ReadPlays {
+  /** The playbook, and all that it imports. */
+  readonly paths: ReadonlySet<string>;
+  readonly plays: readonly ImportedPlay[];
+  /** The collection in which Ansible first looks for short names once it has read these plays. */
   readonly defaultCollection: string | undefined;
 }
 
@@ -45,14 +51,19 @@ export function playReader(
     };
     const first = read(path, [], run);
     // An import can change the default collection for the whole run. If one does, the plays are read again with the final value.
-    const { paths, plays, imports } =
+    const { paths, plays } =
       first.defaultCollection === enclosing
         ? first
         : read(path, [], { ...run, atEnd: first.defaultCollection });
-    return { paths, plays, imports };
+    return {
+      paths: [...paths],
+      plays: plays.map(({ play }) => play),
+      imports: plays.map(({ imports }) => imports),
+    };
   };
 }
 
+/** Returns a function that reads a playbook and, recursively, its imports. Equal calls give the same plays. */
 function importReader(
   files: ProjectFiles,
   folderOf: FolderOpener,
@@ -86,19 +97,13 @@ function importReader(
         defaultCollection = imported.defaultCollection;
         for (const other of imported.paths) paths.add(other);
         const keywords = keywordsOf(node);
-        return imported.plays.map((play, index) => ({
+        return imported.plays.map(({ play, imports }) => ({
           play,
-          imports: [...keywords, ...itemAt(imported.imports, index)],
+          imports: [...keywords, ...imports],
         }));
       });
       importing.delete(system.realPath(path));
-      const kept = limitRepeats(files, plays);
-      return {
-        paths: [...paths],
-        plays: kept.map(({ play }) => play),
-        imports: kept.map(({ imports }) => imports),
-        defaultCollection,
-      };
+      return { paths, plays: limitRepeats(files, plays), defaultCollection };
     });
   };
   return read;
@@ -113,13 +118,14 @@ function listEntries(files: ProjectFiles, path: string): readonly MapNode[] {
     return [];
   }
   const entries = mapsOf(root);
-  const lost = entries.find(
+  const withoutHosts = entries.find(
     (node) =>
       [...taskSections, 'roles'].some((key) => nodeAt(node, key)) &&
       !node.entries.some(({ key }) => key === 'hosts' || key.endsWith('import_playbook')),
   );
   const { name } = root.source;
-  if (lost) files.note('invalid', name, lost, `\`${name}\` has a play without \`hosts\``);
+  if (withoutHosts)
+    files.note('invalid', name, withoutHosts, `\`${name}\` has a play without \`hosts\``);
   return entries;
 }
 
@@ -145,6 +151,7 @@ function importFollower(
 
 interface ImportedPlay {
   readonly play: Play;
+  /** The `when` and `tags` of the imports that lead to the play, outermost first. */
   readonly imports: readonly MapNode[];
 }
 
@@ -159,13 +166,17 @@ function limitRepeats(
   files: ProjectFiles,
   plays: readonly ImportedPlay[],
 ): readonly ImportedPlay[] {
-  const distinct = [...new Map(plays.map((one) => [one.play, one])).values()];
+  const distinct = [...new Map(plays.map((imported) => [imported.play, imported])).values()];
   const [first] = distinct;
   if (first === undefined || plays.length - distinct.length <= maxImports) return plays;
   files.note('limit', 'imports', first.play.node, 'there are too many imports to follow each run');
   return distinct;
 }
 
+/**
+ * The path that the value of an `import_playbook` names. If there is none that may be read, it records a gap and
+ * returns undefined.
+ */
 export function locatePlaybook(
   files: ProjectFiles,
   target: Node,
@@ -182,14 +193,13 @@ export function locatePlaybook(
   const path =
     findCollectionPlaybook(files.system, folder, name) ??
     (files.system.kindOf(plain) === 'file' ? plain : undefined);
-  const note = (kind: 'templated' | 'missing-playbook' | 'outside', reason: string): void => {
-    files.note(kind, written, target, `the playbook \`${written}\` ${reason}`);
-  };
-  if (isTemplated(name)) note('templated', 'has a name that only a run decides');
+  const playbook = { name: written, span: target, noun: 'playbook' } as const;
+  if (isTemplated(name)) noteUnfound(files, 'templated', playbook);
   else if (path === undefined) {
-    if (!notePlaybookInSubmodule(files, folder, { name: written, span: target, path: plain }))
-      note('missing-playbook', /\.ya?ml$/.test(name) ? 'does not exist' : 'is not installed');
-  } else if (!files.admits(path)) note('outside', 'is outside the project');
+    const reason = /\.ya?ml$/.test(name) ? 'does not exist' : 'is not installed';
+    if (!notePlaybookInSubmodule(files, folder, { ...playbook, path: plain }))
+      files.note('missing-playbook', written, target, `the playbook \`${written}\` ${reason}`);
+  } else if (!files.admits(path)) noteUnfound(files, 'outside', playbook);
   else return path;
   return undefined;
 }

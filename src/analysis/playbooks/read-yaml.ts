@@ -1,10 +1,17 @@
 /** Reads a YAML file of a project that no play needs, such as the manifest of a collection. */
 import type { Node } from '../../formats/yaml/node.js';
 import type { Project } from './model.js';
+import type { Source } from '../../base/source/source.js';
+import type { ProjectFiles } from './project-files.js';
 
 /** Undefined if the file is missing or broken, which leaves no gap in the project. */
-export function readYaml({ files }: Project, path: string): Node | undefined {
-  const source = files.readIf(path, () => true);
-  const parsed = source && files.all.parse(source);
-  return parsed?.ok === true ? parsed.value : undefined;
+export function readYaml({ files }: Pick<Project, 'files'>, path: string): Node | undefined {
+  const source = files.readIf(path);
+  return source && parseQuietly(files, source);
+}
+
+/** Undefined if the text is not valid YAML. Unlike `parseIf`, this records no gap. */
+export function parseQuietly({ all }: ProjectFiles, source: Source): Node | undefined {
+  const parsed = all.parse(source);
+  return parsed.ok ? parsed.value : undefined;
 }

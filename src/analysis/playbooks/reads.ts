@@ -1,24 +1,24 @@
 /**
- * Finds where the tasks, templates and variables of a scope read a variable. A file is parsed only if
- * its text has the name, or computes one. A read through `hostvars` is kept apart, since it ignores the play.
+ * Finds where the tasks, templates and variables of a *scope* read a variable. A scope is one use of a role, or a play
+ * without its roles. A file is parsed only if its text has the name, or computes names.
+ * Reads through `hostvars` are left out, since they do not see the variables of the play.
  */
 import { basename } from 'node:path';
 import { picksVariables } from '../jinja/open-reads.js';
 import { findWord, scanForWord } from './word-search.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { readsIn, readsInTemplate, type Reads } from './file-reads.js';
 import type { Project, TaskScope } from './model.js';
 import { fitsPattern, hasFixedText } from '../jinja/name-pattern.js';
-import type { TextTest } from './project-files.js';
+import { type TextTest, isPlainText } from './project-files.js';
 import { listPart } from './roles.js';
-import { keyOfFiles, listDistinctScopes, listPlayFiles, listTaskFiles } from './scope-files.js';
+import { listDistinctScopes, listPlayFiles, listTaskFiles, oncePerFiles } from './scope-files.js';
 import { liesIn, isTemplateFile } from '../../ansible/files/path-kind.js';
 
 /**
- * The places that read a variable by its name, and so get the value of their scope. A lookup that has a
- * part of the name counts too. One that has none would make every play a reader of every variable.
+ * The places that read a variable by its name. A computed name such as `'port_' ~ stage` counts if its fixed text fits.
+ * One without fixed text does not, since it would make every play a reader of every variable.
  */
 export function readsByName(reads: Reads, name: string): readonly Span[] {
   return [
@@ -38,7 +38,7 @@ export function mayReadByName(name: string): TextTest {
     picksVariables.test(text);
 }
 
-/** Whether a file has the name as a whole word, other than as a key. */
+/** Whether a file has the name as a whole word, other than as a key at the top level. */
 export function mayRead(source: Source, name: string): boolean {
   return findWord(source, name).some((start) => !isTopKey(source.text, start, name));
 }
@@ -51,7 +51,7 @@ function isTopKey(text: string, start: number, name: string): boolean {
 export function isUnreadCode(project: Project, path: string): boolean {
   return (
     (path.endsWith('.j2') || liesIn(project, path, 'templates', 'tasks', 'handlers')) &&
-    !project.files.readIf(path, (text) => !isVaultText(text))
+    !project.files.readIf(path, isPlainText)
   );
 }
 
@@ -60,8 +60,8 @@ export function readsInFile(project: Project, path: string, name: string): reado
   return reads === undefined ? [] : readsByName(reads, name);
 }
 
-/** A file that is not valid YAML is scanned as a template. */
-function scanIf(project: Project, path: string, test: TextTest): Reads | undefined {
+/** The reads of a file whose text passes the test. A file that is not valid YAML is scanned as a template. */
+function scanIf(project: Project, path: string, test?: TextTest): Reads | undefined {
   const { files } = project;
   const source = files.readIf(path, test);
   if (source === undefined) return undefined;
@@ -78,12 +78,15 @@ export const listFilesOfPlays = oncePerObject((project: Project): readonly strin
   return [...new Set(paths)];
 });
 
-/** Without the playbook. */
+/** The tasks, templates and variables files of a scope. The playbook itself is not listed. */
 export function listFilesOfScope(project: Project, scope: TaskScope): readonly string[] {
   return [...listTaskFiles(project, scope), ...listOtherFiles(project, scope)];
 }
 
-/** The reads in the files of a scope that hold no tasks: its templates and variables. */
+/**
+ * The reads in the templates and variables files of a scope. With `only`, just the files with that base name are
+ * searched.
+ */
 export function listReadsInFiles(
   project: Project,
   scope: TaskScope,
@@ -95,15 +98,12 @@ export function listReadsInFiles(
     .flatMap((path) => readsInFile(project, path, name));
 }
 
-function listOtherFiles(project: Project, scope: TaskScope): readonly string[] {
-  return memo(filesOfScopes(project), keyOfFiles(scope), () =>
-    scope.use === undefined
-      ? listPlayFiles(project, scope)
-      : listPart(project.files, scope.use.role, 'templates', 'defaults', 'vars', 'meta'),
-  );
-}
-
-const filesOfScopes = oncePerObject((_project: Project) => new Map<unknown, readonly string[]>());
+/** The files of a scope that hold no tasks. */
+const listOtherFiles = oncePerFiles((project, scope) =>
+  scope.use === undefined
+    ? listPlayFiles(project, scope)
+    : listPart(project.files, scope.use.role, 'templates', 'defaults', 'vars', 'meta'),
+);
 
 /** The first read in any file of a scope. Files are parsed only up to that one. */
 export function findFirstRead(project: Project, scope: TaskScope, name: string): Span | undefined {
@@ -121,8 +121,6 @@ export function findFirstRead(project: Project, scope: TaskScope, name: string):
 
 /** What the play or role of a scope reads, file by file. This parses all of them. */
 export function listReadsOfScope(project: Project, scope: TaskScope): readonly Reads[] {
-  const inFiles = listFilesOfScope(project, scope).flatMap(
-    (path) => scanIf(project, path, () => true) ?? [],
-  );
+  const inFiles = listFilesOfScope(project, scope).flatMap((path) => scanIf(project, path) ?? []);
   return scope.use === undefined ? [readsIn(scope.play.node), ...inFiles] : inFiles;
 }

@@ -33,9 +33,10 @@ export const readRequirements = oncePerObject((root: Node): readonly Requirement
 });
 
 function readRole(node: Node): Requirement {
-  const named = nodeAt(node, 'name') ?? nodeAt(node, 'role');
-  const [source = '', version = ''] = splitEntry(nodeAt(node, 'src') ?? named ?? node);
-  const [written = '', , alias] = splitEntry(named ?? nodeAt(node, 'src') ?? node);
+  const nameNode = nodeAt(node, 'name') ?? nodeAt(node, 'role');
+  const sourceNode = nodeAt(node, 'src');
+  const [source = '', version = ''] = splitEntry(sourceNode ?? nameNode ?? node);
+  const [written = '', , alias] = splitEntry(nameNode ?? sourceNode ?? node);
   const name = alias ?? nameOfRepository(written);
   return { type: 'role', name, version: readVersion(node) ?? (version || undefined), source, node };
 }

@@ -1,6 +1,10 @@
 /**
- * The one resolver for the names of hosts, groups, roles and files that are written as templates. Of a
- * name that is not known, it evaluates the parts that it can, and says how far the rest may lead.
+ * Evaluates the name of a host, group, role or file that is written as a template. If only a run knows some parts, the
+ * others are evaluated, and `reach` says how far the rest may lead:
+ *
+ *     vars/{{ stage }}.yml                vars/prod.yml, `known`
+ *     vars/{{ ansible_os_family }}.yml    unchanged, `fitting`: only files in `vars/` can be meant
+ *     {{ unpacked.dest }}/a.yml           unchanged, `open`: any file may be meant
  */
 import type { Cause } from '../templates/causes.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -17,13 +21,14 @@ export interface ResolvedName {
   /** Has templates only where they could not be evaluated. */
   readonly text: string;
   /**
-   * `known`: there are none. `fitting`: each counts as one word, so the files that fit the text are all
-   * that it can name. `open`: it may also name any other.
+   * - `known`: no template is left.
+   * - `fitting`: each remaining template gives one word, so only the files that fit the text can be meant.
+   * - `open`: a remaining template may give a path, so any other file may be meant too.
    */
   readonly reach: 'known' | 'fitting' | 'open';
 }
 
-/** The names that a text can be. There are several only if a variable has several options. */
+/** The names that a text can be. There are several only if a variable has several possible values. */
 export function resolveName(
   variables: Variables,
   written: string,
@@ -42,7 +47,7 @@ export function resolveOne(variables: Variables, written: string, span: Span): R
   return other === undefined ? first : resolveParts(variables, written, span);
 }
 
-/** Empty unless every option is a plain text. */
+/** The possible values as texts. Empty unless all of them are texts without templates. */
 function listTexts(value: Value): readonly string[] {
   const texts = optionsOf(value).map(textOf);
   return texts.every((text): text is string => text !== undefined && !isTemplated(text))
@@ -50,10 +55,10 @@ function listTexts(value: Value): readonly string[] {
     : [];
 }
 
-/** The templates of variables that one name is followed through. */
+/** How many variables whose values are templates again are expanded for one name. */
 const maxFollowed = 8;
 
-/** What a part that is not known can be: the name of a system, some other word, or any path. */
+/** What a template that cannot be evaluated may give: a fact such as `Debian`, some other word, or any path. */
 type Part = 'fact' | 'word' | 'path';
 
 function resolveParts(variables: Variables, written: string, span: Span): ResolvedName {
@@ -64,23 +69,26 @@ function resolveParts(variables: Variables, written: string, span: Span): Resolv
     const isFollowed = value?.kind === 'string' && isTemplated(value.value) && !isSensitive(value);
     if (isFollowed && ++followed <= maxFollowed) return resolve(value.value);
     const result = code === '' ? notSet : variables.evaluate(templateAt(span, `{{ ${code} }}`));
-    const [only, other] = listTexts(result);
-    if (only !== undefined && other === undefined) return only;
-    if (code === '') parts.add(classifyStatements(variables, text, span));
-    else parts.add(classify(variables, code, result));
+    const evaluated = onlyText(result);
+    if (evaluated !== undefined) return evaluated;
+    // `replaceTemplates` passes empty code for statements such as `{% if %}`.
+    parts.add(
+      code === '' ? classifyStatements(variables, text, span) : classify(variables, code, result),
+    );
     return `{{ ${code} }}`;
   };
-  const resolve = (text: string): string => {
-    const [only, other] =
-      text === written ? [] : listTexts(variables.evaluate(templateAt(span, text)));
-    return only !== undefined && other === undefined
-      ? only
-      : replaceTemplates(text, (code) => resolvePart(code, text));
-  };
+  const resolve = (text: string): string =>
+    (text === written ? undefined : onlyText(variables.evaluate(templateAt(span, text)))) ??
+    replaceTemplates(text, (code) => resolvePart(code, text));
   const text = resolve(written);
   if (parts.size === 0) return { text, reach: 'known' };
   const isOpen = parts.has('path') || (parts.has('word') && !isAnchored(variables, text));
   return { text, reach: isOpen ? 'open' : 'fitting' };
+}
+
+function onlyText(value: Value): string | undefined {
+  const texts = listTexts(value);
+  return texts.length === 1 ? texts[0] : undefined;
 }
 
 function read(variables: Variables, name: string): Value {
@@ -91,6 +99,7 @@ function read(variables: Variables, name: string): Value {
 const pathFact =
   /^ansible_(?:env|local|search_path|\w*_(?:dir|file|paths?)$)|^inventory_(?:dir|file)$/;
 
+/** A value that is unknown for one of these causes is taken to be a single word, and not a path. */
 const causesOfWords: ReadonlySet<Cause> = new Set([
   'fact',
   'run-time',
@@ -104,6 +113,7 @@ function mayHoldPath({ cause, subject = '' }: UnknownValue): boolean {
   return !causesOfWords.has(cause) || pathFact.test(subject);
 }
 
+/** Says what the expression `code` may give. `result` is its value, which is not a single known text. */
 function classify(variables: Variables, code: string, result: Value): Part {
   if (readsOnlyFacts(code)) return 'fact';
   // The evaluation has stopped at the first value that is not known, and others may follow.
@@ -120,11 +130,8 @@ function classify(variables: Variables, code: string, result: Value): Part {
       ? mayHoldPath(result)
       : texts.length === 0 || texts.some((text) => text.includes('/'));
   const names = scanJinja(code, 'expression').filter(({ kind }) => kind === 'variable');
-  return hasPath ||
-    /\/|\b(?:lookup|query|q) *\(/.test(code) ||
-    names.some(({ text }) => mayBePath(text))
-    ? 'path'
-    : 'word';
+  const hasSlashOrLookup = /\/|\b(?:lookup|query|q) *\(/.test(code);
+  return hasPath || hasSlashOrLookup || names.some(({ text }) => mayBePath(text)) ? 'path' : 'word';
 }
 
 /**
@@ -143,7 +150,10 @@ function isAnchored(variables: Variables, text: string): boolean {
   return hasFixedText(isInRole ? pattern : stem) || text.includes('/');
 }
 
-/** Statements give the words between them, and what is printed there. */
+/**
+ * Says what the statements in a name may give. `{% if a %}x{% else %}y{% endif %}` picks among fixed words, and counts
+ * like a fact.
+ */
 function classifyStatements(variables: Variables, text: string, span: Span): Part {
   const statements = text.slice(text.indexOf('{%'), text.lastIndexOf('%}'));
   const printed = Array.from(statements.matchAll(/\{\{-?([^{}]*?)-?\}\}/g), ([, code = '']) =>
@@ -153,7 +163,10 @@ function classifyStatements(variables: Variables, text: string, span: Span): Par
   return statements.includes('{{') ? 'word' : 'fact';
 }
 
-/** A fact in a name is a word such as `Debian`, and never leads to another folder. */
+/**
+ * Whether an expression gives just a fact. In a name, that is a word such as `Debian`, and never leads to another
+ * folder.
+ */
 export function readsOnlyFacts(code: string): boolean {
   const tokens = scanJinja(code, 'expression');
   const names = tokens.filter(({ kind }) => kind === 'variable' || kind === 'function');

@@ -1,6 +1,9 @@
-/** The roles that a templated name may mean. They are looked for wherever `findRole` looks. */
+/**
+ * Lists the roles that `include_role` may mean if the name is a template. `name: "web_{{ flavor }}"` may mean each role
+ * that starts with `web_`, in the places where `findRole` looks. `name: "{{ item }}"` may mean each role in the task's
+ * loop.
+ */
 import { isAbsolute, join } from 'node:path';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { listCollections } from './collections.js';
@@ -15,35 +18,38 @@ import {
   toPattern,
   wildcard,
 } from '../jinja/name-pattern.js';
-import type { ProjectFiles } from './project-files.js';
+import { type ProjectFiles, firstOfEach } from './project-files.js';
 import type { Task } from './tasks.js';
 import { guessRole } from './tracked-roles.js';
 
-/** The roles that fit the fixed text of a name, or those in the task's loop if it has all of them. */
+/** For a name without fixed text, the result is empty unless every role in the task's loop or `vars` is found. */
 export function listPossibleRoles(
   files: ProjectFiles,
   written: string,
   task: Task,
   search: RoleSearch,
 ): readonly Role[] {
-  const isFixed = hasFixedText(toPattern(written));
-  const names = isFixed
-    ? [...listInFolders(files, written, search), ...listInCollections(files, written, search)]
-    : listWritten(written, task);
+  const isReadable = ({ path }: Role): boolean => files.admits(path);
+  if (hasFixedText(toPattern(written))) {
+    const names = [
+      ...listInFolders(files, written, search),
+      ...listInCollections(files, written, search),
+    ];
+    const roles = names.flatMap((name) => findRole(files, name, search) ?? []).filter(isReadable);
+    // Several names may lead to one folder. The first is the plainest.
+    return firstOfEach(roles, ({ path }) => path);
+  }
+  const names = listWritten(written, task);
   const roles = names
-    .flatMap(
-      (name) =>
-        findRole(files, name, search) ??
-        (isFixed ? undefined : guessRole(files, name, search)) ??
-        [],
-    )
-    .filter(({ path }) => files.admits(path));
-  if (!isFixed) return roles.length === names.length ? roles : [];
-  // Several names may lead to one folder. The first is the plainest.
-  return [...groupedBy(roles, ({ path }) => path).values()].map(([first]) => first);
+    .flatMap((name) => findRole(files, name, search) ?? guessRole(files, name, search) ?? [])
+    .filter(isReadable);
+  return roles.length === names.length ? roles : [];
 }
 
-/** The values of a name such as `{{ item.role }}` in the loop or the `vars` of the task. One that is not written stays a template. */
+/**
+ * The values of a name such as `{{ item.role }}` in the loop or the `vars` of the task. Where there is no such text,
+ * the template itself is listed.
+ */
 function listWritten(written: string, { node, vars }: Task): readonly string[] {
   const [variable = '', ...keys] = /^\{\{ *([\w.]+) *\}\}$/.exec(written)?.[1]?.split('.') ?? [];
   const loop = node.entries.find(({ key }) => /^(?:loop|with_items|with_list)$/.test(key));
@@ -61,27 +67,28 @@ function listInFolders(files: ProjectFiles, written: string, { folder }: RoleSea
   );
   const isRole = (path: string): boolean => hasRoleFiles(system, path);
   if (isAbsolute(name)) return expandPattern(files, '/', name.slice(1)).paths.filter(isRole);
-  const namesIn = (parent: string, paths: readonly string[]): readonly string[] =>
-    paths.map((path) => relativePath(parent, path));
   const homes = listRoleFolders(system, folder);
   // The result of a template may have a folder, as in `apps/web`.
   const deeper = [...name.matchAll(/\0/g)].map(
     ({ index }) => `${name.slice(0, index)}${wildcard}/${name.slice(index)}`,
   );
   return [
-    ...homes.flatMap((home) => namesIn(home, expandPattern(files, home, name).paths)),
+    ...homes.flatMap((home) =>
+      expandPattern(files, home, name).paths.map((path) => relativePath(home, path)),
+    ),
     ...[...homes, folder.path, folder.config.start].flatMap((parent) =>
-      namesIn(
-        parent,
-        [name, ...deeper]
-          .flatMap((pattern) => expandPattern(files, parent, pattern).paths)
-          .filter(isRole),
-      ),
+      [name, ...deeper]
+        .flatMap((pattern) => expandPattern(files, parent, pattern).paths)
+        .filter(isRole)
+        .map((path) => relativePath(parent, path)),
     ),
   ];
 }
 
-/** `{{ kind }}_server` hardly means a role of someone else's collection by its full name. */
+/**
+ * The names of the roles in collections that fit. The full name, such as `acme.web.proxy`, is tried only if the
+ * template has a dot or the collection is the project's own.
+ */
 function listInCollections(files: ProjectFiles, written: string, { folder }: RoleSearch): string[] {
   const pattern = toPattern(written);
   const hasDot = pattern.some((part) => part.includes('.'));
@@ -89,6 +96,6 @@ function listInCollections(files: ProjectFiles, written: string, { folder }: Rol
     const mayBeFull = hasDot || files.isOwn(path);
     return (files.admits(path) ? files.listNames(join(path, 'roles')) : [])
       .flatMap((role) => (mayBeFull ? [role, `${name}.${role}`] : role))
-      .filter((own) => fitsPattern(pattern, own));
+      .filter((candidate) => fitsPattern(pattern, candidate));
   });
 }

@@ -1,22 +1,32 @@
-/** Which entries of a role Ansible takes for the same, and the roles of a play that depend on them. */
+/**
+ * Says which entries of `roles` or `dependencies` Ansible takes for the same, and which roles of a play depend on an
+ * entry. These two are the same, and a third with `port: 443` would not be:
+ *
+ *     - {role: web, port: 80}
+ *     - {name: web, port: 80}
+ */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Play, Project, RoleUse } from './model.js';
 import { keyOfValue } from './nodes.js';
 import { maxDepth } from './read-playbooks.js';
 import { linksOf, type Links } from './scopes.js';
 import { inheritedKeywords } from './written-call.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
+import { addIfNew } from '../../base/data/arrays.js';
 
-/** The same for the entries that name one role with the same parameters and keywords. */
+/** A key that is equal for entries which name one role with the same parameters and keywords. */
 export const describeEntry = /* @__PURE__ */ oncePerObject((use: RoleUse) => describeKeys(use, []));
 
-/** The same for the entries that ansible-core 2.14 loads only once. Of the keywords, only `when`, `tags` and `vars` count. */
+/**
+ * A key that is equal for entries which ansible-core 2.14 loads only once. Of the keywords, only `when`, `tags` and
+ * `vars` count.
+ */
 export const describeCachedRole = /* @__PURE__ */ oncePerObject((use: RoleUse) =>
   describeKeys(use, inheritedKeywords),
 );
 
 function describeKeys({ role, node }: RoleUse, ignored: readonly string[]): string {
-  const entries = node.kind === 'map' ? node.entries : [];
-  const given = entries
+  const given = entriesOf(node)
     .filter(({ key }) => key !== 'role' && key !== 'name' && !ignored.includes(key))
     .map(({ key, value }) => `${key} ${keyOfValue(value)}`);
   return [role.path, ...given.sort()].join('\n');
@@ -40,8 +50,7 @@ export function listDependents(project: Project, play: Play, use: RoleUse): read
         else included.add(call.use);
     };
     const load = (user: RoleUse, depth: number): void => {
-      if (depth > maxDepth || loaded.has(describeEntry(user))) return;
-      loaded.add(describeEntry(user));
+      if (depth > maxDepth || !addIfNew(loaded, describeEntry(user))) return;
       follow(linksOf(project, play, user), depth + 1, user);
     };
     follow(ofPlay, 0);

@@ -1,9 +1,13 @@
 /**
- * The order in which Ansible applies the defaults, variables and parameters of roles. Where its
- * versions differ, a source has a condition. Opens no variables file.
- * They differ about `{role: app, vars: …}`, `private_role_vars`, a dependency that a role names twice, the
- * `import_role` tasks of a role that a play uses twice, and what an imported or included role gets from the roles
- * above the one that calls it. The parameters of a role beat the `vars` of an `include_role` in its tasks.
+ * Lists the sources of variables that roles bring (`defaults/`, `vars/`, and the `vars` and parameters of an entry), in
+ * the order in which Ansible applies them. It opens no variables file. A role *exposes* some of them to the whole play
+ * (`listExposed`), and its own tasks see more (`listInside`).
+ *
+ * Where the versions of Ansible differ, a source gets a `condition`. They differ about:
+ * - `{role: app, vars: …}` and `private_role_vars`;
+ * - a dependency that a role names twice;
+ * - the `import_role` tasks of a role that a play uses twice;
+ * - what an imported or included role gets from the roles above the one that calls it.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { MapNode } from '../../formats/yaml/node.js';
@@ -17,17 +21,19 @@ import { mapAt, undecidedAt } from './nodes.js';
 import type { Gap } from './project-files.js';
 import { maxDepth } from './read-playbooks.js';
 import { describeEntry, listDependents } from './role-entries.js';
-import { findRoleFiles } from './roles.js';
+import { findRoleFiles, fileArgument } from './roles.js';
 import { keepLast, linksOf, type Links } from './scopes.js';
 import type { Value } from './value.js';
 import type { PlayVarsKind } from '../../inventory/resolve/layer.js';
+import { addIfNew } from '../../base/data/arrays.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 
 export interface VarsSource {
   readonly kind: PlayVarsKind;
   readonly role?: string | undefined;
   /** The path of a file, or a map in a playbook. */
   readonly from: string | MapNode;
-  /** Set if the source only may apply. It completes "may apply …". */
+  /** Set if the source does not certainly apply. It completes the sentence "may apply …". */
   readonly condition?: string | undefined;
   /** Set if `condition` only says that the source applies in these versions of ansible-core. */
   readonly onlyIn?: Versions | undefined;
@@ -42,7 +48,7 @@ export interface VarsSource {
 /** ansible-core 2.15 has changed what the `vars` of a role's entry reach and beat. */
 export type Versions = 'up to 2.14' | 'from 2.15';
 
-/** Each list has its lowest source first. */
+/** Each list starts with the source of the lowest precedence. */
 export interface RoleSources {
   readonly defaults: readonly VarsSource[];
   readonly vars: readonly VarsSource[];
@@ -53,19 +59,19 @@ const byVersion = 'depending on the version of Ansible';
 /** What the roles that are loaded with a play expose to all its tasks. */
 export function listExposed(project: Project, play: Play): RoleSources {
   const links = linksOf(project, play, undefined);
-  const all = [
+  const { defaults, vars } = joinSources([
     ...links.entries.map((use) => exposeRole(project, play, use)),
     ...listImports(project, play, links).map(({ use, isRepeated }) =>
       exposeRole(project, play, use, isRepeated),
     ),
-  ];
-  return {
-    defaults: dropRepeats(all.flatMap(({ defaults }) => defaults)),
-    vars: dropRepeats(all.flatMap(({ vars }) => vars)),
-  };
+  ]);
+  return { defaults: dropRepeats(defaults), vars: dropRepeats(vars) };
 }
 
-/** What one use of a role exposes to its play. For `include_role`, that is nothing unless it is public. */
+/**
+ * What one use of a role exposes to its play. For `include_role`, that is nothing unless it is public. `isRepeated` is
+ * as in `RoleImport`.
+ */
 export function exposeRole(
   project: Project,
   play: Play,
@@ -94,24 +100,24 @@ interface InsideSources extends RoleSources {
 /** What the tasks of a role see on top of what is exposed. */
 export function listInside(project: Project, { play, use, parents }: TaskScope): InsideSources {
   if (use === undefined) return { defaults: [], vars: [], params: [] };
-  const own = (part: 'defaults' | 'vars', user: RoleUse): readonly VarsSource[] =>
+  const filesOf = (part: 'defaults' | 'vars', user: RoleUse): readonly VarsSource[] =>
     ownSources(project, play, user, part);
   const chain = [...parents, use];
   const inherited = dependencySources(project, play, use, 0);
   const above = listAbove(project, play, chain);
   const handDown = (read: (user: RoleUse) => readonly VarsSource[]): readonly VarsSource[] =>
-    above.flatMap(({ user, mark }) => mark(read(user)));
+    above.flatMap(({ user, mark }) => mark?.(read(user)) ?? read(user));
   return {
     defaults: [
       ...inherited.defaults,
-      ...handDown((user) => own('defaults', user)),
-      ...own('defaults', use),
+      ...handDown((user) => filesOf('defaults', user)),
+      ...filesOf('defaults', use),
     ],
     vars: [
-      ...handDown((user) => [...entryVars(user), ...own('vars', user)]),
+      ...handDown((user) => [...entryVars(user), ...filesOf('vars', user)]),
       ...inherited.vars,
       ...entryVars(use),
-      ...own('vars', use),
+      ...filesOf('vars', use),
       ...inVersions(entryVars(use), 'from 2.15'),
       ...chain.filter(isCall).flatMap(entryVars),
     ],
@@ -121,16 +127,20 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
 
 interface RoleAbove {
   readonly user: RoleUse;
-  /** Says of its sources when they apply. */
-  readonly mark: (sources: readonly VarsSource[]) => readonly VarsSource[];
+  /** Adds a condition to its sources. Without it, they apply in all versions. */
+  readonly mark?: (sources: readonly VarsSource[]) => readonly VarsSource[];
 }
 
 /**
- * The roles that hand their values down to the last of a chain. Older versions give a role that a task calls only those
- * of the two roles above it. The oldest add those of all other roles in the play that depend on the calling one.
+ * The roles that hand their values down to the last role of a chain. If a task calls one of its roles, as in
+ *
+ *     site -> parent -> caller -> (include_role) app
+ *
+ * older versions give `app` only the values of `parent` and `caller`. The oldest add those of all other roles in the
+ * play that depend on `caller`.
  */
 function listAbove(project: Project, play: Play, chain: readonly RoleUse[]): readonly RoleAbove[] {
-  const certain = (user: RoleUse): RoleAbove => ({ user, mark: (sources) => sources });
+  const certain = (user: RoleUse): RoleAbove => ({ user });
   const possible = (user: RoleUse): RoleAbove => ({
     user,
     mark: (sources) => onCondition(sources, byVersion),
@@ -152,6 +162,7 @@ function listAbove(project: Project, play: Play, chain: readonly RoleUse[]): rea
   ];
 }
 
+/** Whether a task imports or includes the role. */
 function isCall({ how, isOfService }: RoleUse): boolean {
   return !isOfService && (how === 'import_role' || how === 'include_role');
 }
@@ -171,13 +182,11 @@ const asRepeated = /* @__PURE__ */ oncePerObject((use: RoleUse): RoleImport => (
   isRepeated: true,
 }));
 
-/** Of an import, keeps the first occurrence and the last repeat. */
+/** Keeps the first occurrence of each import, and its last repetition, which is marked as such. */
 function markRepeats(imports: readonly RoleImport[]): readonly RoleImport[] {
-  const firsts = new Map<RoleUse, number>();
+  const seen = new Set<RoleUse>();
   return keepLast(
-    imports.map((one, index) =>
-      memo(firsts, one.use, () => index) < index ? asRepeated(one.use) : one,
-    ),
+    imports.map((imported) => (addIfNew(seen, imported.use) ? imported : asRepeated(imported.use))),
   );
 }
 
@@ -194,6 +203,7 @@ export function listImports(
   const listBelow = (use: RoleUse): readonly RoleImport[] =>
     listImports(project, play, linksOf(project, play, use), depth + 1);
   return memo(importsByLinks, links, () => {
+    // Roles may import each other in a circle.
     importsByLinks.set(links, []);
     return markRepeats([
       ...links.entries.flatMap(listBelow),
@@ -211,6 +221,7 @@ const sourcesByUse = new WeakMap<RoleUse, RoleSources>();
 function sourcesOf(project: Project, play: Play, use: RoleUse, depth = 0): RoleSources {
   if (depth > maxDepth) return none;
   return memo(sourcesByUse, use, () => {
+    // Roles may depend on each other in a circle.
     sourcesByUse.set(use, none);
     const { defaults, vars } = dependencySources(project, play, use, depth);
     return {
@@ -227,26 +238,26 @@ function sourcesOf(project: Project, play: Play, use: RoleUse, depth = 0): RoleS
 /** Newer versions apply the `vars` of a dependency only the first time that it is named. */
 function dependencySources(project: Project, play: Play, use: RoleUse, depth: number): RoleSources {
   const applied = new Set<string>();
-  const parts = linksOf(project, play, use).entries.map((dependency) => {
-    const { defaults, vars } = sourcesOf(project, play, dependency, depth + 1);
-    const isRepeated = applied.has(dependency.role.path);
-    for (const path of listDependencies(project, play, dependency)) applied.add(path);
-    return { defaults, vars: isRepeated ? onCondition(vars, byVersion) : vars };
-  });
+  const dependenciesOf = (user: RoleUse): readonly RoleUse[] =>
+    linksOf(project, play, user).entries;
+  return joinSources(
+    dependenciesOf(use).map((dependency) => {
+      const { defaults, vars } = sourcesOf(project, play, dependency, depth + 1);
+      const isRepeated = applied.has(dependency.role.path);
+      for (const { role } of reachableFrom([dependency], dependenciesOf)) applied.add(role.path);
+      return { defaults, vars: isRepeated ? onCondition(vars, byVersion) : vars };
+    }),
+  );
+}
+
+function joinSources(parts: readonly RoleSources[]): RoleSources {
   return {
     defaults: parts.flatMap(({ defaults }) => defaults),
     vars: parts.flatMap(({ vars }) => vars),
   };
 }
 
-/** The paths of a role and of all that it depends on. */
-function listDependencies(project: Project, play: Play, start: RoleUse): Iterable<string> {
-  const uses = new Map([[start.role.path, start]]);
-  for (const use of uses.values())
-    for (const next of linksOf(project, play, use).entries) memo(uses, next.role.path, () => next);
-  return uses.keys();
-}
-
+/** The files in `defaults/` or `vars/` that a use of a role loads. */
 function ownSources(
   project: Project,
   { folder }: Play,
@@ -254,24 +265,15 @@ function ownSources(
   part: 'defaults' | 'vars',
 ): readonly VarsSource[] {
   const kind = part === 'defaults' ? 'role_defaults' : 'role_vars';
-  const name = textOf(nodeAt(args, `${part}_from`)) ?? '';
-  if (!isTemplated(name))
-    return findRoleFiles(project.files, role, part, args).map((from) => ({
-      kind,
-      role: role.name,
-      from,
-    }));
+  const name = fileArgument(args, part) ?? '';
+  const toSource = (from: string): VarsSource => ({ kind, role: role.name, from });
+  if (!isTemplated(name)) return findRoleFiles(project.files, role, part, args).map(toSource);
   const { paths } = locate(
     { project, folder, role, file: `${role.path}/${part}/main` },
     part,
     name,
   );
-  return paths.map((from) => ({
-    kind,
-    role: role.name,
-    from,
-    condition: `if \`${part}_from\` names it`,
-  }));
+  return paths.map((path) => ({ ...toSource(path), condition: `if \`${part}_from\` names it` }));
 }
 
 function entryVars(use: RoleUse): readonly VarsSource[] {
@@ -294,6 +296,7 @@ function entrySources(
   return maps.map((from) => ({ kind, role: role.name, from }));
 }
 
+/** Marks sources as uncertain. One that has a condition already keeps it. */
 export function onCondition(
   sources: readonly VarsSource[],
   condition: string | undefined,
@@ -306,11 +309,13 @@ export function onCondition(
   }));
 }
 
+/** Marks sources that apply in these versions, and never in the others. */
 function inVersions(sources: readonly VarsSource[], onlyIn: Versions): readonly VarsSource[] {
   const neverIn = onlyIn === 'from 2.15' ? 'up to 2.14' : 'from 2.15';
   return sources.map((source) => ({ ...source, condition: byVersion, onlyIn, neverIn }));
 }
 
+/** Marks sources that may apply up to ansible-core 2.14, and never do later. */
 function onlyMayInOldest(sources: readonly VarsSource[]): readonly VarsSource[] {
   return onCondition(sources, byVersion).map((source) => ({ ...source, neverIn: 'from 2.15' }));
 }
@@ -324,11 +329,14 @@ export function maySkipInOldest(sources: readonly VarsSource[]): readonly VarsSo
   }));
 }
 
-/** Drops each source that is applied again later, unless that only may happen. */
+/**
+ * Drops each source that is applied again later. A later occurrence with a condition does not replace a certain one.
+ */
 export function dropRepeats(sources: readonly VarsSource[]): readonly VarsSource[] {
   return dropRepeatsOf(sources, ({ from }) => from);
 }
 
+/** Like `dropRepeats`, where `originOf` says which sources are the same. */
 export function dropRepeatsOf<T extends Pick<VarsSource, 'condition'>>(
   sources: readonly T[],
   originOf: (source: T) => unknown,

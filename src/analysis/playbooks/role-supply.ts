@@ -1,11 +1,14 @@
-/** Whether something that the project declares may bring a role that is missing here. */
+/**
+ * Says whether a role that is missing here may be present where Ansible runs, because the project declares a source for
+ * it. Such a role is probably just not installed, and not misspelled.
+ */
 import { basename, join } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { listProjectFiles } from './all-files.js';
 import type { Play, Project } from './model.js';
 import type { Gap } from './project-files.js';
-import { isRequirements, listRequirements } from './requirements.js';
+import { isRequirements, listAllRequirements } from './requirements.js';
 import { listNamesakes } from './tracked-roles.js';
 
 /** Whether a missing role may come from a submodule, a searched collection, the requirements or another search path. */
@@ -30,13 +33,13 @@ export function isInSupplyLists(project: Project, role: string): boolean {
 
 /** The texts of the files of requirements and of `.gitmodules`, without their comments. */
 const readSupplyLists = oncePerObject((project: Project): readonly string[] => {
-  const { files, root, plays } = project;
+  const { files, root } = project;
   const paths = new Set([
-    ...plays.flatMap(({ folder }) => listRequirements(files, folder)),
+    ...listAllRequirements(project),
     ...listProjectFiles(project).filter((path) => isRequirements(files, root, path)),
     join(root, '.gitmodules'),
   ]);
   return [...paths].flatMap(
-    (path) => files.readIf(path, () => true)?.text.replaceAll(/^[ \t]*#.*/gm, '') ?? [],
+    (path) => files.readIf(path)?.text.replaceAll(/^[ \t]*#.*/gm, '') ?? [],
   );
 });

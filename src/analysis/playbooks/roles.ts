@@ -1,18 +1,17 @@
 /**
- * Reads a role: the places that name it, its dependencies, and the paths of its files.
- * As in Ansible, the playbook of a collection looks for a short name in its own collection first, and so does
- * every play that is read after it. The keyword `collections` comes next; it does not apply to the dependencies
- * of a role.
+ * Reads the places that name a role (entries of `roles` and `dependencies`, `import_role` and `include_role`), and
+ * lists the files that Ansible loads from a role. A name that leads to no readable role gives a `Gap` in place of a
+ * `RoleUse`.
  */
 import { basename, dirname, extname, join, sep } from 'node:path';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
-import { itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
+import { itemsOf, mapsOf, textOf, stringsAt } from './fields.js';
+import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
 import { noteRoleInSubmodule } from './absent-submodules.js';
 import { findRole, type RoleSearch } from './locations.js';
 import type { Role, RoleUse } from './model.js';
 import { isTemplated, replaceTemplates } from '../jinja/name-pattern.js';
-import type { Gap, ProjectFiles } from './project-files.js';
+import { type Gap, type ProjectFiles, noteUnfound } from './project-files.js';
 import { listPossibleRoles } from './role-candidates.js';
 import type { Task } from './tasks.js';
 import { guessRole } from './tracked-roles.js';
@@ -23,10 +22,9 @@ export function nameOfRoleEntry(node: Node): string | undefined {
   return textOf(nodeAt(node, 'role') ?? nodeAt(node, 'name') ?? nodeAt(node, 'src') ?? node);
 }
 
+/** The keys of an entry that are no keywords, such as `port` in `{role: web, port: 80}`. */
 export function listParameters(entry: Node): readonly Entry[] {
-  return entry.kind === 'map'
-    ? entry.entries.filter(({ key }) => !keywordsOf.roleEntry.has(key))
-    : [];
+  return entriesOf(entry).filter(({ key }) => !keywordsOf.roleEntry.has(key));
 }
 
 /** Reads the list `roles` of a play, or with `search.parent` the dependencies of a role. */
@@ -70,7 +68,7 @@ export function readRoleTask(
   const given = textOf(nodeAt(args, 'name') ?? nodeAt(args, 'role')) ?? '';
   const written = (how === 'import_role' ? search.resolve?.(given, node) : undefined) ?? given;
   const ofService = mapsOf(nodeAt(node, serviceVarsKey));
-  const entry = ofService.length > 0 && { vars: ofService, isOfService: true as const };
+
   const use = (role: Role): RoleUse => ({
     role,
     how,
@@ -78,7 +76,7 @@ export function readRoleTask(
     params: undefined,
     vars,
     args,
-    ...entry,
+    ...(ofService.length > 0 && { vars: ofService, isOfService: true }),
   });
   const candidates =
     how === 'include_role' && isTemplated(written)
@@ -91,14 +89,14 @@ export function readRoleTask(
 
 /** Where the tasks of a file look for roles. They inherit the keyword of `import_tasks`, but not that of an include. */
 export function searchBelow(outer: RoleSearch, { action, args, blocks, node }: Task): RoleSearch {
-  const own = action === 'include_tasks' ? mapsOf(nodeAt(args, 'apply')) : [node];
-  return withCollections(outer, [...blocks, ...own]);
+  const owners = action === 'include_tasks' ? mapsOf(nodeAt(args, 'apply')) : [node];
+  return withCollections(outer, [...blocks, ...owners]);
 }
 
 /** The innermost keyword `collections` replaces the others. */
 function withCollections(outer: RoleSearch, nodes: readonly Node[]): RoleSearch {
-  const keyword = nodes.flatMap((node) => nodeAt(node, 'collections') ?? []).at(-1);
-  return keyword === undefined ? outer : { ...outer, collections: stringsIn(itemsOf(keyword)) };
+  const owner = nodes.findLast((node) => nodeAt(node, 'collections'));
+  return owner ? { ...outer, collections: stringsAt(owner, 'collections') } : outer;
 }
 
 function locateRole(
@@ -110,17 +108,14 @@ function locateRole(
   const name = replaceTemplates(written, (code) =>
     code === 'playbook_dir' ? search.folder.path : '{{',
   );
-  const note = (kind: Gap['kind'], reason: string): Gap =>
-    files.noteRole(kind, written, node, `the role \`${written}\` ${reason}`);
-  if (isTemplated(name)) return note('templated', 'has a name that only a run decides');
+  const subject = { name: written, span: node, noun: 'role' } as const;
+  if (isTemplated(name)) return noteUnfound(files, 'templated', subject);
   const onPath = name === '' ? undefined : findRole(files, name, search);
-  const absent = onPath
-    ? undefined
-    : noteRoleInSubmodule(files, search.folder, { name: written, span: node });
+  const absent = onPath ? undefined : noteRoleInSubmodule(files, search.folder, subject);
   if (absent !== undefined) return absent;
   const role = name === '' ? undefined : (onPath ?? guessRole(files, name, search));
-  if (role === undefined) return note('missing-role', 'is not installed');
-  return files.admits(role.path) ? role : note('outside', 'is outside the project');
+  if (role === undefined) return noteUnfound(files, 'missing-role', subject);
+  return files.admits(role.path) ? role : noteUnfound(files, 'outside', subject);
 }
 
 /** Most roles have no dependencies, which their text shows without parsing it. */
@@ -135,15 +130,16 @@ interface RoleMeta {
   readonly gap: Gap | undefined;
 }
 
+/** Reads `meta/main.yml`. The gap is set if that cannot be read. */
 export function readMeta(files: ProjectFiles, role: Role): RoleMeta {
   const [path] = findRoleFiles(files, role, 'meta');
   const { root, gap } = path === undefined ? {} : files.parseIf(path, namesOthers);
-  const collections = stringsIn(itemsOf(nodeAt(root, 'collections')));
+
   return {
     dependencies: nodeAt(root, 'dependencies'),
     collections: [
       role.collection ?? role.defaultCollection ?? [],
-      collections,
+      stringsAt(root, 'collections'),
       role.defaultCollection ?? 'ansible.legacy',
     ].flat(),
     gap,
@@ -151,6 +147,16 @@ export function readMeta(files: ProjectFiles, role: Role): RoleMeta {
 }
 
 type RolePart = 'defaults' | 'vars' | 'tasks' | 'handlers' | 'meta' | 'templates';
+
+/** The argument of `import_role` or `include_role` that replaces `main` in a part of the role, such as `tasks_from`. */
+export function fileArgument(args: MapNode | undefined, part: RolePart): string | undefined {
+  return textOf(nodeAt(args, `${part}_from`));
+}
+
+/** A key that is equal for the uses of a role that load the same files from these parts. */
+export function keyOfLoadedFiles({ role, args }: RoleUse, ...parts: RolePart[]): string {
+  return [role.path, ...parts.map((part) => fileArgument(args, part))].join('\n');
+}
 
 const extensions = ['.yml', '.yaml', '.json'];
 
@@ -165,7 +171,7 @@ export function findRoleFiles(
   args?: MapNode,
 ): readonly string[] {
   const all = listPart(files, role, part);
-  const from = textOf(nodeAt(args, `${part}_from`));
+  const from = fileArgument(args, part);
   const stem =
     from === undefined ? [role.path, part, 'main'].join(sep) : join(role.path, part, from);
   for (const end of from === undefined ? [...extensions, ''] : ['', ...extensions]) {
@@ -205,11 +211,9 @@ const partsOfRoles = new WeakMap<Role, Map<string, readonly string[]>>();
 /** All files in these folders of a role. */
 export function listPart(files: ProjectFiles, role: Role, ...parts: RolePart[]): readonly string[] {
   const lists = memo(partsOfRoles, role, () => new Map<string, readonly string[]>());
-  return memo(lists, parts.join(), () => {
-    const names = files.listNames(role.path);
-    let paths: readonly string[] = [];
-    for (const part of parts)
-      if (names.includes(part)) paths = paths.concat(files.listFiles(role.path + sep + part));
-    return paths;
-  });
+  return memo(lists, parts.join(), () =>
+    parts
+      .filter((part) => files.listNames(role.path).includes(part))
+      .flatMap((part) => files.listFiles(role.path + sep + part)),
+  );
 }

@@ -1,4 +1,7 @@
-/** The groups and hosts that the tasks of plays can create, as they are written. */
+/**
+ * Lists the groups and hosts that `group_by` and `add_host` can create, without evaluating their names. For
+ * `key: "os_{{ ansible_distribution }}"`, that is any group that fits the pattern `os_*`.
+ */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import type { Span } from '../../base/source/source.js';
@@ -7,7 +10,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { constructedGroup } from '../../inventory/model/safe-name.js';
 import { renamesGroups } from '../../ansible/vars-files/play-settings.js';
 import { itemsOf, stringsIn } from './fields.js';
-import type { Play, Project, TaskScope } from './model.js';
+import type { Play, Project } from './model.js';
 import {
   fitsPattern,
   hasFixedText,
@@ -17,7 +20,7 @@ import {
   type NamePattern,
 } from '../jinja/name-pattern.js';
 import { readsOnlyFacts } from './resolve-name.js';
-import { keyOfFiles, listDistinctScopes, listTasks } from './scope-files.js';
+import { listDistinctScopes, listTasks, oncePerFiles } from './scope-files.js';
 import { inputsOf, type Task } from './tasks.js';
 
 /** A group or host that `group_by` or `add_host` creates. */
@@ -26,11 +29,11 @@ export interface Created {
   readonly how: 'group_by' | 'add_host';
   readonly play: Play;
   readonly span: Span;
-  /** The name if it has fixed text, and otherwise the names in the task's loop and `vars`. */
+  /** The name as a pattern. If it has no fixed text, the strings in the task's loop and `vars` give the patterns. */
   readonly patterns: readonly NamePattern[];
   /** True if the name has no fixed text, and may therefore be any other too. */
   readonly isOpen: boolean;
-  /** True if it only reads facts. */
+  /** True if the templates in the name read nothing but facts. */
   readonly isOfFacts: boolean;
 }
 
@@ -54,25 +57,23 @@ const createdByPlay = new WeakMap<Play, readonly Created[]>();
 
 const createdInProject = oncePerObject((project: Project) => listCreated(project, project.plays));
 
+/** What these plays can create, or without `plays` the whole project. */
 export function listCreated(project: Project, plays?: readonly Play[]): readonly Created[] {
   if (plays === undefined) return createdInProject(project);
   return plays.flatMap((play) =>
     memo(createdByPlay, play, () =>
       listDistinctScopes(project, [play])
-        .flatMap((scope) => creatingTasks(project, scope))
+        .flatMap((scope) => listCreatingTasks(project, scope))
         .flatMap((task) => readCreated(play, task)),
     ),
   );
 }
 
-const creatingByFiles = oncePerObject((_project: Project) => new Map<unknown, readonly Task[]>());
+const listCreatingTasks = oncePerFiles((project, scope) =>
+  listTasks(project, scope, mayCreate).filter(({ action }) => mayCreate(action)),
+);
 
-function creatingTasks(project: Project, scope: TaskScope): readonly Task[] {
-  return memo(creatingByFiles(project), keyOfFiles(scope), () =>
-    listTasks(project, scope, mayCreate).filter(({ action }) => mayCreate(action)),
-  );
-}
-
+/** Whether the text of a file, or the name of a module, has `group_by` or `add_host`. */
 export function mayCreate(text: string): boolean {
   return text.includes('group_by') || text.includes('add_host');
 }
@@ -114,11 +115,11 @@ export function splitNames(text: string): readonly string[] {
 }
 
 export function readCreated(play: Play, task: Task): readonly Created[] {
-  const read = (kind: Created['kind']): readonly Created[] =>
+  return (['host', 'group'] as const).flatMap((kind) =>
     stringsIn(listCreatedNames(task, kind))
       .flatMap(splitNames)
-      .map((text) => describeCreated(play, task, kind, text));
-  return [...read('host'), ...read('group')];
+      .map((text) => describeCreated(play, task, kind, text)),
+  );
 }
 
 const nameArguments: Readonly<Record<Created['how'], Record<Created['kind'], readonly string[]>>> =
@@ -133,7 +134,10 @@ export function listCreatedNames({ action, args }: Task, kind: Created['kind']):
   return keys.flatMap((key) => itemsOf(nodeAt(args, key)));
 }
 
-/** For each play, its position in each run that has it. Named playbooks run one after the other. */
+/**
+ * For each play, its first and last position in each run that has it. A run is one playbook, or all playbooks in turn
+ * if the user has named them.
+ */
 const positionsOf = oncePerObject(({ playbooks, isNamed }: Project) => {
   const runs = isNamed
     ? [playbooks.flatMap(({ plays }) => plays)]
@@ -141,8 +145,12 @@ const positionsOf = oncePerObject(({ playbooks, isNamed }: Project) => {
   const positions = new Map<Play, Map<unknown, { first: number; last: number }>>();
   for (const run of runs)
     for (const [index, play] of run.entries()) {
-      const own = memo(positions, play, () => new Map<unknown, { first: number; last: number }>());
-      own.set(run, { first: own.get(run)?.first ?? index, last: index });
+      const byRun = memo(
+        positions,
+        play,
+        () => new Map<unknown, { first: number; last: number }>(),
+      );
+      byRun.set(run, { first: byRun.get(run)?.first ?? index, last: index });
     }
   return positions;
 });

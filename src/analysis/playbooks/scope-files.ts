@@ -1,14 +1,18 @@
-/** The files and tasks that belong to a scope. All files of a role count, whichever of them run. */
+/**
+ * Lists the files and tasks of a *scope*: one use of a role, or a play without its roles. All files of a role count,
+ * whichever of them run.
+ */
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { itemsOf, stringsIn, textOf } from './fields.js';
+import { textOf, stringsAt } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { locate, locateForTask, type SearchStart } from './locate-files.js';
+import { locate, locateForTask, type SearchStart, startOfPlay } from './locate-files.js';
 import type { Play, Project, TaskScope } from './model.js';
-import type { TextTest } from './project-files.js';
+import { type TextTest, firstOfEach } from './project-files.js';
 import { listPart } from './roles.js';
 import { contentsOf } from './scopes.js';
 import { readTasks, tasksOfPlay, type Task } from './tasks.js';
 
+/** A task, with what is needed to find the files that it names. */
 export interface PlacedTask extends Task {
   readonly place: SearchStart;
 }
@@ -31,7 +35,7 @@ export function listTasks(
   const { play, use } = scope;
   const isInPlay = use === undefined && test(play.node.source.text);
   const paths = listTaskFiles(project, scope).filter((path) => project.files.readIf(path, test));
-  if (!isInPlay && paths.length === 0) return [];
+
   const inFiles = paths.flatMap((path) => {
     const { root } = /\.(?:j2|md|py|sh|txt)$/.test(path) ? {} : project.files.parseIf(path);
     return root === undefined ? [] : readTasks(root);
@@ -51,19 +55,28 @@ export function taskLister(
   return (scope) => memo(lists, keyOfFiles(scope), () => listTasks(project, scope, test));
 }
 
-/** The scopes of the plays, without those that have the same files as an earlier one. */
-export function listDistinctScopes(project: Project, plays = project.plays): readonly TaskScope[] {
-  const scopes = new Map<unknown, TaskScope>();
-  for (const play of plays)
-    for (const scope of contentsOf(project, play).scopes)
-      memo(scopes, keyOfFiles(scope), () => scope);
-  return [...scopes.values()];
+/** Returns a function that computes its result once for all scopes of a project that have the same files. */
+export function oncePerFiles<T>(
+  compute: (project: Project, scope: TaskScope) => T,
+): (project: Project, scope: TaskScope) => T {
+  const resultsOf = oncePerObject((_project: Project) => new Map<unknown, T>());
+  return (project, scope) =>
+    memo(resultsOf(project), keyOfFiles(scope), () => compute(project, scope));
 }
 
-/** Equal for scopes with the same files. */
-export const keyOfFiles = oncePerObject(({ play, use, taskFiles }: TaskScope): unknown => {
-  return use === undefined ? play.node : [play.folder.path, use.role.path, ...taskFiles].join('\n');
-});
+/** The scopes of the plays, without those that have the same files as an earlier one. */
+export function listDistinctScopes(project: Project, plays = project.plays): readonly TaskScope[] {
+  return firstOfEach(listScopes(project, plays), keyOfFiles);
+}
+
+export function listScopes(project: Project, plays = project.plays): readonly TaskScope[] {
+  return plays.flatMap((play) => contentsOf(project, play).scopes);
+}
+
+/** A key that is equal for scopes with the same files. */
+export const keyOfFiles = oncePerObject(({ play, use, taskFiles }: TaskScope): unknown =>
+  use === undefined ? play.node : [play.folder.path, use.role.path, ...taskFiles].join('\n'),
+);
 
 /** The templates that the tasks outside roles render, and the files of the play's `vars_files`. */
 export function listPlayFiles(project: Project, scope: TaskScope): readonly string[] {
@@ -74,11 +87,11 @@ export function listPlayFiles(project: Project, scope: TaskScope): readonly stri
         locateForTask(task.place, 'templates', textOf(nodeAt(task.args, 'src')) ?? '', task).paths,
     );
   const varsFiles = listVarsFiles(project, scope.play);
-  return [...new Set([...templates, ...varsFiles])].filter((path) => project.files.admits(path));
+  return [...new Set([...templates, ...varsFiles])].filter(project.files.admits);
 }
 
-export function listVarsFiles(project: Project, { node, folder }: Play): readonly string[] {
-  return stringsIn(itemsOf(nodeAt(node, 'vars_files'))).flatMap(
-    (name) => locate({ project, folder, file: node.source.path }, 'vars', name).paths,
+export function listVarsFiles(project: Project, play: Play): readonly string[] {
+  return stringsAt(play.node, 'vars_files').flatMap(
+    (name) => locate(startOfPlay(project, play), 'vars', name).paths,
   );
 }

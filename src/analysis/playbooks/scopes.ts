@@ -1,16 +1,17 @@
 /**
- * Follows a play to the roles and task files that it uses. Conditions are not evaluated, and a task
- * file is parsed only if its text can lead to another role or to a file outside its own.
+ * Follows a play to the roles and task files that it may use, without evaluating conditions. The result is a list of
+ * *scopes*: the play without its roles, and each use of a role. The *links* of a play or role are what it names itself.
+ * A task file is parsed only if its text can lead to another role, or to a file outside its own role.
  */
 import { basename, dirname, join, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';
-import { itemsOf, stringsIn, textOf } from './fields.js';
+import { stringsAt } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { locate, locateForTask, noteCut, type SearchStart } from './locate-files.js';
+import { locate, locateForTask, noteCut, type SearchStart, startOfPlay } from './locate-files.js';
 import type { Play, PlaybookFolder, Project, Role, RoleUse, TaskScope } from './model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
-import type { Gap } from './project-files.js';
+import { type Gap, noteUnfound } from './project-files.js';
 import { maxDepth } from './read-playbooks.js';
 import {
   findRoleFiles,
@@ -19,10 +20,12 @@ import {
   readRoleEntries,
   readRoleTask,
   searchBelow,
+  fileArgument,
+  keyOfLoadedFiles,
 } from './roles.js';
 import { resolveInPlay } from './loading-names.js';
 import type { RoleSearch } from './locations.js';
-import type { Span } from '../../base/source/source.js';
+import { type Span, startOf } from '../../base/source/source.js';
 import {
   includesTasks,
   isInclude,
@@ -56,7 +59,10 @@ interface PlayContents {
   /** The tasks outside roles come first. */
   readonly scopes: readonly TaskScope[];
   readonly gaps: readonly Gap[];
-  /** The roles that are reached in more ways than `scopes` lists. Unlike a gap, that hides no file of tasks. */
+  /**
+   * Notes on the roles that are reached in more ways than `scopes` lists. Unlike with `gaps`, no file of tasks is
+   * missed.
+   */
   readonly untried: readonly Gap[];
 }
 
@@ -65,18 +71,22 @@ const contents = new WeakMap<Play, PlayContents>();
 export function contentsOf(project: Project, play: Play): PlayContents {
   return memo(contents, play, () => {
     const scopes: TaskScope[] = [];
-    const [gaps, untried] = [new Set<Gap>(), new Set<Gap>()];
-    const [addValues, addFiles] = [wayCounter(), wayCounter()];
+    const gaps = new Set<Gap>();
+    const untried = new Set<Gap>();
+    const countByValues = wayCounter();
+    const countByFiles = wayCounter();
     const enter = (use: RoleUse | undefined, parents: readonly RoleUse[]): void => {
       const links = linksOf(project, play, use);
       scopes.push({ play, use, parents, taskFiles: links.taskFiles });
       for (const gap of links.gaps) gaps.add(gap);
       const chain = use === undefined ? [] : [...parents, use];
       const values = describeGiven(chain);
-      const files = [values, ...new Set(chain.map(describeVarsFiles))].join('\n');
-      for (const next of [...links.entries, ...links.calls.map((call) => call.use)]) {
+      const varsFiles = chain.map((user) => keyOfLoadedFiles(user, 'defaults', 'vars'));
+      const files = [values, ...new Set(varsFiles)].join('\n');
+      for (const next of listLinkedRoles(links)) {
         const gap = checkChain(project, chain, next);
-        const ways = gap === undefined ? [addValues(next, values), addFiles(next, files)] : [];
+        const ways =
+          gap === undefined ? [countByValues(next, values), countByFiles(next, files)] : [];
         if (gap !== undefined) gaps.add(gap);
         if (ways.includes('new')) enter(next, chain);
         else if (ways.includes('left out')) untried.add(noteWays(project, next));
@@ -88,8 +98,8 @@ export function contentsOf(project: Project, play: Play): PlayContents {
 }
 
 /**
- * A use is entered once for each set of parameters that it inherits, and once for each set of
- * `defaults/` and `vars/`. Each has this limit, so that many files do not hide a parameter.
+ * A play can reach one use of a role through several chains of roles, called *ways*. The use gets a scope for each set
+ * of parameters that it inherits, and for each set of `defaults/` and `vars/`. Both counts have this limit.
  */
 const maxWays = 8;
 
@@ -110,17 +120,21 @@ function noteWays({ files }: Project, { role, node }: RoleUse): Gap {
   return files.note('limit', 'ways', node, message);
 }
 
-function describeVarsFiles({ role, args }: RoleUse): string {
-  const names = ['defaults_from', 'vars_from'].map((key) => textOf(nodeAt(args, key)));
-  return [role.path, ...names].join('\n');
+/** The roles that a play or role names, in entries and in tasks. */
+export function listLinkedRoles({ entries, calls }: Links): readonly RoleUse[] {
+  return [...entries, ...calls.map(({ use }) => use)];
 }
 
+/** A key for the parameters and `vars` that a chain of roles hands down. */
 function describeGiven(chain: readonly RoleUse[]): string {
   const givers = chain.filter(({ params, vars }) => params !== undefined || vars.length > 0);
   return [...new Set(givers.map(({ node }) => `${node.source.path}:${node.start}`))].join('\n');
 }
 
-/** A role may include itself, since a condition can end that, but it cannot depend on itself. */
+/**
+ * The gap that stops a chain of roles from entering `next`, if any. A role may include itself, since a condition can
+ * end that, but it cannot depend on itself.
+ */
 export function checkChain(
   { files }: Project,
   chain: readonly RoleUse[],
@@ -146,49 +160,42 @@ const linksOfRoles = oncePerObject((_folder: PlaybookFolder) => new Map<string, 
 /** The links of a use of a role, or without one those of the play itself. */
 export function linksOf(project: Project, play: Play, use: RoleUse | undefined): Links {
   const { folder, node } = play;
-  if (use !== undefined) {
-    const from = ['tasks_from', 'handlers_from'].map((key) => textOf(nodeAt(use.args, key)));
-    const key = [use.role.path, ...from].join('\n');
-    return memo(linksOfRoles(folder), key, () => readRoleLinks(project, folder, use));
-  }
+  if (use !== undefined)
+    return memo(linksOfRoles(folder), keyOfLoadedFiles(use, 'tasks', 'handlers'), () =>
+      readRoleLinks(project, folder, use),
+    );
   return memo(linksOfPlays, play, () => {
-    const collections = stringsIn(itemsOf(nodeAt(node, 'collections')));
-    const place = { project, folder, file: node.source.path };
     const resolve = (name: string, span: Span): string => resolveInPlay(project, play, name, span);
-    const search = { folder, collections, resolve };
-    const walk = startWalk(place, search);
-    const entries = walk.keep(readRoleEntries(project.files, nodeAt(node, 'roles'), search));
-    walk.followTasks(tasksOfPlay(play), place.file);
-    return { entries, ...walk.finish() };
+    const search = { folder, collections: stringsAt(node, 'collections'), resolve };
+    const entries = readRoleEntries(project.files, nodeAt(node, 'roles'), search);
+    return followLinks(startOfPlay(project, play), search, { entries, tasks: tasksOfPlay(play) });
   });
 }
 
 /** What Ansible loads with a file of tasks that is included while a play runs. */
 export function linksOfFile(place: SearchStart, search: RoleSearch, path: string): Links {
-  const walk = startWalk(place, search, true);
-  walk.followFile(path, true);
-  return { entries: [], ...walk.finish() };
+  return followLinks(place, search, { startFiles: [{ path, isStatic: true }], onlyImports: true });
 }
 
 function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }: RoleUse): Links {
   const { files } = project;
   const { dependencies, collections, gap } = readMeta(files, role);
   const place = { project, folder, role, file: [role.path, 'tasks', 'main.yml'].join(sep) };
-  const walk = startWalk(place, { folder, collections });
-  const entries = walk.keep([
+  const entries = [
     ...(gap === undefined ? [] : [gap]),
     ...listUnopened(project, role),
     ...readRoleEntries(files, dependencies, { folder, collections, parent: role }),
-  ]);
-  if (mayLeaveRole(place, role))
-    for (const part of ['tasks', 'handlers'] as const) {
-      const from = textOf(nodeAt(args, `${part}_from`)) ?? '';
-      const paths = isTemplated(from)
-        ? locate(place, part, from).paths
-        : findRoleFiles(files, role, part, args);
-      for (const path of paths) walk.followFile(path, !isTemplated(from));
-    }
-  return { entries, ...walk.finish() };
+  ];
+  const parts = mayLeaveRole(place, role) ? (['tasks', 'handlers'] as const) : [];
+  const startFiles = parts.flatMap((part) => {
+    const from = fileArgument(args, part) ?? '';
+    const isStatic = !isTemplated(from);
+    const paths = isStatic
+      ? findRoleFiles(files, role, part, args)
+      : locate(place, part, from).paths;
+    return paths.map((path) => ({ path, isStatic }));
+  });
+  return followLinks(place, { folder, collections }, { entries, startFiles });
 }
 
 /** The task files of a role whose text cannot be searched, such as encrypted ones. Parses none. */
@@ -205,6 +212,7 @@ export function isTaskFile(path: string): boolean {
 
 const namesRole = /(?:import|include)_role\b/;
 const namesTasks = /(?:import|include)_tasks\b|\binclude["']? *:/;
+/** Matches a path that may lead out of the folder of its file, such as `../a.yml` or `{{ playbook_dir }}/a.yml`. */
 const namesOtherFolder = /\.\.\/|_(?:dir|path) *\}\}\/|roles\/|tasks\//;
 
 export function includesSomething(text: string): boolean {
@@ -213,7 +221,10 @@ export function includesSomething(text: string): boolean {
 
 const fileName = /(?<![\w./-])(?:[\w./-]|\{\{[^{}\n]{0,200}\}\}){1,200}\.ya?ml\b/g;
 
-/** Ansible looks beside the playbook for a file of tasks that the role does not have. */
+/**
+ * Whether the tasks of a role may call a role, or include a file outside the role. Ansible looks beside the playbook
+ * for a file that the role lacks.
+ */
 function mayLeaveRole(place: SearchStart, role: Role): boolean {
   const { files } = place.project;
   const isElsewhere = (name: string): boolean =>
@@ -225,39 +236,44 @@ function mayLeaveRole(place: SearchStart, role: Role): boolean {
   return listPart(files, role, 'tasks', 'handlers').some((path) => files.readIf(path, leaves));
 }
 
-interface Walk {
-  /** Records the gaps among the items, and returns the others. */
-  keep(items: readonly (RoleUse | Gap)[]): readonly RoleUse[];
-  followTasks(tasks: readonly Task[], file: string): void;
-  followFile(path: string, isStatic: boolean): void;
-  finish(): Omit<Links, 'entries'>;
+/** What a play, a role or an included file starts with. */
+interface Starts {
+  /** The items of `roles` or `dependencies`, and what could not be read so far. */
+  readonly entries?: readonly (RoleUse | Gap)[];
+  readonly tasks?: readonly Task[];
+  /** Files of tasks. `isStatic` is false for one that only may be loaded. */
+  readonly startFiles?: readonly { readonly path: string; readonly isStatic: boolean }[];
+  /** True to skip `include_tasks` and `include_role`. */
+  readonly onlyImports?: boolean;
 }
 
-function startWalk(place: SearchStart, search: RoleSearch, onlyImports = false): Walk {
+/** Follows includes and imports of tasks, and collects the roles and files that they lead to. */
+function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Links {
+  const { entries = [], tasks = [], startFiles = [], onlyImports } = starts;
   const { project, role } = place;
   const { files } = project;
   const gaps = new Set<Gap>();
   const callsByFile = new Map<string, readonly RoleCall[]>();
+
   const taskFiles = new Set<string>();
   const firstPaths = new Map<string, string>();
   const open = new Map<string, boolean>();
-  let calls: readonly RoleCall[] = [];
-  const keep: Walk['keep'] = (items) => {
+  const withoutGaps = (items: readonly (RoleUse | Gap)[]): readonly RoleUse[] => {
     for (const item of items) if ('message' in item) gaps.add(item);
     return items.filter((item) => 'role' in item);
   };
-  const callsIn = (tasks: readonly Task[], file: string, own = search): readonly RoleCall[] =>
+  const callsIn = (list: readonly Task[], file: string, outer = search): readonly RoleCall[] =>
     keepLast(
-      tasks.flatMap((task) => {
+      list.flatMap((task) => {
         const isStatic = task.action.startsWith('import_');
         if (onlyImports ? !isStatic : !isInclude(task)) return [];
         if (!includesTasks(task))
-          return keep(readRoleTask(files, task, own)).map((use) => ({ use, isStatic }));
+          return withoutGaps(readRoleTask(files, task, outer)).map((use) => ({ use, isStatic }));
         const resolve = isStatic ? search.resolve : undefined;
         const { paths, isGuess, gap } = locateTasks({ ...place, file }, task, resolve);
         if (gap !== undefined) gaps.add(gap);
         return paths.flatMap((path) =>
-          callsOfFile(path, isStatic && !isGuess, searchBelow(own, task)),
+          callsOfFile(path, isStatic && !isGuess, searchBelow(outer, task)),
         );
       }),
     );
@@ -269,7 +285,7 @@ function startWalk(place: SearchStart, search: RoleSearch, onlyImports = false):
     if (gap !== undefined) gaps.add(gap);
     if (gap !== undefined || open.has(path)) return [];
     taskFiles.add(path);
-    const own = memo(callsByFile, [path, ...inner.collections].join('\n'), () => {
+    const calls = memo(callsByFile, [path, ...inner.collections].join('\n'), () => {
       const parsed = files.parseIf(path, includesSomething);
       if (parsed.gap !== undefined) gaps.add(parsed.gap);
       open.set(path, isStatic);
@@ -277,25 +293,26 @@ function startWalk(place: SearchStart, search: RoleSearch, onlyImports = false):
       open.delete(path);
       return below;
     });
-    return isStatic ? own : own.map(asDynamic);
+    return isStatic ? calls : calls.map((call) => (call.isStatic ? dynamicCall(call.use) : call));
   };
   return {
-    keep,
-    followTasks: (tasks, file) => void (calls = keepLast([...calls, ...callsIn(tasks, file)])),
-    followFile: (path, isStatic) =>
-      void (calls = keepLast([...calls, ...callsOfFile(path, isStatic)])),
-    finish: () => ({
-      calls,
-      taskFiles: [...taskFiles].filter(
-        (path) => role === undefined || !path.startsWith(role.path + sep),
-      ),
-      gaps: [...gaps],
-      search,
-    }),
+    entries: withoutGaps(entries),
+    calls: keepLast([
+      ...callsIn(tasks, place.file),
+      ...startFiles.flatMap(({ path, isStatic }) => callsOfFile(path, isStatic)),
+    ]),
+    taskFiles: [...taskFiles].filter(
+      (path) => role === undefined || !path.startsWith(role.path + sep),
+    ),
+    gaps: [...gaps],
+    search,
   };
 }
 
-/** `open` has the files that lead to `path`, each with whether it is imported. */
+/**
+ * The gap that stops a file of tasks from being entered: a cycle of imports, or too deep a nesting. `open` has the
+ * files that lead to `path`, each with whether it is imported.
+ */
 export function checkNesting(
   { files }: Project,
   open: ReadonlyMap<string, boolean>,
@@ -308,12 +325,16 @@ export function checkNesting(
     start >= 0 && isImport && chain.slice(start + 1).every(([, isStatic]) => isStatic);
   if (!isCycle && open.size < maxDepth) return undefined;
   const name = displayName(files.system, path);
-  const span = { source: { path, name, text: '' }, start: 0, end: 0 };
+  const span = startOf({ path, name, text: '' });
   return isCycle
     ? files.note('cycle', name, span, `\`${name}\` imports itself`)
     : files.note('limit', 'tasks', span, `task files are nested too deeply to follow \`${name}\``);
 }
 
+/**
+ * The files that a task includes or imports. `isGuess` is true if the name is a template, so that they are only
+ * candidates.
+ */
 export function locateTasks(
   place: SearchStart,
   task: Task,
@@ -327,30 +348,18 @@ export function locateTasks(
   const paths = existing.filter(
     (path) => files.admits(path) && (!located.isTemplated || /\.ya?ml$/.test(basename(path))),
   );
-  if (located.isCut === true) return { isGuess: true, paths, gap: noteCut(files, name, task.node) };
-  if (paths.length > 0) return { isGuess: located.isTemplated, paths };
-  const note = (kind: Gap['kind'], reason: string): Gap =>
-    files.note(kind, name, task.node, `the task file \`${name}\` ${reason}`);
-  if (located.isTemplated)
-    return {
-      isGuess: located.isTemplated,
-      paths,
-      gap: note('templated', 'has a name that only a run decides'),
-    };
-  const gap =
-    existing.length > 0
-      ? note('outside', 'is outside the project')
-      : note('missing-file', 'does not exist');
-  return { isGuess: located.isTemplated, paths, gap };
+  const isGuess = located.isTemplated;
+  if (located.isCut === true) return { isGuess, paths, gap: noteCut(files, name, task.node) };
+  if (paths.length > 0) return { isGuess, paths };
+  const ofPlainName = existing.length > 0 ? 'outside' : 'missing-file';
+  const subject = { name, span: task.node, noun: 'task file' } as const;
+  return { isGuess, paths, gap: noteUnfound(files, isGuess ? 'templated' : ofPlainName, subject) };
 }
 
+/** Gives the same object for the same use, so that `keepLast` sees its repeats. */
 const dynamicCall = oncePerObject((use: RoleUse): RoleCall => ({ use, isStatic: false }));
 
-function asDynamic(call: RoleCall): RoleCall {
-  return call.isStatic ? dynamicCall(call.use) : call;
-}
-
-/** Of equal items, only the last has an effect. */
+/** Keeps the last occurrence of each item. */
 export function keepLast<T>(items: readonly T[]): readonly T[] {
   return [...new Set(items.toReversed())].reverse();
 }

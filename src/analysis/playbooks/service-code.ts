@@ -1,4 +1,7 @@
-/** Finds the roles and the files that the tasks of services use, directly or through each other. */
+/**
+ * Finds the roles and files that the services of a typed inventory use, directly or through includes and dependencies.
+ * `diff` needs them to tell which services a changed file affects.
+ */
 import { dirname } from 'node:path';
 import { pathFrom } from '../../base/source/path-from.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -14,6 +17,7 @@ import { listTasks } from './scope-files.js';
 import { contentsOf } from './scopes.js';
 import { describeServices } from './service-plays.js';
 import type { Files } from '../../ansible/files/files.js';
+import { itemAt } from '../../base/data/arrays.js';
 
 interface ServiceCode {
   readonly service: Service;
@@ -27,9 +31,9 @@ export function findServiceCode(
   inventoryPath: string,
   services: readonly Service[],
 ): readonly ServiceCode[] {
-  const withTasks = services.flatMap((service) => {
-    return describeServices(inventoryPath, [service], () => []).map((play) => ({ service, play }));
-  });
+  const withTasks = services.flatMap((service) =>
+    describeServices(inventoryPath, [service], () => []).map((play) => ({ service, play })),
+  );
   if (withTasks.length === 0) return [];
   const folder = all.system.realPath(dirname(inventoryPath));
   const root = findRoot(all.system, folder, all.config());
@@ -40,12 +44,11 @@ export function findServiceCode(
     root: isWithin(root, folder) ? root : folder,
   });
   return withTasks.map(({ service }, index) => {
-    const play = project.plays[index];
-    const scopes = play === undefined ? [] : contentsOf(project, play).scopes;
+    const { scopes } = contentsOf(project, itemAt(project.plays, index));
     const roles = new Map(
       scopes.flatMap(({ use }) => (use ? [[use.role.path, use.role] as const] : [])),
     );
-    const named = [...taskFiles(service.components).values()].map(({ span, value }) =>
+    const declared = [...taskFiles(service.components).values()].map(({ span, value }) =>
       pathFrom(span.source, value),
     );
     return {
@@ -54,7 +57,9 @@ export function findServiceCode(
         ...role,
         files: () => project.files.listFiles(role.path),
       })),
-      files: [...new Set([...named, ...scopes.flatMap((scope) => listOwnFiles(project, scope))])],
+      files: [
+        ...new Set([...declared, ...scopes.flatMap((scope) => listOwnFiles(project, scope))]),
+      ],
     };
   });
 }
@@ -69,5 +74,5 @@ export function listOwnFiles(project: Project, scope: TaskScope): readonly strin
       ? locateForTask(task.place, part, name, task).paths
       : [];
   });
-  return [...scope.taskFiles, ...sources.filter((path) => project.files.admits(path))];
+  return [...scope.taskFiles, ...sources.filter(project.files.admits)];
 }

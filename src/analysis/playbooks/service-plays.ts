@@ -1,4 +1,11 @@
-/** Describes the roles and task files of a service as a play, so that they count like those of a playbook. */
+/**
+ * Turns a service of a typed inventory into a play, so that its roles and task files are analysed like those of a
+ * playbook. The play has these tasks:
+ *
+ *     - include_tasks: {file: PRE_TASKS}
+ *     - include_role: {name: ROLE}    # for each role
+ *     - include_tasks: {file: POST_TASKS}
+ */
 import { dirname } from 'node:path';
 import { pathFrom } from '../../base/source/path-from.js';
 import { spanOf, type Span } from '../../base/source/source.js';
@@ -9,6 +16,7 @@ import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { ServicePlay } from './model.js';
 import { serviceVarsKey } from './roles.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { textAt, mapAt } from './nodes.js';
 
 export function listServices(inventory: OpenInventory): readonly ServicePlay[] {
   if (inventory.loaded === undefined) return [];
@@ -43,24 +51,19 @@ export function describeServices(
   });
 }
 
-/** Each role is included privately. */
 function listTasks({ components }: Service): readonly Node[] {
   const { preTasks, roles = [], postTasks } = components;
-  const text = (span: Span, value: string): Node => ({ ...spanOf(span), kind: 'string', value });
-  const include = (file: typeof preTasks): readonly Node[] =>
-    file === undefined
-      ? []
-      : [
-          mapOf(
-            file.span,
-            'include_tasks',
-            mapOf(file.span, 'file', text(file.span, pathFrom(file.span.source, file.value))),
-          ),
-        ];
+  const include = (file: typeof preTasks): readonly Node[] => {
+    if (file === undefined) return [];
+    const { span, value } = file;
+    return [
+      mapOf(span, 'include_tasks', mapOf(span, 'file', textAt(span, pathFrom(span.source, value)))),
+    ];
+  };
   return [
     ...include(preTasks),
     ...roles.map((role) => {
-      const task = mapOf(role, 'include_role', mapOf(role, 'name', text(role, role.name)));
+      const task = mapOf(role, 'include_role', mapOf(role, 'name', textAt(role, role.name)));
       const vars = role.vars ? mapOf(role.vars, serviceVarsKey, role.vars).entries : [];
       return { ...task, entries: [...task.entries, ...vars] };
     }),
@@ -69,5 +72,5 @@ function listTasks({ components }: Service): readonly Node[] {
 }
 
 function mapOf(span: Span, key: string, value: Node): MapNode {
-  return { ...spanOf(span), kind: 'map', entries: [{ ...spanOf(span), key, value }] };
+  return mapAt(span, [[key, value]]);
 }

@@ -1,4 +1,7 @@
-/** `community.sops.load_vars`, which counts as `include_vars` of a file that SOPS has encrypted. */
+/**
+ * The module `community.sops.load_vars` loads variables from a file that SOPS has encrypted. We treat it like
+ * `include_vars`, except where it sets facts.
+ */
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import { textOf } from './fields.js';
@@ -7,8 +10,8 @@ import { findModule, readCall } from './written-call.js';
 export const sopsLoader = 'community.sops.load_vars';
 
 /**
- * Whether a task is of this module and sets facts, which lose to the variables of a play. It does so on request, and
- * always before ansible-core 2.21. An unknown version counts as a new one.
+ * Whether a task uses this module and sets its values as facts, which lose to the variables of a play. It does so with
+ * `return_method: facts-only`, and always before ansible-core 2.21. An unknown version counts as a new one.
  */
 export function loadsFacts(
   { node, args }: { readonly node: MapNode; readonly args: MapNode },

@@ -15,7 +15,10 @@ interface SplitLine {
 const optionOfCommand =
   /^(?:creates|removes|chdir|executable|warn|stdin|stdin_add_newline|strip_empty_ends)$/;
 
-/** `text` is that of the node, or its end. */
+/**
+ * `text` is the string of `node`, or what follows the module in `action: copy src=a`. With `isCommand`, most words with
+ * `=` belong to the command.
+ */
 export function splitArguments(node: Node, text: string, isCommand = false): SplitLine {
   const entries: Entry[] = [];
   let rest = '';
@@ -37,7 +40,7 @@ export function splitArguments(node: Node, text: string, isCommand = false): Spl
   };
 }
 
-/** A part of a text keeps its place and its marks. */
+/** A node for a part of the text of `node`. It has the same span, and is as unsafe and as secret as the whole. */
 export function withText(node: Node, value: string): Node {
   const kind = node.kind === 'unsafe' ? 'unsafe' : 'string';
   return { ...spanOf(node), kind, value, ...(isSensitive(node) && { sensitive: true }) };
@@ -59,6 +62,7 @@ export function listWords(text: string): readonly Word[] {
   const words: Word[] = [];
   let quote: string | undefined;
   let depth = 0;
+  // A token is an escaped sign, a Jinja delimiter, a run of letters, or any other character.
   for (const { 0: token, index } of text.matchAll(/\\["'=]|\{[{%#]|[}%#]\}|\w+|[^]/g)) {
     const isPlain = quote === undefined && depth === 0;
     if (isPlain && /\s/.test(token)) continue;

@@ -1,6 +1,11 @@
 /**
- * The reads in the YAML of plays, tasks and variables. Only a task has conditions without braces, so a key `when` in
- * the value of a variable is text. The `when` of a task or block guards all that is written in it.
+ * Lists the variables that the YAML of plays, tasks and variables reads, each with its *guard*: what the author has
+ * written for the case that it is not set. The `when` of a task or block guards all that is written in it:
+ *
+ *     - debug: {msg: "{{ port }}"}    # this read of `port` is optional
+ *       when: port is defined
+ *
+ * Only a task has conditions without braces, so a key `when` in the value of a variable is plain text.
  */
 import { picksVariables } from '../jinja/open-reads.js';
 import { maskTemplates, parseCode, type JinjaCode } from '../jinja/parse-code.js';
@@ -9,9 +14,9 @@ import { pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
-import { walkNodes } from '../../formats/yaml/walk.js';
-import { itemsOf, mapsOf, textOf } from './fields.js';
-import { taskSections } from './tasks.js';
+import { walkNodes, collectFromNodes } from '../../formats/yaml/walk.js';
+import { itemsOf, textOf, entriesIn } from './fields.js';
+import { taskSections, listLoops } from './tasks.js';
 import { findModule, readCall } from './written-call.js';
 import { findTested, holds, nest, type Nested } from '../jinja/read-conditions.js';
 import { optionalBy, type Guard, type NameRead } from '../jinja/read-model.js';
@@ -19,7 +24,10 @@ import { listReadsOfText } from '../jinja/read-text.js';
 
 interface YamlReads {
   readonly reads: readonly NameRead[];
-  /** Maps the offset of each task and entry of a role to what its `when` and those of its blocks have tested. */
+  /**
+   * Maps the offset of each task and entry of a role to the names that its `when`, and those of its blocks, have
+   * tested.
+   */
   readonly testedAt: ReadonlyMap<number, Nested | undefined>;
 }
 
@@ -35,6 +43,7 @@ const taskLists: ReadonlySet<string> = new Set([
   ...['block', 'rescue', 'always', 'roles', 'dependencies'],
 ]);
 
+/** The conditions that Ansible evaluates after the task has run. */
 const laterConditions: ReadonlySet<string> = new Set(['changed_when', 'failed_when', 'until']);
 
 const asserted: Guard = { kind: 'asked', by: 'assert' };
@@ -55,9 +64,9 @@ export const readTaskFile = oncePerObject((root: Node): YamlReads => {
 
 /** The reads in a condition or another expression without braces. */
 export function listReadsOfCondition(condition: Node): readonly NameRead[] {
-  const collector = createCollector();
-  visitConditions(collector, condition, undefined);
-  return collector.reads;
+  const reads: NameRead[] = [];
+  visitConditions({ reads }, condition, undefined);
+  return reads;
 }
 
 function createCollector(): Collector {
@@ -98,8 +107,8 @@ function visitTask(collector: Collector, task: MapNode, outer: Nested | undefine
     else visitValue(collector, value, tested);
   }
   visitConditions(collector, nodeAt(task, 'loop_control', 'break_when'), tested);
-  for (const { entries } of mapsOf(nodeAt(task, 'register')))
-    for (const { value } of entries) visitConditions(collector, value, tested);
+  for (const { value } of entriesIn(nodeAt(task, 'register')))
+    visitConditions(collector, value, tested);
 }
 
 /**
@@ -129,23 +138,22 @@ function visitConditions(
 }
 
 /**
- * Returns the pieces of Jinja in a condition. One with a template is read twice, as `maskTemplates` explains. `line` is the string of `key=value` that has the condition.
+ * The pieces of Jinja in a condition. One with a template is read twice, as `maskTemplates` explains. `line` is the
+ * whole string, such as `var=port`, if the condition is a part of one.
  */
 function splitCondition(condition: Node & { kind: 'string' }, line?: Node): readonly JinjaCode[] {
   const text = condition.value;
   const value = textOf(line) ?? text;
   const offset = value.lastIndexOf(text);
   const code = offset < 0 ? { value: text, span: condition } : { value, span: line ?? condition };
-  const partOf = (part: string): Required<JinjaCode>['part'] => ({
-    text: part,
-    offset: Math.max(offset, 0),
+  const toCode = (form: JinjaCode['form'], part: string): JinjaCode => ({
+    ...code,
+    form,
+    part: { text: part, offset: Math.max(offset, 0) },
   });
-  if (!holdsTemplate(text)) return [{ ...code, form: 'expression', part: partOf(text) }];
-
-  return [
-    { ...code, form: 'value', part: partOf(text) },
-    { ...code, form: 'expression', part: partOf(maskTemplates(text)) },
-  ];
+  return holdsTemplate(text)
+    ? [toCode('value', text), toCode('expression', maskTemplates(text))]
+    : [toCode('expression', text)];
 }
 
 /** Visits the arguments that are expressions: `var` of `debug`, and `that` of `assert`. */
@@ -175,7 +183,7 @@ function visitCall(collector: Collector, task: MapNode, tested: Nested | undefin
 
 /**
  * Marks a read in an assertion as asked for, if the assertion fails without the name. `x is undefined or x > 1` does
- * not.
+ * not fail. `required` has the names that the assertion tests, and `tested` those of the conditions around it.
  */
 function asAsserted(
   read: NameRead,
@@ -191,14 +199,11 @@ function asAsserted(
 
 /** The names in the loop of an assertion such as `that: vars[item] is defined`. Each counts as asked for. */
 function listLoopedNames(task: MapNode): readonly NameRead[] {
-  const reads: NameRead[] = [];
-  for (const { key, value } of task.entries) {
-    if (key !== 'loop' && !key.startsWith('with_')) continue;
-    walkNodes(value, (node) => {
-      if (node.kind !== 'string') return;
-      const code: JinjaCode = { value: node.value, span: node, form: 'expression' };
-      for (const read of listReadsOfText(code)) reads.push({ ...read, guard: asserted });
-    });
-  }
-  return reads;
+  return collectFromNodes(listLoops(task), (span) =>
+    span.kind === 'string'
+      ? listReadsOfText({ value: span.value, span, form: 'expression' })
+      : undefined,
+  )
+    .flat()
+    .map((read) => ({ ...read, guard: asserted }));
 }

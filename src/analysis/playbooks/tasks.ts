@@ -1,21 +1,25 @@
-/** Reads lists of tasks: their blocks are flattened, and each way to write an action is accepted. */
+/**
+ * Reads a list of tasks into flat `Task`s. Blocks are flattened, and each way to write the module and its arguments is
+ * accepted: a map, `key=value`, `action:` and `args:`.
+ */
 import { readCall } from './written-call.js';
 import { unquote } from './split-arguments.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
-import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
+import { flagOf, mapsOf, textOf, entriesIn, stringsAt } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play } from './model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { sopsLoader } from './sops-tasks.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
+import { addIfNew } from '../../base/data/arrays.js';
 
 export interface Task {
   readonly node: MapNode;
   /**
-   * Without `ansible.builtin.`. Empty for an action that has no conditions, and no effect on variables and files.
-   * `community.sops.load_vars` has the action `include_vars`.
+   * The module, without `ansible.builtin.`, if it is one of `actions` below. Empty for any other.
+   * `community.sops.load_vars` counts as `include_vars`.
    */
   readonly action: string;
   /** The arguments, also those written as `key=value`. */
@@ -30,6 +34,10 @@ export interface Task {
   readonly parts: readonly Node[];
 }
 
+/**
+ * The modules that the analysis follows, because they set variables, read files, test conditions or lead to other
+ * tasks.
+ */
 const actions: ReadonlySet<string> = new Set([
   'copy',
   'add_host',
@@ -52,8 +60,7 @@ export const readTasks = oncePerObject((list: Node): readonly Task[] => {
   const tasks: Task[] = [];
   const entered = new Set<Node>();
   const enter = (items: Node | undefined, outer: Pick<Task, 'vars' | 'blocks' | 'parts'>): void => {
-    if (items?.kind !== 'list' || entered.has(items)) return;
-    entered.add(items);
+    if (items?.kind !== 'list' || !addIfNew(entered, items)) return;
     for (const node of mapsOf(items)) {
       const vars = [...outer.vars, ...mapsOf(nodeAt(node, 'vars'))];
       if (nodeAt(node, 'block') === undefined) {
@@ -74,12 +81,14 @@ export const readTasks = oncePerObject((list: Node): readonly Task[] => {
 /** The keys of a play that hold tasks. */
 export const taskSections: readonly string[] = ['pre_tasks', 'tasks', 'post_tasks', 'handlers'];
 
-/** In the order in which Ansible loads them, which decides between two imported roles. */
+/** The tasks of a play in the order in which Ansible loads them, which decides between two imported roles. */
 export function tasksOfPlay({ node }: Play): readonly Task[] {
-  return ['handlers', 'pre_tasks', 'post_tasks', 'tasks'].flatMap((key) => {
-    const list = nodeAt(node, key);
-    return list === undefined ? [] : readTasks(list);
-  });
+  return listSections(node, ['handlers', 'pre_tasks', 'post_tasks', 'tasks']).flatMap(readTasks);
+}
+
+/** The lists of tasks that a play has. */
+export function listSections(play: Node, keys = taskSections): readonly Node[] {
+  return keys.flatMap((key) => nodeAt(play, key) ?? []);
 }
 
 export function includesTasks({ action }: Task): boolean {
@@ -103,7 +112,16 @@ export function keywordOf({ blocks, node }: Task, key: string): Node | undefined
 }
 
 export function findLoop({ node }: Task): Entry | undefined {
-  return node.entries.find(({ key }) => key === 'loop' || key.startsWith('with_'));
+  return node.entries.find(isLoop);
+}
+
+/** The values of `loop`, `with_items` and so on. */
+export function listLoops({ entries }: MapNode): readonly Node[] {
+  return entries.filter(isLoop).map(({ value }) => value);
+}
+
+function isLoop({ key }: Entry): boolean {
+  return key === 'loop' || key.startsWith('with_');
 }
 
 /** The names of the item and of its index. */
@@ -137,13 +155,14 @@ export function nameOfFile({ action, operand, args }: Task): string {
   return operand ?? textOf(nodeAt(args, key) ?? nodeAt(args, 'dir')) ?? '';
 }
 
+/** Whether a task may set nothing although its conditions hold. */
 export function isOptional(node: Node): boolean {
   return needsTags(node) || maySetNothing(node);
 }
 
 /** Whether a task, block or import may run only with some `--tags`. */
 export function needsTags(node: Node): boolean {
-  return stringsIn(itemsOf(nodeAt(node, 'tags'))).some((tags) => /\bnever\b|\{\{/.test(tags));
+  return stringsAt(node, 'tags').some((tags) => /\bnever\b|\{\{/.test(tags));
 }
 
 /**
@@ -151,30 +170,31 @@ export function needsTags(node: Node): boolean {
  * alone, and the others do not get its result.
  */
 export function maySetNothing(node: Node): boolean {
-  const [failure, once] = [nodeAt(node, 'failed_when'), nodeAt(node, 'run_once')];
+  const failure = nodeAt(node, 'failed_when');
+  const once = nodeAt(node, 'run_once');
   return (
     (once?.kind === 'string' && flagOf(once) === false) ||
     (failure !== undefined && flagOf(failure) !== false)
   );
 }
 
-/** The values of `loop`, `with_items` and so on, and the task's `vars`. */
+/** The values of the task's loop, and its `vars`. */
 export function inputsOf({ node, vars }: Task): readonly Node[] {
-  const loops = node.entries.filter(({ key }) => key === 'loop' || key.startsWith('with_'));
-  return [...loops.map(({ value }) => value), ...vars];
+  return [...listLoops(node), ...vars];
 }
 
 /** The arguments of `set_fact` or `add_host` that become variables. */
 export function listAssigned({ action, args }: Task): readonly Entry[] {
-  // Only `set_fact` evaluates a template in a name.
-  const own = action === 'set_fact' ? /^cacheable$/ : /^(?:name|hostname|groups|groupname)$|\{[{%]/;
-  return args.entries.filter(({ key }) => !own.test(key));
+  // These arguments are options of the module. `add_host` also does not evaluate a template in a name.
+  const notVariable =
+    action === 'set_fact' ? /^cacheable$/ : /^(?:name|hostname|groups|groupname)$|\{[{%]/;
+  return args.entries.filter(({ key }) => !notVariable.test(key));
 }
 
 function readAction(node: MapNode): Pick<Task, 'action' | 'args' | 'operand'> {
-  const own = node.entries.find(({ key }) => actions.has(shortPluginName(key)));
-  const { module, entries, freeForm } = readCall(node, own);
-  const extra = mapsOf(nodeAt(node, 'args')).flatMap((map) => map.entries);
+  const moduleEntry = node.entries.find(({ key }) => actions.has(shortPluginName(key)));
+  const { module, entries, freeForm } = readCall(node, moduleEntry);
+  const extra = entriesIn(nodeAt(node, 'args'));
   const action = module === sopsLoader ? 'include_vars' : module;
   return {
     action: actions.has(action) ? action : '',
@@ -195,6 +215,6 @@ export function listTaskLists(root: Node, isPlaybook = false): readonly WrittenT
   if (plays.length === 0) return [{ play: undefined, tasks: readTasks(root) }];
   return plays.map((play) => ({
     play,
-    tasks: taskSections.flatMap((key) => nodeAt(play, key) ?? []).flatMap(readTasks),
+    tasks: listSections(play).flatMap(readTasks),
   }));
 }

@@ -1,10 +1,10 @@
 /**
- * The one guess about where a role is. If Ansible's search path lacks a role, either the machine that deploys has another
- * path, or Ansible fails. We read the role if it is the only one of that name that the project tracks, and no file of
+ * Guesses where a role is that Ansible's search path lacks. Then either the machine that deploys has another path, or
+ * Ansible fails. We read the role if it is the only one of that name that the project tracks in Git, and no file of
  * requirements names it. Roles in tests and in other projects do not count. If there is none, the role that holds the
  * playbook may be meant, as in a repository that is itself a role.
  *
- * A guess is never silent: it leaves a notice, which only a result that names the guess itself may dismiss.
+ * A guess is never silent: it prints a notice, unless the output of the command names the guess itself.
  */
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -39,17 +39,16 @@ export function guessRole(files: ProjectFiles, name: string, search: RoleSearch)
   const role = tracked ?? guessEnclosingRole(files, name, search);
   if (role?.needs === undefined || other !== undefined) return undefined;
   const { requirements, isComplete } = indexProject(files, folder.root);
-  if (
-    !isComplete ||
-    requirements.some((path) => namesRole(path) && !isForeign(files, path, folder))
-  )
-    return undefined;
+  const isRequired = (path: string): boolean => namesRole(path) && !isForeign(files, path, folder);
+  if (!isComplete || requirements.some(isRequired)) return undefined;
   notifyOfGuess(system, role.needs);
   guessesOf(files).set(role, { name, search });
   return role;
 }
 
-/** A role that depends on one with its own name means another. */
+/**
+ * The role around the playbook, if it goes by this name. A role that depends on one with its own name means another.
+ */
 function guessEnclosingRole(
   files: ProjectFiles,
   name: string,
@@ -57,7 +56,8 @@ function guessEnclosingRole(
 ): Role | undefined {
   const path = findEnclosingRole(files, folder);
   if (path === undefined || path === parent?.path) return undefined;
-  const [role] = memo(answers(folder), `\n${name}`, () => {
+  // The key starts with a line break, unlike those of `listTrackedRoles`.
+  const [role] = memo(rolesByQuestion(folder), `\n${name}`, () => {
     const needs = linkAsRole(files.system, path, name, folder.config);
     return goesByName(files, path, name) ? [{ name, path, collection: undefined, needs }] : [];
   });
@@ -69,7 +69,10 @@ export const guessesOf = oncePerObject(
   (_files: ProjectFiles) => new Map<Role, { readonly name: string; readonly search: RoleSearch }>(),
 );
 
-/** The roles of the project that a missing one may be. Of a path such as `/srv/ansible/roles/web`, only the end counts. */
+/**
+ * The roles of the project that have the name of a missing role. Of a path such as `/srv/ansible/roles/web`, only the
+ * end counts.
+ */
 export function listNamesakes(
   files: ProjectFiles,
   gap: Gap,
@@ -91,7 +94,7 @@ function listTrackedRoles(
   const searches = (collection: string): boolean =>
     parent === undefined ? collections.includes(collection) : parent.collection === collection;
   const lastNames = new Set([basename(name), name.slice(name.lastIndexOf('.') + 1)]);
-  return memo(answers(folder), [name, parent?.collection, ...collections].join('\n'), () =>
+  return memo(rolesByQuestion(folder), [name, parent?.collection, ...collections].join('\n'), () =>
     [...lastNames]
       .flatMap((last) => roles.get(last) ?? [])
       .flatMap((path): Role | [] => {
@@ -103,10 +106,12 @@ function listTrackedRoles(
   );
 }
 
-const answers = oncePerObject((_folder: PlaybookFolder) => new Map<string, readonly Role[]>());
+const rolesByQuestion = oncePerObject(
+  (_folder: PlaybookFolder) => new Map<string, readonly Role[]>(),
+);
 
-interface Index {
-  /** Maps a name to the folders with that name which have a part of a role. */
+interface ProjectIndex {
+  /** Maps a name to the folders of that name which look like a role, as one with `tasks/main.yml` does. */
   readonly roles: ReadonlyMap<string, readonly string[]>;
   readonly requirements: readonly string[];
   /** False if the walk stopped at its limit, so that any role may have a namesake. */
@@ -115,7 +120,7 @@ interface Index {
   readonly isTracked: (role: string) => boolean;
 }
 
-function indexProject(files: ProjectFiles, root: string): Index {
+function indexProject(files: ProjectFiles, root: string): ProjectIndex {
   const { all } = files;
   return all.keep(indexProject, root, () => {
     const isListed = createIgnoreTest(all, [root]);
@@ -145,11 +150,16 @@ function indexProject(files: ProjectFiles, root: string): Index {
   });
 }
 
+/** Matches a file in a part of a role, such as `web/tasks/main.yml` or `web/library/probe.py`. */
 const roleFile =
   /[/\\](?:(?:tasks|defaults|vars|meta|handlers)[/\\][^/\\]+\.ya?ml|(?:library|\w+_plugins)[/\\][^/\\]+)$/;
+/** Matches `roles/web/files` and `roles/os/base/templates`. */
 const roleContent = /[/\\]roles(?:[/\\][^/\\]+){1,2}[/\\](?:files|templates)$/;
 
-/** A folder in `roles/` is a role, whatever its name. */
+/**
+ * Whether a folder has one of these names. One directly in `roles/` does not count, since it is a role whatever its
+ * name.
+ */
 function hasName(folder: string, names: RegExp): boolean {
   return names.test(basename(folder)) && basename(dirname(folder)) !== 'roles';
 }

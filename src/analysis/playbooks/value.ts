@@ -20,10 +20,12 @@ export interface UnknownValue {
   readonly parts?: Node | undefined;
 }
 
+/** Whether something holds. `may` means that only a run decides. */
 export type Verdict = 'no' | 'may' | 'yes';
 
 export const notSet: Value = { kind: 'known', node: undefined };
 
+/** A value with more possible results than this counts as unknown. */
 export const maxOptions = 16;
 
 export function knownValue(node: Node | undefined): Value {
@@ -44,13 +46,13 @@ export function nodeOf(value: Value): Node | undefined {
   return value.kind === 'known' ? value.node : undefined;
 }
 
-/** Empty if the value is unknown. */
+/** The possible results of a value. Empty if it is unknown. */
 export function optionsOf(value: Value): readonly (Node | undefined)[] {
   if (value.kind === 'unknown') return [];
   return value.kind === 'known' ? [value.node] : value.options;
 }
 
-/** Any of the values. `span` is blamed if there are too many. */
+/** A value that may be any of these. If they have too many options, it is unknown, and `span` is given as the place. */
 export function oneOf(values: readonly Value[], span: Span): Value {
   const [first = notSet] = values;
   if (values.length < 2) return first;
@@ -62,7 +64,7 @@ export function oneOf(values: readonly Value[], span: Span): Value {
   return options.length === 1 ? knownValue(options[0]) : { kind: 'several', options };
 }
 
-/** Equal for equal values. It must not be shown. */
+/** A key that is equal for equal values. It may hold secrets, so it must not be shown. */
 export function keyOf(value: Value): string {
   return value.kind === 'unknown'
     ? `${value.cause} ${value.span.source.path}:${value.span.start} ${value.subject ?? ''} ${value.parts ? keyOfValue(value.parts) : ''}`
@@ -71,6 +73,7 @@ export function keyOf(value: Value): string {
         .join('|');
 }
 
+/** The verdict for "both hold". */
 export function lowest(left: Verdict, right: Verdict): Verdict {
   if (left === 'no' || right === 'no') return 'no';
   return left === 'yes' ? right : 'may';

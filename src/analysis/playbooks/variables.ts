@@ -1,6 +1,10 @@
 /**
- * Evaluates what plays and tasks write as templates, with variables that may be unknown. A template
- * that reads a variable with several options is evaluated once for each.
+ * Evaluates the templates and conditions of plays and tasks before a run. A variable may be known, unknown, or one of
+ * several options, and so may the result. A template that reads a variable with several options is evaluated once for
+ * each.
+ *
+ * The evaluator attaches *notes* to a result that rests on an assumption, such as "nothing sets this variable" or "the
+ * hosts of this group keep their order". A `Tolerance` says with which notes a result still counts as known.
  */
 import { memo } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
@@ -39,13 +43,16 @@ import {
 export interface Variables extends Lookups {
   /** The value with the results of its templates. A result that has read a secret is unknown. */
   readonly evaluate: (node: Node) => Value;
-  /** Like `evaluate`, for a result that later tasks read. It keeps its origin, and the parts that are known. */
+  /**
+   * Like `evaluate`, for a result that later tasks read. It remembers what it was computed from, and keeps its known
+   * parts if others are unknown.
+   */
   readonly compute: (node: Node) => Value;
   /** Like `compute`, for the items of `with_PLUGIN`, or without a plugin those of `loop`. */
   readonly computeItems: (plugin: string | undefined, terms: Node) => Value;
   /** Whether a condition of `when` holds. */
   readonly decide: (condition: Node, ignoresErrors?: boolean) => Verdict;
-  /** With values that beat all others, such as the item of a loop. */
+  /** The same variables, with values that beat all others, such as the item of a loop. */
   readonly overlay: (read: (name: string) => Value | undefined) => Variables;
 }
 
@@ -71,20 +78,21 @@ interface Tolerance {
 /** A variable that nothing sets gets its `default()`, since only `-e` could change that. */
 const forNames: Tolerance = { acceptsNote: ({ kind }) => kind === 'assumption' };
 
-/** A list of tasks takes the hosts of a group in their written order, and says so where it shows a result. */
+/** With `takesVisible`, a name may also rely on the written order of the hosts in a group. */
 const forVisibleNames: Tolerance = {
   acceptsNote: (note) => forNames.acceptsNote(note) || findUnorderedGroup(note) !== undefined,
 };
 
-/** A condition on a variable that nothing sets is there for `-e`. */
+/** A condition on a variable that nothing sets stays undecided, since such a variable is meant for `-e`. */
 const forConditions: Tolerance = { acceptsNote: () => false };
 
-/** These notes travel with the value, and are shown with what reads it. */
+/** With `takesVisible`, these notes stay attached to the value, and are shown with whatever reads it. */
 const forVisibleValues: Tolerance = {
   acceptsNote: (note) => forNames.acceptsNote(note) || isOldCoreNote(note) || isOrderNote(note),
   notesReads: true,
 };
 
+/** With `takesVisible`, a condition is decided unless its outcome depends on what a note leaves open. */
 function forVisibleCondition({ node }: Expression): Tolerance {
   return {
     acceptsNote(note) {
@@ -96,27 +104,30 @@ function forVisibleCondition({ node }: Expression): Tolerance {
   };
 }
 
-/** With `takesVisible`, a condition on a variable that nothing sets is decided. */
+/**
+ * `takesVisible` means that the files of the project are taken to be all there is: a condition on a variable that
+ * nothing sets is then decided.
+ */
 export function createTemplateRunner(
   readController?: () => Controller,
   parsed: ParsedTemplates = { trees: new Map(), paths: new Map() },
   takesVisible = false,
 ): TemplateRunner {
-  const levels = createLevels(readController, parsed);
+  const { run, ...counters } = createLevels(readController, parsed);
   const { parse } = createTemplateReader(parsed);
   const forValues = takesVisible ? forVisibleValues : forNames;
   const open = (lookups: Lookups): Variables => {
     const evaluate = (node: Node, tolerance: Tolerance, attempt: Attempt): Value => {
       if (node.kind === 'unknown') return unknownValue('result', node);
       return containsTemplate(node)
-        ? tryAll(levels, lookups, { span: node, tolerance, attempt })
+        ? tryAll(run, lookups, { span: node, tolerance, attempt })
         : knownValue(node);
     };
     const test = (span: Node, expression: Expression): boolean | undefined => {
       const tolerance = takesVisible ? forVisibleCondition(expression) : forConditions;
       const attempt: Attempt = (job) =>
         toValue(job, job.evaluator.evaluateExpression(job.scope, expression, span));
-      const result = nodeOf(tryAll(levels, lookups, { span, tolerance, attempt }));
+      const result = nodeOf(tryAll(run, lookups, { span, tolerance, attempt }));
       return result?.kind === 'bool' ? result.value : undefined;
     };
     return {
@@ -136,8 +147,8 @@ export function createTemplateRunner(
           attempt: (job: Job) => computeItems(job, plugin),
         };
         const ofLoop = { ...lookups, readFromKeyword: undefined };
-        const value = tryAll(levels, ofLoop, question);
-        return value.kind === 'several' ? levels.run(openChoices(ofLoop, false), question) : value;
+        const value = tryAll(run, ofLoop, question);
+        return value.kind === 'several' ? run(openChoices(ofLoop, false), question) : value;
       },
       decide: (condition, ignoresErrors) =>
         verdictOf(
@@ -146,16 +157,18 @@ export function createTemplateRunner(
       overlay: (read) => open({ ...lookups, read: (name) => read(name) ?? lookups.read(name) }),
     };
   };
-  return { open, countEvaluations: levels.countEvaluations, countReads: levels.countReads };
+  return { open, ...counters };
 }
 
+/** What to evaluate, and how. */
 interface Question {
   readonly span: Node;
   readonly tolerance: Tolerance;
   readonly attempt: Attempt;
 }
 
-function tryAll({ run }: Levels, lookups: Lookups, question: Question): Value {
+/** Evaluates once for each combination of the options that the template reads. */
+function tryAll(run: Levels['run'], lookups: Lookups, question: Question): Value {
   const choices = openChoices(lookups);
   const results: Value[] = [];
   do {
@@ -189,7 +202,10 @@ interface Levels extends Pick<TemplateRunner, 'countEvaluations' | 'countReads'>
   readonly run: (choices: Choices, question: Question) => Value;
 }
 
-/** Gives each level of nesting its own evaluator. One cannot be entered twice, and reading a variable may evaluate an earlier task. */
+/**
+ * Gives each level of nesting its own evaluator. That is needed because reading a variable may evaluate an earlier
+ * task, and an evaluator cannot be entered twice.
+ */
 function createLevels(
   readController: (() => Controller) | undefined,
   parsed: ParsedTemplates,
@@ -222,11 +238,8 @@ function createLevels(
     countEvaluations: () => count,
     countReads: () => reads,
     run(choices, question) {
-      const {
-        span,
-        attempt,
-        tolerance: { notesReads = false },
-      } = question;
+      const { span, attempt, tolerance } = question;
+      const notesReads = tolerance.notesReads === true;
       const evaluator = memo(levels, `${depth++} ${notesReads}`, () => create(notesReads));
       count++;
       try {

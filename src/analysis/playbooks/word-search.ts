@@ -1,9 +1,15 @@
-/** Finds the texts, and the places in a file, that have a name as a whole word: by searching at first, and later in an index. */
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+/**
+ * Finds a name as a whole word: its offsets in one file, or the texts among many that have it. The first questions scan
+ * the text. After 30 of them, an index of all words is built, which answers the rest.
+ */
+import { once, oncePerObject } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import type { TextTest } from './project-files.js';
 
-/** Whether a text can hold one of the names, also written with escapes. Without names, any text can. */
+/**
+ * A test for whether a text can hold one of the names, also as a key with escapes such as `"\x61":`. Without names,
+ * there is no test.
+ */
 export function mentions(names: readonly string[] | undefined): TextTest | undefined {
   return (
     names && ((text) => names.some((name) => text.includes(name)) || /\\[xuU]\w+["'] *:/.test(text))
@@ -28,22 +34,17 @@ const maxSearches = 30;
 
 /** Where a file has the name, for callers that ask about many names. */
 export function findWord(source: Source, name: string): readonly number[] {
-  return wordFinder(source)(name);
+  return searchOfFile(source).search(name);
 }
 
-const wordFinder = oncePerObject(({ text }: Source) => {
-  const byWord = once(() => {
-    const starts = new Map<string, number[]>();
-    for (const { 0: word, index } of text.matchAll(/\w+/g))
-      memo(starts, word, () => []).push(index);
-    return starts;
-  });
-  let searches = 0;
-  return (name: string): readonly number[] =>
-    ++searches > maxSearches && /^\w+$/.test(name)
-      ? (byWord().get(name) ?? [])
-      : scanForWord(text, name);
-});
+const searchOfFile = oncePerObject(({ text }: Source) =>
+  scanThenIndex(
+    (name) => scanForWord(text, name),
+    (add) => {
+      for (const { 0: word, index } of text.matchAll(/\w+/g)) add(word, index);
+    },
+  ),
+);
 
 /** Whether a file has the name as a word, perhaps right after an escape such as `\n`. It may say so too often. */
 export function mayHaveName(source: Source, name: string): boolean {
@@ -51,30 +52,43 @@ export function mayHaveName(source: Source, name: string): boolean {
 }
 
 interface WordSearch {
-  /** The indexes of the texts with a word. Both ways give the same list. */
+  /** The places that have the name as a word, in ascending order. */
   readonly search: (name: string) => readonly number[];
   readonly listWords: () => Iterable<string>;
 }
 
+/** A search among many texts. Its places are their indexes. */
 export function wordSearcher(texts: readonly string[]): WordSearch {
+  return scanThenIndex(
+    (name) => texts.flatMap((text, index) => (hasWord(text, name) ? index : [])),
+    (add) => {
+      for (const [index, text] of texts.entries())
+        for (const word of text.match(/\w+/g) ?? []) add(word, index);
+    },
+  );
+}
+
+/** `scan` answers one question. `fill` passes every word with its place to `add`, which builds the index. */
+function scanThenIndex(
+  scan: WordSearch['search'],
+  fill: (add: (word: string, place: number) => void) => void,
+): WordSearch {
   const byWord = once(() => {
-    const indexes = new Map<string, number[]>();
-    for (const [index, text] of texts.entries())
-      for (const word of text.match(/\w+/g) ?? []) {
-        const own = indexes.get(word);
-        if (own === undefined) indexes.set(word, [index]);
-        else if (own.at(-1) !== index) own.push(index);
-      }
-    return indexes;
+    const index = new Map<string, number[]>();
+    fill((word, place) => {
+      const places = index.get(word);
+      if (places === undefined) index.set(word, [place]);
+      else if (places.at(-1) !== place) places.push(place);
+    });
+    return index;
   });
   let searches = 0;
-  const search: WordSearch['search'] = (name) =>
-    ++searches > maxSearches && /^\w+$/.test(name)
-      ? (byWord().get(name) ?? [])
-      : texts.flatMap((text, index) => (hasWord(text, name) ? index : []));
-  const listWords: WordSearch['listWords'] = () => {
-    searches = maxSearches;
-    return byWord().keys();
+  return {
+    search: (name) =>
+      ++searches > maxSearches && /^\w+$/.test(name) ? (byWord().get(name) ?? []) : scan(name),
+    listWords() {
+      searches = maxSearches;
+      return byWord().keys();
+    },
   };
-  return { search, listWords };
 }

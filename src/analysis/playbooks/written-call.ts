@@ -1,17 +1,24 @@
-/** The module of a task and its arguments, in any of the ways to write them. Nothing is evaluated. */
+/**
+ * Reads the module of a task and its arguments, in any of the ways to write them. Nothing is evaluated.
+ *
+ *     copy: {src: a}
+ *     copy: src=a
+ *     action: copy src=a
+ *     action: {module: copy, src: a}
+ */
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
-import { textOf, mapsOf } from './fields.js';
+import { textOf, entriesIn } from './fields.js';
 import { isTaskKeyword } from './keywords.js';
 import { listWords, splitArguments, withText } from './split-arguments.js';
 
 export interface WrittenCall {
   /** Without `ansible.builtin.`. After `action`, it may be a template. Empty if the task names none. */
   readonly module: string;
-  /** The same as it is written, with its collection. */
+  /** The module as it is written, with its collection. */
   readonly writtenModule: string;
-  /** Without those of the keyword `args`. */
+  /** The arguments, without those in the keyword `args`. */
   readonly entries: readonly Entry[];
   /** What has no key, such as a command. */
   readonly freeForm: Node | undefined;
@@ -32,31 +39,32 @@ export function takesCommand(module: string): boolean {
   return /^(?:command|shell|raw|script|(?:ansible\.windows\.)?win_(?:command|shell))$/.test(module);
 }
 
-/** `own` is the entry that names the module. Without it, `action` or `local_action` does. */
-export function readCall(task: MapNode, own: Entry | undefined): WrittenCall {
-  const given = own?.value ?? nodeAt(task, 'action') ?? nodeAt(task, 'local_action');
+/** `moduleEntry` is the entry that names the module. Without it, `action` or `local_action` does. */
+export function readCall(task: MapNode, moduleEntry: Entry | undefined): WrittenCall {
+  const given = moduleEntry?.value ?? nodeAt(task, 'action') ?? nodeAt(task, 'local_action');
   if (given === undefined)
     return { module: '', writtenModule: '', entries: [], freeForm: undefined };
-  const line = own ? given : (nodeAt(given, 'module') ?? given);
+  const line = moduleEntry ? given : (nodeAt(given, 'module') ?? given);
   const text = textOf(line) ?? '';
-  const end = own ? 0 : (listWords(text)[0]?.end ?? 0);
-  const writtenModule = own?.key ?? text.slice(0, end).trim();
+  const end = moduleEntry ? 0 : (listWords(text)[0]?.end ?? 0);
+  const writtenModule = moduleEntry?.key ?? text.slice(0, end).trim();
   const module = shortPluginName(writtenModule);
   const { entries, rest } = splitArguments(
     line,
-    own ? text : text.slice(end).trimStart(),
+    moduleEntry ? text : text.slice(end).trimStart(),
     takesCommand(module),
   );
-  const inMap = mapsOf(given).flatMap((map) => map.entries);
+  const inMap = entriesIn(given);
   const freeForm = rest.trim() === '' ? undefined : withText(line, rest);
   return {
     module,
     writtenModule,
-    entries: [...entries, ...(own ? inMap : inMap.flatMap(entriesOfAction))],
+    entries: [...entries, ...(moduleEntry ? inMap : inMap.flatMap(entriesOfAction))],
     freeForm: line.kind === 'vault' ? line : freeForm,
   };
 }
 
+/** The arguments that one entry in the map of `action` gives. */
 function entriesOfAction(entry: Entry): readonly Entry[] {
   if (entry.key === 'args' && entry.value.kind === 'map') return entry.value.entries;
   return entry.key === 'module' ? [] : [entry];

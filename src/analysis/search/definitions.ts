@@ -1,15 +1,14 @@
 /**
- * Where a variable is set in the whole project, whichever plays and hosts reach the place. Which of
- * these values a host gets is a question for its layers.
- * A YAML file that no play loads, such as one for `-e`, is listed only if something reads the variable.
+ * Finds where a variable is set in the whole project: in the inventory, in `group_vars` and `host_vars`, in roles,
+ * plays and tasks, and in any other YAML file with such a key. It does not ask which plays and hosts reach a place, or
+ * which value wins.
  */
 import { basename, dirname, join, sep } from 'node:path';
 import { mayHaveName } from '../playbooks/word-search.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { findKind, hasIniForm } from '../../ansible/files/file-kind.js';
-import { listRoles } from '../playbooks/all-files.js';
+import { listRoles, listVarsFolders } from '../playbooks/all-files.js';
 import {
   computesDefinitions,
   definitionsIn,
@@ -21,9 +20,8 @@ import {
 } from '../playbooks/file-definitions.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
-import { distinctGaps, type Gap } from '../playbooks/project-files.js';
+import { distinctGaps, type Gap, noteUnfound, isPlainText } from '../playbooks/project-files.js';
 import { walkOutsideRoles } from '../playbooks/project-walk.js';
-import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { indexNames } from './name-index.js';
 import { listMissing } from './project-gaps.js';
 import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';
@@ -38,8 +36,8 @@ interface ProjectDefinitions {
 }
 
 /**
- * Without a name, it parses all files and lists every variable. `inventory` has the files of the
- * inventory, which count also if they are outside the project.
+ * Without a name, it parses all files and lists every variable. `inventory` has the files of the inventory, which count
+ * even if they are outside the project.
  */
 export function findDefinitions(
   project: Project,
@@ -48,6 +46,7 @@ export function findDefinitions(
 ): ProjectDefinitions {
   const { system } = project.files;
   const loaded = listLoaded(project);
+  // Maps each real path to the path under which the file is searched. A file beats the links to it.
   const paths = new Map<string, string>();
   const index = indexNames(project);
   for (const path of name === undefined ? index.paths : index.list(name, computesDefinitions))
@@ -70,14 +69,13 @@ export function findDefinitions(
 }
 
 /**
- * The keys in the maps of variables that may be meant for a host, whether or not anything loads them.
- * Roles and the files of other hosts, of which there may be thousands, are not read.
+ * The top-level keys with this name in the YAML files that may be meant for a host, whether or not anything loads them.
+ * Roles and the `host_vars` of other hosts, of which there may be thousands, are not read.
  */
 export function findSetFor({ files, root }: Project, name: string, host: string): readonly Span[] {
   const { files: walked, varsParents } = walkOutsideRoles(files.all, root);
-  const inVarsFolders = varsParents
-    .flatMap((folder) => varsKinds.map((kind) => join(folder, kind)))
-    .filter((folder) => files.system.kindOf(folder) === 'folder' && files.admits(folder))
+  const inVarsFolders = listVarsFolders(files, varsParents)
+    .filter((folder) => files.system.kindOf(folder) === 'folder')
     .flatMap((folder) =>
       files
         .listFiles(folder)
@@ -111,7 +109,7 @@ function searchFile(project: Project, path: string, name: string | undefined): P
   const { files } = project;
   const purpose = memo(purposes(project), path, () => findPurpose(project, path));
   if (purpose === undefined) return nothing;
-  const source = files.readIf(path, (text) => !isVaultText(text));
+  const source = files.readIf(path, isPlainText);
   if (source && name !== undefined && !mayComputeNames(source) && !mayHaveName(source, name))
     return nothing;
   const inInventory = source && purpose.kind === 'file' && searchInventory(project, source, name);
@@ -121,8 +119,8 @@ function searchFile(project: Project, path: string, name: string | undefined): P
   if (root === undefined) return { definitions: [], gaps: gap ? [gap] : [] };
   const definitions = (purpose.kind === 'role_params' ? definitionsInMeta : definitionsIn)(root);
   return {
-    definitions: definitions(name).map((own) =>
-      own.kind === 'file' ? { ...own, ...purpose } : own,
+    definitions: definitions(name).map((definition) =>
+      definition.kind === 'file' ? { ...definition, ...purpose } : definition,
     ),
     gaps: [],
   };
@@ -136,9 +134,9 @@ function searchInventory(
 ): readonly Definition[] | undefined {
   const kind = findKind(source);
   if (kind !== 'typed' && kind !== 'static' && kind !== 'dynamic') return undefined;
-  const own = readInventory(project, source)(name);
+  const definitions = readInventory(project, source)(name);
   // A map of variables may look like an inventory, because one of its values has the key `hosts`.
-  return own.length > 0 || kind !== 'static' ? own : undefined;
+  return definitions.length > 0 || kind !== 'static' ? definitions : undefined;
 }
 
 function readInventory({ files }: Project, source: Source): Definitions {
@@ -150,6 +148,9 @@ function readInventory({ files }: Project, source: Source): Definitions {
 
 type Purpose = Pick<Definition, 'kind' | 'owner'>;
 
+/**
+ * What a map of variables is in each folder of a role. `role_params` marks `meta/`, whose dependencies have parameters.
+ */
 const partsOfRoles: Readonly<Record<string, Definition['kind']>> = {
   defaults: 'role_defaults',
   vars: 'role_vars',
@@ -195,7 +196,10 @@ function findRolePart(project: Project, path: string): readonly [string, string]
   return undefined;
 }
 
-/** The real paths of the files of `vars_files` and `include_vars`, and the names that lead to none. */
+/**
+ * Maps the real path of each file of `vars_files` and `include_vars` to that keyword, and lists the gaps for the names
+ * that lead to no file.
+ */
 const listLoaded = oncePerObject((project: Project) => {
   const { files } = project;
   const kinds = new Map<string, Definition['kind']>();
@@ -204,19 +208,13 @@ const listLoaded = oncePerObject((project: Project) => {
   // Of several names, as with `first_found` or a list in `vars_files`, only one is needed.
   const served = new Set(references.flatMap(({ paths, span }) => (paths.length > 0 ? span : [])));
   for (const { how, paths, span, text, isTemplated } of references) {
-    const admitted = paths.filter((path) => files.admits(path));
+    const admitted = paths.filter(files.admits);
     for (const path of admitted)
       if (!isTemplated || /\.(?:ya?ml|json)$/.test(path))
         memo(kinds, path, () => (how === 'vars_files' ? how : 'include_vars'));
     if (admitted.length > 0 || (paths.length === 0 && served.has(span))) continue;
-    const [kind, reason]: readonly [Gap['kind'], string] = isTemplated
-      ? ['templated', 'is a name that only a run decides']
-      : ['missing-file', 'does not exist'];
-    gaps.push(
-      paths.length > 0
-        ? files.note('outside', text, span, `\`${text}\` is outside the project`)
-        : files.note(kind, text, span, `\`${text}\` ${reason}`),
-    );
+    const ofAbsent = isTemplated ? 'templated' : 'missing-file';
+    gaps.push(noteUnfound(files, paths.length > 0 ? 'outside' : ofAbsent, { name: text, span }));
   }
   return { kinds, gaps };
 });

@@ -13,7 +13,7 @@ export function isGiven(name: string): boolean {
   );
 }
 
-/** The facts of modules that give them no prefix. */
+/** The facts that modules such as `service_facts` set without the prefix `ansible_`. */
 export function isModuleFact(name: string): boolean {
   return /^(?:services|packages|ec2_\w+)$/.test(name);
 }

@@ -1,4 +1,7 @@
-/** What the text of a project says about a name. Documents, comments, scripts and the jobs of CI count too. */
+/**
+ * Finds each place where the text of a project has a name as a whole word. Documents, comments, scripts and the jobs of
+ * CI count too, since they show that somebody knows of the name or passes it with `-e`.
+ */
 import { join } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -6,14 +9,14 @@ import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Project } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { wordSearcher, findWord } from '../playbooks/word-search.js';
-import { indexNames } from './name-index.js';
+import { indexNames, passesNone } from './name-index.js';
 
 function readAll({ files }: Project, paths: readonly string[]): readonly Source[] {
   const targets = new Set(paths.map((path) => files.system.realPath(path)));
-  return [...targets].flatMap((path) => files.readIf(path, () => true) ?? []);
+  return [...targets].flatMap((path) => files.readIf(path) ?? []);
 }
 
-/** The files that the index of names leaves out. */
+/** A search in the files that the index of names leaves out: documentation, and the settings of CI. */
 const openOthers = oncePerObject((project: Project) => {
   const { files, root } = project;
   const indexed = new Set(indexNames(project).paths);
@@ -29,8 +32,7 @@ const openOthers = oncePerObject((project: Project) => {
   }));
 });
 
-const isNever = (): boolean => false;
-
+/** Matches what follows a name that gets a value, as in `-e port=80` or `"port": 80`. */
 const assigns = /^(?:=|\\?["']?:)/;
 
 const isShellScript = oncePerObject(
@@ -41,7 +43,7 @@ const isShellScript = oncePerObject(
 export function listMentions(project: Project, name: string): readonly Span[] {
   const { sources, search } = openOthers(project);
   return [
-    ...readAll(project, indexNames(project).list(name, isNever)),
+    ...readAll(project, indexNames(project).list(name, passesNone)),
     ...search(name).flatMap((index) => sources[index] ?? []),
   ].flatMap((source) =>
     findWord(source, name)

@@ -1,12 +1,11 @@
 /** Finds the files of a project whose text has a name, so that only these need to be parsed. */
 import { basename } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
-import { maxLength, type TextTest } from '../playbooks/project-files.js';
+import { type TextTest, isPlainText, readSource } from '../playbooks/project-files.js';
 import { listFilesOfPlays } from '../playbooks/reads.js';
 import { wordSearcher } from '../playbooks/word-search.js';
 import type { Files } from '../../ansible/files/files.js';
@@ -24,13 +23,16 @@ interface NameIndex {
   listWords(): Iterable<string>;
 }
 
+/** For `list`, if only the files with the name are wanted. */
+export const passesNone: TextTest = () => false;
+
 const documentation = /^(?:README|LICENSE|CHANGELOG)(?:\.txt)?$|\.(?:md|rst|adoc)$/;
 
 export const indexNames = oncePerObject((project: Project): NameIndex => {
   // No walk finds a hidden file, but a play may name one.
   const hidden = [
     ...listFilesOfPlays(project),
-    ...listNamedFiles(project).flatMap((named) => named.paths),
+    ...listNamedFiles(project).flatMap((reference) => reference.paths),
   ].filter(
     (path) =>
       /(?:^|\/)\.[^./]/.test(relativePath(project.root, path)) && project.files.admits(path),
@@ -44,9 +46,10 @@ export const indexNames = oncePerObject((project: Project): NameIndex => {
 });
 
 function createIndex(all: Files, paths: readonly string[]): NameIndex {
+  // The text of a file that cannot be searched, such as an encrypted one, is undefined.
   const texts = paths.map((path) => {
-    const source = all.read(path, maxLength);
-    return source.ok && !isVaultText(source.value.text) ? source.value.text : undefined;
+    const text = readSource(all, path)?.text;
+    return text !== undefined && isPlainText(text) ? text : undefined;
   });
   const { search, listWords } = wordSearcher(texts.map((text) => text ?? ''));
   const passing = oncePerObject((test: TextTest) =>

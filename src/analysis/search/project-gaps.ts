@@ -1,11 +1,17 @@
-/** What a question about the whole project cannot see, whichever variable it is about. */
+/**
+ * Lists the *gaps* (things that could not be read) that matter to a search of the whole project for any variable. A
+ * missing role is one, since it may set or read every name.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Project } from '../playbooks/model.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { contentsOf } from '../playbooks/scopes.js';
 import { classifyPath, findVarsParent } from '../../ansible/files/path-kind.js';
 
-/** A cycle or a templated name only leaves open which files run, and all of them are searched. */
+/**
+ * The kinds of gaps that hide a file. A cycle or a templated name only leaves open which files run, and the search
+ * covers all of them anyway.
+ */
 const hidingKinds: ReadonlySet<Gap['kind']> = new Set([
   'missing-role',
   'missing-playbook',

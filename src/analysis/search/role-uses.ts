@@ -1,11 +1,9 @@
-/** Each use of a role that the plays of a project write out. */
+/** Lists each place where a play of the project, or one of its roles, names a role. */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Play, Project, RoleUse } from '../playbooks/model.js';
-import { contentsOf } from '../playbooks/scopes.js';
+import { listScopes } from '../playbooks/scope-files.js';
 
 export const listRoleUses = oncePerObject(
   (project: Project): readonly (RoleUse & { readonly play: Play })[] =>
-    project.plays.flatMap((play) =>
-      contentsOf(project, play).scopes.flatMap(({ use }) => (use ? { ...use, play } : [])),
-    ),
+    listScopes(project).flatMap(({ use, play }) => (use ? { ...use, play } : [])),
 );

@@ -1,13 +1,12 @@
 /**
- * Where a variable is read in the whole project, whichever plays and hosts reach the place. It may find
- * too many possible uses, but none is missing unless the answer has a gap.
- * Keys and strings with the name count as possible reads only if nothing reads it by name.
+ * Finds where a variable is read in the whole project, whichever plays and hosts reach the place. Besides the certain
+ * reads, it lists possible ones, such as a computed name or a string with the name. It may find too many, but none is
+ * missing unless the answer lists a file that could not be read.
  */
 import { picksVariables } from '../jinja/open-reads.js';
 import { mayReadOpenly } from '../jinja/open-reads.js';
 import { mayHaveName } from '../playbooks/word-search.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { findKind } from '../../ansible/files/file-kind.js';
@@ -21,9 +20,14 @@ import {
 } from '../playbooks/file-reads.js';
 import type { Project } from '../playbooks/model.js';
 import { fitsPattern } from '../jinja/name-pattern.js';
-import { distinctGaps, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
+import {
+  distinctGaps,
+  type Gap,
+  type ProjectFiles,
+  isPlainText,
+} from '../playbooks/project-files.js';
 import { mayRead } from '../playbooks/reads.js';
-import { indexNames } from './name-index.js';
+import { indexNames, passesNone } from './name-index.js';
 import { listMissing, mayHoldVariables } from './project-gaps.js';
 import { isTemplateFile } from '../../ansible/files/path-kind.js';
 
@@ -51,7 +55,7 @@ export function findWrittenUses(
   name: string,
   inventory: readonly Source[] = [],
 ): readonly Use[] {
-  return [...searchFiles(project, name, inventory, computesNothing)].flatMap(({ uses }) => uses);
+  return [...searchFiles(project, name, inventory, passesNone)].flatMap(({ uses }) => uses);
 }
 
 /** Whether a use has the name, or a part of it. Files are parsed only up to the first. */
@@ -74,12 +78,14 @@ export function lineAround({ source, start }: Span): Span {
   };
 }
 
+// These tests say which files are searched although they lack the name, because they may compute it.
 const mayComputeNames = (text: string): boolean =>
   picksVariables.test(text) || /\b(?:extract|hostvars)\b/.test(text);
 const hasOpenReads = (text: string): boolean => mayReadOpenly.test(text);
-const computesNothing = (): boolean => false;
 
-const computing = oncePerObject((_test: typeof mayComputeNames) => new WeakMap<Source, boolean>());
+const resultsOfTest = oncePerObject(
+  (_test: typeof mayComputeNames) => new WeakMap<Source, boolean>(),
+);
 
 function* searchFiles(
   project: Project,
@@ -88,17 +94,17 @@ function* searchFiles(
   mayCompute = mayComputeNames,
 ): Generator<Uses> {
   const { files } = project;
-  const own = new Set(inventory.map(({ path }) => files.system.realPath(path)));
+  const inventoryPaths = new Set(inventory.map(({ path }) => files.system.realPath(path)));
   const find = (reads: Reads): readonly Use[] =>
     mayCompute === hasOpenReads ? findWithOpenReads(reads, name) : reads.find(name);
   const computes = (source: Source): boolean =>
-    memo(computing(mayCompute), source, () => mayCompute(source.text));
+    memo(resultsOfTest(mayCompute), source, () => mayCompute(source.text));
   for (const source of inventory)
     if (mayHaveName(source, name) || computes(source))
       yield { uses: find(readInventory(files, source)), gaps: [] };
   for (const path of indexNames(project).list(name, mayCompute)) {
-    if (own.has(files.system.realPath(path))) continue;
-    const source = files.readIf(path, (text) => !isVaultText(text));
+    if (inventoryPaths.has(files.system.realPath(path))) continue;
+    const source = files.readIf(path, isPlainText);
     if (source === undefined) {
       const { gap } = mayHoldVariables(project, path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
@@ -109,7 +115,10 @@ function* searchFiles(
   }
 }
 
-/** What the lookup `template` reads is found in its file. A line that is listed already is not listed again. */
+/**
+ * Adds every computed name that fits, even one without fixed text, at most once for each line. The lookup `template` is
+ * skipped, since its reads are found in its file.
+ */
 function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
   const all = reads.find(name);
   const uses = all.filter(({ how }) => how !== 'computed');
@@ -133,7 +142,8 @@ function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
 
 /** A file that is not valid YAML is scanned as a template, which misses its conditions. */
 function readFile(project: Project, source: Source): { reads: Reads; gap?: Gap | undefined } {
-  const [{ files }, { path }] = [project, source];
+  const { files } = project;
+  const { path } = source;
   if (path.endsWith('.py')) return { reads: readsInPython(source) };
   if (isTemplateFile(project, path) || !/\.ya?ml/.test(path))
     return { reads: readsInTemplate(source) };

@@ -4,12 +4,12 @@
  */
 import { basename, join, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { expandPath } from '../../formats/ansible-config/expand-path.js';
 import { listRoles } from '../playbooks/all-files.js';
-import { findCollection } from '../playbooks/collections.js';
+import { findCollection, isBuiltinCollection } from '../playbooks/collections.js';
 import type { PlaybookFolder, Project } from '../playbooks/model.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import type { NameKind } from './model.js';
+import { findAnsibleHome } from '../playbooks/locations.js';
 
 /** The kinds of plugins that provide each kind of name. */
 const pluginTypes = {
@@ -40,7 +40,7 @@ function listAdded(project: Project, kind: NameKind): ReadonlySet<string> | unde
   if (kind === 'module') return new Set(paths.map(nameModule));
   const sources = paths
     .filter((path) => path.endsWith('.py'))
-    .map((path) => project.files.readIf(path, () => true));
+    .map((path) => project.files.readIf(path));
   if (sources.includes(undefined)) return undefined;
   // A plugin names a filter in quotes, as a function, or as an argument of `dict`.
   const definitions = /(?<=["'])\w+(?=["'])|(?<=def )\w+|\b\w+(?==)/g;
@@ -81,15 +81,15 @@ function listPluginFiles(project: Project, type: PluginType): readonly string[] 
 
 /** The folders of the setting, or else Ansible's own. */
 function listConfigured({ files, plays }: Project, type: PluginType): readonly string[] {
-  const { system } = files;
   const key = nameFolder(type);
   const setting = {
     type: 'pathspec',
     env: [`ANSIBLE_${key.toUpperCase()}`],
     ini: [`defaults.${key}`],
   } as const;
-  const home = expandPath(system, system.cwd, system.env.ANSIBLE_HOME ?? '~/.ansible');
-  const usual = [home, '/usr/share/ansible'].map((folder) => join(folder, 'plugins', type));
+  const usual = [findAnsibleHome(files.system), '/usr/share/ansible'].map((folder) =>
+    join(folder, 'plugins', type),
+  );
   const configs = new Set([files.all.config(), ...plays.map(({ folder }) => folder.config)]);
   return [...configs].flatMap((config) => config.get(setting)?.value ?? usual);
 }
@@ -101,7 +101,7 @@ export function hasModule(
   collection: string,
   name: string,
 ): boolean | undefined {
-  if (/^ansible\.(?:builtin|legacy)$/.test(collection)) return false;
+  if (isBuiltinCollection(collection)) return false;
   const home = findCollection(files.system, folder, collection);
   if (home === undefined) return undefined;
   const isRouted = (text: string): boolean => text.includes(` ${name}:`);

@@ -1,6 +1,11 @@
 /**
- * Checks the module of one call, and the arguments and choices of a builtin module. Where another version or another
- * collection may provide the module, only near misses and removed words are wrong.
+ * Finds the wrong words in one call of a module: the name of the module, and for a builtin module its arguments and
+ * their choices.
+ *
+ *     file: {path: /srv, onwer: app, state: dir}    # `onwer` is no argument, and `dir` no choice of `state`
+ *
+ * If the installed core is outside our tables, or a collection may provide a module of this name, only near misses and
+ * removed words are wrong.
  */
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { findMisspelled, nearest } from '../../base/text/suggest.js';
@@ -46,15 +51,16 @@ export function checkCall(vocabulary: Vocabulary, call: CheckedCall): readonly W
   const module = shortPluginName(call.module);
   const words = wrongName ? [] : checkArguments(core, module, call.args);
   if (wrongName === undefined && words.length === 0) return [];
-  const answers = call.module.includes('.')
+  const inCollections = call.module.includes('.')
     ? []
     : call.listSearched().map((name) => hasModule(project, call.folder, name, module));
-  if (answers.includes(true)) return [];
-  const mayBeInCollection = answers.includes(undefined);
+  if (inCollections.includes(true)) return [];
+  const mayBeInCollection = inCollections.includes(undefined);
   if (wrongName) return mayBeInCollection ? [] : [wrongName];
   if (!call.module.startsWith('ansible.builtin.') && mayBeAdded(project, 'module', module))
     return [];
-  if (core.age === 'tabled' && !(mayBeInCollection && oftenInCollections.has(module))) return words;
+  const mayBeOtherModule = mayBeInCollection && oftenInCollections.has(module);
+  if (core.age === 'tabled' && !mayBeOtherModule) return words;
   return words.filter((wrong) =>
     wrong.history === 'removed' ? core.age !== 'older' : isNearMiss(wrong),
   );
@@ -92,7 +98,10 @@ function checkArguments(
   });
 }
 
-/** `row` is the word's key in `removedWords`, and `has` says whether a version has the word. */
+/**
+ * Says whether a wrong word is of another version, and what was probably meant. `row` is its key in `removedWords`, and
+ * `has` says whether a version has it.
+ */
 function explain(
   word: string,
   row: string,
@@ -108,7 +117,7 @@ function explain(
   return { word, intended, history: undefined };
 }
 
-/** As `restart` is of `restarted`. */
+/** Whether a word only lacks the ending of a candidate, as `restart` lacks that of `restarted`. */
 function isStartOf(word: string, candidate: string): boolean {
   return word.length >= 4 && candidate.startsWith(word) && candidate.length - word.length <= 3;
 }

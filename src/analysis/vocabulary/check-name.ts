@@ -1,6 +1,9 @@
 /**
- * Checks the name of a module, filter or test. A name in `ansible.builtin` must exist. A short name may come from
- * anywhere, so it is wrong only if it is one slip from a builtin one, or is builtin in another role or version.
+ * Checks the name of a module, filter or test against those of ansible-core. A name that starts with `ansible.builtin.`
+ * must exist. A short name may come from any plugin, so it is wrong only in three cases:
+ * - it is one typo away from a builtin name, as `lineinflie` is;
+ * - it is a builtin test that is used as a filter, or the reverse;
+ * - only another version of ansible-core has it.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
@@ -43,7 +46,7 @@ const verdictsOf = oncePerObject(
   (_vocabulary: Vocabulary) => new Map<string, WrongName | undefined>(),
 );
 
-/** The same without a look at the plugins of the project, which is costly. */
+/** Like `checkName`, without the costly look at the plugins of the project. */
 export function checkBuiltin(
   vocabulary: Vocabulary,
   kind: NameKind,
@@ -63,8 +66,9 @@ function judge(core: CoreWords, kind: NameKind, word: string): WrongName | undef
   const history = findHistory(kind, name);
   const twin = [...names].find((candidate) => areTwins(name, candidate));
   const isLikelySlip = isOfOtherKind || history !== undefined || twin !== undefined;
-  if (isShort ? !isLikelySlip || name.length < minLength : !isLikelySlip && core.age !== 'tabled')
-    return undefined;
+  if (isShort && name.length < minLength) return undefined;
+  // A plugin may provide a short name, and a version outside our tables any name.
+  if (!isLikelySlip && (isShort || core.age !== 'tabled')) return undefined;
   if (isRedirected(kind, name)) return undefined;
   // `ansible.builtin.builtin.copy` has the right name at its end.
   const last = name.slice(name.lastIndexOf('.') + 1);
@@ -76,7 +80,7 @@ function judge(core: CoreWords, kind: NameKind, word: string): WrongName | undef
   return { kind, word, intended, history, isOfOtherKind, isShort };
 }
 
-/** Of a name that the installed version lacks. */
+/** Whether an older or a newer version has a name that the installed one lacks. */
 function findHistory(kind: NameKind, name: string): WrongName['history'] {
   if (oldest.names(kind).has(name)) return 'removed';
   return newest.names(kind).has(name) ? 'later' : undefined;

@@ -1,4 +1,7 @@
-/** Finds a filter or test that does not exist, among those which every evaluation of a text needs. */
+/**
+ * Finds a filter or test that does not exist, such as `lowre` in `{{ name | lowre }}`, so that a template is sure to
+ * fail. Only the parts that Jinja always evaluates count, and not branches or the bodies of statements.
+ */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { partsOf } from '../../formats/jinja/expressions.js';
 import type { JinjaNode, TemplateForm } from '../../formats/jinja/template-files.js';
@@ -25,7 +28,7 @@ export function findWrongPlugin(
   });
 }
 
-/** Spares most texts the parser. */
+/** A quick look at the words after `|` and `is`, which spares most texts the parser. */
 function mayBeWrong(vocabulary: Vocabulary, text: string): boolean {
   for (const [, bar, name = ''] of text.matchAll(/(?:(\|) *|\bis +(?:not +)?)([a-z][\w.]*)/g))
     if (checkBuiltin(vocabulary, bar ? 'filter' : 'test', name)) return true;

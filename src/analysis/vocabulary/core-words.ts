@@ -1,8 +1,9 @@
 /**
- * Which words the installed ansible-core has. There are tables of the oldest and the newest version. Between them,
- * or if the version is not known, a word counts if either table has it.
+ * Says which modules, filters, tests, arguments and choices the installed ansible-core has. There are tables only for
+ * the oldest and the newest supported version. Between them, or if the version is not known, a word counts if either
+ * table has it.
  */
-import { memo, once } from '../../base/data/memo.js';
+import { memo } from '../../base/data/memo.js';
 import { minorOf } from '../../ansible/plugin-setup/python-packages.js';
 import type { CoreTable, NameKind } from './model.js';
 import { newestWords } from './newest-words.js';
@@ -19,7 +20,10 @@ export interface Words {
 }
 
 export interface CoreWords extends Words {
-  /** Where the installed version stands. Outside the tables, it may have words that we do not know. */
+  /**
+   * `tabled` if the installed version lies within the range of the tables, or is not known. An `older` or `newer` one
+   * may have words that we do not know.
+   */
   readonly age: 'older' | 'tabled' | 'newer';
 }
 
@@ -46,19 +50,18 @@ export function isRedirected(kind: NameKind, name: string): boolean {
 
 function joinTables(tables: readonly CoreTable[]): Words {
   const names = new Map<NameKind, ReadonlySet<string>>();
-  const listChecked = once(() => new Set(tables.flatMap((table) => Object.keys(table.arguments))));
   const specs = new Map<string, ArgumentSpec>();
   return {
     names: (kind) =>
       memo(names, kind, () => new Set(tables.flatMap((table) => splitWords(table.names[kind])))),
     arguments: (module) =>
-      listChecked().has(module)
+      tables.some((table) => Object.hasOwn(table.arguments, module))
         ? memo(specs, module, () => readSpec(tables.map((table) => table.arguments[module] ?? '')))
         : undefined,
   };
 }
 
-/** An argument takes any value if it does so in one of the lists. */
+/** Merges lists such as `path state=absent|present`. An argument takes any value if it does so in one of the lists. */
 function readSpec(lists: readonly string[]): ArgumentSpec {
   const spec = new Map<string, readonly string[] | undefined>();
   for (const word of lists.flatMap(splitWords)) {

@@ -1,10 +1,15 @@
-/** Says what is wrong with a word, and what to write. */
+/**
+ * Words the message and the advice for a module, filter, test, argument or choice that ansible-core does not have:
+ *
+ *     `file` has no argument `onwer`
+ *     did you mean `owner`?
+ */
 import { didYouMean } from '../../base/text/suggest.js';
 import { isTaskKeyword } from '../playbooks/keywords.js';
 import { quoteKey } from '../playbooks/refusals/check-fields.js';
-import type { WrongChoice, WrongName, WrongWord } from './model.js';
+import type { WrongWord } from './model.js';
 
-/** Such as "`file` has no argument `onwer`". Even with `showsValue`, it quotes only a value that looks like a choice. */
+/** The message. A value may be a secret, so it is quoted only with `showsValue`, and only if it looks like a choice. */
 export function stateWrongWord(
   wrong: WrongWord,
   { showsValue }: { readonly showsValue: boolean },
@@ -13,26 +18,22 @@ export function stateWrongWord(
   const lacks = { removed: 'no longer has the', later: 'does not yet have the', none: 'has no' }[
     history ?? 'none'
   ];
-  switch (wrong.kind) {
-    case 'argument':
-      return quoteKey(word).startsWith('`')
-        ? `\`${wrong.module}\` ${lacks} argument \`${word}\``
-        : `\`${wrong.module}\` has no such argument`;
-    case 'choice':
-      return showsValue && /^[\w.-]{1,24}$/.test(word)
-        ? `${nameArgument(wrong)} ${lacks} choice \`${word}\``
-        : `${nameArgument(wrong)} has no such choice`;
-    case 'module':
-    case 'filter':
-    case 'test':
-      return wrong.isOfOtherKind
-        ? `\`${word}\` is a ${wrong.kind === 'filter' ? 'test' : 'filter'}, and not a ${wrong.kind}`
-        : `${history ? 'this ansible-core' : 'Ansible'} ${lacks} ${wrong.kind} \`${word}\``;
+  if (wrong.kind === 'argument')
+    return quoteKey(word).startsWith('`')
+      ? `\`${wrong.module}\` ${lacks} argument \`${word}\``
+      : `\`${wrong.module}\` has no such argument`;
+  if (wrong.kind === 'choice') {
+    const place =
+      wrong.argument === '_raw_params'
+        ? `\`${wrong.module}\``
+        : `\`${wrong.argument}\` of \`${wrong.module}\``;
+    return showsValue && /^[\w.-]{1,24}$/.test(word)
+      ? `${place} ${lacks} choice \`${word}\``
+      : `${place} has no such choice`;
   }
-}
-
-function nameArgument({ module, argument }: WrongChoice): string {
-  return argument === '_raw_params' ? `\`${module}\`` : `\`${argument}\` of \`${module}\``;
+  if (wrong.isOfOtherKind)
+    return `\`${word}\` is a ${wrong.kind === 'filter' ? 'test' : 'filter'}, and not a ${wrong.kind}`;
+  return `${history ? 'this ansible-core' : 'Ansible'} ${lacks} ${wrong.kind} \`${word}\``;
 }
 
 export function adviseOnWord(wrong: WrongWord): string {
@@ -42,21 +43,13 @@ export function adviseOnWord(wrong: WrongWord): string {
     return `if you mean the keyword of a task, indent it like \`${wrong.module}\``;
   if (intended !== undefined)
     return history === 'removed' ? `write \`${intended}\`` : didYouMean(intended);
-  switch (wrong.kind) {
-    case 'argument':
-      return history === 'removed'
-        ? 'remove it'
-        : `\`ansible-doc ${wrong.module}\` lists the arguments`;
-    case 'choice':
-      return `write one of ${wrong.choices.map((choice) => `\`${choice}\``).join(', ')}`;
-    case 'module':
-    case 'filter':
-    case 'test':
-      return adviseOnName(wrong);
-  }
-}
-
-function adviseOnName({ kind, word, isOfOtherKind }: WrongName): string {
+  if (wrong.kind === 'argument')
+    return history === 'removed'
+      ? 'remove it'
+      : `\`ansible-doc ${wrong.module}\` lists the arguments`;
+  if (wrong.kind === 'choice')
+    return `write one of ${wrong.choices.map((choice) => `\`${choice}\``).join(', ')}`;
+  const { kind, word, isOfOtherKind } = wrong;
   if (!isOfOtherKind) return `if a collection has this ${kind}, write the name of that collection`;
   return kind === 'filter' ? `write \`is ${word}\`` : `write \`| ${word}\``;
 }

@@ -9,17 +9,18 @@
 import { dirname } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { listParts } from '../../formats/yaml/walk.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
-import { itemsOf, mapsOf, stringsIn } from '../playbooks/fields.js';
-import type { Project, RoleUse } from '../playbooks/model.js';
+import { mapsOf, stringsAt } from '../playbooks/fields.js';
+import { type Project, type RoleUse, listPlayFolders } from '../playbooks/model.js';
 import { findRoleFiles } from '../playbooks/roles.js';
-import { contentsOf, includesSomething, isTaskFile, locateTasks } from '../playbooks/scopes.js';
-import { importsTasks, includesTasks, readTasks, taskSections } from '../playbooks/tasks.js';
+import { includesSomething, isTaskFile, locateTasks } from '../playbooks/scopes.js';
+import { importsTasks, includesTasks, readTasks, listSections } from '../playbooks/tasks.js';
 import type { WrongWord } from './model.js';
+import { listScopes } from '../playbooks/scope-files.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 
 /** A task or an entry of `roles` that leads to a file. */
 interface Entrance {
@@ -49,7 +50,10 @@ const mentionsVersion = oncePerObject((project: Project): boolean =>
 
 const answersOf = oncePerObject((_project: Project) => new Map<string, boolean>());
 
-/** Whether the place has a guard around it, or every way into its file has one. */
+/**
+ * Whether the place has a guard around it, or every way into its file has one. If the mistake `failsAtLoad`, only the
+ * guard of an include counts.
+ */
 function isGuarded(project: Project, place: Span, failsAtLoad: boolean): boolean {
   if (!failsAtLoad && hasGuardAround(project, place)) return true;
   const path = project.files.system.realPath(place.source.path);
@@ -71,7 +75,7 @@ function isGuarded(project: Project, place: Span, failsAtLoad: boolean): boolean
 function hasGuardAround({ files }: Project, { source, start }: Span): boolean {
   let node = isTaskFile(source.path) ? files.parseIf(source.path, namesVersion).root : undefined;
   while (node !== undefined) {
-    if (stringsIn(itemsOf(nodeAt(node, 'when'))).some(namesVersion)) return true;
+    if (stringsAt(node, 'when').some(namesVersion)) return true;
     node = listParts(node).find((part) => part.start <= start && start < part.end);
   }
   return false;
@@ -88,33 +92,31 @@ function listEntrances(project: Project, path: string): readonly Entrance[] {
     findRoleFiles(files, use.role, 'tasks', use.args).some(
       (file) => files.system.realPath(file) === path,
     );
-  const uses = [...(indexRoleUses(project).get(role) ?? [])]
+  const uses = (indexRoleUses(project).get(role) ?? [])
     .filter((use) => kind !== 'tasks' || startsHere(use))
     .map(({ node, how }) => ({ node, isStatic: how !== 'include_role' }));
   return [...(indexIncludes(project).get(path) ?? []), ...uses];
 }
 
 /** Maps the real path of a role to its uses. */
-const indexRoleUses = oncePerObject((project: Project) => {
-  const byRole = new Map<string, Set<RoleUse>>();
-  for (const { use } of project.plays.flatMap((play) => contentsOf(project, play).scopes))
-    if (use) memo(byRole, project.files.system.realPath(use.role.path), () => new Set()).add(use);
-  return byRole;
-});
+const indexRoleUses = oncePerObject((project: Project) =>
+  groupedBy(new Set(listScopes(project).flatMap(({ use }) => use ?? [])), ({ role }) =>
+    project.files.system.realPath(role.path),
+  ),
+);
 
 /** Maps the real path of a file of tasks to the tasks that include or import it, also in roles that no play uses. */
 const indexIncludes = oncePerObject((project: Project) => {
   const { files } = project;
   const byFile = new Map<string, Entrance[]>();
-  const playFolders = [...new Set(project.plays.map(({ folder }) => folder))];
+  const playFolders = listPlayFolders(project);
   for (const file of listProjectFiles(project).filter(isTaskFile)) {
     const { root } = files.readIf(file, includesSomething) ? files.parseIf(file) : {};
     if (root === undefined) continue;
     const { role: rolePath } = classifyPath(project, file);
     const role = rolePath ? { name: '', path: rolePath, collection: undefined } : undefined;
-    const sections = mapsOf(root).flatMap((play) =>
-      taskSections.flatMap((key) => nodeAt(play, key) ?? []),
-    );
+    const sections = mapsOf(root).flatMap((play) => listSections(play));
+    // A playbook starts its names in its own folder. For a file of tasks, the first folder of playbooks stands for all.
     const [folder = project.openFolder(dirname(file))] = sections.length > 0 ? [] : playFolders;
     for (const task of [root, ...sections].flatMap(readTasks).filter(includesTasks))
       for (const path of locateTasks({ project, folder, role, file }, task).paths)

@@ -13,6 +13,12 @@ export function quoteKey(key: string): string {
   return /^[A-Za-z_][\w.-]{0,79}$/.test(key) ? `\`${key}\`` : 'this key';
 }
 
+/** Refuses the value of an entry, as in "`tags` must be a list or a text". */
+export function mustBe(entry: Entry, what: string): Refusal {
+  return { span: entry, message: `${quoteKey(entry.key)} must be ${what}` };
+}
+
+/** The keyword of the list that an unknown key is closest to, if there is one. */
 export function findSlip(key: string, list: KeywordList): Refusal['slip'] {
   const intended = keywordsOf[list].has(key) ? undefined : nearest(key, keywordsOf[list]);
   return intended === undefined ? undefined : { key, intended };
@@ -48,23 +54,22 @@ export function checkValues({ entries }: MapNode, list: KeywordList): readonly R
 
 function checkValue(entry: Entry): readonly Refusal[] {
   const { key, value } = entry;
-  const needs = (what: string): Refusal => ({ span: entry, message: `\`${key}\` must be ${what}` });
   switch (key) {
     case 'vars':
       return checkVariables(entry);
     case 'register':
       return checkRegister(entry);
     case 'tags':
-      return value.kind === 'list' || isText(value) ? [] : [needs('a list or a text')];
+      return value.kind === 'list' || isText(value) ? [] : [mustBe(entry, 'a list or a text')];
     case 'module_defaults':
-      return itemsOf(value).every(({ kind }) => kind === 'map') ? [] : [needs('a map')];
+      return itemsOf(value).every(({ kind }) => kind === 'map') ? [] : [mustBe(entry, 'a map')];
     case 'loop_control':
       return value.kind === 'map'
         ? checkKeys(value.entries, 'loopControl', 'key of `loop_control`')
-        : [needs('a map')];
+        : [mustBe(entry, 'a map')];
     default:
       return keywordsOf.texts.has(key) && (value.kind === 'list' || value.kind === 'map')
-        ? [needs(`a text, but is a ${value.kind}`)]
+        ? [mustBe(entry, `a text, but is a ${value.kind}`)]
         : [];
   }
 }
@@ -78,9 +83,10 @@ const nameRule = 'use only letters, digits and `_`, and start with no digit';
 
 function checkVariables(entry: Entry): readonly Refusal[] {
   const { value } = entry;
-  const notMap = { span: entry, message: '`vars` must be a map' };
+  const notMap = mustBe(entry, 'a map');
   if (itemsOf(value).some(({ kind }) => kind !== 'map')) return [notMap];
   return [
+    // Up to ansible-core 2.17, a list of maps is accepted too.
     ...(value.kind === 'list' ? [{ ...notMap, cores: { ...allCores, first: 18 } }] : []),
     ...mapsOf(value).flatMap(checkNames),
   ];
@@ -99,7 +105,7 @@ function checkNames({ entries }: MapNode): readonly Refusal[] {
 /** The oldest version notices a wrong name only when the task has run. The newest takes a map from names to expressions. */
 function checkRegister(entry: Entry): readonly Refusal[] {
   const { value } = entry;
-  const notName = { span: entry, message: '`register` must be the name of a variable' };
+  const notName = mustBe(entry, 'the name of a variable');
   if (value.kind === 'list') return [notName];
   if (value.kind === 'map')
     return [{ ...notName, cores: { ...allCores, last: 18 } }, ...checkNames(value)];

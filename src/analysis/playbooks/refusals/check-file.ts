@@ -1,7 +1,8 @@
 /**
- * Checks one playbook, file of tasks or `meta/main.yml` against the keywords of Ansible, once for each text. Of a role's
- * variables, only the shape is checked.
- * Invalid YAML and a file of tasks that is no list are gaps, which the readers of the files note.
+ * Finds what Ansible refuses in one playbook, file of tasks or `meta/main.yml`, such as an unknown keyword or a value
+ * of the wrong kind. It also lists the imports, for the caller to follow. Of a role's variables, only the shape is
+ * checked. Each text is checked once.
+ * Invalid YAML, and a file of tasks that is no list, are reported elsewhere, by the code that reads the file.
  */
 import { pushAll } from '../../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
@@ -14,7 +15,7 @@ import { isNoMapOfVariables } from '../../../inventory/vars-files/read-vars-file
 import { itemsOf } from '../fields.js';
 import { nameOfRoleEntry } from '../roles.js';
 import { taskSections } from '../tasks.js';
-import { checkKeys, checkValues, isText } from './check-fields.js';
+import { checkKeys, checkValues, isText, mustBe } from './check-fields.js';
 import { checkTaskList } from './check-tasks.js';
 import type { Findings, Form, Refusal } from './model.js';
 
@@ -71,7 +72,7 @@ function checkPlay(play: MapNode, findings: Findings): void {
     else if (!taskSections.includes(key)) continue;
     else if (value.kind === 'list')
       checkTaskList(value, key === 'handlers' ? 'handlers' : 'tasks', findings);
-    else refusals.push({ span: entry, message: `\`${key}\` must be a list of tasks` });
+    else refusals.push(mustBe(entry, 'a list of tasks'));
   }
 }
 
@@ -81,14 +82,14 @@ function checkHosts(play: MapNode): readonly Refusal[] {
   const patterns = itemsOf(hosts.value);
   return patterns.length > 0 && patterns.every(isText)
     ? []
-    : [{ span: hosts, message: '`hosts` must be a pattern, or a list of patterns' }];
+    : [mustBe(hosts, 'a pattern, or a list of patterns')];
 }
 
 /** Checks `roles` or `dependencies`. The unknown keys of an entry are the parameters of its role. */
 function checkRoles(entry: Entry, { refusals, imports }: Findings): void {
-  const { key, value } = entry;
+  const { value } = entry;
   if (value.kind !== 'list') {
-    refusals.push({ span: entry, message: `\`${key}\` must be a list of roles` });
+    refusals.push(mustBe(entry, 'a list of roles'));
     return;
   }
   for (const node of new Set(value.items)) {

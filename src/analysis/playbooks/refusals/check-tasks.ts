@@ -1,5 +1,8 @@
-/** Checks a list of tasks or handlers, with its blocks. We do not know which modules exist, so a task's one unknown key is its module. */
-import { pushAll } from '../../../base/data/arrays.js';
+/**
+ * Finds what Ansible refuses in a list of tasks or handlers, with its blocks. We do not know which modules exist, so
+ * the one key of a task that is no keyword counts as its module.
+ */
+import { pushAll, addIfNew } from '../../../base/data/arrays.js';
 import { shortPluginName } from '../../../base/text/ansible-names.js';
 import { findMisspelled } from '../../../base/text/suggest.js';
 import { areTwins } from '../../../base/text/twins.js';
@@ -11,9 +14,9 @@ import {
   type MapNode,
   type Node,
 } from '../../../formats/yaml/node.js';
-import { itemsOf, mapsOf } from '../fields.js';
+import { itemsOf, entriesIn } from '../fields.js';
 import { allCores, isTaskKeyword, keywordsOf } from '../keywords.js';
-import { checkKeys, checkValues, findSlip, isText, quoteKey } from './check-fields.js';
+import { checkKeys, checkValues, findSlip, isText, quoteKey, mustBe } from './check-fields.js';
 import type { Findings, Form, Refusal } from './model.js';
 
 const blockParts = ['block', 'rescue', 'always'];
@@ -24,8 +27,7 @@ export function checkTaskList(list: ListNode, form: Form, { refusals, imports }:
   const enter = ({ items }: ListNode, isInBlock: boolean): void => {
     for (const node of items) {
       // Ansible passes over an empty item, except in a block.
-      if (seen.has(node) || (node.kind === 'null' && !isInBlock)) continue;
-      seen.add(node);
+      if ((node.kind === 'null' && !isInBlock) || !addIfNew(seen, node)) continue;
       if (node.kind !== 'map') refusals.push({ span: node, message: 'a task must be a map' });
       else if (node.entries.some(({ key }) => blockParts.includes(key))) {
         pushAll(refusals, checkBlock(node, isInBlock && form === 'handlers'));
@@ -46,8 +48,7 @@ function checkBlock(block: MapNode, isNestedHandler: boolean): readonly Refusal[
   const ofParts = block.entries.flatMap((entry): Refusal | [] => {
     const { key, value } = entry;
     if (!blockParts.includes(key)) return [];
-    if (value.kind !== 'list')
-      return { span: entry, message: `\`${key}\` must be a list of tasks` };
+    if (value.kind !== 'list') return mustBe(entry, 'a list of tasks');
     if (isNestedHandler) return { span: entry, message: 'blocks of handlers cannot be nested' };
     return hasTasks || value.items.length === 0
       ? []
@@ -64,21 +65,20 @@ function checkTask(task: MapNode, form: Form): readonly Refusal[] {
   // `static` is a keyword of versions before 2.12, which Ansible still does not take for a module.
   const isKeyword = ({ key }: Entry): boolean =>
     (isTaskKeyword(key) || key === 'static') && key !== 'action' && key !== 'local_action';
-  const [module, ...rivals] = task.entries.filter((entry) => !isKeyword(entry));
+  const [module, ...others] = task.entries.filter((entry) => !isKeyword(entry));
   if (module === undefined) return [{ span: task, message: 'the task has no module' }];
-  if (rivals.length > 0) return describeRivals([module, ...rivals]);
+  if (others.length > 0) return refuseSecondModule([module, ...others]);
   const name = shortPluginName(module.key);
   const keywords = task.entries.filter(isKeyword);
-  const isLoop = ({ key }: Entry): boolean => key.startsWith('with_');
   const ofKeys = checkKeywords(
-    keywords.filter((entry) => !isLoop(entry)),
+    keywords.filter(({ key }) => !key.startsWith('with_')),
     name,
     form,
   );
   return [
     ...(name === 'include' ? [refuseRemovedInclude(module)] : []),
     ...checkArguments(module, task),
-    ...checkPairs(module),
+    ...checkUnclosed(module),
     ...[...ofKeys, ...checkLoops(keywords)].map((refusal) => ({ ...refusal, isOptional: true })),
     ...checkValues(task, 'task'),
     ...(/^(?:import|include)_(?:tasks|role)$/.test(name) ? checkInclude(module, task, form) : []),
@@ -98,7 +98,7 @@ function refuseRemovedInclude(module: Entry): Refusal {
  * Refuses a task with several keys that are no keywords. Its module is taken to be the first with a full name such as
  * `a.b.c`, or else the first that is no typo of a keyword. The first of the others is reported.
  */
-function describeRivals(entries: readonly [Entry, ...Entry[]]): readonly Refusal[] {
+function refuseSecondModule(entries: readonly [Entry, ...Entry[]]): readonly Refusal[] {
   const module =
     entries.find(({ key }) => /^\w+\.\w+\.\w+$/.test(key)) ??
     entries.find(({ key }) => findMisspelled(key, keywordsOf.handler) === undefined) ??
@@ -155,11 +155,14 @@ function checkArguments(module: Entry, task: MapNode): readonly Refusal[] {
     .flat()
     .filter(({ value }) => value.kind !== 'map' && value.kind !== 'null' && !isText(value))
     .filter(({ key, value }) => key !== 'args' || itemsOf(value).length > 0)
-    .map((entry) => ({ span: entry, message: `${quoteKey(entry.key)} must be a map or a text` }));
+    .map((entry) => mustBe(entry, 'a map or a text'));
 }
 
-/** Ansible splits arguments that are written as one text at its quotes and templates, and knows nothing of a script's syntax. */
-function checkPairs(module: Entry): readonly Refusal[] {
+/**
+ * Refuses a quote or template that is not closed in arguments that are written as one text. Ansible splits such a text
+ * without knowing a script's syntax.
+ */
+function checkUnclosed(module: Entry): readonly Refusal[] {
   const text = module.value.kind === 'string' ? module.value.value : '';
   const refuse = (what: string, help?: string): readonly Refusal[] => [
     {
@@ -207,7 +210,7 @@ function checkInclude(module: Entry, task: MapNode, form: Form): readonly Refusa
   const name = shortPluginName(module.key);
   const isImport = name.startsWith('import');
   const isOfRole = name.endsWith('role');
-  const options = mapsOf(module.value).flatMap(({ entries }) => entries);
+  const options = entriesIn(module.value);
   const required = isOfRole ? ['name', 'role'] : ['file', '_raw_params'];
   const lacksTarget =
     !isText(module.value) &&
@@ -217,7 +220,7 @@ function checkInclude(module: Entry, task: MapNode, form: Form): readonly Refusa
     ({ key, value }) => (key === 'loop' || usualLoops.includes(key)) && value.kind !== 'null',
   );
   const apply = options.find(({ key }) => key === 'apply');
-  const isApplied = mapsOf(apply?.value).some(({ entries }) => entries.length > 0);
+  const isApplied = entriesIn(apply?.value).length > 0;
   const help = `use \`${name.replace('import', 'include')}\``;
   const ofOptions = checkKeys(
     options,

@@ -1,4 +1,7 @@
-/** Decides which refusals hold for the installed ansible-core and its settings, and words them. */
+/**
+ * A refusal is a reason why some versions of Ansible do not load a file. This picks the refusals that hold for the
+ * installed ansible-core and its settings, and words them.
+ */
 import { didYouMean } from '../../../base/text/suggest.js';
 import { minorOf } from '../../../ansible/plugin-setup/python-packages.js';
 import { allCores } from '../keywords.js';
@@ -45,7 +48,7 @@ export function describeRefusal(refusal: JudgedRefusal, subject: string): string
   return stateRefusal(refusal, subject) + (slip ? `; ${didYouMean(slip.intended)}` : '');
 }
 
-/** The same without the suggestion. */
+/** Like `describeRefusal`, without the suggestion. */
 export function stateRefusal({ isCertain, message }: JudgedRefusal, subject: string): string {
   return `Ansible ${isCertain ? 'refuses' : 'may refuse'} ${subject}: ${message}`;
 }

@@ -1,19 +1,19 @@
 /**
- * Finds the refusals in all that Ansible loads at once: a playbook with its imports and roles, or what an include leads to.
- * Conditions do not matter for that. An import whose name is not certain is not followed.
+ * Collects the *refusals* (the reasons why Ansible does not load a file) in all that Ansible loads at once: a playbook
+ * with its imports and roles, or what an include leads to. Conditions do not matter for loading. An import whose name
+ * is not certain is not followed.
  */
 import { pushAll, addIfNew } from '../../../base/data/arrays.js';
 import { memo } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { textOf } from '../fields.js';
-import type { SearchStart } from '../locate-files.js';
+import { type SearchStart, startOfPlay } from '../locate-files.js';
 import type { RoleSearch } from '../locations.js';
 import type { Play, Playbook, Project, RoleUse } from '../model.js';
 import { isEvidentPlaybook } from '../play-signs.js';
 import { distinctGaps, noteWrongKind, type Gap } from '../project-files.js';
-import { findRoleFiles, readMeta, readRoleTask, searchBelow } from '../roles.js';
+import { findRoleFiles, readMeta, readRoleTask, searchBelow, keyOfLoadedFiles } from '../roles.js';
 import { linksOf, locateTasks } from '../scopes.js';
 import { importsTasks, readTasks, tasksOfPlay, type Task } from '../tasks.js';
 import { checkFile } from './check-file.js';
@@ -30,7 +30,7 @@ interface Loaded {
   readonly refusals: readonly Refusal[];
   /** The files that are no valid YAML, or no list of tasks. */
   readonly gaps: readonly Gap[];
-  /** The roles that are not found. They may only not be installed on this machine. */
+  /** The roles that are not found. They may just not be installed on this machine. */
   readonly missingRoles: readonly MissingRole[];
 }
 
@@ -42,6 +42,7 @@ export interface MissingRole {
 const ofPlaybooks = new WeakMap<Playbook, Loaded>();
 const ofPlays = new WeakMap<Play, Loaded>();
 
+/** A file that only the search has found, and that shows no evident play, may be data. It has no refusals. */
 export function loadPlaybook(project: Project, playbook: Playbook): Loaded {
   return memo(ofPlaybooks, playbook, () => {
     const roots = playbook.paths.flatMap((path) => project.files.parseIf(path).root ?? []);
@@ -91,6 +92,7 @@ function mayBeNoMap(text: string): boolean {
 /** Something that Ansible loads, and that may lead to more. A gap is a role that was not found. */
 type Part = RoleUse | LoadedFile | Gap;
 
+/** Checks these parts, and all that they import. */
 function collect(project: Project, play: Play, first: readonly Part[]): Loaded {
   const { files } = project;
   const refusals: Refusal[] = [];
@@ -123,19 +125,17 @@ function collect(project: Project, play: Play, first: readonly Part[]): Loaded {
   return { refusals: [...new Set(refusals)], gaps, missingRoles };
 }
 
+/** A key that is equal for parts which load the same. */
 function identify({ files }: Project, part: RoleUse | LoadedFile): string {
-  if ('form' in part)
-    return [files.system.realPath(part.place.file), part.form, part.place.role?.path].join('\n');
-  const from = ['tasks_from', 'handlers_from', 'vars_from', 'defaults_from'].map((key) =>
-    textOf(nodeAt(part.args, key)),
-  );
-  return [part.role.path, ...from].join('\n');
+  return 'form' in part
+    ? [files.system.realPath(part.place.file), part.form, part.place.role?.path].join('\n')
+    : keyOfLoadedFiles(part, 'tasks', 'handlers', 'vars', 'defaults');
 }
 
 /** `forms` says for each import in the play whether it is a task or a handler. */
 function listInPlay(project: Project, play: Play, forms: ReadonlyMap<Node, Form>): readonly Part[] {
   const { entries, search, gaps } = linksOf(project, play, undefined);
-  const place = { project, folder: play.folder, file: play.node.source.path };
+  const place = startOfPlay(project, play);
   const imported = tasksOfPlay(play).flatMap((task) => {
     const form = forms.get(task.node);
     return form === undefined ? [] : listImported(task, { place, search, form });

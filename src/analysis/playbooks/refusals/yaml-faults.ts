@@ -21,7 +21,10 @@ type Wording = readonly [cause: string, help: string];
 
 const quoteIfText = 'quote the value if it is text';
 
-/** The errors for which Ansible refuses a file too. Others are limits of our parser, or mean that it is encrypted. */
+/**
+ * The errors of our parser for which Ansible refuses a file too. With `'of the parser'`, its own message is used. Other
+ * errors are limits of our parser, or mean that the file is encrypted.
+ */
 const wordings: Readonly<Partial<Record<Code, Wording | 'of the parser'>>> = {
   'syntax/invalid': 'of the parser',
   'syntax/invalid-space': 'of the parser',
@@ -62,7 +65,10 @@ export function findYamlFault(files: Files, path: string): YamlFault | undefined
   return fault && !files.isUnlocked(path) ? fault : undefined;
 }
 
-/** The same, but also for a file that git-crypt has unlocked. Its text is a secret. */
+/**
+ * Like `findYamlFault`, but also for a file that git-crypt has unlocked. The caller must keep the text of that file
+ * secret.
+ */
 export function findFaultInText(files: Files, path: string): YamlFault | undefined {
   const read = files.read(path, maxLength);
   if (!read.ok)
