@@ -1,4 +1,7 @@
-/** Which names that start with `ansible_` are Ansible's. Plugins and modules add their own, so no list of them is complete. */
+/**
+ * Says which names that start with `ansible_` are Ansible's own, so that a slip such as `ansible_hostnme` can be told
+ * from a fact. Plugins and modules add their own names, so no list of them is complete.
+ */
 import { once } from '../../base/data/memo.js';
 import { listOwnNames } from '../../ansible/layers/own-names.js';
 import { isKnownInjectedFact, listFactNames } from '../templates/fact-keys.js';

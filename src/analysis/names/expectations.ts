@@ -1,6 +1,10 @@
 /**
- * Finds the signs that a project leaves a name without a visible definition on purpose, so that reading it is no
- * mistake.
+ * Finds the signs that a project leaves a variable unset on purpose, so that reading it is no mistake. Each of these is
+ * such a sign for `release`:
+ *
+ *     when: release is defined
+ *     version: "{{ release | mandatory }}"
+ *     # release: 1.2
  */
 import { basename } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -15,8 +19,10 @@ import { callOf } from '../catalog/keywords.js';
 import { isPlay } from '../file-users/file-users.js';
 import { listMentions, textAfter, textBefore } from '../search/mentions.js';
 import { listSteps, type PlayRun } from '../traces/steps.js';
-import { expectsUnset, findReads, listReadsOfCondition, type NameRead } from './reads.js';
+import { expectsUnset, findReads, type NameRead } from './reads.js';
 import { isEvaluated, isTemplate, listUsers, type NameScope } from './scope.js';
+import { listReadsOfCondition } from '../playbooks/task-reads.js';
+import { encloses } from './encloses.js';
 
 export interface Expectation {
   /**
@@ -47,18 +53,21 @@ export function listExpectations(scope: NameScope, name: string): readonly Expec
 }
 
 /**
- * Says which sign a mention is. Undefined unless it gives the name a value in a place that no play of this environment
- * evaluates.
+ * Says which sign a mention of the name is. Undefined unless the mention gives the name a value in a place that no play
+ * of this environment evaluates.
  */
 function classifyAssignment(scope: NameScope, mention: Span): Expectation['kind'] | undefined {
   const { project } = scope;
   const { path } = mention.source;
   const { kind, role } = classifyPath(project, path);
   const after = textAfter(mention);
+  // The code of a plugin has the name in quotes, as in `variables['release']`.
   if (kind === 'plugins' && /^["']/.test(after)) return 'documented';
+  // A value follows the name, as in `release: 1.2` and `release = 1.2`.
   if (!/^["'`]?(?::| *=(?!=))/.test(after)) return undefined;
   if (basename(path).startsWith('argument_specs.')) return 'documented';
   if (isTemplate(project, path) || kind === 'files') return undefined;
+  // The line is commented out.
   if (/(?:^|\n)[ \t]*#[# \t-]*$/.test(textBefore(mention))) return 'documented';
   if (isEvaluated(scope, path) || /^(?:tasks|handlers|meta)$/.test(kind)) return undefined;
   if (kind === 'group_vars' || kind === 'host_vars')
@@ -116,8 +125,4 @@ const listAssertions = oncePerObject(({ steps }: PlayRun): readonly Task[] =>
 function isChecked(assertion: Task, { guard, span }: NameRead): boolean {
   const checked = guard.kind === 'none' ? findLoop(assertion)?.value : assertion.node;
   return checked !== undefined && encloses(checked, span);
-}
-
-function encloses(outer: Span, { source, start }: Span): boolean {
-  return outer.source.path === source.path && outer.start <= start && start < outer.end;
 }

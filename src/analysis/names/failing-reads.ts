@@ -1,7 +1,9 @@
 /**
- * Says whether a play with hosts fails on a read of a missing key, such as `groups['web']`. The read may stand in a task,
- * in a template file, or in the value of a variable that these read, also through other variables. The places of reads
- * only pick the steps. Each of these is then evaluated, so a value that loses and a branch that is off do not count.
+ * Says whether a play with hosts fails on a read of a missing key, such as `groups['web']`. The read may stand in a
+ * task, in a template file, or in the value of a variable that these read, also through other variables.
+ *
+ * The place of the read only selects the steps (the tasks as a run comes to them) that may evaluate it. Each of these
+ * is then evaluated on its hosts, so a value that another overrides and a branch that is not taken do not count.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -18,6 +20,7 @@ import { expectsUnset, findReads } from './reads.js';
 import { listNamedFiles } from '../traces/steps.js';
 import { isListed, type Catalog } from '../catalog/catalog.js';
 import { listLackedNames } from './lacked-names.js';
+import { codeOfFile } from '../jinja/parse-code.js';
 
 /** A step that fails for lack of a key, and the first host on which it does. */
 export interface FailingStep {
@@ -55,17 +58,16 @@ export function openFailingReads(
     return undefined;
   };
   const followed = new Map<string, FailingStep | undefined>();
-  const findAtReaders = (name: string, key: string, depth: number): FailingStep | undefined => {
-    const question = `${name} ${key}`;
-    if (followed.has(question)) return followed.get(question);
-    // Variables may read each other in a circle.
-    followed.set(question, undefined);
-    for (const { span, guard } of findReads(project, name, inventory)) {
-      const failing = expectsUnset(guard) ? undefined : findAt(span, key, depth);
-      if (failing !== undefined) return followed.set(question, failing).get(question);
-    }
-    return undefined;
-  };
+  const findAtReaders = (name: string, key: string, depth: number): FailingStep | undefined =>
+    memo(followed, `${name} ${key}`, (question) => {
+      // Variables may read each other in a circle.
+      followed.set(question, undefined);
+      for (const { span, guard } of findReads(project, name, inventory)) {
+        const failing = expectsUnset(guard) ? undefined : findAt(span, key, depth);
+        if (failing !== undefined) return failing;
+      }
+      return undefined;
+    });
   return (place, key) => findAt(place, key, 0);
 }
 
@@ -82,14 +84,15 @@ function indexBySpan<Item extends { readonly span: Span }>(
 ): (place: Span) => readonly Item[] {
   const pieces = new Map<string, Item[]>();
   const pieceOf = (offset: number): number => Math.floor(offset / pieceLength);
-  const pathOf = oncePerObject(({ path }: Source) => files.system.realPath(path));
+  const keyOf = ({ path }: Source, piece: number): string =>
+    `${piece} ${files.system.realPath(path)}`;
   for (const item of items) {
     const { source, start, end } = item.span;
     for (let piece = pieceOf(start); piece <= pieceOf(end); piece++)
-      memo(pieces, `${piece} ${pathOf(source)}`, () => []).push(item);
+      memo(pieces, keyOf(source, piece), () => []).push(item);
   }
   return ({ source, start }) =>
-    (pieces.get(`${pieceOf(start)} ${pathOf(source)}`) ?? []).filter(
+    (pieces.get(keyOf(source, pieceOf(start))) ?? []).filter(
       ({ span }) => span.start <= start && start < span.end,
     );
 }
@@ -122,7 +125,7 @@ function listEvaluatedSpans(step: Step): readonly Span[] {
   const hosts = step.task.action === 'template' ? listHosts(step.run).slice(0, maxHosts) : [];
   const templates = [...new Set(hosts.flatMap((host) => listNamedFiles(step, host).paths))]
     .flatMap((path) => files.readIf(path, () => true) ?? [])
-    .map((source) => ({ source, start: 0, end: source.text.length }));
+    .map((source) => codeOfFile(source).span);
   return [step.node, ...inherited, ...templates];
 }
 
@@ -136,7 +139,10 @@ const listHosts = oncePerObject((run: PlayRun): readonly string[] => {
   return isLocal && hosts.length === 0 ? [otherHost] : hosts;
 });
 
-/** Maps each name or key that a step lacks to the first host that lacks it. */
+/**
+ * Maps each name or key that a step needs and lacks to the first host that lacks it. Hosts that agree in all that the
+ * step reads share one evaluation.
+ */
 function findLackingHosts(catalog: Catalog, step: Step): ReadonlyMap<string, string> {
   const lackedBy = catalog.interpreter.sharing.share((host) =>
     listLackedNames(catalog, step, host),

@@ -1,6 +1,7 @@
 /**
- * Evaluates a step on a host only to learn which names and keys it needs and lacks. Unlike a call, it goes on after the
- * first of them. What the host skips, what `default` covers and what a false `if` encloses is not needed.
+ * Evaluates a step (a task, or the start of a play) on a host, only to learn which variables and keys it needs and the
+ * host lacks. Unlike Ansible, it goes on after the first of them. What the host skips, what `default` covers and what a
+ * false `if` encloses is not needed.
  */
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -16,17 +17,16 @@ import { openRenderer, type Renderer } from '../host-files/renderer.js';
 import { readItems } from '../host-files/read-items.js';
 import { listNamedFiles } from '../traces/steps.js';
 import type { Catalog } from '../catalog/catalog.js';
+import { resultKeywords } from '../catalog/keywords.js';
 
 /** The most items of a loop that are evaluated. Later ones hardly ever need another name. */
 const maxPasses = 10;
-
-const laterConditions = ['changed_when', 'failed_when', 'until'];
 
 /**
  * The keys of a task that are not read like its arguments. Ansible evaluates them as conditions, only on demand, or
  * without failing.
  */
-const otherKeys: ReadonlySet<string> = new Set(['name', 'vars', 'when', ...laterConditions]);
+const otherKeys: ReadonlySet<string> = new Set(['name', 'vars', 'when', ...resultKeywords]);
 
 /**
  * Lists the names and keys that a step needs and a host lacks. Undefined if the host skips the task. For the start of a
@@ -49,6 +49,10 @@ export function listLackedNames(
   return engine.evaluate(() => engine.leniently(() => engine.observe(evaluate)))?.excused;
 }
 
+/**
+ * Evaluates the arguments, conditions and template of a task for each item of its loop. `doubts` are the conditions
+ * around it that are still undecided; an item may decide them.
+ */
 function evaluateTask(
   renderer: Renderer,
   step: TaskStep,
@@ -69,7 +73,7 @@ function evaluateTask(
     };
     if (doubts.some(isFalse)) continue;
     readAll(renderer, scope, values);
-    for (const key of laterConditions)
+    for (const key of resultKeywords)
       for (const condition of itemsOf(nodeAt(step.node, key))) decide(renderer, scope, condition);
     // If the task names several templates, all are rendered, since it is not known which belongs to this item.
     const paths = step.task.action === 'template' ? listNamedFiles(step, host).paths : [];
@@ -91,6 +95,7 @@ function decide(
   return undefined;
 }
 
+/** Evaluates the values and drops the results. The engine records which names they lack. */
 function readAll(renderer: Renderer, scope: TemplateScope, values: readonly Node[]): void {
   const { read } = openArguments(renderer, scope);
   for (const value of values) read(value, ['']);

@@ -1,4 +1,7 @@
-/** Chooses the name that was meant among all that a project sets and that Ansible gives. */
+/**
+ * Chooses the variable that was probably meant by a name which nothing sets, for a suggestion such as "did you mean
+ * `max_clients`?". It chooses among all that the project sets and that Ansible provides.
+ */
 import { indexNames } from '../search/name-index.js';
 import { listAnsibleNames } from './ansible-names.js';
 import { isMistyped, openNearNames, passesOn, type NearName } from './near-names.js';
@@ -6,8 +9,8 @@ import type { NameScope } from './scope.js';
 import { listSetters } from './setters.js';
 
 /**
- * The most longer names that are checked. A common prefix starts many names, and each of them costs a search of the
- * project.
+ * The most names with one more word that are checked. A common prefix starts many names, and each of them costs a
+ * search of the project.
  */
 const maxLonger = 10;
 

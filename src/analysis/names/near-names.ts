@@ -1,4 +1,7 @@
-/** What was meant by a name that nothing sets: the known names that are near it. Each rule chooses which differences count. */
+/**
+ * Lists the known names that are near a name which nothing sets, and says how each differs: by a letter, by case, or by
+ * one of the words between its underscores. Each rule then chooses which differences it trusts for a suggestion.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once } from '../../base/data/memo.js';
 import { textAt } from '../../base/source/source.js';
@@ -41,8 +44,8 @@ export function openNearNames(
   const twins = once(() => findTwins(names, knownNames));
   const candidates = once(() => listCandidates(names, knownNames));
   const byCase = once(() => groupedBy(candidates(), (name) => name.toLowerCase()));
-  const byRest = once(() => groupedBy(candidates().flatMap(listRests), ({ rest }) => rest));
-  const listReplaced = ({ rest, word, at }: Rest): readonly NearName[] =>
+  const byRest = once(() => groupedBy(candidates().flatMap(listOmissions), ({ rest }) => rest));
+  const listReplaced = ({ rest, word, at }: Omission): readonly NearName[] =>
     (byRest().get(rest) ?? [])
       .slice(0, maxAlike)
       .filter((other) => other.at === at && other.word !== word && !/\d/.test(word + other.word))
@@ -65,14 +68,14 @@ export function openNearNames(
       difference: whole === `${name}_${word}` ? 'last word' : 'added word',
       words: [word],
     })),
-    ...listRests(name)
+    ...listOmissions(name)
       .filter(({ rest }) => knownNames.has(rest))
       .map(({ rest, word }): NearName => ({
         name: rest,
         difference: 'dropped word',
         words: [word],
       })),
-    ...listRests(name).flatMap(listReplaced),
+    ...listOmissions(name).flatMap(listReplaced),
   ];
   const answers = new Map<string, readonly NearName[]>();
   return (name) => memo(answers, name, list);
@@ -93,15 +96,18 @@ function listCandidates(
   return [...knownNames].filter((name) => firstWords.has(first(name)) || lastWords.has(last(name)));
 }
 
-/** A name without one of its words. `db_main_host` without the word `main`, at index 1, has the rest `db_host`. */
-interface Rest {
+/**
+ * A name without one of its words. For the `whole` name `db_main_host`, omitting the `word` `main` `at` index 1 leaves
+ * the `rest` `db_host`.
+ */
+interface Omission {
   readonly whole: string;
   readonly rest: string;
   readonly word: string;
   readonly at: number;
 }
 
-function listRests(whole: string): readonly Rest[] {
+function listOmissions(whole: string): readonly Omission[] {
   const words = whole.split('_');
   if (words.length < 2 || words.length > maxWords) return [];
   return words.map((word, at) => ({ whole, rest: words.toSpliced(at, 1).join('_'), word, at }));

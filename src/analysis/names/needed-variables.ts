@@ -1,4 +1,7 @@
-/** The variables that a value reads whenever it is evaluated, whichever way its conditions turn out. */
+/**
+ * Lists the variables that a value reads whenever it is evaluated, whichever way its conditions turn out. `"{{ port
+ * }}{% if tls %}{{ cert }}{% endif %}"` needs `port` and `tls`, but not `cert`.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -11,7 +14,9 @@ export interface NeededVariable extends NameRead {
   readonly path: Path;
 }
 
-/** Reads with a guard are listed too. It finds none in a secret, or in a template that only Ansible can parse. */
+/**
+ * Reads with a guard such as `default` are listed too. A secret, and a template that cannot be parsed, give no reads.
+ */
 export const listNeeded = oncePerObject((value: Node): readonly NeededVariable[] =>
   (isSensitive(value) ? [] : listTemplates(value, []))
     .filter(({ node }) => !isSensitive(node))

@@ -1,6 +1,11 @@
 /**
- * Finds how Ansible renders a file that is neither a playbook nor has tasks or variables: which tasks, lookups and
- * templates name it, and with which delimiters. A file that tasks only copy is not rendered at all.
+ * Finds out whether Ansible renders a file as a template, and with which delimiters. Only then are the braces in the
+ * file reads of variables.
+ *
+ *     template: {src: app.conf, variable_start_string: '[['}    # rendered, with other delimiters
+ *     copy: {src: alerts.yml}                                   # not rendered
+ *
+ * Lookups, and the `include`, `import` and `extends` of other templates, lead to files too.
  */
 import { stringOf } from '../../formats/jinja/expressions.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -28,6 +33,7 @@ import { containsTemplate } from '../templates/convert-value.js';
 import { findLookup } from '../jinja/read-access.js';
 import { listBoundNames } from '../jinja/read-statements.js';
 
+/** One way in which a file is rendered. */
 export interface Rendering {
   /** The task that leads to the file, perhaps through other templates. */
   readonly task: MapNode;
@@ -44,6 +50,7 @@ interface Naming {
   readonly isGuess: boolean;
 }
 
+/** Maps the real path of each file or folder to the places that name it. */
 type NamingIndex = Map<string, Naming[]>;
 
 /**
@@ -55,9 +62,10 @@ export function findRenderings(project: Project, path: string): readonly Renderi
   const { kind, role } = classifyPath(project, path);
   const realPath = system.realPath(path);
   // The tasks of its own role nearly always name a file, so the rest of the project is seldom parsed.
-  const homes = role === undefined ? [undefined] : [system.realPath(role), undefined];
-  for (const home of homes) {
-    const index = memo(indexesOf(project), home, () => indexNamings(project, home));
+  // `undefined` stands for the whole project.
+  const searchedRoles = role === undefined ? [undefined] : [system.realPath(role), undefined];
+  for (const searched of searchedRoles) {
+    const index = memo(indexesOf(project), searched, () => indexNamings(project, searched));
     // A copy of `{{ folder }}/{{ name }}` fits most of a project, but means only what lies in `files`.
     const listAt = (place: string): readonly Naming[] =>
       (index.get(place) ?? []).filter(
@@ -70,7 +78,10 @@ export function findRenderings(project: Project, path: string): readonly Renderi
   return undefined;
 }
 
-/** Maps the real path of each role to its scopes. Those of plays have the empty path. */
+/**
+ * Maps the real path of each role to its scopes, which are its uses in plays. The scopes of tasks outside roles have
+ * the empty path.
+ */
 export const indexScopes = oncePerObject((project: Project) =>
   groupedBy(
     project.plays.flatMap((play) => contentsOf(project, play).scopes),
@@ -80,6 +91,7 @@ export const indexScopes = oncePerObject((project: Project) =>
 
 const indexesOf = oncePerObject((_project: Project) => new Map<string | undefined, NamingIndex>());
 
+/** A quick test for a text that may have a `template` or `copy` task, or a lookup of a file. */
 const mayNameFile = (text: string): boolean => /template|copy|["'.]file["']/.test(text);
 
 /** Maps the real path of each file to the places that name it, in the tasks of one role or of the whole project. */
@@ -99,6 +111,9 @@ function indexNamings(project: Project, role: string | undefined): NamingIndex {
   return index;
 }
 
+/**
+ * The arguments for `template` that a scope inherits from the `module_defaults` of its play and of the roles around it.
+ */
 function findInheritedDefaults({ play, parents, use }: TaskScope): Node | undefined {
   const entries = [...parents, ...(use ? [use] : [])];
   return findTemplateDefaults([
@@ -165,6 +180,7 @@ function addNamedFiles(
     addName(index, { ...place, file: code.span.source.path }, name, { ...rendering, options });
 }
 
+/** Adds the files that `name` may stand for, and follows each template into the files that it names itself. */
 function addName(
   index: NamingIndex,
   place: SearchStart,
@@ -183,6 +199,7 @@ function addName(
   }
 }
 
+/** A quick test for `lookup('template', …)`, `lookup('file', …)` and tags such as `{% include … %}`. */
 function mayNameTemplate(text: string): boolean {
   return (
     /(?:template|file)["']\s*,|\b(?:include|import|extends|from)\s*["'[(]|%[-+]?\s*(?:include|import|extends|from)\b/.test(

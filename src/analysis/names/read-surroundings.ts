@@ -1,6 +1,12 @@
 /**
- * Says whether a `when` outside a file has tested a name on every way into it: that of the task which renders or
- * includes the file, of the blocks around that task, of the entry of its role, or of the import of its playbook.
+ * Says whether a `when` outside a file has tested a name on every way into that file. Here, no read of `db` in `db.yml`
+ * can fail:
+ *
+ *     - include_tasks: db.yml
+ *       when: db is defined
+ *
+ * The `when` may be that of the task which renders or includes the file, of the blocks around that task, of the entry
+ * of its role, or of the import of its playbook.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -41,6 +47,7 @@ export function listEntrances(project: Project, file: string): readonly (readonl
   if (imports !== undefined) return imports.map(({ nodes }) => nodes);
   const { kind, role, inner } = classifyPath(project, file);
   if (kind === 'handlers' || kind === 'group_vars' || kind === 'host_vars') return [];
+  // Ansible enters these files with their role, and not through a task.
   const isMain = kind === 'meta' || (kind === 'tasks' && inner.startsWith('main.'));
   const tasks = isMain ? [] : listNamingTasks(project, file);
   if (tasks.length > 0 || role === undefined) return tasks.map((task) => [task]);
@@ -55,6 +62,7 @@ function listNamingTasks(project: Project, file: string): readonly Node[] {
   return (findRenderings(project, file) ?? []).map(({ task }) => task);
 }
 
+/** Maps the real path of each file of tasks to the tasks that include or import it. */
 const indexIncludes = oncePerObject((project: Project) =>
   groupedBy(
     listDistinctScopes(project)

@@ -1,10 +1,10 @@
 /**
- * Where a project reads a variable, and with which guard. All answers come from the syntax tree; the index of words only
- * picks the files to parse. `read-model.ts` has the type `NameRead`, and `README.md` worked examples.
+ * Finds where a project reads a variable, and with which guard. A guard is what the author has written for the case
+ * that the variable is unset, such as `default` or `is defined`. All answers come from the syntax tree; the index of words
+ * only picks the files to parse. `README.md` has worked examples.
  *
  * - `findReads` gives the reads of a name in the project, with the guards of the tasks and roles around each file.
  * - `listReadsOfFile` gives the reads of all names in a file, with the guards that the file itself has.
- * - `listReadsOfValue`, `listReadsOfCondition` and `listReadsOfText` do so for a piece of YAML or Jinja.
  *
  * Jinja's own words, the names that a template binds, copied files and text that cannot be parsed have no reads.
  * Whether a play reaches a read is not decided here.
@@ -21,15 +21,15 @@ import { findKind } from '../../ansible/files/file-kind.js';
 import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';
 import type { Project } from '../playbooks/model.js';
 import { mayRead } from '../playbooks/reads.js';
-import { findDirectUse } from '../file-users/loaded-places.js';
 import { indexNames } from '../search/name-index.js';
 import { expectsUnset, optionalBy, type Guard, type NameRead } from '../jinja/read-model.js';
 import { findRenderings, type Rendering } from './read-renderings.js';
 import { isTestedAround } from './read-surroundings.js';
 import { listReadsOfText } from '../jinja/read-text.js';
 import { listReadsOfCondition, listReadsOfValue, readTaskFile } from '../playbooks/task-reads.js';
+import { isLoadedAsYaml } from './scope.js';
 
-export { expectsUnset, listReadsOfCondition, listReadsOfText, listReadsOfValue };
+export { expectsUnset };
 export type { Guard, KeyRead, NameRead } from '../jinja/read-model.js';
 
 /**
@@ -48,7 +48,7 @@ export function findReads(
   };
   const ofInventory = new Set(inventory.map(({ path }) => files.system.realPath(path)));
   const inFiles = indexNames(project)
-    .list(name, passesNothing)
+    .list(name, () => false)
     .filter((path) => !ofInventory.has(files.system.realPath(path)) && hasName(path))
     .map((path) => listReadsOfFile(project, path));
   const inInventory = inventory
@@ -71,8 +71,6 @@ export function listReadsOfFile(project: Project, path: string): readonly NameRe
   });
 }
 
-const passesNothing = (): boolean => false;
-
 const readsByPath = oncePerObject((_project: Project) => new Map<string, readonly NameRead[]>());
 
 const groupByName = oncePerObject((reads: readonly NameRead[]) =>
@@ -92,10 +90,8 @@ function distinct(reads: readonly NameRead[]): readonly NameRead[] {
 function readFile(project: Project, source: Source): readonly NameRead[] {
   const { path } = source;
   const { kind } = classifyPath(project, path);
-  const use = findDirectUse(project, project.files.system.realPath(path))?.kind;
   const isYaml = !isTemplateFile(project, path);
-  if (isYaml && (use === 'playbook' || use === 'tasks' || use === 'variables'))
-    return readYaml(project, source);
+  if (isYaml && isLoadedAsYaml(project, path)) return readYaml(project, source);
   if (kind === 'plugins' && path.endsWith('.py')) return [];
   const renderings = findRenderings(project, path);
   if (renderings !== undefined) return readRendered(source, renderings);
@@ -115,6 +111,9 @@ const readWithUsualDelimiters = oncePerObject((source: Source) =>
   listReadsOfText(codeOfFile(source, noOptions)),
 );
 
+/**
+ * The reads of a template under each set of delimiters, without the names that the including templates or lookups bind.
+ */
 function readRendered(source: Source, renderings: readonly Rendering[]): readonly NameRead[] {
   const byDelimiters = groupedBy(renderings, ({ options }) => [...options].join('\n'));
   return [...byDelimiters.values()].flatMap((alike) => {
@@ -152,12 +151,14 @@ const readLines = oncePerObject((source: Source) =>
   ),
 );
 
+/** Marks the name and keys of a read as optional where a `when` outside its file has tested them. */
 function withOuterGuards(project: Project, read: NameRead): NameRead {
   const file = read.span.source.path;
   const guardOf = (guard: Guard, tested: string): Guard =>
     guard.kind !== 'optional' && isTestedAround(project, file, tested)
       ? optionalBy('condition')
       : guard;
+  // The path grows with each key: `db`, `db.main`, `db.main.host`.
   let path = read.name;
   return {
     ...read,

@@ -1,4 +1,7 @@
-/** The files in which a name is looked for, and who uses each of them. */
+/**
+ * Says who uses a file of the project, and whether its Jinja is evaluated. A read or a definition of a name counts only
+ * in such a file.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
@@ -26,13 +29,23 @@ export function findFileUse({ project, sources }: NameScope, path: string): File
   return usesOf(project)(sources)(project.files.system.realPath(path));
 }
 
-/** Whether anything uses a file. It is quicker than `findFileUse` for a file that Ansible loads. */
-export function isInUse(scope: NameScope, path: string): boolean {
-  const { project } = scope;
-  const use = findDirectUse(project, project.files.system.realPath(path));
-  return (use ?? findFileUse(scope, path)) !== undefined;
+/** How Ansible itself loads a file. Undefined for a file that only a task or a template names. */
+export function findLoadedUse(project: Project, path: string): FileUse | undefined {
+  return findDirectUse(project, project.files.system.realPath(path));
 }
 
+/** Whether Ansible loads a file as a playbook, as tasks or as variables. */
+export function isLoadedAsYaml(project: Project, path: string): boolean {
+  const kind = findLoadedUse(project, path)?.kind;
+  return kind === 'playbook' || kind === 'tasks' || kind === 'variables';
+}
+
+/** Whether anything uses a file. It is quicker than `findFileUse` for a file that Ansible loads. */
+export function isInUse(scope: NameScope, path: string): boolean {
+  return (findLoadedUse(scope.project, path) ?? findFileUse(scope, path)) !== undefined;
+}
+
+/** The plays, and the hosts or groups of the inventory, that use the file of a span. */
 export function listUsers(scope: NameScope, { source }: Span): readonly FileUser[] {
   return findFileUse(scope, source.path)?.users ?? [];
 }
@@ -41,9 +54,7 @@ export function listUsers(scope: NameScope, { source }: Span): readonly FileUser
 export function isEvaluated(scope: NameScope, path: string): boolean {
   const { project, sources } = scope;
   if (isTemplate(project, path)) return findFileUse(scope, path) !== undefined;
-  if (sources.some((source) => source.path === path)) return true;
-  const kind = findDirectUse(project, project.files.system.realPath(path))?.kind;
-  return kind === 'playbook' || kind === 'tasks' || kind === 'variables';
+  return sources.some((source) => source.path === path) || isLoadedAsYaml(project, path);
 }
 
 /** Whether a file is a template by its path. Any other file that a task names is taken to be copied. */

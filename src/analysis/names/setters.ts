@@ -28,6 +28,7 @@ export function listSetters(scope: NameScope, name: string): readonly Definition
 export function listUnsetReads(scope: NameScope, name: string): readonly NameRead[] {
   const { project, sources } = scope;
   const setters = listSetters(scope, name).flatMap(({ span }) => listUsers(scope, span));
+  // A definition in the inventory counts everywhere.
   if (!setters.every(isPlay)) return [];
   const definingPlaybooks = new Set(setters.flatMap((play) => listPlaybooks(project, play)));
   // A value of the inventory is evaluated in whichever play reads it.
@@ -43,14 +44,14 @@ export function listUnsetReads(scope: NameScope, name: string): readonly NameRea
   );
 }
 
-/** The definitions of a name, sorted by how they can reach a host whose layers in the inventory lack it. */
-interface SettersByOrigin {
-  /** The definitions in a play, a role, a file for `-e`, or a group that tasks may fill. Any host may get these. */
-  readonly ofRun: readonly Definition[];
-  /** The definitions in this inventory. A host gets them only if they are in its layers. */
-  readonly ofInventory: readonly Definition[];
-  readonly ofOtherEnvironments: readonly Definition[];
-}
+/**
+ * Where a definition comes from, which decides whether it can reach a host whose variables in the inventory lack the name.
+ *
+ * - `run`: a play, a role, a file for `-e`, or a group that tasks may fill. Any host may get it.
+ * - `inventory`: this inventory, which gives it to other hosts only.
+ * - `other environment`: another inventory.
+ */
+type SetterOrigin = 'run' | 'inventory' | 'other environment';
 
 /**
  * Sorts definitions by their origin. `homes` are the real paths of the inventory's sources, and of its `group_vars` and
@@ -60,23 +61,14 @@ export function sortSetters(
   definitions: readonly Definition[],
   use: VarsUse,
   homes: readonly string[],
-): SettersByOrigin {
+): ReadonlyMap<SetterOrigin, readonly Definition[]> {
   const { system } = use.project.files;
-  const findOrigin = ({
-    kind,
-    owner = '',
-    span: { source },
-  }: Definition): keyof SettersByOrigin => {
-    if (kind !== 'inventory' && kind !== 'group_vars' && kind !== 'host_vars') return 'ofRun';
-    if (use.findReader(source.path)?.span !== undefined) return 'ofRun';
+  const findOrigin = ({ kind, owner = '', span: { source } }: Definition): SetterOrigin => {
+    if (kind !== 'inventory' && kind !== 'group_vars' && kind !== 'host_vars') return 'run';
+    if (use.findReader(source.path)?.span !== undefined) return 'run';
     if (!homes.some((home) => isWithin(home, system.realPath(source.path))))
-      return 'ofOtherEnvironments';
-    return kind === 'group_vars' && use.findCreator(kind, owner) ? 'ofRun' : 'ofInventory';
+      return 'other environment';
+    return kind === 'group_vars' && use.findCreator(kind, owner) ? 'run' : 'inventory';
   };
-  const byOrigin = groupedBy(definitions, findOrigin);
-  return {
-    ofRun: byOrigin.get('ofRun') ?? [],
-    ofInventory: byOrigin.get('ofInventory') ?? [],
-    ofOtherEnvironments: byOrigin.get('ofOtherEnvironments') ?? [],
-  };
+  return groupedBy(definitions, findOrigin);
 }

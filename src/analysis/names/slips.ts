@@ -1,27 +1,22 @@
-/** Decides which of two near names is the slip, so that no suggestion offers the misspelled one. */
+/**
+ * Decides which of two near names, such as `max_client` and `max_clients`, is the slip of the fingers, so that no
+ * suggestion offers the misspelled one.
+ */
 import { findReads } from './reads.js';
 import type { NameScope } from './scope.js';
 import { listDefinitions } from './setters.js';
 
-interface Usage {
-  readonly reads: number;
-  readonly definitions: number;
+interface NameUsage {
+  /** How many places read or set the name. */
+  readonly places: number;
+  /** A name that is both set and read works, so it is no slip. */
+  readonly works: boolean;
 }
 
-function countUsage(scope: NameScope, name: string): Usage {
-  return {
-    reads: findReads(scope.project, name, scope.sources).length,
-    definitions: listDefinitions(scope, name).length,
-  };
-}
-
-/** A name that is both set and read works, so it is no slip. */
-function works({ reads, definitions }: Usage): boolean {
-  return reads > 0 && definitions > 0;
-}
-
-function countPlaces({ reads, definitions }: Usage): number {
-  return reads + definitions;
+function countUsage(scope: NameScope, name: string): NameUsage {
+  const reads = findReads(scope.project, name, scope.sources).length;
+  const definitions = listDefinitions(scope, name).length;
+  return { places: reads + definitions, works: reads > 0 && definitions > 0 };
 }
 
 /**
@@ -34,8 +29,8 @@ export function findRarerSlip(
   set: string,
 ): 'read' | 'set' | 'either' {
   const usage = countUsage(scope, set);
-  const surplus = countPlaces(usage) - countPlaces(countUsage(scope, read));
-  if (works(usage) || surplus > 0) return 'read';
+  const surplus = usage.places - countUsage(scope, read).places;
+  if (usage.works || surplus > 0) return 'read';
   return surplus < 0 ? 'set' : 'either';
 }
 
@@ -47,9 +42,9 @@ export function isIntroducedSlip(
 ): boolean {
   const usage = countUsage(scopes.new, name);
   return (
-    countPlaces(usage) > 0 &&
-    !works(usage) &&
-    countPlaces(countUsage(scopes.old, name)) === 0 &&
-    countPlaces(countUsage(scopes.old, other)) > 0
+    usage.places > 0 &&
+    !usage.works &&
+    countUsage(scopes.old, name).places === 0 &&
+    countUsage(scopes.old, other).places > 0
   );
 }

@@ -3,26 +3,23 @@
  * these keep it from reporting.
  */
 import { basename, join } from 'node:path';
-import { once, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { classifySpelledName } from '../../base/secrecy/secret-names.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Span } from '../../base/source/source.js';
-import type { Layer, VarsKind } from '../../inventory/resolve/layer.js';
+import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { listPlaybooks } from '../file-users/loaded-places.js';
-import type { VarsUse } from '../vars-use/vars-use.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import { listRoles } from '../playbooks/all-files.js';
 import { listNamedFiles, type FileReference } from '../playbooks/loaded-files.js';
-import { listLoadedParents, type Play, type Project } from '../playbooks/model.js';
-import { isEncrypted, type Gap } from '../playbooks/project-files.js';
+import { listLoadedParents, type Project } from '../playbooks/model.js';
+import { isEncrypted } from '../playbooks/project-files.js';
 import { isRequirements } from '../playbooks/requirements.js';
-import { contentsOf } from '../playbooks/scopes.js';
 import { findExtraValue } from '../../ansible/vars-files/extra-vars.js';
 import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
-import { findDefinitions, type Definition } from '../search/definitions.js';
+import { findDefinitions } from '../search/definitions.js';
 import { isPlay } from '../file-users/file-users.js';
 import { listMentions } from '../search/mentions.js';
-import type { Plays } from '../traces/open-plays.js';
 import { listMissing } from '../search/project-gaps.js';
 import { isEvaluated, isInUse, isTemplate, listUsers, type NameScope } from './scope.js';
 
@@ -49,27 +46,26 @@ export function listUnseenSetters(
   { name, read, isInventoryRead }: UnseenQuestion,
 ): readonly UnseenSetter[] {
   const { project } = scope;
-  const gaps = new Set(listGapsInUse(scope, name).map(({ kind }) => kind));
+  // A gap is a role or file that could not be read.
+  const gaps = new Set(
+    findDefinitions(project, name, scope.sources)
+      .gaps.filter(({ span }) => isInUse(scope, span.source.path))
+      .map(({ kind }) => kind),
+  );
   const isSecret = classifySpelledName(name) !== undefined || name.includes('vault');
-  const isOfRole = compareWithMissingRoles(project, name) === 'same word';
-  const isInAbsentFile = loadsAbsentVariables(scope, read);
-  const candidates: readonly (readonly [boolean, UnseenSetter])[] = [
-    [gaps.has('encrypted'), { kind: 'vault', isLikely: isSecret }],
-    [gaps.has('missing-role') || isOfRole, { kind: 'missing role', isLikely: isOfRole }],
-    [
-      gaps.has('missing-file') || gaps.has('templated') || isInAbsentFile,
-      { kind: 'missing file', isLikely: isInAbsentFile },
-    ],
-    [!isInventoryRead, { kind: 'unknown inventory', isLikely: !hasVarsFiles(project) }],
-    [isSecret, { kind: 'secret store', isLikely: true }],
-  ];
-  return candidates.flatMap(([exists, setter]) => (exists ? setter : []));
-}
-
-/** What the inventory or a play loads and could not be read, if it may set the name. */
-function listGapsInUse(scope: NameScope, name: string): readonly Gap[] {
-  const { gaps } = findDefinitions(scope.project, name, scope.sources);
-  return gaps.filter(({ span }) => isInUse(scope, span.source.path));
+  const isOfRole = listWordsOfMissingRoles(project).has(prefixOf(name));
+  // Such a file is usually kept out of Git, so no commit shows a new name in it.
+  const isInAbsentFile = isLoadedAt(scope, read, listAbsentVariables(project));
+  const setters: UnseenSetter[] = [];
+  const add = (kind: UnseenSetter['kind'], isLikely: boolean): number =>
+    setters.push({ kind, isLikely });
+  if (gaps.has('encrypted')) add('vault', isSecret);
+  if (gaps.has('missing-role') || isOfRole) add('missing role', isOfRole);
+  if (gaps.has('missing-file') || gaps.has('templated') || isInAbsentFile)
+    add('missing file', isInAbsentFile);
+  if (!isInventoryRead) add('unknown inventory', !hasVarsFiles(project));
+  if (isSecret) add('secret store', true);
+  return setters;
 }
 
 /** Whether a project has files in `group_vars` or `host_vars`. Without any, its users bring their own variables. */
@@ -90,12 +86,10 @@ const listAbsentVariables = oncePerObject((project: Project): readonly FileRefer
   return named.filter(({ span }) => !served.has(span));
 });
 
-/** Whether a play that reaches a place loads variables which are kept out of Git. No commit shows a new name in those. */
-function loadsAbsentVariables(scope: NameScope, read: Span): boolean {
-  return isLoadedAt(scope, read, listAbsentVariables(scope.project));
-}
-
-/** Whether `include_vars` loads a file that could not be read, in a playbook that reaches a place. It beats most other values. */
+/**
+ * Whether `include_vars` loads a missing or encrypted file, in a playbook that reaches a place. The values of that file
+ * would beat most others.
+ */
 export function includesUnreadFile(scope: NameScope, place: Span): boolean {
   const { project } = scope;
   const absent = new Set(listAbsentVariables(project).map(({ span }) => span));
@@ -144,24 +138,24 @@ const listWordsOfMissingRoles = oncePerObject(
 const minRelatedLength = 4;
 
 /**
- * Compares the first word of a name with the words in the names of the missing roles. It is the same word in
+ * Whether the first word of a variable is like a word in the name of a missing role. It is the same word in
  * `ntp_servers` and `acme.ansible-role-ntp`, and a related one in `rabbitmq_port` and `rabbitmqserver`.
  */
-export function compareWithMissingRoles(
-  project: Project,
-  name: string,
-): 'same word' | 'related word' | undefined {
-  const words = listWordsOfMissingRoles(project);
-  const prefix = name.toLowerCase().split('_').find(Boolean) ?? '';
-  if (words.has(prefix)) return 'same word';
+export function isOfMissingRole(project: Project, name: string): boolean {
+  const prefix = prefixOf(name);
   const isRelated = (word: string): boolean =>
     Math.min(word.length, prefix.length) >= minRelatedLength &&
     (word.startsWith(prefix) || prefix.startsWith(word));
-  return [...words].some(isRelated) ? 'related word' : undefined;
+  return [...listWordsOfMissingRoles(project)].some((word) => word === prefix || isRelated(word));
+}
+
+function prefixOf(name: string): string {
+  return name.toLowerCase().split('_').find(Boolean) ?? '';
 }
 
 /** Matches from `-e` or `extra-vars` to the end of a text, in one line or in lines that end with a backslash. */
 const afterFlag = /(?:(?<![\w-])-e|extra[-_]vars)(?:.|\\\r?\n)*$/;
+/** Matches what follows the name in `release=1` and `{"release": 1}`. */
 const isAssigned = /^(?:=|\\?["']?:)/;
 const maxCommandLength = 300;
 
@@ -175,9 +169,13 @@ export function isPassed(project: Project, name: string): boolean {
   );
 }
 
+/** Matches the path of an inventory plugin or a vars plugin. */
 const inventoryCode = /[/\\](?:(?:inventory|vars)_plugins|plugins[/\\](?:inventory|vars))[/\\]/;
 
-/** Whether a file or submodule may set any name, or decides what else does, as the requirements do. */
+/**
+ * Whether a change of this file or submodule may set any name unseen. That is so if its variables cannot be read, or if
+ * it decides which code runs, as `requirements.yml` does.
+ */
 export function hidesSetters(scope: NameScope, path: string): boolean {
   const { files, root } = scope.project;
   const source = files.readIf(path, () => true);
@@ -193,47 +191,12 @@ export function hidesSetters(scope: NameScope, path: string): boolean {
   );
 }
 
-/** Whether a play loads a file of YAML that cannot be parsed. That is a fault of its own. */
+/** Whether a play loads a file of YAML that cannot be parsed. */
 function isBroken(scope: NameScope, path: string): boolean {
   const { project } = scope;
   if (!/\.ya?ml$/.test(path) || isTemplate(project, path) || !isEvaluated(scope, path))
     return false;
   return project.files.parseIf(path).gap?.kind === 'invalid';
-}
-
-const listIncompletePlays = oncePerObject((project: Project): readonly Play[] => {
-  const missing = new Set(listMissing(project));
-  return project.plays.filter((play) =>
-    contentsOf(project, play).gaps.some((gap) => missing.has(gap)),
-  );
-});
-
-/** Whether a play of a host has a role or a file of tasks that could not be read. */
-export function meetsMissingCode(plays: Plays, host: string): boolean {
-  return listIncompletePlays(plays.project).some((play) => plays.appliesTo(play, host) !== 'no');
-}
-
-interface LayeredHost {
-  readonly name: string;
-  readonly layers: readonly Layer[];
-}
-
-/** Returns a function that says whether a plugin, file or role that was not read may set any name for a host. */
-export function hiddenValueTester(use: VarsUse, plays: Plays): (host: LayeredHost) => boolean {
-  const { project } = use;
-  const isReadable = (path: string): boolean =>
-    project.files.admits(path) &&
-    project.files.readIf(path, (text) => !isVaultText(text)) !== undefined;
-  const hidesForAll = once(
-    () =>
-      use.hasVarsPlugins() ||
-      project.gaps.length > 0 ||
-      listNamedFiles(project).some(({ paths }) => paths.length === 0 || !paths.every(isReadable)),
-  );
-  return oncePerObject(
-    ({ name, layers }: LayeredHost) =>
-      layers.some(({ isUnread }) => isUnread) || hidesForAll() || meetsMissingCode(plays, name),
-  );
 }
 
 /** A source of the inventory that was not read. */
@@ -248,20 +211,4 @@ export interface UnreadSource {
   readonly mayNest: boolean;
   /** False if it only adds hosts. */
   readonly mayChangeKnownHosts: boolean;
-}
-
-/** The first unread source that may give the hosts a name: in their own variables, or through a group with one of `definitions`. */
-export function findSettingSource(
-  sources: readonly UnreadSource[],
-  hosts: readonly LayeredHost[],
-  definitions: readonly Definition[],
-): UnreadSource | undefined {
-  return sources.find(
-    (source) =>
-      source.mayChangeKnownHosts &&
-      (hosts.some(({ name }) => source.mayProvide('host_vars', name)) ||
-        definitions.some(
-          ({ kind, owner = '' }) => kind === 'inventory' || source.mayProvide('group_vars', owner),
-        )),
-  );
 }

@@ -1,10 +1,15 @@
-/** Infers what an expression or a template may give, without evaluating it. */
+/**
+ * Infers the types that a Jinja expression or template may give, without evaluating it. `name | length` gives a number,
+ * and `a or b` gives the types of `a` that can be true, and all those of `b`. The caller supplies the types of
+ * variables. Anything that is not understood gives `unknown`, which is never reported.
+ */
 import { parseText } from '../../analysis/jinja/parse-code.js';
 import {
   partsOf,
   shortName,
   type ExpressionNode,
   type Statement,
+  stringOf,
 } from '../../formats/jinja/expressions.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import {
@@ -14,15 +19,18 @@ import {
   ofText,
   typeTable,
   unknown,
-  type Possible,
+  type PossibleType,
 } from './possible-types.js';
 
 /** A variable and its keys. A key that is computed is undefined. */
-export type Path = readonly [string, ...(string | undefined)[]];
+export type VariablePath = readonly [string, ...(string | undefined)[]];
 
-export interface Context {
-  readonly lookUp: (path: Path) => readonly Possible[];
-  /** What has been tested before. That may keep an empty value away. */
+/** Gives the types that a variable may have under these keys. */
+export type LookUp = (path: VariablePath) => readonly PossibleType[];
+
+interface InferContext {
+  readonly lookUp: LookUp;
+  /** The conditions that are evaluated earlier. One such as `x is not none` rules some types of `x` out. */
   readonly guards: readonly ExpressionNode[];
 }
 
@@ -31,8 +39,14 @@ export function parseValue(template: string): readonly Statement[] {
   return parseText(template.replace(/\n$/, ''), 'value').statements;
 }
 
-/** Since 2.19, a template with just one output keeps its type. */
-export function inferTemplate(body: readonly Statement[], context: Context): readonly Possible[] {
+/**
+ * Infers the types of a whole template. Since ansible-core 2.19, one with just one output keeps the type of that
+ * output, and one with several gives text.
+ */
+export function inferTemplate(
+  body: readonly Statement[],
+  context: InferContext,
+): readonly PossibleType[] {
   const [only, ...others] = body.filter(({ type }) => type !== 'set');
   if (others.length > 0)
     return body.filter(({ type }) => type === 'text' || type === 'output').length > 1
@@ -46,9 +60,9 @@ export function inferTemplate(body: readonly Statement[], context: Context): rea
     : unknown;
 }
 
-function infer(node: ExpressionNode, context: Context): readonly Possible[] {
+function infer(node: ExpressionNode, context: InferContext): readonly PossibleType[] {
   const path = pathOf(node);
-  if (path !== undefined) return guard(context.lookUp(path), path, context);
+  if (path !== undefined) return narrow(context.lookUp(path), path, context);
   switch (node.type) {
     case 'constant':
       return ofConstant(node.value);
@@ -73,7 +87,9 @@ function infer(node: ExpressionNode, context: Context): readonly Possible[] {
     }
     case 'conditional': {
       const after = { ...context, guards: [...context.guards, node.test] };
-      return limited([node.then, node.otherwise ?? []].flat().flatMap((one) => infer(one, after)));
+      return limited(
+        [node.then, node.otherwise ?? []].flat().flatMap((branch) => infer(branch, after)),
+      );
     }
     case 'filter':
       return inferFilter(node, context);
@@ -84,50 +100,63 @@ function infer(node: ExpressionNode, context: Context): readonly Possible[] {
   }
 }
 
-/** For a whole condition, or one side of `and` or `or`. A string in this place is a mistake. */
-export function inferOperand(node: ExpressionNode, context: Context): readonly Possible[] {
+/**
+ * Infers the types of a whole condition, or of one side of `and` or `or`. A string literal in this place is a mistake.
+ */
+export function inferOperand(node: ExpressionNode, context: InferContext): readonly PossibleType[] {
   return isQuoted(node)
     ? [{ type: 'text', isTrue: true, mistake: 'quoted' }]
     : infer(node, context);
 }
 
+/** Whether a node is a string literal that is not empty and has no template. */
 function isQuoted(node: ExpressionNode): boolean {
-  const [{ type, isTrue } = {}] = node.type === 'constant' ? ofConstant(node.value) : [];
-  return type === 'text' && isTrue === true;
+  const text = stringOf(node) ?? '';
+  return text !== '' && !isTemplated(text);
 }
 
-function ofConstant(value: null | boolean | bigint | number | string): readonly Possible[] {
+function ofConstant(value: null | boolean | bigint | number | string): readonly PossibleType[] {
   if (typeof value === 'string') return isTemplated(value) ? unknown : [ofText(value)];
   if (typeof value === 'boolean') return [{ type: 'boolean' }];
   return [{ type: value === null ? 'none' : 'number', isTrue: Boolean(value) }];
 }
 
-/** `or` gives its left side if that is true, and `and` if it is false. Users replace an empty default. */
-function stopAt(left: readonly Possible[], isOr: boolean): readonly Possible[] {
-  return left.flatMap((one): Possible | [] => {
-    if (!isBroken(one)) return one;
-    const isReplaced = isOr && one.from?.isDefault === true && !one.onlyIf;
-    if ((one.isTrue === !isOr && !isReplaced) || (isOr && one.type === 'none')) return [];
-    const isDoubtful =
-      one.isDoubtful === true || (isOr ? one.isTrue === false : one.isTrue !== false);
-    return { ...one, isTrue: isOr, onlyIf: isOr ? 'filled' : 'empty', isDoubtful };
+/** The types of a left side that can be the result: `or` gives its left side if that is true, and `and` if it is false. */
+function stopAt(left: readonly PossibleType[], isOr: boolean): readonly PossibleType[] {
+  return left.flatMap((possible): PossibleType | [] => {
+    if (!isBroken(possible)) return possible;
+    const { type, isTrue, from, onlyIf } = possible;
+    // Users are meant to replace an empty default of a role.
+    const mayBeFilled = isOr && from?.isDefault === true && !onlyIf;
+    if ((isTrue === !isOr && !mayBeFilled) || (isOr && type === 'none')) return [];
+    const isDoubtful = possible.isDoubtful === true || (isOr ? isTrue === false : isTrue !== false);
+    return { ...possible, isTrue: isOr, onlyIf: isOr ? 'filled' : 'empty', isDoubtful };
   });
 }
 
-function pathOf(node: ExpressionNode): Path | undefined {
+function pathOf(node: ExpressionNode): VariablePath | undefined {
   if (node.type === 'name') return [node.name];
   if (node.type !== 'attribute' && node.type !== 'item') return undefined;
   const path = pathOf(node.object);
   return path && [...path, node.type === 'attribute' ? node.name : keyOf(node.key)];
 }
 
-function keyOf(node: ExpressionNode | undefined): string | undefined {
+/** The text of a constant. Undefined for anything that is computed. */
+export function keyOf(node: ExpressionNode | undefined): string | undefined {
   return node?.type === 'constant' ? String(node.value) : undefined;
 }
 
-/** After `x is not none` or `x != ''`, an empty `x` does not count. After a test of its type, nothing is known. */
-function guard(possibles: readonly Possible[], path: Path, context: Context): readonly Possible[] {
+/**
+ * Narrows the types of a variable by the earlier conditions that use it. After `x is not none` or `x != ''`, it is
+ * taken as not empty. After a test of its type, nothing is known. `is defined` changes nothing.
+ */
+function narrow(
+  possibles: readonly PossibleType[],
+  path: VariablePath,
+  context: InferContext,
+): readonly PossibleType[] {
   if (!possibles.some(isBroken)) return possibles;
+  // The tests and filters that are applied to the variable. Any other use adds the empty name.
   const uses = new Set<string>();
   const visit = (node: ExpressionNode, parent?: ExpressionNode): void => {
     if (pathOf(node)?.join() === path.join())
@@ -138,15 +167,12 @@ function guard(possibles: readonly Possible[], path: Path, context: Context): re
   if (['boolean', 'string', 'sameas', 'type_debug', 'true', 'false'].some((use) => uses.has(use)))
     return unknown;
   if ([...uses].every((use) => use.endsWith('defined'))) return possibles;
-  return possibles.flatMap((one) =>
-    one.type === 'none' || (one.mistake === 'false-word' && uses.has('bool'))
+  return possibles.flatMap((possible) =>
+    possible.type === 'none' || (possible.mistake === 'false-word' && uses.has('bool'))
       ? []
-      : { ...one, isTrue: true },
+      : { ...possible, isTrue: true },
   );
 }
-
-/** For a value that `default(…, true)` usually replaces, such as an environment variable. */
-const ifFilled = { onlyIf: 'filled', isDoubtful: true } as const;
 
 const ofFilter = typeTable({
   boolean: 'bool',
@@ -160,12 +186,13 @@ const ofFilter = typeTable({
 
 function inferFilter(
   { name, value, args }: Extract<ExpressionNode, { type: 'filter' | 'test' }>,
-  context: Context,
-): readonly Possible[] {
-  const [filter, [first, second]] = [shortName(name), args.positional];
+  context: InferContext,
+): readonly PossibleType[] {
+  const filter = shortName(name);
+  const [first, second] = args.positional;
   if (filter === 'mandatory') return infer(value, context);
   if (filter === 'first' || filter === 'last') return lookInto(infer(value, context), '');
-  if (filter === 'ternary') return args.positional.flatMap((one) => infer(one, context));
+  if (filter === 'ternary') return args.positional.flatMap((branch) => infer(branch, context));
   if (/^ip(?:addr|v4|v6)$/.test(filter))
     return keyOf(first) === 'bool' ? unknown : [{ type: 'text', isTrue: true }];
   if (filter === 'regex_search') return [{ type: 'text', isTrue: true }, ...ofConstant(null)];
@@ -173,31 +200,37 @@ function inferFilter(
     const fallback = first === undefined ? [ofText('')] : infer(first, context);
     const given = infer(value, context);
     if (second === undefined && args.named.length === 0) return withFallback(given, fallback);
-    const filled = given.flatMap((one): Possible | [] =>
-      one.isTrue === false || one.type === 'none'
+    // `default(…, true)` also replaces an empty value. One that may be empty, such as an environment variable, usually is.
+    const filled = given.flatMap((possible): PossibleType | [] =>
+      possible.isTrue === false || possible.type === 'none'
         ? []
-        : { ...one, isTrue: true, ...(!one.isTrue && ifFilled) },
+        : {
+            ...possible,
+            isTrue: true,
+            ...(!possible.isTrue && { onlyIf: 'filled', isDoubtful: true }),
+          },
     );
     return limited([...fallback, ...filled]);
   }
   if (filter === 'length' || filter === 'count') {
     const sizes = infer(value, context).filter(({ mayLose }) => mayLose !== true);
-    const truths = new Set(sizes.map(({ isTrue }) => isTrue));
-    return [...truths, ...(truths.size === 0 ? [undefined] : [])].map((isTrue) => ({
-      type: 'number',
-      isTrue,
-    }));
+    const truths = new Set(sizes.length === 0 ? [undefined] : sizes.map(({ isTrue }) => isTrue));
+    return [...truths].map((isTrue) => ({ type: 'number', isTrue }));
   }
+  // These filters turn a boolean into a word such as `False`, which is true as a string.
   const keepsWord =
     /^(?:string|lower|upper|trim)$/.test(filter) &&
-    infer(value, context).some((one) => one.type === 'boolean' || one.mistake === 'false-word');
+    infer(value, context).some(
+      (possible) => possible.type === 'boolean' || possible.mistake === 'false-word',
+    );
   return keepsWord ? [ofText('false')] : (ofFilter(filter) ?? unknown);
 }
 
+/** The types of `given | default(fallback)`. */
 function withFallback(
-  given: readonly Possible[],
-  fallback: readonly Possible[],
-): readonly Possible[] {
+  given: readonly PossibleType[],
+  fallback: readonly PossibleType[],
+): readonly PossibleType[] {
   const defined = given.filter(({ type }) => type !== 'undefined');
   const isNeeded = given.some(({ type, mayLose }) => type === 'undefined' && mayLose !== true);
   return isNeeded ? limited([...defined, ...fallback]) : defined;
@@ -211,8 +244,8 @@ const ofMethod = typeTable({
 
 function inferCall(
   { callee, args }: Extract<ExpressionNode, { type: 'call' }>,
-  context: Context,
-): readonly Possible[] {
+  context: InferContext,
+): readonly PossibleType[] {
   const [first, second] = args.positional;
   if (callee.type === 'name') {
     if (callee.name === 'query' || callee.name === 'q') return [{ type: 'list' }];

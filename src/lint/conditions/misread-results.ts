@@ -7,8 +7,8 @@
  *
  * `is changed` after `changed_when: false` is the same mistake as the first. All reads after one such keyword are one finding.
  */
-import { parseCode, noOptions } from '../../analysis/jinja/parse-code.js';
-import { listReadsOfCondition } from '../../analysis/names/reads.js';
+import { parseText } from '../../analysis/jinja/parse-code.js';
+import { listReadsOfCondition } from '../../analysis/playbooks/task-reads.js';
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
@@ -33,6 +33,9 @@ import {
   type ResultRead,
 } from './result-reads.js';
 import { listConditions, type Conditions } from './written-conditions.js';
+import { foldRepeats } from '../plays/shape-findings.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
+import { findItemName } from './reaching-definitions.js';
 
 /** A quick test for the conditions that are worth parsing. */
 const mayMisread = /fail|succe|change|\bor\b/;
@@ -85,9 +88,9 @@ function isHarmless(read: ResultRead, condition: StringNode, { value }: Conditio
 }
 
 /** Parses an expression, or a string that is one `{{ }}`. */
-function parseString(span: StringNode): readonly JinjaStatement[] {
-  const form = span.value.trimStart().startsWith('{{') ? 'value' : 'expression';
-  return parseCode({ value: span.value, span, form, options: noOptions }).statements;
+function parseString({ value }: StringNode): readonly JinjaStatement[] {
+  const form = value.trimStart().startsWith('{{') ? 'value' : 'expression';
+  return parseText(value, form).statements;
 }
 
 /**
@@ -96,7 +99,7 @@ function parseString(span: StringNode): readonly JinjaStatement[] {
  */
 function resolveItem(read: ResultRead, { owners }: Conditions): ResultRead {
   const task = owners.at(-1);
-  const variable = textOf(nodeAt(task, 'loop_control', 'loop_var')) ?? 'item';
+  const variable = findItemName(task);
   const loop = nodeAt(task, 'loop') ?? nodeAt(task, 'with_items');
   if (read.name !== variable || loop?.kind !== 'string') return read;
   const [output] = parseString(loop);
@@ -156,23 +159,25 @@ function report(
   const span = wordSpan({ value: condition.value, span: condition }, node);
   if (asks === 'whole') {
     const message = `\`${name}\` is the whole result of a task, so this side of \`or\` is always true`;
+    const finding = diagnostic('lint/misread-result', span, message, {
+      help: `test a part of it, as in \`${name} is changed\``,
+      related: [{ span: spanOf(register), message: 'it is registered here' }],
+      forGate: {
+        cause: 'An operand of `or` is the whole result of a task, which is always true.',
+        subject: name,
+      },
+    });
     return {
-      diagnostic: diagnostic('lint/misread-result', span, message, {
-        help: `test a part of it, as in \`${name} is changed\``,
-        related: [{ span: spanOf(register), message: 'it is registered here' }],
-        forGate: {
-          cause: 'An operand of `or` is the whole result of a task, which is always true.',
-          subject: name,
-        },
-      }),
-      fold: { key: `${condition.start} ${condition.source.path}`, name, describe: () => message },
+      ...foldRepeats(keyOfSpan(condition), name, finding),
       yieldsTo: [diagnostic('lint/broken-condition', condition, '')],
     };
   }
   const message = `\`${name}\` never counts as ${asks}, since its task has \`${asks}_when: false\``;
   const keyword = nodeAt(task.node, `${asks}_when`) ?? register;
-  return {
-    diagnostic: diagnostic('lint/misread-result', span, message, {
+  return foldRepeats(
+    keyOfSpan(keyword),
+    name,
+    diagnostic('lint/misread-result', span, message, {
       help: helpOf[asks],
       related: [{ span: spanOf(keyword), message: 'the task decides that here' }],
       forGate: {
@@ -180,6 +185,5 @@ function report(
         subject: name,
       },
     }),
-    fold: { key: `${keyword.start} ${keyword.source.path}`, name, describe: () => message },
-  };
+  );
 }

@@ -1,17 +1,21 @@
-/** What an expression may give, as far as it matters to a condition, and what Ansible's own names hold. */
+/**
+ * The types that an expression may give, with as much detail as the rule for conditions needs. An expression has a list
+ * of them, since a variable may be set in several places. The file also has the types of registered results and of
+ * Ansible's own variables.
+ */
 import { isSetOnTop } from '../../ansible/layers/own-names.js';
 import type { Span } from '../../base/source/source.js';
 
-export interface Possible {
+export interface PossibleType {
   /** `other` is any type but a boolean. */
   readonly type:
     | ('text' | 'number' | 'list' | 'map' | 'none' | 'other')
     | ('boolean' | 'undefined' | 'unknown');
-  /** Undefined if it can be either. */
+  /** Whether the value counts as true. Undefined if it can be either. */
   readonly isTrue?: boolean | undefined;
-  /** What it holds under a key. Without a key: any of its items. */
-  readonly at?: (key?: string) => readonly Possible[];
-  /** The variable that gives it. */
+  /** The types that a map or list holds under a key. Without a key, those of all its items. */
+  readonly at?: (key?: string) => readonly PossibleType[];
+  /** The variable that gives the value, and where it is set. `isDefault` is true for the default of a role. */
   readonly from?:
     | { readonly name: string; readonly span: Span; readonly isDefault: boolean }
     | undefined;
@@ -21,31 +25,41 @@ export interface Possible {
   readonly isResult?: boolean;
   /** True for a string such as `yes` or `False`. */
   readonly isFlag?: boolean;
-  /** True if older versions give it another type: they make text of numbers, and booleans of some texts. */
+  /**
+   * True if ansible-core before 2.19 gives the value another type: it makes text of numbers, and booleans of some
+   * texts.
+   */
   readonly wasConverted?: boolean;
   /** Set for the left side of `and` or `or`, which is the result only if it is empty, or only if it is not. */
   readonly onlyIf?: 'empty' | 'filled';
   /** True if no value in the project fulfils `onlyIf`. */
   readonly isDoubtful?: boolean;
-  /** True if a value that may be a boolean could always replace it. */
+  /**
+   * True if another definition, which may be a boolean, could always override this one. Such a type causes no finding.
+   */
   readonly mayLose?: boolean;
 }
 
-export const unknown: readonly Possible[] = [{ type: 'unknown' }];
+export const unknown: readonly PossibleType[] = [{ type: 'unknown' }];
 
-export function isBroken({ type }: Possible): boolean {
+/** Whether ansible-core 2.19 rejects a condition that gives this type. */
+export function isBroken({ type }: PossibleType): boolean {
   return type !== 'boolean' && type !== 'undefined' && type !== 'unknown';
 }
 
-export function ofText(text: string): Possible {
+export function ofText(text: string): PossibleType {
   const flag = /^(?:(false|no|off)|true|yes|on)$/i.exec(text.trim());
+  // Such as `a == b`, `a is defined` and `a | bool`, in a value that lacks its `{{ }}`.
   const isCode = /\w [=!]= \S|\w is (?:not )?defined\b|\| ?bool\b/.test(text);
   const mistake = flag?.[1] === undefined ? isCode && 'expression' : 'false-word';
   return { type: 'text', isTrue: text !== '', isFlag: flag !== null, ...(mistake && { mistake }) };
 }
 
 /** What `possibles` hold under a key, or under any key. */
-export function lookInto(possibles: readonly Possible[], key?: string): readonly Possible[] {
+export function lookInto(
+  possibles: readonly PossibleType[],
+  key?: string,
+): readonly PossibleType[] {
   return limited(
     possibles.flatMap(({ type, at, from, mayLose }) => {
       const parts = type === 'undefined' ? [{ type }] : (at?.(key) ?? unknown);
@@ -56,17 +70,17 @@ export function lookInto(possibles: readonly Possible[], key?: string): readonly
 
 export const maxPossibles = 500;
 
-/** Keeps the work linear if values refer to each other many times. */
-export function limited(possibles: readonly Possible[]): readonly Possible[] {
+/** Gives up on a list that is too long. That keeps the work linear if values refer to each other many times. */
+export function limited(possibles: readonly PossibleType[]): readonly PossibleType[] {
   return possibles.length > maxPossibles ? unknown : possibles;
 }
 
-/** Returns a function that finds a name in lists of names that are separated by spaces. */
+/** Turns a table such as `{number: 'int float'}` into a function that gives the type for a name such as `int`. */
 export function typeTable(
-  names: Partial<Record<Possible['type'], string>>,
-): (name?: string) => readonly Possible[] | undefined {
+  names: Partial<Record<PossibleType['type'], string>>,
+): (name?: string) => readonly PossibleType[] | undefined {
   const types = new Map(
-    (Object.entries(names) as [Possible['type'], string][]).flatMap(([type, words]) =>
+    (Object.entries(names) as [PossibleType['type'], string][]).flatMap(([type, words]) =>
       words.split(/\s+/).map((word) => [word, [{ type }]] as const),
     ),
   );
@@ -81,7 +95,8 @@ const ofResult = typeTable({
   other: 'msg status',
 });
 
-export const registered: Possible = {
+/** The type of a result that `register` sets. */
+export const registered: PossibleType = {
   type: 'map',
   isTrue: true,
   isResult: true,
@@ -99,8 +114,8 @@ const ofAnsible = typeTable({
   map: 'ansible_facts',
 });
 
-/** Undefined for a name that only the project can set. */
-export function findOwnType(name: string): readonly Possible[] | undefined {
+/** The type of a variable that Ansible sets itself. Undefined for a name that only the project can set. */
+export function findOwnType(name: string): readonly PossibleType[] | undefined {
   if (name === 'groups') return [{ type: 'map', at: () => [{ type: 'list' }] }];
   if (name === 'ansible_env') return [{ type: 'map', at: () => [{ type: 'text' }] }];
   const isOwn = isSetOnTop(name, 'task') || /^(?:ansible_|omit$)/.test(name);

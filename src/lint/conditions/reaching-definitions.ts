@@ -1,17 +1,25 @@
-/** The places that set a variable, and which of them can reach a place that reads it. */
-import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
+/**
+ * Says which definitions of a variable can reach a task that reads it, from the written files alone. A `set_fact`
+ * earlier in the same file replaces all others, for example, and the `vars` of another task do not count. No play runs
+ * for this.
+ */
+import type { Definition } from '../../analysis/search/definitions.js';
 import { isPlay } from '../../analysis/file-users/file-users.js';
-import { findDirectUse, listPlaybooks } from '../../analysis/file-users/loaded-places.js';
+import { listPlaybooks } from '../../analysis/file-users/loaded-places.js';
 import { classifyPath, findVarsParent, type ProjectPlace } from '../../ansible/files/path-kind.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
 import { spanOf, type Source } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
-import type { LintedFiles, LintedHosts } from '../inputs.js';
+import type { LintedHosts } from '../inputs.js';
 import { maxPossibles } from './possible-types.js';
+import { textOf } from '../../analysis/playbooks/fields.js';
+import { definitionsOf } from '../plays/ask-project.js';
+import { oncePerRun, oncePerKey } from '../plays/caches.js';
+import { findLoadedUse } from '../../analysis/names/scope.js';
 
 /** A place that reads a variable. */
 export interface Reader {
@@ -22,47 +30,38 @@ export interface Reader {
   readonly seesOwnResult: boolean;
 }
 
-/** The definitions of a name that count for a reader in the file `path`. Undefined if there are too many. */
-type DefinitionIndex = (name: string, path: string) => readonly Definition[] | undefined;
-
-const indexesByHosts = oncePerObject(
-  (_files: LintedFiles) => new Map<LintedHosts | undefined, DefinitionIndex>(),
-);
-
-/** Several rules share the index, so each name is searched once. */
-export function indexDefinitions(
-  files: LintedFiles,
-  hosts: LintedHosts | undefined,
-): DefinitionIndex {
-  return memo(indexesByHosts(files), hosts, () => createIndex(files, hosts));
-}
-
-function createIndex(
-  { use, sources }: LintedFiles,
-  hosts: LintedHosts | undefined,
-): DefinitionIndex {
+/**
+ * Returns a function that lists the definitions of a name for a reader in the file `path`, or gives undefined if there
+ * are too many. Several rules share it, so each name is searched once.
+ */
+export const indexDefinitions = oncePerRun((files, hosts: LintedHosts | undefined) => {
   const inline = once(() => groupedBy(listInline(hosts), ({ name }) => name));
-  const byName = new Map<string, ReturnType<typeof index>>();
-  const define = (name: string): readonly Definition[] => {
-    const { definitions } = findDefinitions(use.project, name, sources);
+  const listAll = oncePerKey((name): readonly Definition[] => {
+    const definitions = definitionsOf(files, name);
     if (!definitions.some(({ kind }) => kind === 'inventory')) return definitions;
-    const read = inline().get(name) ?? [];
-    const paths = new Set(read.map(({ span }) => span.source.path));
-    return [...definitions.filter(({ span }) => !paths.has(span.source.path)), ...read];
+    // The search finds the definitions in an inventory without their values, so those of its hosts replace them.
+    const withValues = inline().get(name) ?? [];
+    const paths = new Set(withValues.map(({ span }) => span.source.path));
+    return [...definitions.filter(({ span }) => !paths.has(span.source.path)), ...withValues];
+  });
+  const groupByFile = oncePerKey((name) =>
+    groupedBy(listAll(name), ({ span }) => span.source.path),
+  );
+  return (name: string, path: string): readonly Definition[] | undefined => {
+    if (listAll(name).length <= maxPossibles) return listAll(name);
+    // Of a name that is set very often, such as `result`, only the places in the same file count.
+    const inFile = groupByFile(name).get(path);
+    return (inFile?.length ?? 0) > maxPossibles ? undefined : inFile;
   };
-  // Of a name that is set very often, such as `result`, only the places in the same file count.
-  const index = (name: string): ((path: string) => readonly Definition[] | undefined) => {
-    const all = define(name);
-    if (all.length <= maxPossibles) return () => all;
-    const byFile = groupedBy(all, ({ span }) => span.source.path);
-    return (path) =>
-      (byFile.get(path)?.length ?? 0) > maxPossibles ? undefined : byFile.get(path);
-  };
-  return (name, path) => memo(byName, name, index)(path);
+});
+
+/** The name under which a task gets the items of its loop. */
+export function findItemName(task: Node | undefined): string {
+  return textOf(nodeAt(task, 'loop_control', 'loop_var')) ?? 'item';
 }
 
 /** The values in the inventory itself, ranked like those of variables files. */
-function listInline(hosts: LintedHosts | undefined): readonly (Definition & { name: string })[] {
+function listInline(hosts: LintedHosts | undefined): readonly Definition[] {
   const layers = hosts?.views.all[0]?.listHosts().flatMap((host) => host.layers);
   const rank = ({ kind, name = 'all' }: Layer): Pick<Definition, 'kind' | 'owner'> =>
     kind === 'host' ? { kind: 'host_vars' } : { kind: 'group_vars', owner: name };
@@ -83,30 +82,33 @@ export function isOfPlays({ kind }: Definition): boolean {
   return !/^(?:(?:group|host)_vars|inventory|file)$/.test(kind);
 }
 
-/** Returns a function that says whether a definition may be in a run with a file of tasks or plays. */
+/** Returns a function that says whether one playbook may load both a definition and the file that reads it. */
 export function runsWithTester(
   project: Project,
 ): (definition: Definition, reader: Source) => boolean {
   const useOf = oncePerObject(({ path }: Source) => {
-    const { users = [], kind } = findDirectUse(project, project.files.system.realPath(path)) ?? {};
+    const { users = [], kind } = findLoadedUse(project, path) ?? {};
     const plays = users.filter(isPlay);
     const playbooks = new Set(plays.flatMap((play) => listPlaybooks(project, play)));
     // A service, or a playbook that could not be read, may run with anything.
-    const isOpen = plays.length < users.length || plays.some(({ service }) => service);
-    return { playbooks, isOpen, isPlaybook: kind === 'playbook' };
+    const mayRunWithAny = plays.length < users.length || plays.some(({ service }) => service);
+    return { playbooks, mayRunWithAny, isPlaybook: kind === 'playbook' };
   });
   return (definition, reader) => {
     if (!isOfPlays(definition) || definition.span.source.path === reader.path) return true;
     const ofSetter = useOf(definition.span.source);
     const ofReader = useOf(reader);
-    if (ofSetter.isOpen || ofReader.isOpen) return true;
+    if (ofSetter.mayRunWithAny || ofReader.mayRunWithAny) return true;
     // A role that no play uses may use other roles.
     if (ofReader.playbooks.size === 0) return !ofSetter.isPlaybook;
     return [...ofSetter.playbooks].some((playbook) => ofReader.playbooks.has(playbook));
   };
 }
 
-/** Splits the definitions into those that reach the task, and those that the nearest one replaces. */
+/**
+ * Lists the definitions that can reach a reader as `nearest`. If an earlier task of the same file sets the variable,
+ * that is the only one, and all that it replaces are the `others`.
+ */
 export function chooseDefinitions(
   project: ProjectPlace,
   definitions: readonly Definition[],
@@ -118,14 +120,16 @@ export function chooseDefinitions(
   const isSetByRole = definitions.some(
     ({ span }) => placeOf(project, span.source).role === ofReader.role,
   );
+  // Tests do not reach other code. If the reader's role sets the name, other roles count only with `set_fact`, and
+  // with the parameters and `vars` of a role's entry.
   const relevant = definitions.filter(({ kind, span }) => {
     const { role = ofReader.role, isTest } = placeOf(project, span.source);
     const isNear = ofReader.role === undefined || !isSetByRole || role === ofReader.role;
     return (
-      (ofReader.isTest || !isTest) && (isNear || kind === 'set_fact' || /^role_[pe]/.test(kind))
+      (ofReader.isTest || !isTest) &&
+      (isNear || kind === 'set_fact' || /^role_(?:params|entry_vars)$/.test(kind))
     );
   });
-  const isHere = ({ span }: Definition): boolean => span.source.path === source.path;
   const earlier = relevant.findLast((definition) => isSetEarlier(definition, reader));
   if (earlier !== undefined)
     return [[earlier], relevant.filter((definition) => definition !== earlier)];
@@ -134,13 +138,14 @@ export function chooseDefinitions(
   // The `vars` of the other tasks and plays in this file do not reach it.
   const reaches = (definition: Definition): boolean =>
     innermost === undefined
-      ? !isHere(definition) || !/^(?:task vars|play_vars)$/.test(definition.kind)
+      ? definition.span.source.path !== source.path ||
+        !/^(?:task vars|play_vars)$/.test(definition.kind)
       : definition === innermost ||
         /^(?:set_fact|register|include_vars|vars_files)$/.test(definition.kind);
   return [relevant.filter(reaches), []];
 }
 
-/** Whether a task before the reader sets it, in the same play or file of tasks. */
+/** Whether a definition is a `set_fact` or `register` before the reader, in the same play or file of tasks. */
 function isSetEarlier(
   { kind, span }: Definition,
   { source, owners, seesOwnResult }: Reader,
@@ -167,6 +172,10 @@ export function isAtHand(project: ProjectPlace, definition: Definition, reader: 
   );
 }
 
+/**
+ * The role that has a file, or else the folder of its playbook, and whether the file belongs to a test. `group_vars`
+ * and `host_vars` have no role.
+ */
 function placeOf(
   project: ProjectPlace,
   { path }: Source,

@@ -1,4 +1,8 @@
-/** Says which tasks may have registered the result that a condition reads. */
+/**
+ * Says which tasks may have registered the result that a condition reads, such as `probe` in `when: probe is failed`.
+ * That is the last such task before the condition if it certainly runs, and otherwise every task that registers the
+ * name.
+ */
 import type { Definition } from '../../analysis/search/definitions.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
@@ -6,13 +10,13 @@ import type { Project } from '../../analysis/playbooks/model.js';
 import { isInclude, type Task } from '../../analysis/playbooks/tasks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listCheckedTasks, type TaskList } from '../plays/checked-tasks.js';
 import { chooseDefinitions, indexDefinitions } from './reaching-definitions.js';
 import type { Conditions } from './written-conditions.js';
+import { keyOfRealSpan } from '../plays/places.js';
 
 /** A task that registers its whole result. */
 export interface Registration {
@@ -52,17 +56,17 @@ export function openRegistrations(
 ): (name: string, conditions: Conditions) => readonly Registration[] {
   const { project } = files.use;
   const listDefinitions = indexDefinitions(files, hosts);
-  const placeOf = ({ source, start }: Span): string =>
-    `${start} ${project.files.system.realPath(source.path)}`;
   const byPlace = oncePerObject(
     (all: readonly Registration[]) =>
-      new Map(all.map((registration) => [placeOf(registration.register), registration])),
+      new Map(
+        all.map((registration) => [keyOfRealSpan(project, registration.register), registration]),
+      ),
   );
   return (name, { keyword, value: { source }, owners }) => {
     const all = indexRegistrations(project).get(name);
     if (all === undefined) return [];
     const findRegistration = ({ span }: Definition): Registration | undefined =>
-      byPlace(all).get(placeOf(span));
+      byPlace(all).get(keyOfRealSpan(project, span));
     const reader = { source, owners, seesOwnResult: keyword !== 'when' && keyword !== 'that' };
     const definitions = listDefinitions(name, source.path) ?? [];
     const [nearest, earlier] = chooseDefinitions(project, definitions, reader, name);

@@ -1,4 +1,10 @@
-/** The places where a condition asks for the outcome of what may be a registered result, or takes it as a truth value. */
+/**
+ * Lists the places where a condition reads what may be a registered result, for `misread-results.ts`:
+ *
+ *     probe is failed     # asks for the outcome `failed`
+ *     probe.changed       # asks for the outcome `changed`
+ *     probe or forced     # takes the whole result as true or false
+ */
 import { stringOf } from '../../formats/jinja/expressions.js';
 import { readAccess } from '../../analysis/jinja/read-access.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
@@ -7,6 +13,7 @@ import {
   type JinjaNode,
   type JinjaStatement,
 } from '../../formats/jinja/template-files.js';
+import { collectFromExpressions } from '../../analysis/jinja/parse-code.js';
 
 /** The keys of a result that `failed_when` and `changed_when` decide. */
 export type Outcome = 'failed' | 'changed';
@@ -30,11 +37,11 @@ const outcomeOfTest: ReadonlyMap<string, Outcome> = new Map([
 ]);
 
 export function listResultReads(statements: readonly JinjaStatement[]): readonly ResultRead[] {
-  const reads: ResultRead[] = [];
-  walkExpressions(statements, (node, parent) => {
-    const read = readTest(node) ?? readSelection(node) ?? readKey(node, parent);
-    if (read) reads.push(read);
-  });
+  const reads = collectFromExpressions(
+    statements,
+    (node, parent): ResultRead | [] =>
+      readTest(node) ?? readSelection(node) ?? readKey(node, parent) ?? [],
+  );
   const operands = statements.flatMap((statement) =>
     statement.type === 'output' ? listWholeOperands(statement.value, false) : [],
   );
@@ -48,6 +55,7 @@ export function listResultReads(statements: readonly JinjaStatement[]): readonly
 export function isNeutral({ node }: ResultRead, statements: readonly JinjaStatement[]): boolean {
   const parents = new Map<JinjaNode, JinjaNode | undefined>();
   walkExpressions(statements, (part, parent) => parents.set(part, parent));
+  // What the read gives if the outcome never happens. Each `not` around it turns that over.
   let isTrue = node.type === 'test' && shortPluginName(node.name).startsWith('succe');
   let outer = parents.get(node);
   for (; outer?.type === 'unary' || outer?.type === 'filter'; outer = parents.get(outer))

@@ -11,13 +11,10 @@ import { counted } from '../../base/text/counted.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { countedHint } from '../retired/counted-hint.js';
 import { retired } from '../retired/retired-table.js';
-import type { Context } from './infer-type.js';
+import type { LookUp } from './infer-type.js';
 import { ofValue } from './variable-types.js';
 
-export function checkTemplatedCondition(
-  node: Node,
-  lookUp: Context['lookUp'],
-): Foldable | undefined {
+export function checkTemplatedCondition(node: Node, lookUp: LookUp): Foldable | undefined {
   if (node.kind !== 'string' || !node.value.includes('{{') || !node.value.includes('}}'))
     return undefined;
   const isWhole = /^\s*\{[{%]/.test(node.value);
@@ -28,7 +25,7 @@ export function checkTemplatedCondition(
   return countedHint('lint/deprecated', node, { kind: '{{ }}', describe, help });
 }
 
-function givesBoolean(node: Node, lookUp: Context['lookUp']): boolean {
+function givesBoolean(node: Node, lookUp: LookUp): boolean {
   const types = new Set(ofValue(node, lookUp).map(({ type }) => type));
   return types.has('boolean') && !types.has('text');
 }

@@ -8,7 +8,6 @@
  */
 import { parseText } from '../../analysis/jinja/parse-code.js';
 import { listTaskLists } from '../../analysis/playbooks/tasks.js';
-import type { Definition } from '../../analysis/search/definitions.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { countBefore } from '../../base/data/arrays.js';
@@ -27,8 +26,12 @@ import {
   indexDefinitions,
   runsWithTester,
   type Reader,
+  findItemName,
 } from './reaching-definitions.js';
+import { keyOf } from './infer-type.js';
+import { findOnlyOutput } from './only-output.js';
 
+/** The origins of a value are the written values that it may be. */
 export interface Origins {
   /** A value that is no single expression is its own origin. */
   ofValue(value: Node, reader: Reader): readonly Node[];
@@ -36,14 +39,15 @@ export interface Origins {
   ofExpression(expression: JinjaNode, text: Spanned<string>, reader: Reader): readonly Node[];
 }
 
-/** One search, at one of its steps. */
+/** The state of one search for origins. */
 interface OriginSearch {
   readonly reader: Reader;
   /** How many templates have been entered. */
   readonly depth: number;
   /** How many more values the whole search may read. */
   readonly budget: { left: number };
-  readonly listDefinitions: (name: string, reader: Reader) => readonly Definition[];
+  readonly index: ReturnType<typeof indexDefinitions>;
+  readonly runsWith: ReturnType<typeof runsWithTester>;
   readonly project: Project;
 }
 
@@ -56,25 +60,21 @@ export function openOrigins(files: LintedFiles, hosts: LintedHosts | undefined):
   const { project } = files.use;
   const index = indexDefinitions(files, hosts);
   const runsWith = runsWithTester(project);
-  const start = (reader: Reader): OriginSearch => {
-    const budget = { left: maxReads };
-    const listDefinitions: OriginSearch['listDefinitions'] = (name, at) => {
-      const all = index(name, at.source.path) ?? [];
-      budget.left -= all.length;
-      const [nearest] = chooseDefinitions(project, all, at, name);
-      return nearest.filter(
-        (definition) => definition.kind !== 'file' && runsWith(definition, at.source),
-      );
-    };
-    return { reader, depth: 0, budget, listDefinitions, project };
-  };
+  const start = (reader: Reader): OriginSearch => ({
+    project,
+    index,
+    runsWith,
+    reader,
+    depth: 0,
+    budget: { left: maxReads },
+  });
   return {
     ofValue: (value, reader) => followValue(value, start(reader)),
     ofExpression: (expression, text, reader) => follow(expression, text, start(reader)),
   };
 }
 
-/** The reader at a place in any file of the project. */
+/** Describes a place in any file of the project as a reader of variables, with the play, blocks and task around it. */
 export function findReader({ files }: Project, { source, start }: Span): Reader {
   const root = /\.ya?ml$/.test(source.path) ? files.parseIf(source.path).root : undefined;
   const all = root?.kind === 'list' ? listOwners(root) : [];
@@ -95,12 +95,12 @@ const listOwners = oncePerObject((root: Node): readonly (readonly Node[])[] => {
 function followValue(value: Node | undefined, search: OriginSearch): readonly Node[] {
   if (value === undefined || isSensitive(value) || --search.budget.left < 0) return [];
   if (value.kind !== 'string' || !isTemplated(value.value)) return [value];
-  const [only, ...others] = parseText(value.value, 'value').statements;
-  if (only?.type !== 'output' || others.length > 0) return [value];
+  const expression = findOnlyOutput(parseText(value.value, 'value').statements);
+  if (expression === undefined) return [value];
   const depth = search.depth + 1;
   return depth > maxDepth
     ? []
-    : follow(only.value, { value: value.value, span: value }, { ...search, depth });
+    : follow(expression, { value: value.value, span: value }, { ...search, depth });
 }
 
 /** These filters give their input, or some of the items of a list. */
@@ -126,10 +126,7 @@ function follow(
     case 'attribute':
       return lookInto(node.object, node.name);
     case 'item':
-      return lookInto(
-        node.object,
-        node.key.type === 'constant' ? String(node.key.value) : undefined,
-      );
+      return lookInto(node.object, keyOf(node.key));
     case 'conditional':
       return [node.then, node.otherwise].flatMap(inner);
     case 'binary':
@@ -151,7 +148,7 @@ function follow(
   }
 }
 
-/** Without a key, all that a map or list holds. */
+/** The value of a map or list under a key. Without a key, all that it holds. */
 function pick(outer: Node, key: string | undefined): readonly Node[] {
   if (key === undefined) return listParts(outer).slice(0, maxReads);
   const part = outer.kind === 'list' ? outer.items[Number(key)] : nodeAt(outer, key);
@@ -159,20 +156,25 @@ function pick(outer: Node, key: string | undefined): readonly Node[] {
 }
 
 function followName(name: string, search: OriginSearch): readonly Node[] {
-  if (search.budget.left < 0) return [];
-  const task = search.reader.owners.at(-1);
-  const loopVariable = nodeAt(task, 'loop_control', 'loop_var');
-  if (name === (loopVariable?.kind === 'string' ? loopVariable.value : 'item'))
-    return followItems(task, search);
-  return search.listDefinitions(name, search.reader).flatMap(({ kind, span, value }) =>
-    // `set_fact` evaluates its value in its own task. Other variables are evaluated where they are read.
-    followValue(
-      value,
-      kind === 'set_fact' ? { ...search, reader: findReader(search.project, span) } : search,
-    ),
-  );
+  const { project, index, runsWith, reader, budget } = search;
+  if (budget.left < 0) return [];
+  const task = reader.owners.at(-1);
+  if (name === findItemName(task)) return followItems(task, search);
+  const definitions = index(name, reader.source.path) ?? [];
+  budget.left -= definitions.length;
+  const [nearest] = chooseDefinitions(project, definitions, reader, name);
+  return nearest
+    .filter((definition) => definition.kind !== 'file' && runsWith(definition, reader.source))
+    .flatMap(({ kind, span, value }) =>
+      // `set_fact` evaluates its value in its own task. Other variables are evaluated where they are read.
+      followValue(
+        value,
+        kind === 'set_fact' ? { ...search, reader: findReader(project, span) } : search,
+      ),
+    );
 }
 
+/** The origins of the items of a task's loop. */
 function followItems(task: Node | undefined, search: OriginSearch): readonly Node[] {
   const loop = entriesOf(task).find(({ key }) => /^(?:loop|with_(?:items|list|dict))$/.test(key));
   const open = (list: Node): readonly Node[] =>

@@ -1,87 +1,106 @@
-/** Decides which of the values of a variable can break a condition, if there are several. */
+/**
+ * Decides which definitions of a variable can break a condition, if there are several:
+ *
+ *     use_tls: ""      # roles/web/defaults/main.yml
+ *     use_tls: true    # group_vars/all.yml
+ *
+ * Here `when: use_tls` is fine, since no host gets the empty string. Its type is then marked with `mayLose`.
+ */
 import type { Definition } from '../../analysis/search/definitions.js';
 import type { Candidates } from '../../analysis/traces/task-values.js';
-import { isBroken, limited, type Possible } from './possible-types.js';
+import { isBroken, limited, type PossibleType } from './possible-types.js';
+import { isOfPlays } from './reaching-definitions.js';
 
-interface Weighed {
+/** A definition with the types that its value may have. */
+interface TypedValue {
   readonly definition: Definition;
-  readonly possibles: readonly Possible[];
+  readonly possibles: readonly PossibleType[];
 }
 
 /** What is known about the way from the places that set a variable to a condition. */
-export interface WayToCondition {
+interface WayToCondition {
+  /** Runs the plays, and lists for each host the places from which the task may get the value, highest first. */
   readonly listCandidates: () => readonly Candidates[];
   /** Whether a playbook may run both the definition and the condition. */
   readonly runsWith: (definition: Definition) => boolean;
-  /** Whether only the candidates can show that the task gets this value. */
+  /** Whether only a run of the plays can show that the task gets this value. */
   readonly needsRun: (definition: Definition) => boolean;
 }
 
 /**
- * A value counts if a host gets it at the task, unless one that may be a boolean may replace it there. The
- * others, and those in `replaced`, only keep an edit from being offered.
+ * Returns the types of all definitions, which `read` gives. A definition counts if some host gets it at the task,
+ * unless one that may be a boolean may override it there. The types of the other definitions, and of the `replaced`
+ * ones, get `mayLose`: they cause no finding, and only affect its wording and its advice.
  */
 export function weighValues(
   [definitions, replaced]: readonly [readonly Definition[], readonly Definition[]],
-  read: (definition: Definition) => readonly Possible[],
+  read: (definition: Definition) => readonly PossibleType[],
   { listCandidates, runsWith, needsRun }: WayToCondition,
-): readonly Possible[] {
+): readonly PossibleType[] {
   if (definitions.length === 0) return [{ type: 'undefined' }];
   const values = definitions.map((definition) => ({ definition, possibles: read(definition) }));
-  const isBlameless = values.every(isSound);
+  const areAllSound = values.every(isSound);
   const candidates =
-    !isBlameless && (values.length > 1 || definitions.some(needsRun)) ? listCandidates() : [];
-  const mayReach = ({ definition }: Weighed): boolean =>
-    isBlameless || (runsWith(definition) && !(candidates.length > 0 && needsRun(definition)));
+    !areAllSound && (values.length > 1 || definitions.some(needsRun)) ? listCandidates() : [];
+  const mayReach = ({ definition }: TypedValue): boolean =>
+    areAllSound || (runsWith(definition) && !(candidates.length > 0 && needsRun(definition)));
   // Without a run in which the task has a value, all count that may reach it.
-  const lists = candidates.some((list) => list.length > 0)
-    ? candidates.flatMap((list) => findValues(list, values))
+  const rankings = candidates.some((ranked) => ranked.length > 0)
+    ? candidates.flatMap((ranked) => findValues(ranked, values))
     : [values.filter(isLoaded).filter(mayReach)];
-  const counted = new Set(lists.flatMap(listCounted));
-  const lose = (one: Possible): Possible => ({ ...one, mayLose: true });
+  const counted = new Set(rankings.flatMap(listCounted));
+  const lose = (possible: PossibleType): PossibleType => ({ ...possible, mayLose: true });
   const weighed = values
     .toSorted((a, b) => Number(isDefault(a)) - Number(isDefault(b)))
     .flatMap((value) => {
       if (!counted.has(value)) return value.possibles.map(lose);
       // A stronger value may fill an empty one wherever it matters.
-      const isStrongest = lists.every(
+      const isStrongest = rankings.every(
         ([first = value]) => first.definition.kind === value.definition.kind,
       );
-      return value.possibles.map((one) =>
-        isStrongest || one.isTrue ? one : { ...one, isTrue: undefined },
+      return value.possibles.map((possible) =>
+        isStrongest || possible.isTrue ? possible : { ...possible, isTrue: undefined },
       );
     });
   return limited([...weighed, ...replaced.flatMap(read).filter(isBroken).map(lose)]);
 }
 
-/** Where the inventory is not known, each of its values gives a list, and only that of `all` hides the defaults. */
-function findValues(list: Candidates, values: readonly Weighed[]): readonly (readonly Weighed[])[] {
-  const find = (part: Candidates): readonly Weighed[] =>
-    part.flatMap((place) =>
-      values.filter((own) => {
-        const { kind, span, value = span } = own.definition;
+/**
+ * Turns the candidates of one host into rankings of values, highest first. If the inventory does not know the host, each
+ * value of the inventory gives a ranking of its own, and only one for the group `all` hides the defaults of roles.
+ */
+function findValues(
+  candidates: Candidates,
+  values: readonly TypedValue[],
+): readonly (readonly TypedValue[])[] {
+  const toRanking = (places: Candidates): readonly TypedValue[] =>
+    places.flatMap((place) =>
+      values.filter((typed) => {
+        const { kind, span, value = span } = typed.definition;
+        // `tasks` stands for any task that may have run before.
         if (typeof place === 'string')
-          return place === 'tasks' && kind === 'set_fact' && isSound(own);
+          return place === 'tasks' && kind === 'set_fact' && isSound(typed);
         return value.start === place.start && value.source.text === place.source.text;
       }),
     );
-  const at = list.indexOf('inventory');
-  if (at < 0) return [find(list)];
-  const own = values.filter(({ definition }) =>
-    /^(?:(?:group|host)_vars|inventory)$/.test(definition.kind),
-  );
-  const isForAll = own.some(({ definition }) => definition.owner === 'all');
+  const at = candidates.indexOf('inventory');
+  if (at < 0) return [toRanking(candidates)];
+  const ofInventory = values.filter((typed) => isLoaded(typed) && !isOfPlays(typed.definition));
+  const isForAll = ofInventory.some(({ definition }) => definition.owner === 'all');
   return [
-    ...own.map((value) => [...find(list.slice(0, at)), value]),
-    ...(isForAll ? [] : [find(list)]),
+    ...ofInventory.map((value) => [...toRanking(candidates.slice(0, at)), value]),
+    ...(isForAll ? [] : [toRanking(candidates)]),
   ];
 }
 
-/** A task that only may set another type than a boolean mostly uses the name for something else. */
-function listCounted(list: readonly Weighed[]): readonly Weighed[] {
-  const firstSound = list.findIndex(isSound);
-  if (firstSound < 0) return list;
-  return list
+/**
+ * The values of a ranking that count, which are those down to the first sound one. Above that one, a value that a task
+ * or prompt sets is left out unless it is a word such as `yes`: such a task mostly uses the name for something else.
+ */
+function listCounted(ranked: readonly TypedValue[]): readonly TypedValue[] {
+  const firstSound = ranked.findIndex(isSound);
+  if (firstSound < 0) return ranked;
+  return ranked
     .slice(0, firstSound + 1)
     .filter(
       (value) =>
@@ -91,14 +110,15 @@ function listCounted(list: readonly Weighed[]): readonly Weighed[] {
     );
 }
 
-function isSound({ possibles }: Weighed): boolean {
-  return !possibles.some((one) => isBroken(one) || one.type === 'undefined');
+/** Whether a value cannot break a condition: each of its types is a boolean, or unknown. */
+function isSound({ possibles }: TypedValue): boolean {
+  return !possibles.some((possible) => isBroken(possible) || possible.type === 'undefined');
 }
 
-function isLoaded({ definition }: Weighed): boolean {
+function isLoaded({ definition }: TypedValue): boolean {
   return definition.kind !== 'file';
 }
 
-function isDefault({ definition }: Weighed): boolean {
+function isDefault({ definition }: TypedValue): boolean {
   return definition.kind === 'role_defaults';
 }

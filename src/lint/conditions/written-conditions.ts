@@ -1,4 +1,7 @@
-/** The conditions in all playbooks and roles of a project, whether or not a play reaches them. */
+/**
+ * Finds the files of a project that have plays or tasks, and lists the conditions in them, whether or not a play
+ * reaches them. A condition is the value of `when`, `changed_when`, `failed_when`, `until`, or the `that` of `assert`.
+ */
 import { basename, dirname, join } from 'node:path';
 import { findDirectUse } from '../../analysis/file-users/loaded-places.js';
 import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
@@ -13,6 +16,8 @@ import { findHome } from '../../formats/ansible-config/read-config.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
+import { resultKeywords } from '../../analysis/catalog/keywords.js';
+import { findLoadedUse } from '../../analysis/names/scope.js';
 
 /** The conditions of one keyword. Ansible stops at the first that is false. */
 export interface Conditions {
@@ -22,17 +27,17 @@ export interface Conditions {
   readonly owners: readonly Node[];
 }
 
-const keywords = ['when', 'changed_when', 'failed_when', 'until'];
+const keywords = ['when', ...resultKeywords];
 
 /** The files that may have plays, tasks or the dependencies of a role. Those of another project count only if a play loads them. */
 export const listTaskSources = oncePerObject((project: Project): readonly Source[] => {
   const { files } = project;
-  const isOfOther = createProjectTest(project);
+  const isOfOtherProject = createProjectTest(project);
   const paths = listProjectFiles(project).filter(
     (path) =>
       /\.ya?ml$/.test(path) &&
       !liesIn(project, path, 'files', 'templates') &&
-      (!isOfOther(dirname(path)) || findDirectUse(project, files.system.realPath(path))),
+      (!isOfOtherProject(dirname(path)) || findLoadedUse(project, path)),
   );
   return [...new Set(paths.map((path) => files.system.realPath(path)))].flatMap(
     (path) => files.readIf(path, (text) => startsWithItem(text) || isOfRole(project, path)) ?? [],
@@ -43,25 +48,26 @@ export const listTaskSources = oncePerObject((project: Project): readonly Source
 function createProjectTest({ files, root }: Project): (folder: string) => boolean {
   const home = findHome(files.all.config());
   const answers = new Map<string, boolean>();
-  const isOfOther = (folder: string): boolean =>
+  const isOfOtherProject = (folder: string): boolean =>
     memo(answers, folder, () => {
       if (home === undefined || !isWithin(root, folder) || files.system.realPath(home) === folder)
         return false;
       const isProject =
         files.system.kindOf(join(folder, 'ansible.cfg')) === 'file' &&
         basename(dirname(folder)) !== 'roles';
-      return isProject || (folder !== root && isOfOther(dirname(folder)));
+      return isProject || (folder !== root && isOfOtherProject(dirname(folder)));
     });
-  return isOfOther;
+  return isOfOtherProject;
 }
 
+/** Whether a file is `meta/main.yml`, or lies directly in `tasks/` or `handlers/`. */
 function isOfRole(project: Project, path: string): boolean {
   const { kind, inner } = classifyPath(project, path);
   if (kind === 'meta') return /^main\.\w+$/.test(inner);
   return (kind === 'tasks' || kind === 'handlers') && inner === basename(path);
 }
 
-/** Whether a YAML text is a list. */
+/** Whether a YAML text is a list: its first character after comments, directives and `---` is `-` or `[`. */
 export function startsWithItem(text: string): boolean {
   return ['-', '['].includes(/^[ \t]*(?!---|[#%\s])(.)/m.exec(text)?.[1] ?? '');
 }
@@ -86,7 +92,10 @@ export function parseTaskSources(project: Project, test: TextTest): readonly Nod
 const keyOfAnsible =
   /^(?:hosts|import_playbook|block|register|become|delegate_to|loop|with_\w+|\w+_when|debug|fail|shell|\w+\.\w+\.\w+)$/;
 
-/** Data, and the pipelines of other tools, have lists with the key `when` too. */
+/**
+ * Whether a list has a key or a module that only Ansible has. `when` is not enough, since data and the pipelines of
+ * other tools have it too.
+ */
 function looksLikeTasks(root: Node): boolean {
   return (
     mapsOf(root).some(({ entries }) => entries.some(({ key }) => keyOfAnsible.test(key))) ||
@@ -113,6 +122,9 @@ function listInFile(root: Node): readonly Conditions[] {
   );
 }
 
+/**
+ * The conditions of the tasks, of their blocks, and of the entries in `roles`. `outer` has the play, if there is one.
+ */
 function listInTasks(
   tasks: readonly Task[],
   roles: Node | undefined,
@@ -122,7 +134,7 @@ function listInTasks(
   for (const { blocks, node } of tasks)
     for (const [index, owner] of [...blocks, node].entries())
       memo(blocksOf, owner, () => blocks.slice(0, index));
-  const own = [...blocksOf].flatMap(([owner, blocks]) =>
+  const ofKeywords = [...blocksOf].flatMap(([owner, blocks]) =>
     keywords.flatMap((keyword) => {
       const value = nodeAt(owner, keyword);
       return value === undefined ? [] : { keyword, value, owners: [...outer, ...blocks, owner] };
@@ -132,5 +144,5 @@ function listInTasks(
     const value = action === 'assert' ? nodeAt(args, 'that') : undefined;
     return value ? { keyword: 'that', value, owners: [...outer, ...blocks, node] } : [];
   });
-  return [...own, ...asserted];
+  return [...ofKeywords, ...asserted];
 }

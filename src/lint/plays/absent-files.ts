@@ -1,4 +1,8 @@
-/** Whether a file that a play names is missing. One that does not exist here may exist when the play runs. */
+/**
+ * Says whether a file that a task names, such as the `src` of `copy`, is really missing. One that does not exist in
+ * this checkout may still exist when the play runs: Git may ignore it, an earlier task may create it, or a role that is
+ * not installed may have it. The rules on missing and misspelled files share these questions.
+ */
 import { basename, dirname, join, normalize, resolve } from 'node:path';
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { listProjectFiles, listRoles } from '../../analysis/playbooks/all-files.js';
@@ -19,13 +23,17 @@ import { explainKeptOut } from '../../analysis/playbooks/ignore-files.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { isThirdParty } from './third-party.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
+import { listPlayFolders } from './ask-project.js';
+import { isSamePath } from './places.js';
 
+/** A file that a task, a lookup or an import names. */
 export interface NamedFile {
   readonly name: string;
   /** The folder that Ansible tries first. */
   readonly subfolder: 'tasks' | 'vars' | 'templates' | 'files' | '';
-  /** The value that has the name, and the task around it. */
+  /** The value that has the name. */
   readonly span: Span;
+  /** The task around that value. */
   readonly owner: Span;
 }
 
@@ -61,19 +69,22 @@ export function yieldToSlip(span: Span, name: string): Pick<Explainable, 'yields
   return { yieldsTo: [diagnostic('lint/misspelled-path', spanOfName(span, name), '')] };
 }
 
-/** The user is meant to copy a sample. */
+/** The endings under which a file counts as present. Users are meant to copy `vault.yml.sample` to `vault.yml`. */
 const endings = ['', '.sample', '.example', '.dist'];
 
-/** The role or folder of the file that has the name comes first. */
+/**
+ * The paths at which a file may lie, in this order: in the role of the naming file, beside that file, and in
+ * `otherFolders`.
+ */
 export function listCandidates(
   project: Project,
   { name, subfolder, span }: NamedFile,
-  others: readonly string[] = [],
+  otherFolders: readonly string[] = [],
 ): readonly string[] {
   const folder = dirname(span.source.path);
-  const { kind, home: above = folder } = classifyPath(project, span.source.path);
-  const home = kind === 'tasks' || kind === 'handlers' ? above : folder;
-  return [home, folder, ...others].flatMap((base) => [
+  const { kind, home = folder } = classifyPath(project, span.source.path);
+  const first = kind === 'tasks' || kind === 'handlers' ? home : folder;
+  return [first, folder, ...otherFolders].flatMap((base) => [
     resolve(base, subfolder, name),
     resolve(base, name),
   ]);
@@ -85,46 +96,48 @@ export function listSearchedFolders(project: Project, named: NamedFile): readonl
   return listCandidates(project, { ...named, name: '' }, [home, listFolders(project)].flat());
 }
 
+/** Matches a name that cannot be checked: it is empty or absolute, or has a variable, a wildcard or a template. */
+const uncheckableName = /^$|^[/~]|[$*]|\{[{%#]/;
+
 /**
- * The callers of a file decide where Ansible searches, so any file whose path ends in the name counts. The exceptions
- * are a template in `files/`, where no caller looks, and a file of a role that is no caller.
+ * Whether a file is missing wherever the play runs. Where Ansible searches depends on who includes the naming file, so
+ * any file whose path ends in the name counts as present. The exceptions are a template in `files/`, and a file in an
+ * unrelated role.
  */
 export function isMissing(use: VarsUse, named: NamedFile): boolean {
-  const [{ project }, { name, owner }] = [use, named];
-  const { source, start, end } = owner;
+  const { project } = use;
+  const {
+    name,
+    owner: { source, start, end },
+  } = named;
   const exists = (path: string): boolean => project.files.system.kindOf(path) !== undefined;
-  if (/^$|^[/~]|[$*]|\{[{%#]/.test(name) || listCandidates(project, named).some(exists))
-    return false;
-  const { isTest } = classifyPath(project, source.path);
-  const tail = tailOf(name);
+  if (uncheckableName.test(name) || listCandidates(project, named).some(exists)) return false;
+  if (classifyPath(project, source.path).isTest || isThirdParty(project, source.path)) return false;
   const isOfOtherTask = (line: Span): boolean =>
     line.source.path !== source.path || line.end < start || line.start > end;
   const candidates = listCandidates(project, named, listFolders(project));
   const misplaced = listMisplaced(project, named);
-  return !(
-    isTest ||
-    isThirdParty(project, source.path) ||
+  const mayBePresent =
     candidates.some((path) => endings.some((ending) => exists(path + ending))) ||
     listNamesakes(project, name).some(
       (path) => !misplaced.includes(path) && !isOfUnrelatedRole(project, path, source.path),
     ) ||
-    listRoles(project).missing.some((role) => tail.includes(`/${role}/`)) ||
+    listRoles(project).missing.some((role) => tailOf(name).includes(`/${role}/`)) ||
     candidates.some((path) => explainKeptOut(project, path) !== undefined) ||
-    listWriters(use, name).some(isOfOtherTask)
-  );
+    listWriters(use, name).some(isOfOtherTask);
+  return !mayBePresent;
 }
 
 /** Whether `path` lies in a role that Ansible does not search for the names in `file`. */
 function isOfUnrelatedRole(project: Project, path: string, file: string): boolean {
-  const { system } = project.files;
   const { role } = classifyPath(project, path);
   if (role === undefined) return false;
   const ownRole = classifyPath(project, file).role;
-  const scopes = listDistinctScopes(project);
-  const isFile = (other: string): boolean => system.realPath(other) === system.realPath(file);
+  const isFile = (other: string): boolean => isSamePath(project, other, file);
   // A role may also include a file of tasks that lies outside it.
-  const including = scopes.filter(({ taskFiles }) => taskFiles.some(isFile));
+  const including = listDistinctScopes(project).filter(({ taskFiles }) => taskFiles.some(isFile));
   const isPlaybook = project.plays.some(({ node }) => isFile(node.source.path));
+  // Nothing is known to load the file, so any role may.
   if (ownRole === undefined && including.length === 0 && !isPlaybook) return false;
   const searched = [ownRole ?? [], including.flatMap(({ use }) => use?.role.path ?? [])]
     .flat()
@@ -133,7 +146,7 @@ function isOfUnrelatedRole(project: Project, path: string, file: string): boolea
       ...listOuterRoles(project, inner),
       ...listNamingRoles(project, inner),
     ]);
-  return !searched.some((other) => system.realPath(other) === system.realPath(role));
+  return !searched.some((other) => isSamePath(project, other, role));
 }
 
 /** The roles that name a role, also through others, whether or not a play uses them. */
@@ -154,18 +167,20 @@ export function listMisplaced(project: Project, { name, subfolder }: NamedFile):
   });
 }
 
+/** The files and folders anywhere in the project whose path ends in `name`. */
 function listNamesakes(project: Project, name: string): readonly string[] {
   const tail = tailOf(name);
   return (indexPaths(project).get(basename(tail)) ?? []).filter((path) => path.endsWith(tail));
 }
 
-/** What the path of a file with this name ends in. */
+/** What the path of a file with this name ends in: `/conf/app.ini` for `../conf/app.ini`. */
 function tailOf(name: string): string {
   return `/${normalize(name).replaceAll(/^(?:\.\.\/)+|\/$/g, '')}`;
 }
 
-const listFolders = oncePerObject(({ root, plays }: Project) => [
-  ...new Set([root, ...plays.map(({ folder }) => folder.path)]),
+const listFolders = oncePerObject((project: Project) => [
+  project.root,
+  ...listPlayFolders(project),
 ]);
 
 /** The files of the project and their folders, by their last names. */
@@ -183,11 +198,18 @@ export function listWriters(use: VarsUse, path: string): readonly Span[] {
   return indexWriters(use).get(basename(path)) ?? [];
 }
 
-const indexWriters = oncePerObject(({ text }: VarsUse) => {
+const indexWriters = oncePerObject((use: VarsUse) =>
+  indexFileNames(use, /(?<![\w-])(?:dest|creates|cmd|command|shell|script)(?::\s|=)/),
+);
+
+/** Maps each word that may be the name of a file to the lines of YAML that have it and match `pattern`. */
+export function indexFileNames(
+  { text }: VarsUse,
+  pattern: RegExp,
+): ReadonlyMap<string, readonly Span[]> {
   const byName = new Map<string, Span[]>();
-  const writes = /(?<![\w-])(?:dest|creates|cmd|command|shell|script)(?::\s|=)/;
-  for (const line of text.findLines(writes, /\.ya?ml$/))
+  for (const line of text.findLines(pattern, /\.ya?ml$/))
     for (const name of textAt(line).match(/[\w.-]+/g) ?? [])
       memo(byName, name, () => []).push(line);
   return byName;
-});
+}

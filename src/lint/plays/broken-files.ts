@@ -32,7 +32,10 @@ function report(project: Project, { span, cause, help }: YamlFault): Diagnostic 
     : finding;
 }
 
-/** In these files, a value may be a secret whatever its name is, as when the inventory declares it sensitive. */
+/**
+ * Whether any value of a file may be a secret, whatever its key is. The inventory may declare a variable of
+ * `group_vars` or `host_vars` sensitive.
+ */
 function mayHoldSecrets(project: Project, { path }: Source): boolean {
   return (
     findVarsParent(project, path) !== undefined ||
@@ -40,7 +43,7 @@ function mayHoldSecrets(project: Project, { path }: Source): boolean {
   );
 }
 
-/** All of each line but its indentation and its key. */
+/** The parts of a file that an excerpt must hide: each line without its indentation, its dashes and its key. */
 function listValues(source: Source): readonly Span[] {
   return Array.from(
     source.text.matchAll(/^([ \t]*(?:- +)*(?:[\w.-]+:(?:[ \t]+|$))?)(.*)/gm),

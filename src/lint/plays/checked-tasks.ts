@@ -1,4 +1,7 @@
-/** The tasks whose words are checked: all of the project's own, and those of the installed roles that a play uses. */
+/**
+ * Lists the tasks whose modules, arguments and filters the rules check: all of the project's own, and those of the
+ * installed roles that a play uses.
+ */
 import { listLoadingPlays } from '../../analysis/file-users/loaded-places.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { listTaskLists, type WrittenTasks } from '../../analysis/playbooks/tasks.js';
@@ -13,11 +16,11 @@ export interface TaskList extends WrittenTasks {
   readonly isUsed: boolean;
 }
 
-export const listCheckedTasks = oncePerObject((project: Project): readonly TaskList[] => {
-  return listLoadedForms(project).flatMap(({ root, form }): readonly TaskList[] => {
+export const listCheckedTasks = oncePerObject((project: Project): readonly TaskList[] =>
+  listLoadedForms(project).flatMap(({ root, form }): readonly TaskList[] => {
     const { path } = root.source;
     const isUsed = listLoadingPlays(project, path).length > 0;
     if (form === 'metadata' || (!isUsed && isThirdParty(project, path))) return [];
     return listTaskLists(root, form === 'playbook').map((list) => ({ ...list, path, isUsed }));
-  });
-});
+  }),
+);

@@ -17,6 +17,8 @@ import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { isUnusedThirdParty } from './unused-installed.js';
 import { listWrittenTasks } from './written-tasks.js';
+import { lastOfEach } from './distinct.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 /** The modules whose `mode` is that of a file, and takes an integer as it is. Others have a `mode` such as `push`. */
 const fileModules: ReadonlySet<string> = new Set(
@@ -49,12 +51,13 @@ export function findDecimalModes(
     );
     return values.length === 0 || values.includes(origin);
   };
+  // An origin is a written value that the argument may get, directly or through variables.
   const findings = new Map<string, RuleFinding>();
   for (const task of listWrittenTasks(project, mayHaveNumber).flat())
     for (const argument of listModes(task))
       for (const origin of origins.ofValue(argument.value, findReader(project, task.node))) {
         const number = findMisread(origin);
-        const place = `${origin.start} ${origin.source.path}`;
+        const place = keyOfSpan(origin);
         if (number === undefined || findings.has(place)) continue;
         if (isUnusedThirdParty(project, task.node.source.path)) continue;
         const isOnEveryCore = isNumberOnEveryCore(argument, origin);
@@ -77,7 +80,7 @@ function listModes({ node, args }: Task): readonly Entry[] {
   if (!fileModules.has(module.replace(/^community\.(?:general|crypto)\./, ''))) return [];
   // The module's own arguments win over those of the keyword `args`.
   const modes = [...args.entries.filter(isMode).reverse(), ...entries.filter(isMode)];
-  return [...new Map(modes.map((entry) => [entry.key, entry])).values()];
+  return lastOfEach(modes, ({ key }) => key);
 }
 
 /** The value of an integer that is written in decimal, with digits that look like a mode. */
@@ -101,7 +104,7 @@ function report(
   const effect = `Ansible reads ${number} as a decimal number, and sets the mode ${mode}`;
   return diagnostic(
     'lint/decimal-mode',
-    spanOf(origin),
+    origin,
     isOnEveryCore ? effect : `from ansible-core 2.19 on, ${effect}`,
     {
       related:

@@ -1,10 +1,10 @@
 /**
- * Finds the tasks and templates that still name a disabled host. Ansible runs `delegate_to: NAME` for a
- * host that it does not know, and then without its address, user or jump host. `hostvars['NAME']` is undefined.
+ * Finds the tasks and templates that still name a host which the typed inventory has disabled. Ansible does not get
+ * such a host, so `hostvars['NAME']` is undefined. `delegate_to: NAME` still runs, but without the host's address, user
+ * or jump host.
  */
 import { findDefinitions } from '../../analysis/search/definitions.js';
 import { findLinesIn } from '../../analysis/vars-use/project-text.js';
-import { memo } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { textAt, type Span } from '../../base/source/source.js';
@@ -13,6 +13,8 @@ import type { Host } from '../../inventory/model/inventory.js';
 import { publicText } from '../../inventory/resolve/connection-settings.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listVariables } from './inventory-variables.js';
+import { oncePerKey } from './caches.js';
+import { foldRepeats } from './shape-findings.js';
 
 /** `delegate_to: db1`, or `delegate_to: "{{ primary }}"` with the name of a variable. */
 const delegation =
@@ -26,8 +28,7 @@ export function findDisabledTargets(files: LintedFiles, hosts: LintedHosts): rea
   const { inventory } = hosts.resolved;
   const disabled = new Map(inventory.hosts.filter(isDisabled).map((host) => [host.name, host]));
   if (disabled.size === 0) return [];
-  const valuesByName = new Map<string, readonly (string | undefined)[]>();
-  const listValues = (variable: string): (string | undefined)[] =>
+  const listValues = oncePerKey((variable) =>
     [
       ...listVariables(files, hosts).flatMap(({ name, entry }) =>
         name === variable ? entry.value : [],
@@ -35,10 +36,10 @@ export function findDisabledTargets(files: LintedFiles, hosts: LintedHosts): rea
       ...findDefinitions(files.use.project, variable).definitions.flatMap(
         ({ value }) => value ?? [],
       ),
-    ].map(publicText);
+    ].map(publicText),
+  );
   const listTargets = ({ variable, host, word }: Partial<Record<string, string>> = {}): Host[] => {
-    const names =
-      variable === undefined ? [host ?? word] : memo(valuesByName, variable, listValues);
+    const names = variable === undefined ? [host ?? word] : listValues(variable);
     return [...new Set(names)].flatMap((name) => disabled.get(name ?? '') ?? []);
   };
   return listLines(files).flatMap((line) =>
@@ -66,11 +67,12 @@ function report(span: Span, host: Host, isDelegation: boolean): Foldable {
   const message = isDelegation
     ? `this task is delegated to \`${host.name}\`, which is disabled: Ansible still runs it there, but without that host's address, user and jump host`
     : `\`${host.name}\` is disabled, so Ansible has no \`hostvars\` for it`;
-  return {
-    diagnostic: diagnostic('lint/disabled-host', span, message, {
+  return foldRepeats(
+    `${host.name} ${String(isDelegation)}`,
+    host.name,
+    diagnostic('lint/disabled-host', span, message, {
       related: [locateDisabling(host)],
       help: 'name another host; or enable it, and keep it out of plays with a tag and a pattern such as `web:!maintenance`',
     }),
-    fold: { key: `${host.name} ${String(isDelegation)}`, name: host.name, describe: () => message },
-  };
+  );
 }

@@ -16,7 +16,6 @@ import { findModule } from '../../analysis/playbooks/written-call.js';
 import { mayBeAdded } from '../../analysis/vocabulary/added-names.js';
 import { isRedirected } from '../../analysis/vocabulary/core-words.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { spanOf } from '../../base/source/source.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import type { RuleFinding } from '../finding.js';
@@ -58,7 +57,7 @@ function isOfCollection(project: Project, module: string): boolean {
 function report(module: string, keyword: Entry): RuleFinding {
   const message = `\`${keyword.key}\` is a keyword of a task, but is indented as an argument of \`${module}\``;
   return {
-    diagnostic: diagnostic('lint/unknown-argument', spanOf(keyword), message, {
+    diagnostic: diagnostic('lint/unknown-argument', keyword, message, {
       help: `indent it like \`${module}\``,
       forGate: { cause: 'A keyword of a task is indented as an argument of its module.' },
     }),

@@ -16,12 +16,12 @@ interface LoadedForm {
   readonly form: Form;
 }
 
-export const listLoadedForms = oncePerObject((project: Project): readonly LoadedForm[] => {
-  return parseTaskSources(project, () => true).flatMap((root) => {
+export const listLoadedForms = oncePerObject((project: Project): readonly LoadedForm[] =>
+  parseTaskSources(project, () => true).flatMap((root) => {
     const form = findForm(project, root);
     return form === undefined ? [] : { root, form };
-  });
-});
+  }),
+);
 
 /** What Ansible loads a file as, if its place or an include shows that. */
 function findForm(project: Project, root: Node): Form | undefined {

@@ -1,13 +1,12 @@
 /**
- * Finds `connection: local` in a play, role or task for hosts whose transport has a `type`. That sets
- * `ansible_connection`, which beats the keyword, so the task runs on the host and not on the controller.
+ * Finds `connection: local` in a play, role or task whose hosts have a transport with a `type`. In a typed inventory,
+ * the transport says how Ansible connects to a host, and its `type` sets `ansible_connection`. That variable beats the
+ * keyword, so the task runs on the host and not on the controller.
  */
 import { transportKinds } from '../../ansible/layers/transport-layers.js';
-import { openPlays } from '../../analysis/traces/open-plays.js';
 import { contradicts, listKeywords } from '../../analysis/playbooks/connection-keywords.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, memo } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { spanOf } from '../../base/source/source.js';
@@ -18,6 +17,9 @@ import { readConnection } from '../connection/host-connections.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { FolderView, HostLayers } from '../play-views.js';
 import { identifyEntry } from './inventory-variables.js';
+import { playsOf, listWrittenPlays } from './ask-project.js';
+import { foldRepeats } from './shape-findings.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 /** The value of `ansible_connection`, if the `type` of a transport decides it. */
 export function findTypedConnection(host: HostLayers): Entry | undefined {
@@ -34,49 +36,44 @@ export function findRemoteLocalTasks(
   hosts: LintedHosts,
 ): readonly Foldable[] {
   if (hosts.resolved.hosts.every(({ host }) => host.definition.transport === undefined)) return [];
-  const listTyped = oncePerObject((view: FolderView) =>
+  const listHostsWithType = oncePerObject((view: FolderView) =>
     view.listHosts().flatMap((host) => {
       const type = findTypedConnection(host);
       return type ? { name: host.name, type } : [];
     }),
   );
-  const reached = project.plays.flatMap((play) => {
-    const keywords = play.service
-      ? []
-      : listKeywords(project, play, 'ansible_connection').filter(isLocalKeyword);
-    const [first] = keywords;
-    if (first === undefined) return [];
-    const plays = openPlays(project, hosts.inventory, hosts.resolved);
-    const targets = listTyped(hosts.views.of(play)).filter(
-      ({ name, type }) => contradicts(first, type.value) && plays.appliesTo(play, name) === 'yes',
-    );
-    return targets.length === 0 ? [] : keywords.map((keyword) => ({ keyword, targets }));
-  });
   // Several plays may run the tasks of one role.
-  return [...groupedBy(reached, ({ keyword }) => identifyEntry(keyword)).values()].flatMap(
-    ([{ keyword, targets }]) => report(keyword, targets),
-  );
+  const findings = new Map<string, Foldable>();
+  for (const play of listWrittenPlays(project)) {
+    const keywords = listKeywords(project, play, 'ansible_connection').filter(isLocalKeyword);
+    const [first] = keywords;
+    if (first === undefined) continue;
+    const targets = listHostsWithType(hosts.views.of(play)).filter(
+      ({ name, type }) =>
+        contradicts(first, type.value) && playsOf(project, hosts).appliesTo(play, name) === 'yes',
+    );
+    const type = targets[0]?.type;
+    if (type === undefined) continue;
+    for (const keyword of keywords)
+      memo(findings, keyOfSpan(keyword), () => report(keyword, type, targets));
+  }
+  return [...findings.values()];
 }
 
 function report(
   keyword: Entry,
-  targets: readonly { readonly name: string; readonly type: Entry }[],
-): Foldable | [] {
-  const type = targets[0]?.type;
-  if (type === undefined) return [];
-  const span = spanOf(keyword);
+  type: Entry,
+  targets: readonly { readonly name: string }[],
+): Foldable {
   const hosts = someNames(targets.map(({ name }) => name));
   const message = `the \`type\` of a transport beats \`connection: local\`, so what is meant for the controller runs on ${hosts}`;
   const delegate = 'write `delegate_to: localhost` here';
-  const finding = diagnostic('lint/local-task-on-host', span, message, {
+  const finding = diagnostic('lint/local-task-on-host', keyword, message, {
     related: [{ span: spanOf(type), message: 'the type is set here' }],
     help:
       textOf(type.value) === 'ssh'
         ? `remove \`type: ssh\` from the transports of these hosts, or ${delegate}`
         : delegate,
   });
-  return {
-    diagnostic: finding,
-    fold: { key: `${identifyEntry(type)} ${hosts}`, name: 'connection', describe: () => message },
-  };
+  return foldRepeats(`${identifyEntry(type)} ${hosts}`, 'connection', finding);
 }

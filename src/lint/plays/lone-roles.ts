@@ -10,19 +10,20 @@ import { relativePath } from '../../base/source/relative-path.js';
 
 /** Returns the same project if its plays already reach all tasks of these roles. */
 export function addPlaysForRoles(project: Project, roles: readonly string[]): Project {
-  const add = (own: Project, names: RegExp): Project =>
+  const add = (current: Project, names: RegExp): Project =>
     withServices(
-      own,
+      current,
       roles.flatMap((role) =>
-        listUnreached(own, role)
+        listUnreached(current, role)
           .filter((name) => names.test(name))
-          .flatMap((name) => describePlay(own, role, name) ?? []),
+          .flatMap((name) => makeUpPlay(current, role, name) ?? []),
       ),
     );
+  // The plays for `main.yml` come first, since they reach most other files.
   return add(add(project, /^main\.ya?ml$/), /\.ya?ml$/);
 }
 
-/** The paths start in `tasks/`. */
+/** The files in `tasks/` of a role that no play reaches, by their paths within that folder. */
 function listUnreached(project: Project, role: string): readonly string[] {
   const { all, system } = project.files;
   const folder = join(role, 'tasks');
@@ -32,7 +33,7 @@ function listUnreached(project: Project, role: string): readonly string[] {
     .map((path) => relativePath(folder, path));
 }
 
-function describePlay({ files }: Project, role: string, from: string): ServicePlay | undefined {
+function makeUpPlay({ files }: Project, role: string, from: string): ServicePlay | undefined {
   const task = { import_role: { name: role, tasks_from: from } };
   const text = JSON.stringify({ hosts: 'all', tasks: [task] });
   const parsed = files.all.parse({ path: `${role}.yml`, name: basename(role), text });

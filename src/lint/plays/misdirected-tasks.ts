@@ -1,8 +1,12 @@
 /**
- * Finds a task that is delegated to a host whose `ansible_host` reads `inventory_hostname`. In such a task, that is
- * still the name of the original host, so the task reaches the wrong machine. One hint stands for each value.
+ * Finds a task that is delegated to a host whose `ansible_host` reads `inventory_hostname`:
+ *
+ *     ansible_host: "{{ inventory_hostname }}.example.org"    # in group_vars
+ *     delegate_to: db1                                        # in a task for web1
+ *
+ * In such a task, `inventory_hostname` is still `web1`, so the task reaches the wrong machine. Only the first such task
+ * is reported for each `ansible_host`.
  */
-import { openPlays } from '../../analysis/traces/open-plays.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';
 import { listDistinctScopes, taskLister } from '../../analysis/playbooks/scope-files.js';
@@ -17,6 +21,7 @@ import { controllerNames } from '../../base/text/ansible-names.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listTemplated } from '../templates/templated-values.js';
+import { playsOf } from './ask-project.js';
 
 export function findMisdirectedTasks(
   { use: { project } }: LintedFiles,
@@ -31,14 +36,14 @@ export function findMisdirectedTasks(
       listNeeded(entry.value).some((need) => /^inventory_hostname(?:_short)?$/.test(need.name)),
   );
   return addresses.flatMap(({ name, entry, listHosts }) => {
-    const plays = openPlays(project, hosts.inventory, hosts.resolved);
+    const plays = playsOf(project, hosts);
     for (const { name: target } of listHosts().filter((host) => !controllerNames.has(host.name)))
       for (const { play, keyword } of byTarget().get(target) ?? []) {
-        const other = hosts.inventory
+        const original = hosts.inventory
           .listHosts()
           .find((host) => host !== target && plays.appliesTo(play, host) === 'yes');
-        if (other === undefined) continue;
-        const message = `this task is delegated to \`${target}\`, but its \`${name}\` then reads the \`inventory_hostname\` of \`${other}\``;
+        if (original === undefined) continue;
+        const message = `this task is delegated to \`${target}\`, but its \`${name}\` then reads the \`inventory_hostname\` of \`${original}\``;
         return {
           diagnostic: diagnostic('lint/misdirected-task', keyword, message, {
             help: 'write the address down for the host, or compute it with `compose`',

@@ -1,4 +1,8 @@
-/** Finds the task files, playbooks, templates and files of `include_vars` and `copy` that are nowhere where Ansible may look. */
+/**
+ * Finds the files that a play needs and that exist nowhere where Ansible may look: files of tasks, imported playbooks,
+ * templates, and the files of `include_vars` and `copy`. A missing file of `copy` is only a hint, since it may be
+ * private.
+ */
 import { dirname, join } from 'node:path';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
@@ -36,12 +40,14 @@ const nouns: Record<NamedFile['subfolder'], string> = {
   '': 'playbook',
 };
 
+/** Maps a module to the folder in which Ansible first looks for its file. */
 const subfolders: Partial<Record<string, NamedFile['subfolder']>> = {
   template: 'templates',
   copy: 'files',
   include_vars: 'vars',
 };
 
+/** A quick test for a text that may have a task which names a file. */
 const namesFile = (text: string): boolean => /src["']? *[:=]|include|import_tasks/.test(text);
 
 export function findMissingFiles(files: LintedFiles): readonly RuleFinding[] {
@@ -56,8 +62,8 @@ export function findMissingFiles(files: LintedFiles): readonly RuleFinding[] {
 }
 
 /**
- * Whether a play cannot do without the file. Whoever makes a condition true may supply the file, and so may the caller
- * of a role that only a made-up play uses.
+ * Whether a play certainly fails without the file. It need not if the task has a condition, since whoever makes that
+ * true may supply the file. Nor need it in a role that no playbook uses, whose unknown caller may supply it.
  */
 function isNeeded(use: LintedFiles['use'], { subfolder, owner }: NamedFile): boolean {
   if (subfolder === '') return !mayBeNeverLoaded(use, owner.source.path);
@@ -71,10 +77,10 @@ function isNeeded(use: LintedFiles['use'], { subfolder, owner }: NamedFile): boo
 
 /** The files that the project's own tasks need. */
 export const listNamedByTasks = oncePerObject((project: Project): readonly NamedFile[] =>
-  listWrittenTasks(project, namesFile).flat().flatMap(readName),
+  listWrittenTasks(project, namesFile).flat().flatMap(findNamedFile),
 );
 
-function readName(task: Task): NamedFile | readonly NamedFile[] {
+function findNamedFile(task: Task): NamedFile | readonly NamedFile[] {
   const { action, args, operand, node } = task;
   const subfolder = includesTasks(task) ? 'tasks' : subfolders[action];
   if (subfolder === undefined || mayBeAbsent(task)) return [];
@@ -85,7 +91,7 @@ function readName(task: Task): NamedFile | readonly NamedFile[] {
   return name === undefined ? [] : { name, subfolder, span, owner: node };
 }
 
-/** `nearestName` indexes a list that it gets again and again. */
+/** Keeps the names in each folder, because `nearestName` builds its index once for each list that it gets. */
 const neighbours = oncePerObject(
   (_files: Project['files']) => new Map<string, readonly string[]>(),
 );
@@ -98,7 +104,7 @@ function report(project: Project, named: NamedFile): RuleFinding {
   if (misplaced !== undefined) return misplaced;
   const folder = dirname(listCandidates(project, named)[0] ?? '');
   const beside = memo(neighbours(files), `${folder}\n${dirname(name)}`, () =>
-    files.listNames(folder).map((own) => join(dirname(name), own)),
+    files.listNames(folder).map((entry) => join(dirname(name), entry)),
   );
   const finding = diagnostic(
     'lint/missing-file',
@@ -121,8 +127,8 @@ function reportMisplaced(project: Project, named: NamedFile, place: Span): RuleF
   const ownRole = roleOf(named.span.source.path);
   const paths = listMisplaced(project, named);
   const path =
-    paths.find((other) => roleOf(other) === ownRole) ??
-    paths.find((other) => roleOf(other) === undefined);
+    paths.find((candidate) => roleOf(candidate) === ownRole) ??
+    paths.find((candidate) => roleOf(candidate) === undefined);
   if (path === undefined) return undefined;
   const target = join(classifyPath(project, path).home ?? '', 'templates', named.name);
   const message = `Ansible does not find the template \`${named.name}\`: it is \`${displayName(system, path)}\`, and \`template\` does not search \`files/\``;

@@ -5,30 +5,30 @@
  */
 import { openCatalog } from '../../analysis/catalog/catalog.js';
 import { openFailingReads, type FailingStep } from '../../analysis/names/failing-reads.js';
-import { expectsUnset, findReads, type KeyRead } from '../../analysis/names/reads.js';
-import { openPlays } from '../../analysis/traces/open-plays.js';
+import { expectsUnset, type KeyRead } from '../../analysis/names/reads.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { isMissingEverywhere, isReportedAsSlip } from './unmatched-names.js';
+import { readsOf, playsOf } from './ask-project.js';
+import { encloses } from '../../analysis/names/encloses.js';
 
 export function findMissingGroups(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   if (hosts.unread !== undefined) return [];
   const { project } = files.use;
-  const reads = findReads(project, 'groups', files.sources)
+  const reads = readsOf(files, 'groups')
     .flatMap(({ keys }) => keys.slice(0, 1))
     .filter(({ guard }) => !expectsUnset(guard));
   const openSearch = once(() =>
-    openFailingReads(
-      openCatalog(openPlays(project, hosts.inventory, hosts.resolved), {}),
-      files.sources,
-    ),
+    openFailingReads(openCatalog(playsOf(project, hosts), {}), files.sources),
   );
   return [...groupedBy(reads, ({ key }) => key)]
-    .filter(([group]) => isMissingEverywhere(files, hosts, group))
-    .filter(([group]) => !isReportedAsSlip(files, hosts, group))
+    .filter(
+      ([group]) =>
+        isMissingEverywhere(files, hosts, group) && !isReportedAsSlip(files, hosts, group),
+    )
     .flatMap(([, readsOfGroup]) => readsOfGroup)
     .flatMap((read) => {
       const failing = openSearch()(read.span, read.key);
@@ -38,13 +38,12 @@ export function findMissingGroups(files: LintedFiles, hosts: LintedHosts): reado
 
 function report({ key, span }: KeyRead, { step, host }: FailingStep): Foldable {
   const message = `there is no group \`${key}\`, so this read fails`;
-  const { source, start, end } = step.node;
-  const isInStep = source.path === span.source.path && start <= span.start && span.start < end;
+  const { source, start } = step.node;
   const reader = { source, start, end: start };
   return {
     diagnostic: diagnostic('lint/missing-group', span, message, {
       help: 'correct the name; if the group is optional, declare it without hosts, or add `| default([])`',
-      related: isInStep
+      related: encloses(step.node, span)
         ? []
         : [{ span: reader, message: `this task needs it on \`${host || 'localhost'}\`` }],
     }),

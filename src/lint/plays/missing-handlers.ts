@@ -20,10 +20,12 @@ import type { Foldable } from '../../base/diagnostics/folding.js';
 import { nearestName } from '../../formats/yaml/advice.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { LintedFiles } from '../inputs.js';
-import { asHint } from '../seriousness.js';
 import { isConditional } from './reached-tasks.js';
 import { isThirdParty } from './third-party.js';
+import { listWrittenPlays } from './ask-project.js';
+import { hintIf, foldRepeats } from './shape-findings.js';
 
+/** One name in a `notify`, with its `node` and the `task` that has it. */
 interface Notification {
   readonly name: string;
   readonly node: Node;
@@ -32,19 +34,19 @@ interface Notification {
 
 export function findMissingHandlers({ use: { project } }: LintedFiles): readonly Foldable[] {
   const handlersOf = oncePerObject((play: Play) => handlersOfPlay(project, play));
-  const listAll = once(
+  const listAllHandlers = once(
     () =>
       new Set(
         listDistinctScopes(project).flatMap((scope) => [...handlersOfScope(project, scope).names]),
       ),
   );
-  const outward = new Map<unknown, readonly Notification[]>();
+  const unhandled = new Map<unknown, readonly Notification[]>();
   const findings = new Map<Node, Foldable>();
-  // The handlers of all services share one play.
-  for (const play of project.plays.filter(({ service }) => service === undefined))
+  // Services are left out, since the handlers of all of them share one play.
+  for (const play of listWrittenPlays(project))
     for (const scope of listDistinctScopes(project, [play]))
-      for (const { name, node, task } of memo(outward, keyOfFiles(scope), () =>
-        listOutward(project, scope),
+      for (const { name, node, task } of memo(unhandled, keyOfFiles(scope), () =>
+        listUnhandled(project, scope),
       )) {
         if (findings.get(node)?.diagnostic.severity === 'warning' || handlersOf(play).mayHave(name))
           continue;
@@ -56,17 +58,20 @@ export function findMissingHandlers({ use: { project } }: LintedFiles): readonly
             nearestName(name, handlersOf(play).names) ??
             'add the handler or its role to the play, or remove the name',
         });
-        const mayBeMeant = steps.every(isConditional) && listAll().has(name);
-        findings.set(node, {
-          diagnostic: mayBeMeant ? asHint(finding) : finding,
-          fold: { key: `${node.source.path}\n${name}`, name, describe: () => message },
-        });
+        const mayBeMeant = steps.every(isConditional) && listAllHandlers().has(name);
+        findings.set(
+          node,
+          foldRepeats(`${node.source.path}\n${name}`, name, hintIf(mayBeMeant, finding)),
+        );
       }
   return [...findings.values()];
 }
 
-/** The fixed names that a role notifies and does not handle itself. */
-function listOutward(project: Project, scope: TaskScope): readonly Notification[] {
+/**
+ * The names without a template that a scope (a role, or the tasks of a play) notifies, and for which it has no handler
+ * itself.
+ */
+function listUnhandled(project: Project, scope: TaskScope): readonly Notification[] {
   return listTasks(project, scope, (text) => text.includes('notify')).flatMap((task) =>
     itemsOf(keywordOf(task, 'notify')).flatMap((node) => {
       const name = textOf(node) ?? '';

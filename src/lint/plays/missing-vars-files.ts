@@ -15,9 +15,9 @@ import { agreeing, someNames } from '../../base/text/some-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { LintedFiles } from '../inputs.js';
-import { asHint } from '../seriousness.js';
 import { explainKeptOut } from '../../analysis/playbooks/ignore-files.js';
 import { listWriters } from './absent-files.js';
+import { hintIf, foldRepeats } from './shape-findings.js';
 
 export function findMissingVarsFiles({ use }: LintedFiles): readonly Foldable[] {
   const { project } = use;
@@ -36,6 +36,7 @@ export function findMissingVarsFiles({ use }: LintedFiles): readonly Foldable[] 
 }
 
 function isCertainlyMissing(project: Project, { folder, node }: Play, name: string): boolean {
+  // The name is empty or absolute, or has a variable or a template.
   if (/^$|^[/~]|\$|\{[{%#]/.test(name)) return false;
   const { system } = project.files;
   if (locate({ project, folder, file: node.source.path }, 'vars', name).paths.length > 0)
@@ -49,6 +50,7 @@ function isCertainlyMissing(project: Project, { folder, node }: Play, name: stri
   );
 }
 
+/** `writer` is the line of a task that may create the file. */
 function report(entry: Node, names: readonly string[], play: Play, writer?: Span): Foldable {
   const doubt = writer ? `unless ${lineOf(writer)} creates it, ` : '';
   const message = `${doubt}${someNames(names)} in \`vars_files\` ${agreeing(names, 'does', 'do')} not exist, so the play runs without its variables or, on ansible-core 2.14, fails`;
@@ -56,8 +58,5 @@ function report(entry: Node, names: readonly string[], play: Play, writer?: Span
     help: "correct the path, which starts at the playbook's folder, or remove it; if the file is private, add it to `.gitignore`",
   });
   const key = names.map((name) => resolve(play.folder.path, name)).join('\n');
-  return {
-    diagnostic: writer ? asHint(finding) : finding,
-    fold: { key, name: names[0] ?? '', describe: () => message },
-  };
+  return foldRepeats(key, names[0] ?? '', hintIf(writer !== undefined, finding));
 }

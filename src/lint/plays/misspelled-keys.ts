@@ -1,6 +1,12 @@
 /**
- * Finds a rare key in one of several alike maps, if the others have its twin and nothing else mentions it.
- * Maps are alike if they have the same path in a variable, apart from their places in a list or in a map of maps.
+ * Finds a misspelled key in one of several similar maps:
+ *
+ *     users:
+ *       - {name: ann, shell: zsh}    # and two more with `shell`
+ *       - {name: bob, shel: zsh}
+ *
+ * The rare key must be a twin of a common one, which means one edit away, and nothing else may mention it. Maps are
+ * compared if they have the same path in a variable, apart from their places in a list or in a map of maps.
  */
 import { listMentions } from '../../analysis/search/mentions.js';
 import { listRoles, readDefaults } from '../../analysis/playbooks/all-files.js';
@@ -10,7 +16,6 @@ import { memo } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import { spanOf } from '../../base/source/source.js';
 import { differInLetters, findTwins } from '../../base/text/twins.js';
 import { suggestName } from '../../formats/yaml/advice.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
@@ -18,8 +23,14 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { identifyEntry, listVariables } from './inventory-variables.js';
 import { hideSecret, listOfPlays } from './misspelled-variables.js';
 import { isThirdParty } from './third-party.js';
+import { firstOfEach } from './distinct.js';
 
-const [minLength, maxCount, minRatio] = [4, 2, 3];
+/** Shorter keys are twins by chance. */
+const minLength = 4;
+/** The most maps that may have a rare key. */
+const maxCount = 2;
+/** A common key is at least this many times as frequent as the rare one. */
+const minRatio = 3;
 
 export function findMisspelledKeys(
   files: LintedFiles,
@@ -34,6 +45,7 @@ export function findMisspelledKeys(
   return listAlike(entries).flatMap((maps) => (maps.length > minRatio ? check(project, maps) : []));
 }
 
+/** Groups the maps in the values of variables by their path, such as `users.*`. */
 function listAlike(variables: readonly Entry[]): readonly (readonly MapNode[])[] {
   const byPath = new Map<string, MapNode[]>();
   const seen = new Set<Node>();
@@ -58,22 +70,18 @@ function check(project: Project, maps: readonly MapNode[]): readonly Foldable[] 
   const byKey = groupedBy(all, ({ entry }) => entry.key);
   const count = (key: string): number => byKey.get(key)?.length ?? 0;
   const keys = [...byKey.keys()].filter(({ length }) => length >= minLength);
-  const [rare, common] = [
-    keys.filter((key) => count(key) <= maxCount),
-    keys.filter((key) => count(key) >= minRatio),
-  ];
+  const rare = keys.filter((key) => count(key) <= maxCount);
+  const common = keys.filter((key) => count(key) >= minRatio);
   return [...findTwins(rare, common)].flatMap(([key, twins]) => {
     const twin = [...twins].find(
-      (own) => count(own) >= minRatio * count(key) && differInLetters(key, own),
+      (candidate) => count(candidate) >= minRatio * count(key) && differInLetters(key, candidate),
     );
-    const places = [
-      ...groupedBy(byKey.get(key) ?? [], ({ entry }) => identifyEntry(entry)).values(),
-    ];
+    const places = firstOfEach(byKey.get(key) ?? [], ({ entry }) => identifyEntry(entry));
     if (twin === undefined || listMentions(project, key).length > places.length) return [];
-    return places.flatMap(([{ map, entry }]) => {
+    return places.flatMap(({ map, entry }) => {
       if (findEntry(map, twin) !== undefined || isThirdParty(project, entry.source.path)) return [];
       const message = `nothing mentions the key \`${key}\`, and ${count(twin)} maps like this one have \`${twin}\``;
-      const finding = diagnostic('lint/misspelled-key', spanOf(entry), message, {
+      const finding = diagnostic('lint/misspelled-key', entry, message, {
         help: suggestName(key, twin),
       });
       return { diagnostic: hideSecret(finding, entry, twin) };

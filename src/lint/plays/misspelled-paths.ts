@@ -16,14 +16,14 @@ import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { isInSupplyLists, mayBeSupplied } from '../../analysis/playbooks/role-supply.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
-import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { textAt, type Span } from '../../base/source/source.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Span } from '../../base/source/source.js';
 import { asWord, suggestName } from '../../formats/yaml/advice.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
 import { listLookedUpFiles } from '../syntax/looked-up-files.js';
 import { explainKeptOut } from '../../analysis/playbooks/ignore-files.js';
-import { isMissing, listSearchedFolders, spanOfName } from './absent-files.js';
+import { isMissing, listSearchedFolders, spanOfName, indexFileNames } from './absent-files.js';
 import { listNamedByTasks } from './missing-files.js';
 import { listGaps } from './play-gaps.js';
 import { isThirdParty } from './third-party.js';
@@ -42,15 +42,20 @@ function findMisspelledRoles(project: Project): readonly RuleFinding[] {
     contentsOf(project, play).gaps.flatMap((gap) => {
       const meant = unchecked.delete(gap) ? findMeantRole(project, play, gap) : undefined;
       if (meant === undefined) return [];
-      return { diagnostic: report('role', gap.name, gap.span, meant), meant };
+      return report('role', gap.name, gap.span, meant);
     }),
   );
 }
 
+/**
+ * The existing role whose name is one slip from that of the missing role `gap`. Undefined if the missing role may come
+ * from elsewhere.
+ */
 function findMeantRole(project: Project, play: Play, gap: Gap): string | undefined {
   const { files } = project;
   const { folder } = play;
   const { path } = gap.span.source;
+  // The name may have a collection, as `acme.base.ntp` has.
   const [, collection, shortName = gap.name] = /^(\w+\.\w+)\.(\w+)$/.exec(gap.name) ?? [];
   const installed = collection && findCollection(files.system, folder, collection);
   const caller = classifyPath(project, path).role;
@@ -82,8 +87,7 @@ function findMisspelledFiles(
     const near = findNearPath(project.files, listSearchedFolders(project, named), name);
     if (near === undefined || mayBeElsewhere(project, near) || isNamedAfterHost(near)) return [];
     if (listPreparedNames(use).has(basename(name))) return [];
-    const finding = report(subfolder === 'files' ? 'file' : 'template', name, span, near.name);
-    return { diagnostic: finding, meant: near.name };
+    return report(subfolder === 'files' ? 'file' : 'template', name, span, near.name);
   });
 }
 
@@ -112,17 +116,15 @@ function createHostTest(
 }
 
 /** The names of the files that the lookup `password` or a module with a `path` may create, or that a task tests for. */
-const listPreparedNames = oncePerObject(({ text }: LintedFiles['use']): ReadonlySet<string> => {
-  const prepares = /(?<![\w-])path(?::\s|=)|\(["'](?:ansible\.builtin\.)?password["']/;
-  return new Set(
-    text.findLines(prepares, /\.ya?ml$/).flatMap((line) => textAt(line).match(/[\w.-]+/g) ?? []),
-  );
-});
+const listPreparedNames = oncePerObject((use: LintedFiles['use']) =>
+  indexFileNames(use, /(?<![\w-])path(?::\s|=)|\(["'](?:ansible\.builtin\.)?password["']/),
+);
 
-function report(noun: string, name: string, span: Span, meant: string): Diagnostic {
+function report(noun: string, name: string, span: Span, meant: string): RuleFinding {
   const message = `the ${noun} \`${name}\` does not exist`;
-  return diagnostic('lint/misspelled-path', spanOfName(span, name), message, {
+  const finding = diagnostic('lint/misspelled-path', spanOfName(span, name), message, {
     help: suggestName(name, meant, { style: asWord }),
     forGate: { cause: `The ${noun} does not exist, and its name is one slip from one that does.` },
   });
+  return { diagnostic: finding, meant };
 }

@@ -1,19 +1,20 @@
 /**
- * Reports a variable that nothing reads if its twin is read.
- * It is a hint if the same file sets both, or if a host with the variable runs a role that is missing.
- * A missing role makes no difference if an installed one reads the twin, and nothing sets that.
+ * Reports a variable that nothing reads if its twin is read. A twin is a name that is one edit away:
+ *
+ *     max_clinets: 200                # in group_vars
+ *     MaxClients {{ max_clients }}    # in a template
+ *
+ * It is only a hint if the same file sets both names, or if a host with the variable runs a role that is not installed
+ * and may read it. Such a role makes no difference if an installed one reads the twin, and nothing sets the twin.
  */
-import { compareWithMissingRoles } from '../../analysis/names/unseen-setters.js';
-import { findDefinitions } from '../../analysis/search/definitions.js';
+import { isOfMissingRole } from '../../analysis/names/unseen-setters.js';
 import { indexNames } from '../../analysis/search/name-index.js';
-import { findReads } from '../../analysis/names/reads.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { listNeeded } from '../../analysis/names/needed-variables.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once } from '../../base/data/memo.js';
+import { once } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';
-import { spanOf, type Span } from '../../base/source/source.js';
+import type { Span } from '../../base/source/source.js';
 import { didYouMean } from '../../base/text/suggest.js';
 import { findTwins } from '../../base/text/twins.js';
 import { findEntry, type Entry } from '../../formats/yaml/node.js';
@@ -25,11 +26,14 @@ import type { UnreadFinding } from './name-pairs.js';
 import { isThirdParty } from './third-party.js';
 import { unreadTester, missingReaderTester } from './unread-tests.js';
 import { openUnsetReads } from './unset-reads.js';
+import { definitionsOf, readsOf } from './ask-project.js';
+import { firstOfEach } from './distinct.js';
+import { oncePerKey } from './caches.js';
 
 /** Shorter names, such as `ip` and `id`, are twins by chance. */
 const minLength = 5;
 
-/** Checks some of the `variables` of the inventory, and all those of plays and roles. */
+/** Checks the `variables` of the inventory that pass `isChecked`, and all variables of plays and roles. */
 export function findMisspelled(
   files: LintedFiles,
   hosts: LintedHosts | undefined,
@@ -42,37 +46,37 @@ export function findMisspelled(
   );
   const words = all.length === 0 ? [] : indexNames(project).listWords();
   const twins = findTwins(new Set(all.map(({ name }) => name)), words);
-  const reads = new Map<string, Span | undefined>();
+  const findTwinRead = oncePerKey((twin) => findRead(files, twin));
   const isUnread = unreadTester(files);
   const reachesMissing = missingReaderTester(project, hosts);
   const hasKnownWords = wordTester(project);
-  const isOfMissingRole = (name: string): boolean =>
-    compareWithMissingRoles(project, name) !== undefined;
   const check = (variable: Variable, twin: string): UnreadFinding | [] => {
     const { name, layer, entry } = variable;
     const isPrivate = twin === `_${name}` || name === `_${twin}`;
-    const isMadeOfTwin = listNeeded(entry.value).some((need) => need.name === twin);
-    const span =
-      isPrivate || isMadeOfTwin ? undefined : memo(reads, twin, () => findRead(files, twin));
-    const mayBeRead =
-      span !== undefined &&
-      reachesMissing(variable) &&
-      (isOfMissingRole(name) || openUnsetReads(files).find(twin) === undefined);
-    // A role that is missing may read any name, but hardly one with a word that the project has nowhere else.
-    const isOpen = mayBeRead && hasKnownWords(name, twin);
-    const isHint = isOpen || (mayBeRead && !layer.kind.startsWith('role_'));
-    if (span === undefined || (isOpen && isOfMissingRole(name))) return [];
-    const message = `nothing reads \`${name}\`${isHint ? ', unless a role that is not installed does' : ''}`;
-    const plain = diagnostic('lint/unread-variable', spanOf(entry), message, {
-      help: didYouMean(twin),
-      related: [{ span, message: `\`${twin}\` is read here` }],
-    });
-    const finding = hideSecret(plain, entry, twin);
+    if (isPrivate || listNeeded(entry.value).some((need) => need.name === twin)) return [];
+    const span = findTwinRead(twin);
+    if (span === undefined) return [];
     const pair = { unread: name, meant: twin, mayBeRead: reachesMissing(variable) };
-    // Who sets both names in one place has not confused them.
-    if (isOpen || findEntry(layer.vars, twin))
-      return isOfInventory(layer) ? { diagnostic: asHint(finding), pair } : [];
-    if (isHint) return { diagnostic: asHint(finding), pair };
+    const isNamedAfterMissing = isOfMissingRole(project, name);
+    const missingRoleMayRead =
+      pair.mayBeRead && (isNamedAfterMissing || openUnsetReads(files).find(twin) === undefined);
+    // A role that is missing may read any name, but hardly one with a word that the project has nowhere else.
+    const isPlausible = missingRoleMayRead && hasKnownWords(name, twin);
+    if (isPlausible && isNamedAfterMissing) return [];
+    // Whoever sets both names in one place has not confused them.
+    const mayBeMeant = isPlausible || findEntry(layer.vars, twin) !== undefined;
+    if (mayBeMeant && !isOfInventory(layer)) return [];
+    const isDoubtful = isPlausible || (missingRoleMayRead && !layer.kind.startsWith('role_'));
+    const message = `nothing reads \`${name}\`${isDoubtful ? ', unless a role that is not installed does' : ''}`;
+    const finding = hideSecret(
+      diagnostic('lint/unread-variable', entry, message, {
+        help: didYouMean(twin),
+        related: [{ span, message: `\`${twin}\` is read here` }],
+      }),
+      entry,
+      twin,
+    );
+    if (mayBeMeant || isDoubtful) return { diagnostic: asHint(finding), pair };
     // A value that needs the twin has a finding of its own, which names this variable.
     return {
       diagnostic: finding,
@@ -81,23 +85,36 @@ export function findMisspelled(
     };
   };
   return all
-    .filter((variable) => twins.has(variable.name) && isUnread(variable))
-    .filter(({ entry }) => !isThirdParty(project, entry.source.path))
+    .filter(
+      (variable) =>
+        twins.has(variable.name) &&
+        isUnread(variable) &&
+        !isThirdParty(project, variable.entry.source.path),
+    )
     .flatMap((variable) =>
       [...(twins.get(variable.name) ?? [])].flatMap((twin) => check(variable, twin)).slice(0, 1),
     );
 }
 
-/** A misspelled name, such as `db_pasword`, does not show that its value is a secret. */
+/**
+ * Hides the value in excerpts if the `meant` name is that of a secret. A misspelled name, such as `db_pasword`, does
+ * not show that itself.
+ */
 export function hideSecret(finding: Diagnostic, { value }: Entry, meant = ''): Diagnostic {
   return classifyName(meant) === undefined ? finding : { ...finding, secrets: [[value]] };
 }
 
-/** A play may also load a file of the inventory. */
-export function listOfPlays(project: Project, others: readonly Variable[]): readonly Variable[] {
+/**
+ * The variables of the project's own plays and roles. A play may load a file of the inventory too, so the files of
+ * `ofInventory` are left out.
+ */
+export function listOfPlays(
+  project: Project,
+  ofInventory: readonly Variable[],
+): readonly Variable[] {
   const { below, above } = listPossibleVars(project);
   const { files } = project;
-  const taken = new Set(others.map(({ entry }) => files.system.realPath(entry.source.path)));
+  const taken = new Set(ofInventory.map(({ entry }) => files.system.realPath(entry.source.path)));
   const variables = [...below, ...above]
     .filter(
       ({ vars: { source } }) =>
@@ -107,15 +124,13 @@ export function listOfPlays(project: Project, others: readonly Variable[]): read
       const layer = { kind, name, order: undefined, vars };
       return vars.entries.map((entry): Variable => ({ name: entry.key, layer, entry }));
     });
-  return [...groupedBy(variables, ({ entry }) => identifyEntry(entry)).values()].map(
-    ([first]) => first,
-  );
+  return firstOfEach(variables, ({ entry }) => identifyEntry(entry));
 }
 
-/** What only tasks set is not meant to be set by the inventory, and does not count. */
-function findRead({ use: { project }, sources }: LintedFiles, name: string): Span | undefined {
-  const [read] = findReads(project, name, sources);
-  const definitions = read ? findDefinitions(project, name, sources).definitions : [];
+/** The first read of a name. Undefined if only tasks set the name, since no variable is meant to have it then. */
+function findRead(files: LintedFiles, name: string): Span | undefined {
+  const [read] = readsOf(files, name);
+  const definitions = read ? definitionsOf(files, name) : [];
   const isOfTasks = definitions.every(({ kind }) => /^(?:register|loop_var|set_fact)$/.test(kind));
   return isOfTasks && definitions.length > 0 ? undefined : read?.span;
 }
@@ -129,11 +144,12 @@ function wordTester(project: Project): (name: string, twin: string) => boolean {
     return byWord;
   });
   const isKnown = (word: string, twin: string): boolean =>
-    twin.split('_').some((own) => stemOf(own) === stemOf(word)) || (counts().get(word) ?? 0) > 1;
+    twin.split('_').some((twinWord) => stemOf(twinWord) === stemOf(word)) ||
+    (counts().get(word) ?? 0) > 1;
   return (name, twin) => name.split('_').every((word) => isKnown(word, twin));
 }
 
-/** A plural, or a word with a number, is a word too. */
+/** A word without a final `s` or digit, so that `ports` and `port2` count as `port`. */
 function stemOf(word: string): string {
   return word.replace(/[s\d]$/, '');
 }

@@ -1,9 +1,8 @@
 /**
- * Makes one finding of a name that nothing reads and the similar name that is read. It stands at the rarer of
- * the two, which is more likely to be the mistake.
+ * Joins the findings on a pair of names: one that nothing reads, and the similar one that is read. If three files set
+ * `max_clients` and one template reads `max_client`, the read is more likely to be the mistake. So the one finding for
+ * the pair stands at the name that fewer places have.
  */
-import { findDefinitions } from '../../analysis/search/definitions.js';
-import { findReads } from '../../analysis/names/reads.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
@@ -11,6 +10,8 @@ import { didYouMean } from '../../base/text/suggest.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { listNeverSet } from './never-set.js';
+import { isSetAnywhere, readsOf } from './ask-project.js';
+import { foldRepeats } from './shape-findings.js';
 
 /** A finding at a place that sets a variable which nothing reads. */
 export interface UnreadFinding extends Foldable {
@@ -18,7 +19,9 @@ export interface UnreadFinding extends Foldable {
 }
 
 interface Pair {
+  /** The name that is set, and that nothing reads. */
   readonly unread: string;
+  /** The similar name that is read. */
   readonly meant: string;
   /** True if a role that is not installed may read the variable. */
   readonly mayBeRead: boolean;
@@ -33,16 +36,18 @@ export function joinPairs(
   const byPair = groupedBy(findings, (finding) =>
     finding.pair ? `${finding.pair.unread} ${finding.pair.meant}` : finding,
   );
-  return [...byPair.values()].flatMap((same) => {
-    const { pair } = same[0];
-    if (pair === undefined) return same;
-    const atRead = same.length === 1 ? undefined : reportAtRead(files, pair, same);
-    const atSetters = same.length === 1 ? same : fold(pair, same);
-    return atRead ?? atSetters.map((finding) => yieldToRead(files, pair, finding));
+  return [...byPair.values()].flatMap((atSetters) => {
+    const { pair } = atSetters[0];
+    if (pair === undefined) return atSetters;
+    if (atSetters.length === 1) return yieldToRead(files, pair, atSetters[0]);
+    return (
+      reportAtRead(files, pair, atSetters) ??
+      fold(pair, atSetters).map((finding) => yieldToRead(files, pair, finding))
+    );
   });
 }
 
-/** A hint must not suggest a name that may be the slip, if a warning reports that name. */
+/** Lets a hint at a definition give way to a warning of `never-set.ts` that suggests the opposite renaming. */
 function yieldToRead(files: LintedFiles, { unread, meant }: Pair, finding: Foldable): Foldable {
   if (finding.diagnostic.severity !== 'hint') return finding;
   const atRead = listNeverSet(files).get(meant);
@@ -50,37 +55,36 @@ function yieldToRead(files: LintedFiles, { unread, meant }: Pair, finding: Folda
   return isContrary ? { ...finding, yieldsTo: [atRead.diagnostic] } : finding;
 }
 
-function fold({ unread, meant }: Pair, same: Findings): readonly Foldable[] {
+/** Makes the findings at several places that set the name print as one. */
+function fold({ unread, meant }: Pair, atSetters: Findings): readonly Foldable[] {
   // The finding that remains shows the lines of the others.
-  const secrets = same.flatMap((finding) => finding.diagnostic.secrets ?? []);
-  return same.map((finding) => ({
+  const secrets = atSetters.flatMap((finding) => finding.diagnostic.secrets ?? []);
+  return atSetters.map((finding) => ({
     ...finding,
-    diagnostic: { ...finding.diagnostic, secrets },
-    fold: { key: `${unread} ${meant}`, name: unread, describe: () => finding.diagnostic.message },
+    ...foldRepeats(`${unread} ${meant}`, unread, { ...finding.diagnostic, secrets }),
   }));
 }
 
-/** Undefined unless nothing sets the name that is read, and fewer places read it than set the other. */
+/**
+ * Reports the pair at its read. Undefined unless nothing sets the name that is read, and fewer places read it than set
+ * the other. Empty if `never-set.ts` already has a finding there that is at least as severe.
+ */
 function reportAtRead(
   files: LintedFiles,
   { unread, meant }: Pair,
-  same: Findings,
+  atSetters: Findings,
 ): readonly Foldable[] | undefined {
-  const {
-    use: { project },
-    sources,
-  } = files;
-  const reads = findReads(project, meant, sources);
+  const reads = readsOf(files, meant);
   const [read] = reads;
-  if (read === undefined || reads.length >= same.length) return undefined;
-  if (findDefinitions(project, meant, sources).definitions.length > 0) return undefined;
-  const isHint = same.some(
+  if (read === undefined || reads.length >= atSetters.length || isSetAnywhere(files, meant))
+    return undefined;
+  const isHint = atSetters.some(
     (finding) => finding.pair?.mayBeRead === true || finding.diagnostic.severity === 'hint',
   );
   const neverSet = listNeverSet(files).get(meant)?.diagnostic;
   if (neverSet !== undefined && (isHint || neverSet.severity !== 'hint')) return [];
-  const { span, secrets = [] } = same[0].diagnostic;
-  const message = `nothing sets \`${meant}\`, while ${same.length} places set \`${unread}\`, which nothing reads${isHint ? ' unless a role that is not installed does' : ''}`;
+  const { span, secrets = [] } = atSetters[0].diagnostic;
+  const message = `nothing sets \`${meant}\`, while ${atSetters.length} places set \`${unread}\`, which nothing reads${isHint ? ' unless a role that is not installed does' : ''}`;
   const finding = {
     ...diagnostic('lint/unread-variable', neverSet?.span ?? read.span, message, {
       help: didYouMean(unread),

@@ -1,15 +1,20 @@
 /**
- * Finds a name that a play reads and that nothing sets. Most such names come from `-e`, an encrypted file or a missing
- * role, so it takes a sign of a mistake: the name is read as the result of a task, or a similar name is set.
- * A name that anything else mentions, or that is tested with `is defined`, is meant.
- * It is a hint if a missing role may register the result, or if the similar name is more than one edit away.
+ * Finds a variable that a play reads and that nothing sets. Most such variables come from `-e`, an encrypted file or a
+ * missing role, so a finding needs one of two signs of a mistake:
+ *
+ *     when: probe.rc == 0         # it is read like the result of a task, but no task registers `probe`
+ *     port: "{{ http_prot }}"     # a similar name, `http_port`, is set
+ *
+ * A name that anything else mentions, or that is tested with `is defined`, is taken as intended. The finding is a hint
+ * if a missing role may register the result, if the similar name is more than one edit away, or if the reads have a
+ * `default`.
  */
 import { basename } from 'node:path';
-import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
+import type { Definition } from '../../analysis/search/definitions.js';
 import { listMentions, textBefore } from '../../analysis/search/mentions.js';
 import { isAssumedByAssertion } from '../../analysis/names/expectations.js';
 import { passesOn } from '../../analysis/names/near-names.js';
-import { expectsUnset, findReads, type NameRead } from '../../analysis/names/reads.js';
+import { expectsUnset, type NameRead } from '../../analysis/names/reads.js';
 import { findRarerSlip } from '../../analysis/names/slips.js';
 import { isPassed } from '../../analysis/names/unseen-setters.js';
 import { listReaching } from '../../analysis/traces/reached-files.js';
@@ -18,21 +23,23 @@ import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import { type Source, type Span } from '../../base/source/source.js';
+import type { Source, Span } from '../../base/source/source.js';
 import { areTwins } from '../../base/text/twins.js';
 import { asWord, suggestName } from '../../formats/yaml/advice.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import { listSimilar, listSuspects, type Suspect } from './suspect-names.js';
+import { listSuspects, type Suspect } from './suspect-names.js';
 import { isThirdParty } from './third-party.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
+import { definitionsOf, isSetAnywhere, readsOf } from './ask-project.js';
+import { keyOfRealSpan } from './places.js';
 
 export function findNeverSet(files: LintedFiles): readonly Foldable[] {
   return [...listNeverSet(files).values()];
 }
 
 interface NeverSet extends Foldable {
-  /** The near name that is set, unless that is the slip. */
+  /** The similar name that is set. Undefined if there is none, or if that one seems to be the misspelled name. */
   readonly meant: string | undefined;
 }
 
@@ -47,50 +54,56 @@ export const listNeverSet = oncePerObject(
     ),
 );
 
-function check(files: LintedFiles, { name, near, isResult }: Suspect): NeverSet | undefined {
-  const { project } = files.use;
+function check(files: LintedFiles, { name, similar, isResult }: Suspect): NeverSet | undefined {
+  const {
+    use: { project },
+    sources,
+  } = files;
   const { reads, misplaced } = findOnlyReads(files, name) ?? { reads: [] };
   const hasDefaults = reads.some(hasDefault);
+  // A `default` at only some of the reads shows that the author knows when the name is set.
   if (reads.length === 0 || hasDefaults !== reads.every(hasDefault)) return undefined;
-
   const spans = reads.map(({ span }) => span);
-  const listSet = (other: string): readonly Definition[] =>
-    findDefinitions(project, other, files.sources).definitions.filter((definition) =>
-      isResult ? definition.kind === 'register' : isNear(project, definition, spans, files.sources),
+  const listSetters = (candidate: string): readonly Definition[] =>
+    definitionsOf(files, candidate).filter((definition) =>
+      isResult ? definition.kind === 'register' : isRelated(project, definition, spans, sources),
     );
-  const meant = listSimilar(name, near, isResult).find((other) => listSet(other).length > 0);
-  const set = meant === undefined ? [] : listSet(meant);
-  if (!isResult && (meant === undefined || set.some((definition) => passesOn(definition, name))))
+  const meant = similar.find((candidate) => listSetters(candidate).length > 0);
+  const setters = meant === undefined ? [] : listSetters(meant);
+  if (!isResult && (meant === undefined || setters.some((setter) => passesOn(setter, name))))
     return undefined;
   const read = spans.find(({ source }) => listCheckedPlays(project, source).length > 0);
   if (read === undefined) return undefined;
-  const places = set.map(({ key, span }) => key ?? span);
-  const message = `nothing ${isResult ? 'registers' : 'sets'} \`${name}\``;
+  const places = setters.map(({ key, span }) => key ?? span);
   const slip =
-    meant === undefined || isResult
-      ? 'read'
-      : findRarerSlip({ project, sources: files.sources }, name, meant);
+    meant === undefined || isResult ? 'read' : findRarerSlip({ project, sources }, name, meant);
+  const message = `nothing ${isResult ? 'registers' : 'sets'} \`${name}\``;
   const advice = advise(name, { meant, set: places[0], misplaced, slip });
   const finding = diagnostic('lint/never-set', read, message, advice);
-  const isWhole = (play: Play): boolean => contentsOf(project, play).gaps.length === 0;
+  const isFullyRead = (play: Play): boolean => contentsOf(project, play).gaps.length === 0;
   const isCertain = isResult
-    ? (meant ?? misplaced) !== undefined || listCheckedPlays(project, read.source).every(isWhole)
+    ? (meant ?? misplaced) !== undefined ||
+      listCheckedPlays(project, read.source).every(isFullyRead)
     : areTwins(name, meant ?? '');
+  // `unread-variables.ts` may report the same mistake from its other end.
   const asUnread = (span: Span): Diagnostic => diagnostic('lint/unread-variable', span, '');
-  const cure = slip === 'set' ? undefined : meant;
+  const suggested = slip === 'set' ? undefined : meant;
   if (isCertain && !hasDefaults)
-    return { diagnostic: finding, meant: cure, explainedBy: places.map(asUnread) };
+    return { diagnostic: finding, meant: suggested, explainedBy: places.map(asUnread) };
   // Where several places set the other name, `name-pairs.ts` chooses one of the two findings.
   const rivals = places.length > reads.length ? [read] : [read, ...places];
-  return { diagnostic: asHint(finding), meant: cure, yieldsTo: rivals.map(asUnread) };
+  return { diagnostic: asHint(finding), meant: suggested, yieldsTo: rivals.map(asUnread) };
 }
 
 function hasDefault({ guard }: NameRead): boolean {
   return guard.kind === 'optional' && guard.by === 'default';
 }
 
-/** The names of other roles and inventories are similar by chance. */
-function isNear(
+/**
+ * Whether a definition of a similar name may be meant for these reads. The names in other roles, in other inventories
+ * and in files that nothing loads are similar by chance.
+ */
+function isRelated(
   project: Project,
   { kind, owner, span }: Definition,
   reads: readonly Span[],
@@ -104,24 +117,27 @@ function isNear(
   });
 }
 
-/** Undefined if the name is set, or if it is mentioned in any other way than by reads and a misplaced `register`. */
+/**
+ * The reads of a name, and a `register: NAME` that is misplaced among the arguments of a module. Undefined if the name
+ * is set, is expected to be unset, or is mentioned in any other way.
+ */
 function findOnlyReads(
-  { use: { project }, sources }: LintedFiles,
+  files: LintedFiles,
   name: string,
 ): { readonly reads: readonly NameRead[]; readonly misplaced: Span | undefined } | undefined {
+  const { project } = files.use;
   const mentions = listMentions(project, name);
   if (mentions.some(isInProse)) return undefined;
-  const reads = findReads(project, name, sources).filter(({ through }) => through === 'name');
+  const reads = readsOf(files, name).filter(({ through }) => through === 'name');
   const isExpected = (read: NameRead): boolean =>
     expectsUnset(read.guard) && !hasDefault(read) && !isAssumedByAssertion(project, read);
   if (reads.some(isExpected)) return undefined;
   const misplaced = mentions.filter((span) => /\bregister(?:: +|=)["']?$/.test(textBefore(span)));
-  const identify = ({ source, start }: Span): string =>
-    `${project.files.system.realPath(source.path)}:${start}`;
+  const identify = (span: Span): string => keyOfRealSpan(project, span);
   const explained = new Set([...reads.map(({ span }) => span), ...misplaced].map(identify));
   const isMeant =
     mentions.some((span) => !explained.has(identify(span))) ||
-    findDefinitions(project, name, sources).definitions.length > 0 ||
+    isSetAnywhere(files, name) ||
     isPassed(project, name);
   return isMeant ? undefined : { reads, misplaced: misplaced[0] };
 }
@@ -132,6 +148,7 @@ interface Clues {
   readonly set: Span | undefined;
   /** The name of a `register` among the arguments of a module. */
   readonly misplaced: Span | undefined;
+  /** Which name seems misspelled: the one that is read, or the one that is set. */
   readonly slip: ReturnType<typeof findRarerSlip>;
 }
 
@@ -165,6 +182,7 @@ function isInProse(mention: Span): boolean {
   return mention.source.path.endsWith('.md') || /(?:^|\n) *#.*$/.test(textBefore(mention));
 }
 
+/** The plays that reach a file. An installed role is not checked, so its files have none. */
 function listCheckedPlays(project: Project, { path }: Source): readonly Play[] {
   return isThirdParty(project, path) ? [] : listReaching(project, path);
 }

@@ -1,4 +1,7 @@
-/** Finds the versions that lose their zero, such as `1.20`, in the variables of plays and in `defaults/` and `vars/` of roles. */
+/**
+ * Finds the versions that YAML reads as a number, so that `1.20` becomes `1.2`. It searches the variables of plays, and
+ * `defaults/` and `vars/` of roles.
+ */
 import { listRoleVarsFiles } from '../../analysis/playbooks/all-files.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import { listVarsFiles } from '../../analysis/playbooks/scope-files.js';
@@ -11,14 +14,14 @@ import { versionFaults } from '../doubtful-values.js';
 import { plain, type RuleFinding } from '../finding.js';
 import type { LintedFiles } from '../inputs.js';
 import { isThirdParty } from './third-party.js';
+import { listWrittenPlays } from './ask-project.js';
 
 export function findVersionsInPlays({ use, listLayers }: LintedFiles): readonly RuleFinding[] {
   const { project } = use;
   const { files } = project;
-  // The services and files of the inventory are left to its own rule, even a file of `group_vars` that `vars_files`
-  // names too.
+  // Another rule checks the inventory and its files, even a file of `group_vars` that `vars_files` names too.
   const ofInventory = once(() => new Set(listLayers().map(({ vars }) => vars.source.path)));
-  const plays = project.plays.filter(({ service }) => service === undefined);
+  const plays = listWrittenPlays(project);
   const paths = new Set([
     ...listRoleVarsFiles(project),
     ...plays.flatMap((play) => listVarsFiles(project, play)),

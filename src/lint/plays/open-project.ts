@@ -1,5 +1,5 @@
 /**
- * Opens the project around an inventory for `lint`.
+ * Opens the playbooks and roles around an inventory, and prepares them as the inputs of the rules of `lint`.
  * Loads late: `validate` does not need it.
  */
 import { dirname } from 'node:path';
@@ -30,6 +30,7 @@ import { findNearestConfig } from '../../ansible/environments/configured-sources
 import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
 import type { Files } from '../../ansible/files/files.js';
 
+/** The options that say which playbooks are linted, such as `--playbook` and `--playbook-dir`. */
 export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'> &
   Pick<VarsUseOptions, 'opened'> &
   Pick<LintedFiles, 'shownFolder'>;
@@ -47,7 +48,10 @@ export function openLintedProject(
   return { use, named, playbookDir, shownFolder };
 }
 
-/** What the project adds to the rules of these typed inventories. */
+/**
+ * Returns what the rules for these typed inventories need from the project around them. The inventories share one
+ * project.
+ */
 export function openProjectRules(
   files: Files,
   inventories: readonly string[],
@@ -55,6 +59,7 @@ export function openProjectRules(
 ): ProjectRules {
   const { system } = files;
   const project = openLintedProject(files, inventories, options);
+  // The decrypted `group_vars` and `host_vars` by their paths. `decrypt` fills it before the rules run.
   const decrypted = new Map<string, VarsFile>();
   const open: ProjectRules['openInputs'] = ({ loaded, resolved }, merged) => {
     const inventory = merged ?? openTyped(files, loaded, { whole: resolved });
@@ -87,7 +92,10 @@ export function openProjectRules(
   };
 }
 
-/** Several inventories share a project, but each has its own services. */
+/**
+ * Adds the services of an inventory to the project as plays. Several inventories share a project, but each has its own
+ * services.
+ */
 function addServices(linted: LintedProject, use: VarsUse, inventory: OpenInventory): LintedProject {
   const { named } = linted;
   const services = listServices(inventory);
@@ -99,7 +107,10 @@ function addServices(linted: LintedProject, use: VarsUse, inventory: OpenInvento
   };
 }
 
-/** Returns a function that finds the project of one of `inventories`. Each project is read once. */
+/**
+ * Returns a function that finds the project of one of `inventories`. Inventories with the same Git work tree and
+ * `ansible.cfg` share a project, which is read once.
+ */
 export function openProjectsOf(
   files: Files,
   inventories: readonly string[],

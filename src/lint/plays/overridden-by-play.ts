@@ -1,8 +1,13 @@
 /**
- * Finds values of a host or group that a play reads, but replaces first with its own or a role's. Only
- * what is certain counts. `set_fact`, encrypted files and missing roles are ignored: they may change
- * which value wins, but not that this one loses.
- * The finding is a hint if another play does see the value.
+ * Finds a value of a host or group that a play never sees, because the play or a role sets the variable with a higher
+ * precedence:
+ *
+ *     http_port: 8080    # group_vars/web.yml
+ *     http_port: 80      # roles/web/vars/main.yml, which wins
+ *
+ * Only a certain loss counts. `set_fact`, encrypted files and missing roles are ignored: they may change which value
+ * wins, but not that this one loses. The finding is a hint if another play does see the value. `play-losses.ts` does
+ * the search.
  */
 import { findUses, lineAround } from '../../analysis/search/uses.js';
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
@@ -12,7 +17,7 @@ import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import { describePlay, type Play, type Project } from '../../analysis/playbooks/model.js';
 import { findFirstRead } from '../../analysis/playbooks/reads.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { spanOf, textAt } from '../../base/source/source.js';
@@ -26,6 +31,7 @@ import { asHint, unlessRefuted } from '../seriousness.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { findLosses, type Loss } from './play-losses.js';
 import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
+import { oncePerKey } from './caches.js';
 
 export function findOverriddenByPlay(
   files: LintedFiles,
@@ -45,23 +51,24 @@ export function findOverriddenByPlay(
   if (variables.length === 0) return [];
   const losses = findLosses(project, hosts, variables);
   const findDoubt = doubtFinder(files, hosts, project);
-  const verdicts = new Map<string, boolean>();
-  const isReadFromHostvars = (name: string): boolean =>
+  const isReadFromHostvars = oncePerKey((name) =>
     findUses(use.project, name, sources).uses.some(
       ({ how, span }) => how === 'hostvars' || textAt(lineAround(span)).includes('hostvars'),
-    );
+    ),
+  );
   return variables.flatMap((variable) => {
     const loss = losses.get(variable);
     if (loss === undefined || isLoadedByPlay(variable, use)) return [];
     const isUsed =
-      loss.isUsedByAPlay ||
-      isLinked(use, variable) ||
-      memo(verdicts, variable.name, isReadFromHostvars);
+      loss.isUsedByAPlay || isLinked(use, variable) || isReadFromHostvars(variable.name);
     return unlessRefuted(report(variable, loss, isUsed), findDoubt(variable, loss));
   });
 }
 
-/** Returns a function that names an unread source which may change the hosts of the value, or of a play that reads it. */
+/**
+ * Returns a function that names a source of the inventory which was not read and could refute a finding. It could if it
+ * may change which hosts get the value, or which hosts a play has that reads the variable.
+ */
 function doubtFinder(
   files: LintedFiles,
   linted: LintedHosts,
@@ -69,7 +76,7 @@ function doubtFinder(
 ): (variable: Variable, loss: Loss) => string | undefined {
   if (linted.inventory.unreadSources.length === 0) return () => undefined;
   const doubts = openDoubts(files, linted);
-  const ofPlay = oncePerObject(({ node }: Play) =>
+  const findDoubtOfPlay = oncePerObject(({ node }: Play) =>
     stringsIn(itemsOf(nodeAt(node, 'hosts')))
       .flatMap((pattern) => pattern.split(/[\s,:&!]+/))
       .filter((name) => name !== '' && name !== 'all')
@@ -78,24 +85,24 @@ function doubtFinder(
       )
       .find(Boolean),
   );
-  const readers = new Map<string, Play | undefined>();
-  const findReader = (name: string): Play | undefined =>
+  const findDoubtfulReader = oncePerKey((name) =>
     project.plays.find(
       (play) =>
-        ofPlay(play) !== undefined &&
+        findDoubtOfPlay(play) !== undefined &&
         contentsOf(project, play).scopes.some((scope) => findFirstRead(project, scope, name)),
-    );
+    ),
+  );
   return ({ name, layer }, { hosts }) => {
-    const ofValue =
+    const doubtOfValue =
       layer.name === undefined
         ? doubts.ofMembers('host_vars', [...hosts][0] ?? '')
         : doubts.ofMembers('group_vars', layer.name);
-    const reader = ofValue === undefined ? memo(readers, name, findReader) : undefined;
-    return reader === undefined ? ofValue : ofPlay(reader);
+    const reader = doubtOfValue === undefined ? findDoubtfulReader(name) : undefined;
+    return reader === undefined ? doubtOfValue : findDoubtOfPlay(reader);
   };
 }
 
-/** Other hosts may get the value through the other name of its file. */
+/** Whether the file of a variable is a link, or is also loaded in another way. Other hosts may then get the value. */
 function isLinked(use: VarsUse, { layer, entry }: Variable): boolean {
   return (
     isFileLayer(layer) && (isLink(layer, use) || use.findReader(entry.source.path) !== undefined)
@@ -110,18 +117,13 @@ function report(
   const { name, layer, entry } = variable;
   const describe = (names: readonly string[], on: readonly string[]): string =>
     `${someNames(names)} in ${describeLayer(layer)} ${agreeing(names, 'is', 'are')} lost on ${someNames(on)}: ${describePlay(play)} reads ${agreeing(names, 'another value', 'other values')}`;
-  const finding = diagnostic(
-    'lint/overridden-by-play',
-    spanOf(entry),
-    describe([name], [...hosts]),
-    {
-      related: [
-        { span: spanOf(winner), message: `${rule} over the inventory` },
-        { span: spanOf(read), message: 'it is read here' },
-      ],
-      help: "move the winning value to where the inventory overrides it, such as a role's `defaults/`",
-    },
-  );
+  const finding = diagnostic('lint/overridden-by-play', entry, describe([name], [...hosts]), {
+    related: [
+      { span: spanOf(winner), message: `${rule} over the inventory` },
+      { span: spanOf(read), message: 'it is read here' },
+    ],
+    help: "move the winning value to where the inventory overrides it, such as a role's `defaults/`",
+  });
   const key = [
     entry.source.path,
     winner.source.path,

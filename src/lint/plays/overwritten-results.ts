@@ -19,9 +19,12 @@ import type { LintedFiles } from '../inputs.js';
 import { isThirdParty } from './third-party.js';
 import { listWrittenTasks } from './written-tasks.js';
 
-interface Result {
+/** A task that registers a result which nothing has read yet. */
+interface Registration {
   readonly task: Task;
+  /** The position of the task in its list. */
   readonly index: number;
+  /** The value of its `register`. */
   readonly name: Node;
   /** The unread result that it replaces even if its task is skipped. */
   readonly lost: Node | undefined;
@@ -29,22 +32,23 @@ interface Result {
 
 export function findOverwrittenResults({ use: { project } }: LintedFiles): readonly Foldable[] {
   return listWrittenTasks(project, repeatsRegister)
-    .flatMap(check)
+    .flatMap(checkTaskList)
     .filter(({ diagnostic: { span } }) => !isThirdParty(project, span.source.path));
 }
 
+/** A quick test for a text that registers one name twice. */
 function repeatsRegister(text: string): boolean {
   const names = text.match(/register: *["']?\w+/g) ?? [];
   return new Set(names).size < names.length;
 }
 
-function check(tasks: readonly Task[]): readonly Foldable[] {
+function checkTaskList(tasks: readonly Task[]): readonly Foldable[] {
   const findings: Foldable[] = [];
   const conditional = tasks.filter(
     (task) => nodeAt(task.node, 'register') && listConditions(task).length > 0,
   );
   const byName = groupedBy(conditional, ({ node }) => textOf(nodeAt(node, 'register')));
-  const unread = new Map<string, Result>();
+  const unread = new Map<string, Registration>();
   let mayBeReadUpTo = -1;
   for (const [index, task] of tasks.entries()) {
     const name = nodeAt(task.node, 'register');
@@ -74,16 +78,21 @@ function listReads({ node, blocks }: Task): ReturnType<Reads['listNamed']> {
   return [node, ...guards].flatMap((owner) => readsIn(owner).listNamed());
 }
 
-/** A skipped task leaves its result defined too. */
+/** Whether a read needs more than `is defined`, which is true for the result of a skipped task too. */
 function needsContent({ source, end }: Span): boolean {
   return !source.text.startsWith(' is defined', end);
 }
 
-/** A task that fails is the last of its block, so its result is still there. */
+/**
+ * Whether a task is in a `rescue`. The task that failed was the last to run in its block, so its result is still there.
+ */
 function isRescue({ blocks, parts }: Task): boolean {
   return blocks.some((block, index) => nodeAt(block, 'rescue') === parts[index]);
 }
 
+/**
+ * The parts of the `when` of a task and its blocks, split at `and`, without spaces, quotes, parentheses and `| bool`.
+ */
 function listConditions({ blocks, node }: Task): readonly string[] {
   return [...blocks, node]
     .flatMap((owner) => itemsOf(nodeAt(owner, 'when')))
@@ -95,10 +104,10 @@ function areAlternatives(first: Task, second: Task): boolean {
   return mayRunAlone(first, second) && mayRunAlone(second, first);
 }
 
-/** Whether `other` has a condition that `task` lacks. */
+/** Whether `task` may run while `other` is skipped, because `other` has a condition that `task` lacks. */
 function mayRunAlone(task: Task, other: Task): boolean {
-  const own = new Set(listConditions(task));
-  return listConditions(other).some((condition) => !own.has(condition));
+  const conditions = new Set(listConditions(task));
+  return listConditions(other).some((condition) => !conditions.has(condition));
 }
 
 function report(name: string, second: Span, first: Span, read: Span): Foldable {

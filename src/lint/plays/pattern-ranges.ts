@@ -7,14 +7,15 @@
 import { matchHosts } from '../../ansible/output/host-pattern.js';
 import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
 import { listPatternParts } from '../../analysis/playbooks/named-targets.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { Spanned } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
 import { expandRange } from '../../inventory/model/host-range.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
-import { asHint } from '../seriousness.js';
+import { firstOfEach } from './distinct.js';
+import { hintIf } from './shape-findings.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 /** Such as `[05:12]`, `[1-3]`, `[0:8:2]` or `[a:f]`. */
 const range = /\[(?:\d+[:-]\d+|[a-z]:[a-z])(?::\d+)?\]/i;
@@ -35,8 +36,9 @@ export function findPatternRanges(
   if (parts.length === 0) return [];
   const inventory = readBack(resolved);
   // A play that is imported twice has its pattern twice.
-  const byPlace = groupedBy(parts, ({ span }) => `${span.start} ${span.source.path}`);
-  return [...byPlace.values()].flatMap(([part]) => checkPart(part, inventory));
+  return firstOfEach(parts, ({ span }) => keyOfSpan(span)).flatMap((part) =>
+    checkPart(part, inventory),
+  );
 }
 
 function checkPart(part: Spanned<string>, inventory: ReadInventory): Foldable | [] {
@@ -46,9 +48,14 @@ function checkPart(part: Spanned<string>, inventory: ReadInventory): Foldable | 
   const isPadded = paddedRange.test(part.value);
   const endsAreHosts = [names[0], names.at(-1)].every((name) => inventory.hosts.has(name ?? ''));
   if (!isPadded && !endsAreHosts) return [];
-  const named = new Set(names.filter((name) => inventory.hosts.has(name)));
+  const meantHosts = new Set(names.filter((name) => inventory.hosts.has(name)));
   const selected = matchHosts(inventory, [part]).value;
-  if (named.size > 0 && selected.length === named.size && selected.every((host) => named.has(host)))
+  // The pattern happens to select just the hosts of the range.
+  if (
+    meantHosts.size > 0 &&
+    selected.length === meantHosts.size &&
+    selected.every((host) => meantHosts.has(host))
+  )
     return [];
   const group = subscript.exec(part.value)?.[1];
   const meaning =
@@ -63,5 +70,5 @@ function checkPart(part: Spanned<string>, inventory: ReadInventory): Foldable | 
       : 'if you mean the names, put the range into a group of the inventory, and name that group here';
   const finding = diagnostic('lint/range-in-pattern', part.span, message, { help });
   const mayBePositions = !isPadded && group !== undefined && selected.length === names.length;
-  return { diagnostic: mayBePositions ? asHint(finding) : finding };
+  return { diagnostic: hintIf(mayBePositions, finding) };
 }

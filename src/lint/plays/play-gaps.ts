@@ -1,4 +1,7 @@
-/** What the playbooks and roles of a project need, and what could not be read. */
+/**
+ * Lists the gaps of a project: the playbooks, roles and files that its plays need, and that are missing, encrypted,
+ * invalid or too large to read.
+ */
 import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
 import { noteCut } from '../../analysis/playbooks/locate-files.js';
@@ -21,3 +24,9 @@ export const listGaps = oncePerObject((project: Project): readonly Gap[] => {
     ...listUnreadTasks(project),
   ]);
 });
+
+/** The paths of the playbooks that could not be read or have a wrong shape. */
+export const listInvalidPlaybooks = oncePerObject(
+  ({ gaps }: Project): ReadonlySet<string> =>
+    new Set(gaps.flatMap(({ kind, span }) => (kind === 'invalid' ? span.source.path : []))),
+);

@@ -1,4 +1,8 @@
-/** Says whether a task that cannot work makes a play fail. These questions run plays, so ask them only about a finding. */
+/**
+ * Says whether a task that cannot work makes a play fail, which turns a warning into an error. A step is a task as the
+ * interpreter of plays comes to it, so one task may have several steps, or none. These questions run the interpreter,
+ * so ask them only about a finding.
+ */
 import { listLoadingPlays } from '../../analysis/file-users/loaded-places.js';
 import type { Step } from '../../analysis/traces/steps.js';
 import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
@@ -60,13 +64,11 @@ function isNotified(step: Step): boolean {
     stringsIn([nodeAt(owner, 'name') ?? [], itemsOf(nodeAt(owner, 'listen'))].flat()),
   );
   const notified = listDistinctScopes(project, [step.play])
-    .flatMap((scope) => listTasks(project, scope, mayNotify))
+    .flatMap((scope) => listTasks(project, scope, (text) => text.includes('notify')))
     .flatMap((task) => stringsIn(itemsOf(keywordOf(task, 'notify'))));
   // A notification may start with the role of its handler, as in `web : Reload`.
   return notified.some((name) => names.includes(name.replace(/^\S+ : /, '')));
 }
-
-const mayNotify = (text: string): boolean => text.includes('notify');
 
 /**
  * Whether a play runs a step, and stops if it fails. It does not if the author has switched the task off with

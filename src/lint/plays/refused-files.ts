@@ -1,4 +1,8 @@
-/** Finds what makes Ansible refuse a playbook, a file of tasks or the metadata of a role, whether or not a play reaches it. */
+/**
+ * Finds the files that are valid YAML, but that Ansible refuses to load, such as a task with two modules or a play with
+ * an unknown keyword. It checks playbooks, files of tasks and the metadata of roles, whether or not a play reaches
+ * them.
+ */
 import { allCores } from '../../analysis/playbooks/keywords.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { checkFile } from '../../analysis/playbooks/refusals/check-file.js';
@@ -14,15 +18,17 @@ import {
 import type { Refusal } from '../../analysis/playbooks/refusals/model.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { spanOf } from '../../base/source/source.js';
 import { suggestName } from '../../formats/yaml/advice.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { findInstalledVersion } from '../installed-version.js';
-import { asHint } from '../seriousness.js';
 import { listLoadedForms } from './loaded-forms.js';
 import { isThirdParty } from './third-party.js';
 import { isLoadedByPlay, mayBeNeverLoaded } from './unloadable-files.js';
+import { keyOfRealSpan } from './places.js';
+import { lastOfEach } from './distinct.js';
+import { hintIf } from './shape-findings.js';
+import { listInvalidPlaybooks } from './play-gaps.js';
 
 export function findRefusedFiles(
   { use }: LintedFiles,
@@ -38,10 +44,12 @@ export function findRefusedFiles(
   }));
 }
 
+/** Whether every supported version of ansible-core refuses the file. */
 function holdsForAllCores({ cores = allCores }: Refusal): boolean {
   return cores.first === allCores.first && cores.last === allCores.last;
 }
 
+/** Whether Ansible certainly loads a file: as a playbook that is no test or sample, or through a play. */
 function isLoaded(use: LintedFiles['use'], file: string): boolean {
   const { files, playbooks, gaps } = use.project;
   const path = files.system.realPath(file);
@@ -54,12 +62,14 @@ function isLoaded(use: LintedFiles['use'], file: string): boolean {
     : isLoadedByPlay(use, path);
 }
 
-/** An installed role counts only as far as a playbook loads it. */
+/**
+ * The reasons for which Ansible refuses files, each once. An installed role counts only as far as a playbook loads it.
+ */
 function listRefusals(project: Project): readonly Refusal[] {
-  const { files, playbooks, gaps } = project;
-  const brokenPlaybooks = gaps
-    .filter(({ kind }) => kind === 'invalid')
-    .flatMap(({ span }) => files.parseIf(span.source.path).root ?? []);
+  const { files, playbooks } = project;
+  const brokenPlaybooks = [...listInvalidPlaybooks(project)].flatMap(
+    (path) => files.parseIf(path).root ?? [],
+  );
   const inOtherFiles = listLoadedForms(project).flatMap(({ root, form }) => {
     const { refusals } = checkFile(root, form);
     return refusals.length === 0 || isThirdParty(project, root.source.path) ? [] : refusals;
@@ -73,20 +83,13 @@ function listRefusals(project: Project): readonly Refusal[] {
     ...inOtherFiles,
     ...inVariables,
   ];
-  const keyOf = ({ span, message }: Refusal): string =>
-    `${files.system.realPath(span.source.path)}:${span.start} ${message}`;
-  return [...new Map(all.map((refusal) => [keyOf(refusal), refusal])).values()];
+  return lastOfEach(all, ({ span, message }) => `${keyOfRealSpan(project, span)} ${message}`);
 }
 
 function report(refusal: JudgedRefusal): Diagnostic {
   const { span, slip, help, isCertain } = refusal;
-  const finding = diagnostic(
-    'lint/refused-file',
-    spanOf(span),
-    stateRefusal(refusal, 'this file'),
-    {
-      help: slip ? suggestName(slip.key, slip.intended) : help,
-    },
-  );
-  return isCertain ? finding : asHint(finding);
+  const finding = diagnostic('lint/refused-file', span, stateRefusal(refusal, 'this file'), {
+    help: slip ? suggestName(slip.key, slip.intended) : help,
+  });
+  return hintIf(!isCertain, finding);
 }

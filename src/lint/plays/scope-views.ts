@@ -1,5 +1,9 @@
-/** For each play and each role in it: its hosts, and the variables that the play puts below and above theirs. */
-import { appliesTo, openPlays } from '../../analysis/traces/open-plays.js';
+/**
+ * Goes through the scopes of all plays without running them. A scope is a role in a play, or the play's own tasks. Its
+ * view has its hosts, and the maps of variables that rank `below` those of the inventory (role defaults) and `above`
+ * them (such as play `vars`).
+ */
+import { appliesTo } from '../../analysis/traces/open-plays.js';
 import { listScopes } from '../../analysis/traces/written-scopes.js';
 import { openingOf, type Step } from '../../analysis/traces/steps.js';
 import { listWrittenLayers, type ScopeLayers } from '../../analysis/traces/values.js';
@@ -8,23 +12,22 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
+import { playsOf } from './ask-project.js';
 
 export interface ScopeView extends Readonly<ScopeLayers['possible']> {
   readonly scope: Step;
   /** The hosts that get these variables, if the play applies to them. */
   readonly hosts: readonly HostLayers[];
-  /** Those to which it certainly applies. */
+  /** The hosts among them to which the play certainly applies. */
   readonly certain: readonly HostLayers[];
 }
 
 /** Returns a function that goes through the plays. Hosts that load the same `vars_files` share a view. */
-export function scopeViewer(
-  project: Project,
-  { inventory, resolved, views }: LintedHosts,
-): () => Generator<ScopeView> {
-  const plays = openPlays(project, inventory, resolved);
+export function scopeViewer(project: Project, linted: LintedHosts): () => Generator<ScopeView> {
+  const plays = playsOf(project, linted);
   const sortHosts = oncePerObject((play: Play) => {
-    const all = views.of(play).listHosts();
+    const all = linted.views.of(play).listHosts();
+    // A play that is imported several times is planned once for each import. A host gets the first that may apply.
     const findPlanned = ({ name }: HostLayers) =>
       plays.listPlanned(play).find((planned) => appliesTo(planned, name) !== 'no');
     return [...groupedBy(all, findPlanned)].flatMap(([planned, reached]) => {

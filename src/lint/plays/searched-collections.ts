@@ -1,4 +1,7 @@
-/** The collections in which Ansible may look for the short name of a task's module. It may find too many. */
+/**
+ * Lists the collections in which Ansible may look for a module with a short name, such as `ufw`: those of the keyword
+ * `collections` around the task, those of its role's metadata, and the one that has the file. It may find too many.
+ */
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { readCollectionName } from '../../analysis/playbooks/collections.js';
 import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';

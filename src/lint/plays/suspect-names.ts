@@ -1,4 +1,7 @@
-/** The names that the Jinja of the plays reads and that no file has as a key, if they look like a result or a slip. `never-set.ts` checks each. */
+/**
+ * A quick first pass for `never-set.ts`, which then checks each name closely. It lists the names that the Jinja of the
+ * plays reads and that no file has as a key, if they are read like the result of a task or resemble a name that is set.
+ */
 import { parseCode } from '../../analysis/jinja/parse-code.js';
 import { readAccess } from '../../analysis/jinja/read-access.js';
 import { listCodesOfFile } from '../../analysis/playbooks/jinja-codes.js';
@@ -14,11 +17,12 @@ import { walkExpressions, type JinjaStatement } from '../../formats/jinja/templa
 import type { LintedFiles } from '../inputs.js';
 import { listWrittenTasks } from './written-tasks.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
+import type { Source } from '../../base/source/source.js';
 
 export interface Suspect {
   readonly name: string;
-  /** The keys and results that are near it. */
-  readonly near: readonly NearName[];
+  /** The keys and registered names that it may be a slip for, the most likely first. */
+  readonly similar: readonly string[];
   /** True if it is read like the result of a task, as in `probe.rc` and `probe is failed`. */
   readonly isResult: boolean;
 }
@@ -29,10 +33,7 @@ const resultTest = /^(?:changed|failed|skipped|succeeded)$/;
 
 export function listSuspects({ use: { project }, sources }: LintedFiles): readonly Suspect[] {
   if (project.plays.length === 0) return [];
-  const set = listSetNames(
-    project,
-    sources.map(({ text }) => text),
-  );
+  const set = listSetNames(project, sources);
   const isResultByName = new Map<string, boolean>();
   for (const statements of listStatements(project))
     walkExpressions(statements, (node) => {
@@ -47,15 +48,14 @@ export function listSuspects({ use: { project }, sources }: LintedFiles): readon
   const names = [...isResultByName.keys()].filter((name) => !isGiven(name) && !isModuleFact(name));
   const listNear = openNearNames(names, set);
   return names.flatMap((name) => {
-    const near = listNear(name);
     const isResult = isResultByName.get(name) === true;
-    const isSuspect = isResult || listSimilar(name, near, false).length > 0;
-    return isSuspect ? { name, near, isResult } : [];
+    const similar = listSimilar(name, listNear(name), isResult);
+    return isResult || similar.length > 0 ? { name, similar, isResult } : [];
   });
 }
 
 /** The near names that differ by one edit or by case, and then the only one that has one more word. */
-export function listSimilar(
+function listSimilar(
   name: string,
   near: readonly NearName[],
   isResult: boolean,
@@ -70,23 +70,24 @@ export function listSimilar(
   ].map((other) => other.name);
 }
 
-function readTexts({ files }: Project, paths: readonly string[]): readonly string[] {
-  return paths.flatMap((path) => files.readIf(path, () => true)?.text ?? []);
+function readSources({ files }: Project, paths: readonly string[]): readonly Source[] {
+  return paths.flatMap((path) => files.readIf(path, () => true) ?? []);
 }
 
 const keysOfFiles = new WeakMap<readonly string[], ReadonlySet<string>>();
 
-function listKeys(texts: readonly string[]): ReadonlySet<string> {
-  return new Set(texts.flatMap((text) => text.match(/\b\w+\b(?=:\s|=(?!=))/g) ?? []));
+/** The words that stand before `: ` or `=`. */
+function listKeys(sources: readonly Source[]): ReadonlySet<string> {
+  return new Set(sources.flatMap(({ text }) => text.match(/\b\w+\b(?=:\s|=(?!=))/g) ?? []));
 }
 
-/** All keys, whether or not they are variables, and all results. */
-function listSetNames(project: Project, inventories: readonly string[]): ReadonlySet<string> {
+/** All keys in YAML files and inventories, whether or not they are variables, and all registered names. */
+function listSetNames(project: Project, inventories: readonly Source[]): ReadonlySet<string> {
   const { paths } = indexNames(project);
   const mayHaveKeys = (path: string): boolean =>
     /\.ya?ml$/.test(path) || findVarsParent(project, path) !== undefined;
   const ofFiles = memo(keysOfFiles, paths, () =>
-    listKeys(readTexts(project, paths.filter(mayHaveKeys))),
+    listKeys(readSources(project, paths.filter(mayHaveKeys))),
   );
   const names = new Set([...listKeys(inventories), ...ofFiles]);
   for (const { node } of listWrittenTasks(project, (text) => text.includes('register')).flat())
@@ -95,11 +96,8 @@ function listSetNames(project: Project, inventories: readonly string[]): Readonl
 }
 
 function listStatements(project: Project): ReadonlySet<readonly JinjaStatement[]> {
-  const sources = listFilesOfPlays(project).flatMap(
-    (path) => project.files.readIf(path, () => true) ?? [],
-  );
   return new Set(
-    sources
+    readSources(project, listFilesOfPlays(project))
       .flatMap((source) => listCodesOfFile(project, source))
       .map((code) => parseCode(code).statements),
   );

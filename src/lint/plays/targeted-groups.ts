@@ -1,4 +1,7 @@
-/** Finds where playbooks, roles and templates rely on a group, although it may have no hosts. */
+/**
+ * Finds where playbooks, roles and templates rely on a group, as in `hosts: web` or `groups.web`. The rules ask this
+ * before they call a group or tag unused or empty.
+ */
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { compileGlob } from '../../inventory/patterns/glob.js';
 import { buildGroups } from '../../inventory/resolve/groups.js';
@@ -10,12 +13,12 @@ import { canCreate, listCreated, listFillers } from '../../analysis/playbooks/ru
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { regexMatcher } from '../../formats/jinja/expressions.js';
 import type { Resolution } from '../../inventory/pipeline.js';
 import type { ProjectRules } from '../linted.js';
+import { firstOfEach } from './distinct.js';
 
 /** Returns a function that finds a play that targets a group, or a task that fills or reads it. */
 export function findTargets({ project, text }: VarsUse): (group: string) => Span | undefined {
@@ -29,6 +32,7 @@ export function findTargets({ project, text }: VarsUse): (group: string) => Span
         .map((part) => ({ span: node, matches: compilePart(part) })),
     ),
   );
+  // Maps each word to the first line that has it beside `groups` or `group_names`.
   const firstReads = once(() => {
     const byWord = new Map<string, Span>();
     for (const line of text.findLines(/\bgroups *[[.]|\bin +group(?:s|_names)\b/))
@@ -45,13 +49,16 @@ export function findTargets({ project, text }: VarsUse): (group: string) => Span
   };
 }
 
-/** Like `findTargets`, but also finds the computed names that may give a group, and the `group_vars` that wait for its hosts. */
+/**
+ * Like `findTargets`, but also finds a computed name that may give the group, as in `groups[stage ~ '_web']`, and a
+ * file of `group_vars` for it.
+ */
 export function findPossibleTargets(use: VarsUse): ProjectRules['findTarget'] {
   const findNamed = findTargets(use);
   const listReads = oncePerObject(({ loaded }: Resolution) => {
     const sources = loaded.workspace.documents.map(({ source }) => source);
     const reads = listGroupReads(use.project, sources);
-    return [...groupedBy(reads, ({ pattern }) => JSON.stringify(pattern)).values()];
+    return firstOfEach(reads, ({ pattern }) => JSON.stringify(pattern));
   });
   const listFolders = oncePerObject(({ loaded }: Resolution) => {
     const { system } = use.project.files;
@@ -61,7 +68,7 @@ export function findPossibleTargets(use: VarsUse): ProjectRules['findTarget'] {
   return (group, resolution) => {
     const span = findNamed(group);
     if (span !== undefined) return { span, isCertain: true };
-    const [read] = listReads(resolution).find(([{ pattern }]) => fitsPattern(pattern, group)) ?? [];
+    const read = listReads(resolution).find(({ pattern }) => fitsPattern(pattern, group));
     if (read !== undefined) return { span: read.span, isCertain: read.pattern.length === 1 };
     const [path] = listFolders(resolution).flatMap((folder) => folder.findFiles(group));
     return path === undefined
@@ -80,6 +87,10 @@ export function findFilledGroups(use: VarsUse): ProjectRules['mayFill'] {
     listFillers(use.project, group, (name) => indexChildren(resolution).get(name)).length > 0;
 }
 
+/**
+ * Returns a test for one part of a host pattern: a glob, or a regular expression after `~`. A regular expression that
+ * cannot be evaluated matches every group.
+ */
 function compilePart(part: string): (group: string) => boolean {
   if (!part.startsWith('~')) return compileGlob(part);
   const matcher = regexMatcher(part.slice(1), 'search');

@@ -5,7 +5,10 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 
-/** `ansible-galaxy` marks the roles that it installs. */
+/**
+ * Whether a file is installed outside the project or in a collection, or belongs to a role that `ansible-galaxy` has
+ * marked with `meta/.galaxy_install_info`.
+ */
 export function isThirdParty({ root, files }: Project, path: string): boolean {
   return (
     (files.isInstalled(path) &&

@@ -1,4 +1,9 @@
-/** Finds the modules that do not exist, and the arguments and choices that a builtin module lacks. */
+/**
+ * Finds the modules that do not exist, and the arguments and choices that a builtin module lacks:
+ *
+ *     - coppy: {src: a, dest: b}
+ *     - file: {pth: /srv, state: folder}
+ */
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import { isTaskKeyword } from '../../analysis/playbooks/keywords.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
@@ -9,7 +14,7 @@ import { openVocabulary, type Vocabulary } from '../../analysis/vocabulary/check
 import type { WrongWord } from '../../analysis/vocabulary/model.js';
 import { isForOtherVersion } from '../../analysis/vocabulary/version-guards.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import { spanOf, textAt, type Span } from '../../base/source/source.js';
+import { textAt, type Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import type { RuleFinding } from '../finding.js';
@@ -20,6 +25,8 @@ import { listCheckedTasks, type TaskList } from './checked-tasks.js';
 import { failsPlay, hasStep, isLoaded } from './reached-tasks.js';
 import { listSearched } from './searched-collections.js';
 import { listArguments } from './written-arguments.js';
+import { lastOfEach } from './distinct.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 export function findUnknownWords(
   { use: { project } }: LintedFiles,
@@ -30,17 +37,19 @@ export function findUnknownWords(
     list.tasks.flatMap((task) => checkTask(vocabulary, list, task)),
   );
   // Tasks may share their arguments through an alias.
-  const keyOf = ({ diagnostic: { span, message } }: RuleFinding): string =>
-    `${span.source.path}:${span.start} ${message}`;
-  return [...new Map(findings.map((finding) => [keyOf(finding), finding])).values()];
+  return lastOfEach(
+    findings,
+    ({ diagnostic: { span, message } }) => `${keyOfSpan(span)} ${message}`,
+  );
 }
 
 function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly RuleFinding[] {
   const { project } = vocabulary;
-  const [module, rival] = task.node.entries.filter(({ key }) => !isTaskKeyword(key));
+  const [module, secondModule] = task.node.entries.filter(({ key }) => !isTaskKeyword(key));
   const call = readCall(task.node, module);
   // `refused-files.ts` reports a task with two modules, and `include`.
-  if (rival !== undefined || call.module === 'include' || !/^[\w.]+$/.test(call.module)) return [];
+  if (secondModule !== undefined || call.module === 'include' || !/^[\w.]+$/.test(call.module))
+    return [];
   const entries = listArguments(task, call);
   const words = checkCall(vocabulary, {
     module: call.writtenModule,
@@ -60,6 +69,7 @@ function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly
   }));
 }
 
+/** The booleans and texts that an argument is set to, without secrets and templates. */
 function listLiterals(value: Node | undefined): readonly Literal[] {
   return itemsOf(value).flatMap((item): Literal | [] => {
     if (item.kind === 'bool') return item.value;
@@ -68,16 +78,15 @@ function listLiterals(value: Node | undefined): readonly Literal[] {
   });
 }
 
-/** `name` is the key or the text that names the module. */
+/** The place of a wrong module, argument or choice. `name` is the key or the text that names the module. */
 function locateWord(wrong: WrongWord, name: Span, entries: ReadonlyMap<string, Entry>): Span {
   if (wrong.kind !== 'argument' && wrong.kind !== 'choice') return narrow(name, '', wrong.word);
   const entry = entries.get(wrong.kind === 'choice' ? wrong.argument : wrong.word);
-  if (entry === undefined) return spanOf(name);
+  if (entry === undefined) return name;
   // The entries of `key=value` all have the place of their whole line.
   const isInLine = entry.start === entry.value.start;
-  if (wrong.kind === 'argument')
-    return isInLine ? narrow(entry, '', wrong.word, '=') : spanOf(entry);
-  return isInLine ? narrow(entry, `${entry.key}=`, wrong.word) : spanOf(entry.value);
+  if (wrong.kind === 'argument') return isInLine ? narrow(entry, '', wrong.word, '=') : entry;
+  return isInLine ? narrow(entry, `${entry.key}=`, wrong.word) : entry.value;
 }
 
 /** The place of `word` between `lead` and `tail`, or the whole span if it is not written that way. */
@@ -85,5 +94,5 @@ function narrow(span: Span, lead: string, word: string, tail = ''): Span {
   const spaced = ` ${textAt(span).replaceAll(/[\s"']/g, ' ')}`;
   const index = spaced.indexOf(` ${lead}${word}${tail}`);
   const start = span.start + index + lead.length;
-  return index < 0 ? spanOf(span) : { source: span.source, start, end: start + word.length };
+  return index < 0 ? span : { source: span.source, start, end: start + word.length };
 }

@@ -1,12 +1,15 @@
-/** Finds the variables of a typed inventory that a play reads on a host which the inventory does not list. */
-import { findDefinitions } from '../../analysis/search/definitions.js';
+/**
+ * Finds a variable of a typed inventory that a play reads on a host which the inventory does not list: the implicit
+ * `localhost`, or a host from `add_host`. A typed inventory merges its values for each listed host, so such a host gets
+ * another value, or none.
+ */
 import { isPassed } from '../../analysis/names/unseen-setters.js';
 import {
   listDifferences,
   listUnlisted,
   type Difference,
 } from '../../analysis/traces/unlisted-hosts.js';
-import type { Play, Project } from '../../analysis/playbooks/model.js';
+import type { Play } from '../../analysis/playbooks/model.js';
 import { listReadsOfScope } from '../../analysis/playbooks/reads.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -15,39 +18,32 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { definitionsOf } from './ask-project.js';
 
 export function findUnlistedHosts(
-  { use: { project }, sources }: LintedFiles,
+  files: LintedFiles,
   { inventory, resolved, unread }: LintedHosts,
 ): readonly Foldable[] {
   if (inventory.format !== 'typed' || inventory.merged || unread !== undefined) return [];
-  const readsOf = oncePerObject((play: Play) => indexReads(project, play));
+  const { project } = files.use;
+  const indexReads = oncePerObject((play: Play) => {
+    const reads = listDistinctScopes(project, [play])
+      .flatMap((scope) => listReadsOfScope(project, scope))
+      .flatMap((ofFile) => ofFile.listNamed());
+    return groupedBy(reads, ({ name }) => name);
+  });
   const isSetElsewhere = (name: string): boolean =>
-    findDefinitions(project, name, sources).definitions.some(
-      ({ kind }) => !/^(?:inventory|role_defaults)$/.test(kind),
-    ) || isPassed(project, name);
+    definitionsOf(files, name).some(({ kind }) => !/^(?:inventory|role_defaults)$/.test(kind)) ||
+    isPassed(project, name);
   const findings = new Map<string, Foldable>();
   for (const { label, tag, plays } of listUnlisted(project, inventory, resolved))
     for (const difference of listDifferences(inventory, resolved, tag)) {
       const { name } = difference;
-      const read = plays.map((play) => readsOf(play).get(name)?.[0]?.span).find(Boolean);
+      const read = plays.map((play) => indexReads(play).get(name)?.[0].span).find(Boolean);
       if (read === undefined || isSetElsewhere(name)) continue;
       memo(findings, `${label}\n${name}`, () => report(difference, label, read));
     }
   return [...findings.values()];
-}
-
-function indexReads(
-  project: Project,
-  play: Play,
-): ReadonlyMap<string, readonly { readonly span: Span }[]> {
-  const reads = listDistinctScopes(project, [play]).flatMap((scope) =>
-    listReadsOfScope(project, scope),
-  );
-  return groupedBy(
-    reads.flatMap((ofFile) => ofFile.listNamed()),
-    ({ name }) => name,
-  );
 }
 
 function report({ name, entry, hasOther }: Difference, host: string, read: Span): Foldable {

@@ -1,6 +1,6 @@
 /**
- * The project's own files of tasks, handlers and variables that are not valid YAML. A file counts if a play
- * loads it, or if it lies where Ansible looks for such files. In the second case, skeletons, tests, samples and
+ * Lists the project's own files of tasks, handlers and variables that are not valid YAML. A file counts if a play loads
+ * it, or if it lies where Ansible looks for such files. In the second case, tests, samples, skeletons for new roles and
  * the files that a task copies or renders are spared. Broken playbooks are left to `unread-parts.ts`.
  */
 import { basename, dirname, extname, join, normalize, resolve } from 'node:path';
@@ -18,13 +18,15 @@ import {
   type PlacedTask,
 } from '../../analysis/playbooks/scope-files.js';
 import { importsTasks, includesTasks, nameOfFile } from '../../analysis/playbooks/tasks.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { textAt } from '../../base/source/source.js';
 import { startsWithItem } from '../conditions/written-conditions.js';
 import { failsPlay, hasStep, isGuessed, isLoaded } from './reached-tasks.js';
 import { isThirdParty } from './third-party.js';
 import { findYamlFault, type YamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
+import { listPlayFolders } from './ask-project.js';
+import { listInvalidPlaybooks } from './play-gaps.js';
 
 /** Maps the real path of each file to its first fault. */
 export const listUnloadableFiles = oncePerObject((use: VarsUse): ReadonlyMap<string, YamlFault> => {
@@ -32,19 +34,12 @@ export const listUnloadableFiles = oncePerObject((use: VarsUse): ReadonlyMap<str
   const { files } = project;
   const realPath = (path: string): string => files.system.realPath(path);
   const loaded = new Set(listLoadedPaths(project));
-  const playbooks = once(
-    () =>
-      new Set(
-        project.gaps
-          .filter(({ kind }) => kind === 'invalid')
-          .map(({ span }) => realPath(span.source.path)),
-      ),
-  );
+  const playbooks = new Set([...listInvalidPlaybooks(project)].map(realPath));
   const faults = new Map<string, YamlFault>();
   const placed = listProjectFiles(project).filter((path) => liesWhereLoaded(project, path));
   for (const path of new Set([...loaded, ...placed])) {
     const fault = files.admits(path) ? findYamlFault(files.all, path) : undefined;
-    if (fault === undefined || isThirdParty(project, path) || playbooks().has(realPath(path)))
+    if (fault === undefined || isThirdParty(project, path) || playbooks.has(realPath(path)))
       continue;
     if (loaded.has(path) || !mayBeNeverLoaded(use, path)) memo(faults, realPath(path), () => fault);
   }
@@ -70,12 +65,10 @@ export function isLoadedByPlay(use: VarsUse, path: string): boolean {
     listDistinctScopes(project).some(
       (scope) =>
         (!isGuessed(scope) && listRoleFiles(project, scope).some(isThisFile)) ||
-        listTasks(project, scope, mayInclude).some(isIncludedBy),
+        listTasks(project, scope, (text) => /include|import_tasks/.test(text)).some(isIncludedBy),
     )
   );
 }
-
-const mayInclude = (text: string): boolean => /include|import_tasks/.test(text);
 
 const roleParts = ['tasks', 'handlers', 'defaults', 'vars', 'meta'] as const;
 
@@ -96,6 +89,7 @@ function listLoadedPaths(project: Project): readonly string[] {
   return [...named, ...ofScopes];
 }
 
+/** Whether a file that only fits a name with a template, or lies in a loaded folder, looks like YAML for Ansible. */
 function mayBeMeant(project: Project, path: string): boolean {
   const { kind } = classifyPath(project, path);
   return hasYamlName(path) && !isNotForAnsible(path) && kind !== 'templates' && kind !== 'files';
@@ -105,11 +99,10 @@ function hasYamlName(path: string): boolean {
   return /\.(?:ya?ml|json)$/.test(path);
 }
 
-const listPlayFolders = oncePerObject(
-  ({ plays }: Project) => new Set(plays.map(({ folder }) => folder.path)),
-);
-
-/** Other tools have folders named `tasks` and `vars` too, so outside roles only those beside a playbook count. */
+/**
+ * Whether Ansible would load a file because of its folder and name. Other tools have folders named `tasks` and `vars`
+ * too, so outside roles only those beside a playbook count.
+ */
 function liesWhereLoaded(project: Project, path: string): boolean {
   const { kind, role, home = '', inner } = classifyPath(project, path);
   const isBesidePlaybook = listPlayFolders(project).has(home);
@@ -117,7 +110,7 @@ function liesWhereLoaded(project: Project, path: string): boolean {
     case 'group_vars':
       return hasYamlName(path) || extname(path) === '';
     case 'host_vars':
-      // The name of a host may have dots.
+      // The name of a host may have dots, as `db1.example.org` has.
       return hasYamlName(path) || extname(path) === '' || /^[\w-]+(?:\.[\w-]+){2,}$/.test(inner);
     case 'meta':
       return role !== undefined && /^(?:main|argument_specs)\.ya?ml$/.test(inner);

@@ -1,7 +1,13 @@
 /**
- * Finds `group_vars` and `host_vars` in the top folder of a project that has neither an inventory nor a play there, or in a subfolder of an inventory's folder.
- * Ansible loads them only beside these, and a playbook that merely imports others does not count.
- * Any sign that something else reads the folder keeps the rule silent.
+ * Finds a folder `group_vars` or `host_vars` that Ansible never loads, since it lies neither beside the inventory nor
+ * beside a play:
+ *
+ *     group_vars/           # not loaded
+ *     inventory/hosts.ini
+ *     playbooks/site.yml
+ *
+ * A playbook that merely imports others does not count. The rule checks the top folder of the project, and the
+ * subfolders of an inventory's folder. Any sign that something else reads the folder keeps it silent.
  */
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
@@ -16,11 +22,12 @@ import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import type { System } from '../../base/platform/system.js';
 import { textAt, type Source } from '../../base/source/source.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { listPlayFolders } from './ask-project.js';
+import { isSamePath } from './places.js';
 
 export function findUnloadedVars(
   { use, playbookDir }: LintedFiles,
@@ -29,11 +36,11 @@ export function findUnloadedVars(
   const { project } = use;
   const { system, all } = project.files;
   const { inventoryFolders, varsRoot, readsVarsFiles } = inventory.readSettings(undefined);
-  const playFolders = [...new Set(project.plays.map(({ folder }) => folder.path))];
+  const playFolders = [...listPlayFolders(project)];
   const isSearchCut = project.gaps.some(({ kind }) => kind === 'limit');
   if (playFolders.length === 0 || isSearchCut || varsRoot !== 'top' || !readsVarsFiles) return [];
   const config = all.config();
-  const readers = [
+  const loadedParents = [
     ...inventoryFolders,
     ...project.inventoryFolders,
     ...playFolders,
@@ -41,13 +48,13 @@ export function findUnloadedVars(
     ...[playbookDir, config.get(settings.PLAYBOOK_DIR)?.value].flatMap((path) => path ?? []),
   ];
   const isLoaded = (folder: string): boolean =>
-    readers.some((reader) =>
-      isSameFolder(system, resolve(system.cwd, reader, basename(folder)), folder),
+    loadedParents.some((parent) =>
+      isSamePath(project, resolve(system.cwd, parent, basename(folder)), folder),
     );
-  const homes = [
+  const betterParents = [
     ...new Set([...inventoryFolders.slice(0, 1), ...(playFolders.length === 1 ? playFolders : [])]),
   ];
-  const below = inventory.sourceFiles
+  const subfolders = inventory.sourceFiles
     .map(({ path }) => dirname(path))
     .filter(
       (folder) =>
@@ -59,19 +66,17 @@ export function findUnloadedVars(
     use.text
       .findLines(/(?:-i|inventory)\b/)
       .some((line) => textAt(line).includes(relativePath(project.root, folder)));
-  return listTopFolders(project, below).flatMap(({ folder, paths }) => {
+  return listTopFolders(project, subfolders).flatMap(({ folder, paths }) => {
     const [first] = paths;
     const parent = dirname(folder);
     if (first === undefined || isLoaded(folder)) return [];
-    if (
-      below.some((one) => isSameFolder(system, one, parent))
-        ? isPassed(parent)
-        : mayHaveReader(project, parent)
-    )
-      return [];
-    if (mayBeRead(use, folder, paths)) return [];
+    const isInInventory = subfolders.some((subfolder) => isSamePath(project, subfolder, parent));
+    const mayBeLoaded = isInInventory ? isPassed(parent) : mayHaveReader(project, parent);
+    if (mayBeLoaded || mayBeRead(use, folder, paths)) return [];
     const message = `no play loads \`${displayName(system, folder)}\`, because Ansible reads it only beside the inventory or beside the file that has the play`;
-    const places = homes.map((home) => `\`${displayName(system, join(home, basename(folder)))}\``);
+    const places = betterParents.map(
+      (home) => `\`${displayName(system, join(home, basename(folder)))}\``,
+    );
     const help = `move it to ${places.join(', or to ') || 'the folder of the playbooks'}`;
     return {
       diagnostic: diagnostic('lint/unloaded-vars', fileStart(system, first), message, { help }),
@@ -79,7 +84,7 @@ export function findUnloadedVars(
   });
 }
 
-/** The files that may have a comment which accepts the finding. */
+/** The files that may have a comment which silences this rule. The finding stands in the first file of a folder. */
 export function listAcceptingFiles(project: Project): readonly Source[] {
   return listTopFolders(project).flatMap(({ paths }) =>
     paths
@@ -90,14 +95,16 @@ export function listAcceptingFiles(project: Project): readonly Source[] {
   );
 }
 
-/** The variables folders in the root, beside `ansible.cfg` and in `others`, with their files. */
+/**
+ * The folders `group_vars` and `host_vars` in the root, beside `ansible.cfg` and in `otherParents`, with their files.
+ */
 function listTopFolders(
   { root, files }: Project,
-  others: readonly string[] = [],
+  otherParents: readonly string[] = [],
 ): readonly { folder: string; paths: readonly string[] }[] {
   const { system, all } = files;
   const { file } = all.config();
-  const tops = [root, file ? dirname(file.path) : runFolder(system), ...others];
+  const tops = [root, file ? dirname(file.path) : runFolder(system), ...otherParents];
   return [...new Set(tops.map((top) => system.realPath(top)))]
     .flatMap((top) => varsKinds.map((kind) => join(top, kind)))
     .filter((folder) => system.kindOf(folder) === 'folder' && files.isOwn(folder))
@@ -107,19 +114,15 @@ function listTopFolders(
     }));
 }
 
-function isSameFolder(system: System, left: string, right: string): boolean {
-  return system.realPath(left) === system.realPath(right);
-}
-
 /** The names under which people keep an inventory out of Git. */
 const usualInventories = ['hosts', 'hosts.ini', 'hosts.yml', 'inventory.ini', 'inventory.yml'];
 
 /** Whether the folder may have another inventory, or a playbook that was not read. */
 function mayHaveReader({ files, root, playbooks }: Project, folder: string): boolean {
-  const importing = new Set(playbooks.map(({ path }) => path));
+  const readPlaybooks = new Set(playbooks.map(({ path }) => path));
   const isReader = (name: string): boolean => {
     const path = join(folder, name);
-    if (name.startsWith('.') || isNeverInventory(path) || importing.has(path)) return false;
+    if (name.startsWith('.') || isNeverInventory(path) || readPlaybooks.has(path)) return false;
     if (files.system.kindOf(path) !== 'file') return false;
     const source = files.readIf(path, () => true);
     return /hosts|inventory/.test(name) || (source !== undefined && findKind(source) !== 'other');
@@ -130,12 +133,15 @@ function mayHaveReader({ files, root, playbooks }: Project, folder: string): boo
   );
 }
 
-/** A play may load a file by its path, a link may lead to it, and a script may copy or link the folder. */
+/**
+ * Whether a folder may be read in another way: by a vars plugin, through a link, by a play that loads a file by its
+ * path, or by a script that copies the folder or sets `--playbook-dir`.
+ */
 function mayBeRead(use: VarsUse, folder: string, paths: readonly string[]): boolean {
   const { files, root } = use.project;
   const kind = basename(folder);
   const isLinked = (parent: string): boolean =>
-    join(parent, kind) !== folder && isSameFolder(files.system, join(parent, kind), folder);
+    join(parent, kind) !== folder && isSamePath(use.project, join(parent, kind), folder);
   const passesOn = new RegExp(
     String.raw`--playbook-dir|ANSIBLE_PLAYBOOK_DIR|\b(?:ln|cp|rsync|COPY)\b.{0,200}\b${kind}\b`,
   );

@@ -1,7 +1,11 @@
 /**
- * Finds the groups and hosts that plays or variables files name, and that the inventory lacks. Optional groups
- * are common, so a name in a play needs a second sign: a twin in the inventory, or a variables file.
- * If another environment has the name, or if it has only two characters, the twin must be one that nothing uses.
+ * Finds the groups and hosts that plays or variables files name, and that the inventory lacks:
+ *
+ *     hosts: webserver    # the inventory has `webservers`
+ *
+ * Optional groups are common, so a name in a play needs a second sign of a mistake: a variables file for it, or a twin
+ * in the inventory. A twin is a name that is one edit away. If another environment has the name, or if it has only two
+ * characters, the twin must be one that nothing uses.
  */
 import { join } from 'node:path';
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
@@ -13,7 +17,6 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import type { Span } from '../../base/source/source.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { someNames } from '../../base/text/some-names.js';
 import { didYouMean } from '../../base/text/suggest.js';
@@ -23,8 +26,12 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { findPatternRanges } from './pattern-ranges.js';
 import { findTargets } from './targeted-groups.js';
+import { firstOfEach } from './distinct.js';
+import { oncePerRun } from './caches.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 type Kind = VarsFolder['kind'];
+/** The names of the groups and of the hosts of the inventory, under the folder that has their variables files. */
 type Owners = Readonly<Record<Kind, ReadonlySet<string>>>;
 
 const listOwners = oncePerObject(({ inventory }: LintedHosts): Owners => ({
@@ -32,23 +39,22 @@ const listOwners = oncePerObject(({ inventory }: LintedHosts): Owners => ({
   host_vars: new Set(inventory.listHosts()),
 }));
 
-const searchOf = oncePerObject((files: LintedFiles) =>
-  oncePerObject((hosts: LintedHosts) => {
-    const unmatched = listUnmatched(files, hosts);
-    const use: VarsUse = {
-      ...files.use,
-      findExpectation: (name) =>
-        unmatched.has(name) ? files.use.findProvisioner(name) : files.use.findExpectation(name),
-      findCreator: (kind, name) =>
-        files.use.findCreator(kind, name, listPlays(unmatched.get(name))),
-    };
-    return { unmatched, use, misspelled: findMisspelled({ ...files, use }, hosts, unmatched) };
-  }),
-);
+/** The names that the inventory lacks, and the findings for those that have a twin. Several rules share them. */
+const searchOf = oncePerRun((files, hosts: LintedHosts) => {
+  const unmatched = listUnmatched(files, hosts);
+  // Usually, a play that names a group shows that the group may exist. That must not excuse the names in question.
+  const use: VarsUse = {
+    ...files.use,
+    findExpectation: (name) =>
+      unmatched.has(name) ? files.use.findProvisioner(name) : files.use.findExpectation(name),
+    findCreator: (kind, name) => files.use.findCreator(kind, name, listPlays(unmatched.get(name))),
+  };
+  return { unmatched, use, misspelled: findMisspelled({ ...files, use }, hosts, unmatched) };
+});
 
 /** Whether this rule warns of a name, so that no other needs to. */
 export function isReportedAsSlip(files: LintedFiles, hosts: LintedHosts, name: string): boolean {
-  return searchOf(files)(hosts).misspelled.get(name)?.severity === 'warning';
+  return searchOf(files, hosts).misspelled.get(name)?.severity === 'warning';
 }
 
 /** Whether the inventory lacks a group, and no task, unread source or other inventory may provide it. */
@@ -68,13 +74,14 @@ function isGroup(hosts: LintedHosts, name: string): boolean {
 
 /** A name that has a variables file is reported with that file. */
 export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
-  const { unmatched, use, misspelled } = searchOf(files)(hosts);
+  const { unmatched, use, misspelled } = searchOf(files, hosts);
   const isTyped = hosts.inventory.format === 'typed';
   const owners = { ...listOwners(hosts), findUnread: hosts.findUnread, isTyped };
   const unused = findUnusedVarsFiles(use, files.folders, owners);
   const byOwner = groupedBy(unused, ({ owner }) => owner);
   const ofFiles = unused.map(({ owner = '', ...finding }): Foldable => {
-    const [targets, ofName] = [unmatched.get(owner), misspelled.get(owner)];
+    const targets = unmatched.get(owner);
+    const ofName = misspelled.get(owner);
     if (targets === undefined) return { diagnostic: finding };
     const describe = (names: readonly string[]): string =>
       `${someNames(names)} are for \`${owner}\`, which the inventory lacks`;
@@ -91,16 +98,16 @@ export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): read
   // In `node[05:12]`, the mistake is the range, and not the name before it.
   const ranges = groupedBy(
     findPatternRanges(files, hosts).map((range) => range.diagnostic),
-    ({ span }) => placeOf(span),
+    ({ span }) => keyOfSpan(span),
   );
   const ofNames = [...misspelled].map(([name, finding]) => ({
     diagnostic: finding,
-    explainedBy: [...(byOwner.get(name) ?? []), ...(ranges.get(placeOf(finding.span)) ?? [])],
+    explainedBy: [...(byOwner.get(name) ?? []), ...(ranges.get(keyOfSpan(finding.span)) ?? [])],
   }));
   return [...ofNames, ...ofFiles];
 }
 
-/** Undefined unless only patterns have the name. */
+/** The plays whose `hosts` have a name. Undefined if anything else names it too. */
 function listPlays(targets: readonly NamedTarget[] | undefined): readonly Play[] | undefined {
   const plays = targets?.flatMap(({ play }) => play ?? []);
   return plays?.length === targets?.length ? plays : undefined;
@@ -112,9 +119,12 @@ function listUnmatched(
   hosts: LintedHosts,
 ): ReadonlyMap<string, readonly [NamedTarget, ...NamedTarget[]]> {
   const owners = listOwners(hosts);
-  const isNoGroup = (name: string): boolean => !isGroup(hosts, name);
   const written = new Set([...sources, ...listLayers().map(({ vars }) => vars.source)]);
-  const targets = listNamedTargets(use.project, [...written], isNoGroup).filter(
+  const targets = listNamedTargets(
+    use.project,
+    [...written],
+    (name) => !isGroup(hosts, name),
+  ).filter(
     ({ name, how }) =>
       how !== 'pattern' || !(owners.host_vars.has(name) || controllerNames.has(name)),
   );
@@ -157,6 +167,7 @@ function findMisspelled(
   return findings;
 }
 
+/** A pattern in `hosts` may mean a group or a host. Any other place means a group. */
 function listKinds(targets: readonly NamedTarget[]): readonly Kind[] {
   return targets.some(({ how }) => how === 'pattern')
     ? ['group_vars', 'host_vars']
@@ -165,11 +176,13 @@ function listKinds(targets: readonly NamedTarget[]): readonly Kind[] {
 
 /** Where a name may come from, other than from the inventory. */
 interface Supply {
+  /** True if a task such as `group_by` or `add_host` certainly creates it. */
   readonly isCreated: boolean;
   /** True if another environment has it. */
   readonly isElsewhere: boolean;
   /** Set if a source of this inventory that was not read may have it. */
   readonly unread: string | undefined;
+  /** Why a task, another environment or another tool may provide it, in words that follow "unless". */
   readonly doubt: string | undefined;
 }
 
@@ -191,7 +204,10 @@ function findSupply(
   };
 }
 
-/** A host is used through its groups, and so is a group with a parent. */
+/**
+ * Returns a function that says whether anything uses a group or host of the inventory. A host is used through its
+ * groups, and so is a group with a parent.
+ */
 function useTester({ use, folders }: LintedFiles, hosts: LintedHosts): (name: string) => boolean {
   const findTarget = findTargets(use);
   const groups = hosts.inventory.listGroups().filter(({ name }) => name !== 'all');
@@ -209,20 +225,14 @@ const consequences: Readonly<Record<NamedTarget['how'], string>> = {
   group_names: 'no host has it in `group_names`',
 };
 
-function placeOf({ source, start }: Span): string {
-  return `${start} ${source.path}`;
-}
-
 const maxRelated = 3;
 
-/** A play that is imported twice has its pattern twice. */
-function relateTargets(targets: readonly NamedTarget[], except?: Span): Diagnostic['related'] {
-  const others = targets.filter(
-    ({ span }) => except === undefined || placeOf(span) !== placeOf(except),
-  );
-  return [...groupedBy(others, ({ span }) => placeOf(span)).values()]
-    .slice(0, maxRelated)
-    .map(([{ span, name }]) => ({ span, message: `\`${name}\` is expected here` }));
+/** Points at the places that name a group or host, except the first `skipped` ones. */
+function relateTargets(targets: readonly NamedTarget[], skipped = 0): Diagnostic['related'] {
+  // A play that is imported twice has its pattern twice.
+  return firstOfEach(targets, ({ span }) => keyOfSpan(span))
+    .slice(skipped, skipped + maxRelated)
+    .map(({ span, name }) => ({ span, message: `\`${name}\` is expected here` }));
 }
 
 function report(
@@ -235,7 +245,7 @@ function report(
   const message = doubt ? `${fact}, unless ${doubt}` : `${fact}, so ${consequences[how]}`;
   const finding = diagnostic('lint/unmatched-name', span, message, {
     help,
-    related: relateTargets(targets, span),
+    related: relateTargets(targets, 1),
   });
   return doubt ? asHint(finding) : finding;
 }

@@ -2,7 +2,7 @@
  * Finds a host that is picked by its position from a group whose order Ansible does not fix, as in `groups.choir[0]`
  * or `hosts: choir[0]`. For `all`, any host is usually good enough, so that finding is a hint.
  */
-import { spanOfNode } from '../../analysis/jinja/parse-code.js';
+import { spanOfNode, collectFromExpressions } from '../../analysis/jinja/parse-code.js';
 import { isPickedByChance } from '../../ansible/output/group-order.js';
 import {
   findPicksInPatterns,
@@ -13,10 +13,11 @@ import { readBack, type ReadInventory } from '../../ansible/output/read-back.js'
 import { listPatternParts } from '../../analysis/playbooks/named-targets.js';
 import { findPickedHost } from '../../analysis/templates/result-order.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import { walkExpressions } from '../../formats/jinja/template-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
-import { asHint } from '../seriousness.js';
 import { listParsedJinja } from '../syntax/parsed-jinja.js';
+import { lastOfEach } from './distinct.js';
+import { hintIf, foldRepeats } from './shape-findings.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 export function findPicksByChance(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   const inventory = readBack(hosts.resolved);
@@ -25,16 +26,9 @@ export function findPicksByChance(files: LintedFiles, hosts: LintedHosts): reado
     ...listInJinja(files, hosts, inventory),
   ];
   // A text that several plays use is listed several times.
-  const byPlace = new Map(
-    picks.map((pick) => [`${pick.span.start} ${pick.span.source.path}`, pick]),
+  return lastOfEach(picks, ({ span }) => keyOfSpan(span)).map((pick) =>
+    foldRepeats(pick.group, pick.group, hintIf(pick.group === 'all', reportPick(inventory, pick))),
   );
-  return [...byPlace.values()].map((pick) => {
-    const finding = reportPick(inventory, pick);
-    return {
-      diagnostic: pick.group === 'all' ? asHint(finding) : finding,
-      fold: { key: pick.group, name: pick.group, describe: () => finding.message },
-    };
-  });
 }
 
 function listInJinja(
@@ -42,16 +36,18 @@ function listInJinja(
   hosts: LintedHosts,
   inventory: ReadInventory,
 ): readonly PickByChance[] {
-  const picks: PickByChance[] = [];
-  for (const parsed of listParsedJinja(files, hosts)) {
-    if (!parsed.text.value.includes('groups')) continue;
-    walkExpressions(parsed.statements, (node) => {
-      const { group, position = 0 } = findPickedHost(node) ?? {};
-      const host = group === undefined ? undefined : inventory.membersOf(group).at(position);
-      if (group === undefined || host === undefined) return;
-      if (isPickedByChance(inventory, group, [host]) && parsed.text.usage.isReached())
-        picks.push({ group, span: spanOfNode(parsed.text, node) });
-    });
-  }
-  return picks;
+  return listParsedJinja(files, hosts)
+    .filter(({ text }) => text.value.includes('groups'))
+    .flatMap(({ text, statements }) =>
+      collectFromExpressions(statements, (node): PickByChance | [] => {
+        const { group, position = 0 } = findPickedHost(node) ?? {};
+        if (group === undefined) return [];
+        const host = inventory.membersOf(group).at(position);
+        return host !== undefined &&
+          isPickedByChance(inventory, group, [host]) &&
+          text.usage.isReached()
+          ? { group, span: spanOfNode(text, node) }
+          : [];
+      }),
+    );
 }

@@ -1,6 +1,7 @@
 /**
- * Reports the playbooks, roles and variables files of plays that could not be read, with one hint for each kind of
- * cause, and the guessed roles. A playbook that cannot be parsed gets its own finding, and `broken-files.ts` has those of other files.
+ * Tells the user what `lint` could not check: the playbooks, roles and files that plays need and that could not be
+ * read, with one hint for each kind of cause. It also reports the roles that Ansible would not find, and whose place
+ * was guessed. A playbook that cannot be parsed gets a finding of its own; `broken-files.ts` reports other such files.
  */
 import { listRoleUses } from '../../analysis/search/role-uses.js';
 import { adviseOnSettings, dismissGuesses } from '../../analysis/playbooks/needed-setting.js';
@@ -9,16 +10,17 @@ import type { Project } from '../../analysis/playbooks/model.js';
 import { maxLength, type Gap } from '../../analysis/playbooks/project-files.js';
 import { findYamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
 import { displayName } from '../../base/source/display-name.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
-import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { memo } from '../../base/data/memo.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { someNames } from '../../base/text/some-names.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles } from '../inputs.js';
 import { yieldToSlip } from './absent-files.js';
-import { listGaps } from './play-gaps.js';
+import { listGaps, listInvalidPlaybooks } from './play-gaps.js';
 import { isThirdParty } from './third-party.js';
 import { listUnloadableFiles, mayBeNeverLoaded } from './unloadable-files.js';
 
+/** For each kind of unread part: what the message says of several of them, and the help. */
 const reportedGaps: Readonly<
   Partial<Record<Gap['kind'], readonly [plural: string, help: string]>>
 > = {
@@ -35,7 +37,10 @@ export function findUnreadPlayFiles({ use }: LintedFiles): readonly RuleFinding[
   return [...reportGaps(use), ...reportGuesses(use.project)];
 }
 
-/** They have the code of missing roles, so that a project which lets those fail its check sees these fail too. */
+/**
+ * Reports the guessed roles. They get the same code as missing roles, so that a project whose check fails on one kind
+ * fails on both.
+ */
 function reportGuesses(project: Project): readonly RuleFinding[] {
   const hints = new Map<string, RuleFinding>();
   const uses = listRoleUses(project);
@@ -67,8 +72,15 @@ function reportGaps(use: LintedFiles['use']): readonly RuleFinding[] {
       const { path } = span.source;
       const isCertainFailure =
         findYamlFault(project.files.all, path) !== undefined && !mayBeNeverLoaded(use, path);
-      return { diagnostic: reportBrokenPlaybook(gap), isCertainFailure };
+      const finding = diagnostic(
+        'lint/broken-playbook',
+        span,
+        `the playbook ${message}, so Ansible cannot run it`,
+        { help: 'pass the file to `lint` to see the error' },
+      );
+      return { diagnostic: finding, isCertainFailure };
     }
+    // `broken-files.ts` reports this file.
     if (
       kind === 'invalid' &&
       listUnloadableFiles(use).has(project.files.system.realPath(span.source.path))
@@ -88,28 +100,15 @@ function reportGaps(use: LintedFiles['use']): readonly RuleFinding[] {
   });
 }
 
-/** The gaps of the project itself are those of its playbooks. One that cannot be opened may be any other file. */
+/**
+ * Whether an unread part is one of the project's own playbooks, and is not text or not valid YAML. A file that cannot
+ * be opened may be no playbook at all.
+ */
 function isBrokenPlaybook(project: Project, { kind, span }: Gap): boolean {
-  const { files, gaps } = project;
+  const { files } = project;
   const { path } = span.source;
-  if (kind !== 'invalid' || !listGapPaths(gaps).has(path) || isThirdParty(project, path))
+  if (kind !== 'invalid' || !listInvalidPlaybooks(project).has(path) || isThirdParty(project, path))
     return false;
   const read = files.all.read(path, maxLength);
   return read.ok ? files.parseIf(path).root === undefined : read.error.failure === 'not-text';
-}
-
-const listGapPaths = oncePerObject(
-  (gaps: readonly Gap[]) =>
-    new Set(gaps.flatMap(({ kind, span }) => (kind === 'invalid' ? span.source.path : []))),
-);
-
-function reportBrokenPlaybook({ span, message }: Gap): Diagnostic {
-  return diagnostic(
-    'lint/broken-playbook',
-    span,
-    `the playbook ${message}, so Ansible cannot run it`,
-    {
-      help: 'pass the file to `lint` to see the error',
-    },
-  );
 }

@@ -1,15 +1,19 @@
-/** Whether anything may read a variable of the inventory: a file of the project, or a role that is not installed. */
-import { meetsMissingCode } from '../../analysis/names/unseen-setters.js';
+/**
+ * Two tests for the rules on unread variables: whether no file of the project reads a variable, and whether a role that
+ * is not installed may read it.
+ */
+import { meetsMissingCode } from '../../analysis/names/unseen-on-hosts.js';
 import { listMissing } from '../../analysis/search/project-gaps.js';
 import { isUsed } from '../../analysis/search/uses.js';
 import { listLoadedFiles } from '../../analysis/playbooks/loaded-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { openPlays } from '../../analysis/traces/open-plays.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { holdsAnchor } from '../removal-edits.js';
 import { type Variable, isOfInventory } from './inventory-variables.js';
 import type { MapNode } from '../../formats/yaml/node.js';
+import { playsOf } from './ask-project.js';
+import { oncePerKey } from './caches.js';
 
 type VariableTest = (variable: Pick<Variable, 'name' | 'entry'>) => boolean;
 
@@ -23,11 +27,12 @@ export const unreadTester = oncePerObject((files: LintedFiles): VariableTest => 
         listLoadedFiles(project).flatMap(({ how, paths }) => (how === 'lookup' ? paths : [])),
       ),
   );
-  const verdicts = new Map<string, boolean>();
-  const isUnread = (name: string): boolean =>
-    !name.startsWith('ansible_') && !isUsed(project, name, files.sources);
+  // Ansible itself may read a name with its prefix.
+  const isUnread = oncePerKey(
+    (name) => !name.startsWith('ansible_') && !isUsed(project, name, files.sources),
+  );
   return ({ name, entry }) =>
-    memo(verdicts, name, isUnread) &&
+    isUnread(name) &&
     !holdsAnchor(entry) &&
     !lookedUp().has(project.files.system.realPath(entry.source.path));
 });
@@ -37,21 +42,22 @@ export function missingReaderTester(
   project: Project,
   hosts: LintedHosts | undefined,
 ): (variable: Pick<Variable, 'layer'>) => boolean {
-  const reachesMissing = oncePerObject((vars: MapNode) =>
-    hosts === undefined || hosts.findUnread('host_vars', 'any host') !== undefined
-      ? listMissing(project).length > 0
-      : hosts.views.all
-          .flatMap((view) => view.listHosts())
-          .some(
-            ({ name, layers }) =>
-              layers.some((layer) => layer.vars === vars) &&
-              meetsMissingCode(openPlays(project, hosts.inventory, hosts.resolved), name),
-          ),
+  const isOnIncompleteHost = oncePerObject(
+    (vars: MapNode) =>
+      hosts?.views.all
+        .flatMap((view) => view.listHosts())
+        .some(
+          ({ name, layers }) =>
+            layers.some((layer) => layer.vars === vars) &&
+            meetsMissingCode(playsOf(project, hosts), name),
+        ) === true,
+  );
+  // If the hosts of a variable are not all known, any missing role of the project counts.
+  const knowsAllHosts = once(
+    () => hosts !== undefined && hosts.findUnread('host_vars', 'any host') === undefined,
   );
   return ({ layer }) =>
-    isOfInventory(layer) ? reachesMissing(layer.vars) : listMissing(project).length > 0;
-}
-
-export function firstWord(name: string): string {
-  return name.split('_', 1)[0] ?? '';
+    isOfInventory(layer) && knowsAllHosts()
+      ? isOnIncompleteHost(layer.vars)
+      : listMissing(project).length > 0;
 }

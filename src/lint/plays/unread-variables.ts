@@ -1,33 +1,38 @@
 /**
- * Finds variables that nothing in the project reads, although they are named like those of an installed
- * role, or have a twin that is read. Such a name is usually misspelled, or the role has renamed it.
- * Reads through `hostvars` or a computed name count. A name that starts with that of a group or of a missing
- * role does not count as having a role's prefix.
- * A missing role may read anything, so on its hosts the finding is a hint, unless `unset-reads.ts` finds the name that was meant.
+ * Finds the variables of the inventory that nothing reads, if there is a sign that something should:
+ *
+ * - The name has the prefix of an installed role, as `nginx_wokers` has. Such a name is usually misspelled, or the role
+ *   has renamed it. A name that starts with that of a group or of a missing role does not count.
+ * - A name that is one edit away is read (`misspelled-variables.ts`).
+ *
+ * Reads through `hostvars` or a computed name count as reads. A missing role may read anything, so on its hosts the
+ * finding is a hint, unless `unset-reads.ts` finds the name that was meant.
  */
-import { compareWithMissingRoles } from '../../analysis/names/unseen-setters.js';
+import { isOfMissingRole } from '../../analysis/names/unseen-setters.js';
 import { listRoles, readDefaults } from '../../analysis/playbooks/all-files.js';
 import type { Project, Role } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { spanOf, type Span } from '../../base/source/source.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { didYouMean, nearest } from '../../base/text/suggest.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listVariables, type Variable } from './inventory-variables.js';
-import { asHint } from '../seriousness.js';
 import { findMisspelled, hideSecret } from './misspelled-variables.js';
 import { joinPairs, type UnreadFinding } from './name-pairs.js';
-import { firstWord, unreadTester, missingReaderTester } from './unread-tests.js';
+import { unreadTester, missingReaderTester } from './unread-tests.js';
 import { openUnsetReads, type UnsetRead } from './unset-reads.js';
+import { hintIf } from './shape-findings.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
+/** An installed role, and the names of its default variables. */
 interface RoleNames {
   readonly role: Role;
   readonly defaults: readonly string[];
 }
 
+/** The fewest defaults of a role that must share a prefix. */
 const minPrefixed = 3;
 
 export function findUnreadVariables(
@@ -50,44 +55,40 @@ export function findUnreadVariables(
     })),
     ({ defaults }) => findPrefix(defaults),
   );
-  const isOfMissingRole = (name: string): boolean =>
-    compareWithMissingRoles(project, name) !== undefined;
   const reachesMissing = missingReaderTester(project, hosts);
   const mayHavePrefix = (name: string): boolean =>
-    name.includes('_') && !isOfMissingRole(name) && !startsWithGroup(name, groupNames);
+    name.includes('_') && !isOfMissingRole(project, name) && !startsWithGroup(name, groupNames);
   const findRoles = ({ name }: Variable): readonly RoleNames[] | undefined =>
     mayHavePrefix(name) ? byPrefix.get(firstWord(name)) : undefined;
   const withPrefix = variables.flatMap((variable) => {
     const roles = findRoles(variable);
     if (roles === undefined || !isUnread(variable)) return [];
-    const meant = openUnsetReads(files).findSimilar(variable.name, `${firstWord(variable.name)}_`);
+    const meant = openUnsetReads(files).findSimilar(variable.name);
     const mayBeRead = meant === undefined && reachesMissing(variable);
     const finding = meant
       ? reportMeant(variable, meant, reachesMissing(variable))
       : report(variable, roles, mayBeRead);
     // Without an inventory, any name may start with that of a group.
-    return hosts === undefined || mayBeRead
-      ? { ...finding, diagnostic: asHint(finding.diagnostic) }
-      : finding;
+    return { ...finding, diagnostic: hintIf(hosts === undefined || mayBeRead, finding.diagnostic) };
   });
   const lacksPrefix = (variable: Variable): boolean => findRoles(variable) === undefined;
   const misspelled = findMisspelled(files, hosts, variables, lacksPrefix);
-  const reported = new Set(misspelled.map((finding) => identifyPlace(finding.diagnostic.span)));
+  const reported = new Set(misspelled.map((finding) => keyOfSpan(finding.diagnostic.span)));
   // A role with few defaults has no known prefix, but its name is likely to be one.
   const roleWords = new Set(listRoles(project).installed.map(({ name }) => firstWord(name)));
   const namedAfterRole = variables.flatMap((variable) => {
     const { name, entry } = variable;
     const word = firstWord(name);
     if (!roleWords.has(word) || byPrefix.has(word) || !mayHavePrefix(name)) return [];
-    if (hosts === undefined || reported.has(identifyPlace(entry))) return [];
-    const meant = isUnread(variable) && openUnsetReads(files).findSimilar(name, `${word}_`);
+    if (hosts === undefined || reported.has(keyOfSpan(entry))) return [];
+    const meant = isUnread(variable) && openUnsetReads(files).findSimilar(name);
     return meant ? reportMeant(variable, meant, reachesMissing(variable)) : [];
   });
   return joinPairs(files, [...withPrefix, ...misspelled, ...namedAfterRole]);
 }
 
-function identifyPlace({ source, start }: Span): string {
-  return `${start} ${source.path}`;
+function firstWord(name: string): string {
+  return name.split('_', 1)[0] ?? '';
 }
 
 /** The word with which at least three, and at least half, of the defaults start. */
@@ -98,7 +99,7 @@ function findPrefix(defaults: readonly string[]): string | undefined {
   )?.[0];
 }
 
-/** Projects compute such names from `group_names`. */
+/** Whether a name starts with that of a group, as `web_port` does. Projects compute such names from `group_names`. */
 function startsWithGroup(name: string, groups: ReadonlySet<string>): boolean {
   return [...name.matchAll(/_|$/g)].some(({ index }) => groups.has(name.slice(0, index)));
 }
@@ -109,7 +110,7 @@ function reportMeant(
   mayBeRead: boolean,
 ): UnreadFinding {
   const message = `nothing reads \`${name}\`, while the role \`${meant.role.name}\` reads \`${meant.name}\`, which nothing sets`;
-  const finding = diagnostic('lint/unread-variable', spanOf(entry), message, {
+  const finding = diagnostic('lint/unread-variable', entry, message, {
     help: didYouMean(meant.name),
     related: [{ span: meant.span, message: `\`${meant.name}\` is read here` }],
   });
@@ -119,7 +120,10 @@ function reportMeant(
   };
 }
 
-/** For roles with one prefix: what follows it in their defaults, with the first role that has such a name. */
+/**
+ * For roles with the same prefix, maps what follows it in each default (`workers` for `nginx_workers`) to the first
+ * role that has this default.
+ */
 const indexEndings = oncePerObject(
   (roles: readonly RoleNames[]): ReadonlyMap<string, RoleNames> => {
     const prefix = `${findPrefix(roles[0]?.defaults ?? []) ?? ''}_`;
@@ -149,7 +153,7 @@ function report(
       ? "compare with the role's defaults, then rename or remove"
       : didYouMean(similar);
   const key = [entry.source.path, owner?.role.path, similar, mayBeRead].join('\n');
-  const finding = diagnostic('lint/unread-variable', spanOf(entry), describe([name]), { help });
+  const finding = diagnostic('lint/unread-variable', entry, describe([name]), { help });
   const pair = similar === undefined ? undefined : { unread: name, meant: similar, mayBeRead };
   return { diagnostic: hideSecret(finding, entry, similar), fold: { key, name, describe }, pair };
 }

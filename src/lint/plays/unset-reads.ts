@@ -1,20 +1,21 @@
 /**
- * Finds the name that was meant by a variable which nothing reads: an installed role reads a similar name, and
- * nothing sets that. With both halves of the mistake in sight, a missing role is no explanation for either.
+ * Finds the name that was meant by a variable which nothing reads. The inventory sets `nginx_wokers`, say, while an
+ * installed role reads `nginx_workers`, which nothing sets. With both halves of the mistake in sight, a missing role
+ * explains neither.
  */
 import { join } from 'node:path';
-import { findDefinitions } from '../../analysis/search/definitions.js';
 import { indexNames } from '../../analysis/search/name-index.js';
-import { findReads } from '../../analysis/names/reads.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
 import type { Role } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Span } from '../../base/source/source.js';
 import { nearest } from '../../base/text/suggest.js';
 import { differInLetters } from '../../base/text/twins.js';
 import type { LintedFiles } from '../inputs.js';
+import { isSetAnywhere, readsOf } from './ask-project.js';
+import { oncePerKey } from './caches.js';
 
 export interface UnsetRead {
   readonly name: string;
@@ -25,8 +26,8 @@ export interface UnsetRead {
 interface UnsetReads {
   /** Where an installed role reads this name, if nothing sets it. */
   readonly find: (name: string) => UnsetRead | undefined;
-  /** The same for a name that is near this one, among those with its `prefix`. */
-  readonly findSimilar: (name: string, prefix: string) => UnsetRead | undefined;
+  /** Like `find`, for the names that have the same first word as `name`, and a similar rest. */
+  readonly findSimilar: (name: string) => UnsetRead | undefined;
 }
 
 /** The parts of a role that a play uses. Its tests have variables of their own. */
@@ -35,38 +36,39 @@ const roleFolders = ['tasks', 'handlers', 'templates', 'defaults', 'vars', 'meta
 /** Each similar name that is tried costs a search of the project. */
 const maxTries = 3;
 
-export const openUnsetReads = oncePerObject(
-  ({ use: { project }, sources }: LintedFiles): UnsetReads => {
-    const reads = new Map<string, UnsetRead | undefined>();
-    const search = (name: string): UnsetRead | undefined => {
-      if (findDefinitions(project, name, sources).definitions.length > 0) return undefined;
-      const { installed } = listRoles(project);
-      for (const { span } of findReads(project, name, sources)) {
-        const role = installed.find(({ path }) =>
-          roleFolders.some((folder) => isWithin(join(path, folder), span.source.path)),
-        );
-        if (role !== undefined) return { name, role, span };
-      }
-      return undefined;
-    };
-    const find: UnsetReads['find'] = (name) => memo(reads, name, search);
-    const byPrefix = once(() =>
-      groupedBy(indexNames(project).listWords(), (word) => word.slice(0, word.indexOf('_') + 1)),
-    );
-    const endings = new Map<string, readonly string[]>();
-    const findSimilar: UnsetReads['findSimilar'] = (name, prefix) => {
-      let candidates = memo(endings, prefix, () =>
-        (byPrefix().get(prefix) ?? []).map((word) => word.slice(prefix.length)),
+export const openUnsetReads = oncePerObject((files: LintedFiles): UnsetReads => {
+  const { project } = files.use;
+  const find = oncePerKey((name): UnsetRead | undefined => {
+    if (isSetAnywhere(files, name)) return undefined;
+    const { installed } = listRoles(project);
+    for (const { span } of readsOf(files, name)) {
+      const role = installed.find(({ path }) =>
+        roleFolders.some((folder) => isWithin(join(path, folder), span.source.path)),
       );
-      for (let tries = 0; tries < maxTries; tries++) {
-        const ending = nearest(name.slice(prefix.length), candidates);
-        if (ending === undefined) break;
-        const read = differInLetters(name, prefix + ending) ? find(prefix + ending) : undefined;
-        if (read !== undefined) return read;
-        candidates = candidates.filter((other) => other !== ending);
-      }
-      return undefined;
-    };
-    return { find, findSimilar };
-  },
-);
+      if (role !== undefined) return { name, role, span };
+    }
+    return undefined;
+  });
+  const byPrefix = once(() => groupedBy(indexNames(project).listWords(), prefixOf));
+  const listEndings = oncePerKey((prefix) =>
+    (byPrefix().get(prefix) ?? []).map((word) => word.slice(prefix.length)),
+  );
+  const findSimilar: UnsetReads['findSimilar'] = (name) => {
+    const prefix = prefixOf(name);
+    let candidates = listEndings(prefix);
+    for (let tries = 0; tries < maxTries; tries++) {
+      const ending = nearest(name.slice(prefix.length), candidates);
+      if (ending === undefined) break;
+      const read = differInLetters(name, prefix + ending) ? find(prefix + ending) : undefined;
+      if (read !== undefined) return read;
+      candidates = candidates.filter((other) => other !== ending);
+    }
+    return undefined;
+  };
+  return { find, findSimilar };
+});
+
+/** `nginx_` for `nginx_workers`. */
+function prefixOf(name: string): string {
+  return name.slice(0, name.indexOf('_') + 1);
+}

@@ -18,7 +18,7 @@ import { mayBeAdded } from '../../analysis/vocabulary/added-names.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { identify } from '../../base/diagnostics/folding.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import { spanOf, textAt, type Span } from '../../base/source/source.js';
+import { textAt, type Span } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry } from '../../formats/yaml/node.js';
@@ -28,6 +28,7 @@ import { listCheckedTasks } from './checked-tasks.js';
 import { failsPlay, hasStep, listDefaultWords } from './reached-tasks.js';
 import { findShellOperator } from './shell-operators.js';
 import { listArguments } from './written-arguments.js';
+import { lastOfEach } from './distinct.js';
 
 type Arguments = ReadonlyMap<string, Entry>;
 
@@ -63,7 +64,7 @@ export function findUnusableArguments({ use: { project } }: LintedFiles): readon
     tasks.flatMap((task) => checkTask(project, task)),
   );
   // Tasks may share their arguments through an alias.
-  return [...new Map(findings.map((finding) => [identify(finding.diagnostic), finding])).values()];
+  return lastOfEach(findings, (finding) => identify(finding.diagnostic));
 }
 
 function checkTask(project: Project, task: Task): readonly RuleFinding[] {
@@ -78,6 +79,7 @@ function checkTask(project: Project, task: Task): readonly RuleFinding[] {
     ...(modulesWithValidate.has(module) ? checkValidate(args) : []),
   ];
   if (findings.length === 0) return [];
+  // The project may have a module of its own with this name.
   if (!writtenModule.startsWith('ansible.builtin.') && mayBeAdded(project, 'module', module))
     return [];
   return findings.map((finding) => ({
@@ -103,7 +105,7 @@ function checkShell(project: Project, task: Task, args: Arguments): readonly Rul
   const help = 'look for an open quote or bracket, and for a line that starts with `|` or `&&`';
   return message === undefined || mayGetExecutable(project, task)
     ? []
-    : [{ ...report(spanOf(value), message, help), isCertainFailure: true }];
+    : [report(value, message, help)];
 }
 
 /** Whether templated `args`, or `module_defaults`, may choose the program that reads the command. */
@@ -123,7 +125,7 @@ function checkValidate(args: Arguments): readonly RuleFinding[] {
     return checkOperator('validate', entry, "run a shell, as in `sh -c '… %s …'`");
   const message = '`validate` lacks `%s`, so the task fails whenever it has to write the file';
   const help = 'write `%s` where the command takes the file to check';
-  return [{ ...report(spanOf(entry), message, help), isCertainFailure: true }];
+  return [report(entry, message, help)];
 }
 
 function checkOperator(subject: string, { value }: Entry, help: string): readonly RuleFinding[] {
@@ -133,7 +135,8 @@ function checkOperator(subject: string, { value }: Entry, help: string): readonl
   const operator = command.slice(range.start, range.end);
   const shown = operator === '`' ? 'a backtick' : `\`${operator}\``;
   const message = `\`${subject}\` runs no shell, so the program gets ${shown} as plain text`;
-  return [report(wordSpan({ value: command, span: spanOf(value) }, range), message, help)];
+  // The program may well accept the extra word.
+  return [report(wordSpan({ value: command, span: value }, range), message, help, false)];
 }
 
 function checkPaths(module: string, args: Arguments): readonly RuleFinding[] {
@@ -146,12 +149,15 @@ function checkPaths(module: string, args: Arguments): readonly RuleFinding[] {
         ? 'YAML reads `~` as null; for the home folder, write `"~"`, with the quotes'
         : 'write the path';
     const message = `\`${path.key}\` is null, so \`${module}\` gets no path`;
-    return { ...report(spanOf(path), message, help), isCertainFailure: true };
+    return report(path, message, help);
   });
 }
 
-/** Makes a finding whose message the gate may print, since it has only words of Ansible and of the shell. */
-function report(span: Span, message: string, help: string): RuleFinding {
+/** Makes a finding whose message `diff --fail-on` may print, since it has only words of Ansible and of the shell. */
+function report(span: Span, message: string, help: string, isCertainFailure = true): RuleFinding {
   const forGate = { cause: `${message}.` };
-  return { diagnostic: diagnostic('lint/unusable-argument', span, message, { help, forGate }) };
+  return {
+    diagnostic: diagnostic('lint/unusable-argument', span, message, { help, forGate }),
+    isCertainFailure,
+  };
 }

@@ -1,4 +1,7 @@
-/** A hint that is joined with all others of its kind, and then gives their number. */
+/**
+ * Makes a hint that is joined with all others of its kind, and then starts with their number, as in "12 places read
+ * `play_hosts`, which ansible-core 2.23 drops".
+ */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { Span } from '../../base/source/source.js';
@@ -30,7 +33,10 @@ export function countedHint(
   };
 }
 
-/** The count of such a hint, and the rest of its message. Undefined for any other finding. */
+/**
+ * Reads the count of such a hint back from its message, so that the hints of several inventories can be compared.
+ * `kind` is the rest of the message. Undefined for any other finding.
+ */
 export function readCount({
   code,
   message,

@@ -43,11 +43,12 @@ export function findRetiredSettings(
   return [...ofKeys, ...ofSections, ...deprecated];
 }
 
+/** Whether the section `[defaults]` has a key. */
 function hasDefault(file: ConfigFile, key: string): boolean {
   return file.lookUp('defaults', key) !== undefined;
 }
 
-/** It is only a hint while the installed `version` reads the key. */
+/** Reports a key that Ansible ignores. It is only a hint if the installed `version` still reads the key. */
 function reportKey(
   { key, successor, since }: DeadKey,
   section: string,

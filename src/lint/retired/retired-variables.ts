@@ -1,14 +1,14 @@
 /**
- * Finds the facts that are read as variables, and the variables that Ansible drops. One hint counts all places of a
- * kind in the project's own files. If `inject_facts_as_vars` is off, each file that a play uses gets a warning instead.
+ * Finds the facts that are read as variables, as `ansible_hostname` in place of `ansible_facts['hostname']`, and the
+ * variables that a newer Ansible drops. One hint counts all places of a kind in the project's own files. If
+ * `inject_facts_as_vars` is off, such a fact is undefined, so each file that a play uses gets a warning instead.
  */
-import { findDefinitions } from '../../analysis/search/definitions.js';
 import {
   isKnownInjectedFact,
   keyOfFact,
   writeFactPath,
 } from '../../analysis/templates/fact-keys.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { Source } from '../../base/source/source.js';
@@ -21,6 +21,8 @@ import { asWarning } from '../seriousness.js';
 import { listAnsibleReads, type AnsibleRead } from '../syntax/ansible-reads.js';
 import { countedHint } from './counted-hint.js';
 import { retired } from './retired-table.js';
+import { isSetAnywhere } from '../plays/ask-project.js';
+import { oncePerKey } from '../plays/caches.js';
 
 export function findRetiredVariables(
   files: LintedFiles,
@@ -29,9 +31,7 @@ export function findRetiredVariables(
   const { project } = files.use;
   const injectsFacts = project.files.all.config().get(settings.INJECT_FACTS_AS_VARS)?.value;
   const isInstalled = oncePerObject(({ path }: Source) => isThirdParty(project, path));
-  const answers = new Map<string, boolean>();
-  const isSetByProject = (name: string): boolean =>
-    memo(answers, name, () => findDefinitions(project, name, files.sources).definitions.length > 0);
+  const isSetByProject = oncePerKey((name) => isSetAnywhere(files, name));
   return listAnsibleReads(files, hosts).flatMap((read) => {
     const { variable, span } = read;
     const deprecation = retired.variables.get(variable);

@@ -6,13 +6,11 @@ import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { findRetiredSettings } from './retired-settings.js';
 import { findRetiredVariables } from './retired-variables.js';
+import { plain } from '../finding.js';
 
 export function findRetiredWords(
   files: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
 ): readonly Foldable[] {
-  return [
-    ...findRetiredSettings(files, hosts).map((diagnostic) => ({ diagnostic })),
-    ...findRetiredVariables(files, hosts),
-  ];
+  return [...findRetiredSettings(files, hosts).map(plain), ...findRetiredVariables(files, hosts)];
 }

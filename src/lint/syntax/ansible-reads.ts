@@ -1,5 +1,6 @@
 /**
- * The places where the Jinja of a project reads facts and retired variables, directly or through `hostvars`:
+ * Lists the places where the Jinja of a project reads a fact, or a variable that a newer Ansible drops, directly or
+ * through `hostvars`:
  *
  *     ansible_hostname
  *     hostvars[host].ansible_facts.get('hostname')
@@ -11,27 +12,30 @@ import { spanOfNode, collectFromExpressions } from '../../analysis/jinja/parse-c
 import { readAccess } from '../../analysis/jinja/read-access.js';
 import { listBoundNames } from '../../analysis/jinja/read-statements.js';
 import { looksLikeFact } from '../../analysis/templates/run-time-names.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { Source, Span } from '../../base/source/source.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
 import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-files.js';
-import type { LintedFiles, LintedHosts } from '../inputs.js';
+import type { LintedHosts } from '../inputs.js';
 import { retired } from '../retired/retired-table.js';
 import { listParsedJinja } from './parsed-jinja.js';
+import { keyOfRealSpan } from '../plays/places.js';
+import { oncePerRun } from '../plays/caches.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 
-interface Access {
+interface VariableAccess {
   readonly variable: string;
   /** For `ansible_facts`, the key that is read. */
   readonly key?: string;
   readonly isInHostvars: boolean;
 }
 
-export interface AnsibleRead extends Access {
+export interface AnsibleRead extends VariableAccess {
   readonly span: Span;
   /** Whether a play gets to it. This is costly. */
   readonly isReached: () => boolean;
 }
 
-interface WrittenAccess extends Access {
+interface WrittenAccess extends VariableAccess {
   readonly node: JinjaNode;
 }
 
@@ -39,33 +43,24 @@ const mayReadAnsible = new RegExp(
   ['ansible_|getent_|facter_|ohai_|discovered_interpreter', ...retired.variables.keys()].join('|'),
 );
 
-const readsByFiles = new WeakMap<LintedFiles, readonly AnsibleRead[]>();
-
 /** A place counts once, however many plays, aliases and links lead to it. */
-export function listAnsibleReads(
-  files: LintedFiles,
-  hosts: LintedHosts | undefined,
-): readonly AnsibleRead[] {
-  return memo(readsByFiles, files, () => {
-    const realPath = oncePerObject(({ path }: Source) =>
-      files.use.project.files.system.realPath(path),
+export const listAnsibleReads = oncePerRun(
+  (files, hosts: LintedHosts | undefined): readonly AnsibleRead[] => {
+    const byPlace = groupedBy(
+      listParsedJinja(files, hosts).filter(({ text }) => mayReadAnsible.test(text.value)),
+      ({ text }) => `${keyOfRealSpan(files.use.project, text.span)}:${text.value.length}`,
     );
-    const reads: AnsibleRead[] = [];
-    const testsByText = new Map<string, (() => boolean)[]>();
-    for (const parsed of listParsedJinja(files, hosts)) {
-      const { value, span, usage } = parsed.text;
-      if (!mayReadAnsible.test(value)) continue;
-      memo(testsByText, `${realPath(span.source)}:${span.start}:${value.length}`, () => {
-        const tests: (() => boolean)[] = [];
-        const isReached = (): boolean => tests.some((test) => test());
-        for (const { node, ...access } of listAccesses(parsed.statements))
-          reads.push({ ...access, span: spanOfNode(parsed.text, node), isReached });
-        return tests;
-      }).push(usage.isReached);
-    }
-    return reads;
-  });
-}
+    return [...byPlace.values()].flatMap((copies) => {
+      const [{ text, statements }] = copies;
+      const isReached = (): boolean => copies.some((copy) => copy.text.usage.isReached());
+      return listAccesses(statements).map(({ node, ...access }) => ({
+        ...access,
+        span: spanOfNode(text, node),
+        isReached,
+      }));
+    });
+  },
+);
 
 const listAccesses = oncePerObject(
   (statements: readonly JinjaStatement[]): readonly WrittenAccess[] => {
@@ -74,10 +69,11 @@ const listAccesses = oncePerObject(
       const access = node.type === 'compare' ? undefined : readAccess(node);
       const { steps = [], through, root = '' } = access ?? {};
       const [variable = '', key, more] = steps.map(({ word }) => word ?? '');
-      const isWhole =
+      // `ansible_facts.lsb.id` has a node for each key, of which `ansible_facts.lsb` is the one that is listed.
+      const endsAtFact =
         key === undefined || (variable === 'ansible_facts' && key !== '' && more === undefined);
       // The keys of `extract` have no node of their own.
-      if (!(isWhole || node.type === 'filter') || locals.has(root)) return [];
+      if (!(endsAtFact || node.type === 'filter') || locals.has(root)) return [];
       if (!looksLikeFact(variable) && !retired.variables.has(variable)) return [];
       return {
         node,

@@ -1,4 +1,7 @@
-/** Finds the Jinja that cannot be parsed. It asks whether a play gets to a text only if that has an error. */
+/**
+ * Finds the templates, values and conditions whose Jinja cannot be parsed, such as `{{ port }`. Only a text that a play
+ * gets to is reported. That question is costly, so it is asked last.
+ */
 import { isGoAt, withoutQuotedWords } from '../../analysis/templates/syntax-errors.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';
@@ -11,6 +14,7 @@ import { isThirdParty } from '../plays/third-party.js';
 import { checkMerge } from './damaged-templates.js';
 import { failsWithText, type JinjaText } from './jinja-texts.js';
 import { listParsedJinja } from './parsed-jinja.js';
+import { keyOfRealSpan } from '../plays/places.js';
 
 export function findBrokenJinja(
   files: LintedFiles,
@@ -23,11 +27,10 @@ export function findBrokenJinja(
   for (const parsed of listParsedJinja(files, hosts)) {
     const { text, error } = parsed;
     if (error === undefined) continue;
-    const { source, start } = text.span;
-    const key = `${project.files.system.realPath(source.path)}:${start}`;
+    const key = keyOfRealSpan(project, text.span);
     if (findings.has(key) || (error.isUnknownStatement && extensions.length > 0)) continue;
-    if (isThirdParty(project, source.path) || !text.usage.isReached()) continue;
-    // The markers of a merge are the cause, so their finding is the error.
+    if (isThirdParty(project, text.span.source.path) || !text.usage.isReached()) continue;
+    // If the conflict markers of a merge are the cause, their finding replaces this one.
     const yieldsTo = checkMerge(parsed);
     const isCertainFailure = yieldsTo.length === 0 && failsWithText(project, text);
     findings.set(key, { diagnostic: report(text, error), isCertainFailure, yieldsTo });

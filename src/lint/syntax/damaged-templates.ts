@@ -6,7 +6,7 @@
  *
  * Many formats nest braces themselves, so split braces count only around what Jinja could evaluate in this project.
  */
-import { parseText } from '../../analysis/jinja/parse-code.js';
+import { parseText, collectFromExpressions } from '../../analysis/jinja/parse-code.js';
 import { findLookup } from '../../analysis/jinja/read-access.js';
 import { listBoundNames } from '../../analysis/jinja/read-statements.js';
 import { magicVariables } from '../../analysis/templates/magic-variables.js';
@@ -14,17 +14,14 @@ import { looksLikeFact } from '../../analysis/templates/run-time-names.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { listOuterMarkers } from '../../base/text/conflict-marker.js';
-import {
-  checkSyntax,
-  hasFilter,
-  walkExpressions,
-  walkStatements,
-} from '../../formats/jinja/template-files.js';
+import { checkSyntax, hasFilter, walkStatements } from '../../formats/jinja/template-files.js';
 import { indexDefinitions } from '../conditions/reaching-definitions.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { failsWithText } from './jinja-texts.js';
 import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
+import { keyOfRealSpan } from '../plays/places.js';
+import { findOnlyOutput } from '../conditions/only-output.js';
 
 /** A quick test for split braces or a conflict marker. Few templates have either. */
 const mayBeDamaged = /\{\s+[{%]|<{7} |>{7} /;
@@ -38,20 +35,19 @@ export function findDamagedTemplates(
   { hosts }: Partial<ProjectInputs>,
 ): readonly RuleFinding[] {
   const listDefinitions = indexDefinitions(files, hosts);
-  const { system } = files.use.project.files;
+  const { project } = files.use;
   const checked = new Set<string>();
   return listParsedJinja(files, hosts).flatMap((parsed): readonly RuleFinding[] => {
     const { form, value, span, usage } = parsed.text;
     if (form !== 'file' || !mayBeDamaged.test(value)) return [];
-    const place = `${span.start} ${system.realPath(span.source.path)}`;
+    const place = keyOfRealSpan(project, span);
     if (checked.has(place)) return [];
     const isDefined = (name: string): boolean =>
       listDefinitions(name, span.source.path)?.length !== 0;
     const findings = [
       ...checkMerge(parsed).map((marker) => ({
         diagnostic: marker,
-        isCertainFailure:
-          parsed.error !== undefined && failsWithText(files.use.project, parsed.text),
+        isCertainFailure: parsed.error !== undefined && failsWithText(project, parsed.text),
       })),
       ...checkBraces(parsed, isDefined),
     ];
@@ -110,16 +106,15 @@ function isOfAnsible(name: string): boolean {
 /** Whether a text is one expression that has a variable, a filter or a lookup. */
 function isJinja(expression: string, isVariable: (name: string) => boolean): boolean {
   const { statements } = parseText(expression, 'expression');
-  const [output] = statements;
-  if (output?.type !== 'output' || output.value.type === 'tuple') return false;
-  let looksLikeJinja = false;
-  walkExpressions(statements, (node) => {
-    looksLikeJinja ||=
+  const output = findOnlyOutput(statements);
+  if (output === undefined || output.type === 'tuple') return false;
+  return collectFromExpressions(
+    statements,
+    (node) =>
       (node.type === 'name' && isVariable(node.name)) ||
       (node.type === 'filter' && hasFilter(node.name)) ||
-      findLookup(node) !== undefined;
-  });
-  return looksLikeJinja;
+      findLookup(node) !== undefined,
+  ).includes(true);
 }
 
 /**

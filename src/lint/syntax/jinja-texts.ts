@@ -11,7 +11,7 @@ import type { SearchStart } from '../../analysis/playbooks/locate-files.js';
 import type { TemplateForm, TemplateOptions } from '../../formats/jinja/template-files.js';
 import { failsPlay } from '../plays/reached-tasks.js';
 
-/** Where a text is evaluated. */
+/** Where Ansible evaluates a text. */
 export interface Usage {
   /** The places from which it looks for the templates that it names. */
   readonly listPlaces: () => readonly SearchStart[];
@@ -21,6 +21,7 @@ export interface Usage {
   readonly task?: Task;
 }
 
+/** A template file, a string in YAML, or a condition. */
 export interface JinjaText extends Spanned<string> {
   readonly form: TemplateForm;
   readonly options: TemplateOptions;
@@ -34,7 +35,9 @@ export function failsWithText(project: Project, { usage }: JinjaText): boolean {
   return usage.isReached() && (usage.task === undefined || failsPlay(project, usage.task.node));
 }
 
-/** The templates in the value of an entry. Keys, `!unsafe` strings and the values of a vault are none. */
+/**
+ * The strings with a template in the value of an entry, at any depth. Keys, `!unsafe` strings and secrets are left out.
+ */
 export function listValueTexts(
   { key, value }: Pick<Entry, 'key' | 'value'>,
   usage: Usage,

@@ -26,28 +26,30 @@ const listFilters: ReadonlySet<string> = new Set([
   shuffle sort subelements sum unique`.split(/\s+/),
 ]);
 
-/** An operand that uses a name which the template itself sets is left out. */
+/**
+ * Lists the expressions that are read as lists. One that starts with a name which the template itself sets is left out.
+ */
 export function listListReads(statements: readonly JinjaStatement[]): readonly ListRead[] {
   const reads: ListRead[] = [];
   const locals = listBoundNames(statements);
+  const add = (sum: JinjaNode, reader: string): void => {
+    for (const operand of listSummands(sum))
+      if (!locals.has(findBase(operand) ?? '')) reads.push({ operand, reader });
+  };
   walkStatements(statements, (outer) => {
-    if (outer.type === 'for') reads.push({ operand: outer.iterable, reader: 'for' });
+    if (outer.type === 'for') add(outer.iterable, 'for');
   });
   walkExpressions(statements, (node) => {
     if (node.type !== 'filter') return;
     const reader = shortName(node.name);
-    if (listFilters.has(reader)) reads.push({ operand: node.value, reader });
+    if (listFilters.has(reader)) add(node.value, reader);
     if (combiningFilters.has(reader))
-      for (const operand of node.args.positional) reads.push({ operand, reader });
+      for (const operand of node.args.positional) add(operand, reader);
   });
-  return reads
-    .flatMap(({ operand, reader }) =>
-      listSummands(operand).map((summand) => ({ operand: summand, reader })),
-    )
-    .filter(({ operand }) => !locals.has(findBase(operand) ?? ''));
+  return reads;
 }
 
-/** Each side of `a + b` must be a list if the sum is. */
+/** Splits `a + b + c` into its operands. Each of them must be a list if the sum is. */
 export function listSummands(node: JinjaNode): readonly JinjaNode[] {
   return node.type === 'binary' && node.operator === '+'
     ? [node.left, node.right].flatMap(listSummands)

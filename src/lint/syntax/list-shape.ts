@@ -18,6 +18,7 @@ export function findListShape(statements: readonly JinjaStatement[]): ListShape 
     return only.branches.map(({ body }) => findListShape(body)).find(Boolean);
   const output = sketch(statements).trimEnd();
   if (output === '[0]') return 'bare';
+  // Each string and constant becomes `0`. Of a list, only digits, brackets and punctuation then remain.
   const syntax = output.replaceAll(
     /'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|\b(?:[Tt]rue|[Ff]alse|None|null)\b/g,
     '0',

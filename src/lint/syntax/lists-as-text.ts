@@ -4,14 +4,15 @@
  *     ports: "[{% for n in range(3) %}{{ 8080 + n }},{% endfor %}]"
  *     loop: "{{ ports }}"    # three items before 2.19; since then, `ports` stays text
  *
- * The finding is at the value. A reader is spared if it parses the text, or if its file tests the type.
+ * The finding is at the value. A read is spared if it parses the text, or if its file tests the type. To save time, only
+ * the reads of carriers are followed, which are the variables and keys that may hold such a list.
  */
 import { spanOfNode, parseText } from '../../analysis/jinja/parse-code.js';
 import { findWrittenUses, isCertain } from '../../analysis/search/uses.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf, type Source, type Span } from '../../base/source/source.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
@@ -26,9 +27,12 @@ import type { JinjaText } from './jinja-texts.js';
 import { listListReads, listSummands, type ListRead } from './list-readers.js';
 import { findListShape } from './list-shape.js';
 import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
+import { keyOfRealSpan } from '../plays/places.js';
+import { oncePerKey } from '../plays/caches.js';
+import { findOnlyOutput } from '../conditions/only-output.js';
 
 /** A place that needs a list, and the written values that it may get. */
-interface Need {
+interface ListNeed {
   readonly span: Span;
   /** `for`, a keyword such as `loop`, or the name of a filter. */
   readonly reader: string;
@@ -54,35 +58,35 @@ export function findListsAsText(
   const built = new Set(all.filter(mayBuildList));
   if (built.size === 0) return [];
   const names = listCarriers(project, built, all);
-  const mayCarry = (code: string): boolean => listWords(code).some((word) => names.has(word));
+  const mayCarry = oncePerKey((code) => listWords(code).some((word) => names.has(word)));
   const origins = openOrigins(files, hosts);
   const index = indexDefinitions(files, hosts);
+  // The author knows that the value may be text if the file tests its type, or a `set_fact` parses it.
   const isHandled = (name: string, source: Source): boolean =>
     listTypeTested(source).has(name) ||
     (index(name, source.path) ?? []).some(
       ({ kind, value }) => kind === 'set_fact' && parsesText(value),
     );
   const findings = new Map<string, RuleFinding>();
-  const carrying = new Map<string, boolean>();
   // Asking whether a play gets to a text would run all plays, so only a variable that nothing reads is spared.
-  const isIdle = ({ keys: [name] = [] }: JinjaText, { owners }: Reader): boolean =>
+  const isUnreadVariable = ({ keys: [name] = [] }: JinjaText, { owners }: Reader): boolean =>
     name !== undefined &&
     owners.length === 0 &&
     !findWrittenUses(project, name, files.sources).some(isCertain);
   for (const parsed of all.filter(mayReadList)) {
     const { value, span } = parsed.text;
-    if (!built.has(parsed) && !memo(carrying, value, mayCarry)) continue;
-    const counts = ({ start, end }: JinjaNode): boolean => {
+    if (!built.has(parsed) && !mayCarry(value)) continue;
+    const isWorthFollowing = ({ start, end }: JinjaNode): boolean => {
       const code = value.slice(start + parsed.headerLength, end + parsed.headerLength);
       const carriers = listWords(code).filter((word) => names.has(word));
       return carriers.length > 0 && !carriers.some((name) => isHandled(name, span.source));
     };
-    const at = findReader(project, span);
-    for (const need of listNeeds(parsed, at, origins, counts))
+    const place = findReader(project, span);
+    for (const need of listNeeds(parsed, place, origins, isWorthFollowing))
       for (const origin of need.values.filter((node) => staysText(node, need.reader))) {
-        const place = `${origin.start} ${project.files.system.realPath(origin.source.path)}`;
-        if (!findings.has(place) && !isIdle(parsed.text, at))
-          findings.set(place, { diagnostic: report(origin, need), needsNewCore: true });
+        const key = keyOfRealSpan(project, origin);
+        if (!findings.has(key) && !isUnreadVariable(parsed.text, place))
+          findings.set(key, { diagnostic: report(origin, need), needsNewCore: true });
       }
   }
   return [...findings.values()];
@@ -114,10 +118,7 @@ function listCarriers(
   all: readonly ParsedJinja[],
 ): ReadonlySet<string> {
   const names = new Set([...built].flatMap(({ text }) => listHolders(project, text)));
-  const passing = all.filter(
-    ({ text, statements }) =>
-      text.keys && statements.length === 1 && statements[0]?.type === 'output',
-  );
+  const passing = all.filter(({ text, statements }) => text.keys && findOnlyOutput(statements));
   const byWord = groupedBy(
     passing.flatMap(({ text }) => listWords(text.value).map((word) => ({ word, text }))),
     ({ word }) => word,
@@ -153,24 +154,26 @@ function parsesText(value: Node | undefined): boolean {
   return value?.kind === 'string' && /\bfrom_(?:yaml|json)\b/.test(value.value);
 }
 
-/** `counts` says whether an operand is worth following. */
+/**
+ * The places in a text that need a list: the operands of `for` and of filters, and the text itself if it is the loop of
+ * its task.
+ */
 function listNeeds(
-  parsed: ParsedJinja,
-  at: Reader,
+  { text, statements }: ParsedJinja,
+  place: Reader,
   origins: Origins,
-  counts: (operand: JinjaNode) => boolean,
-): readonly Need[] {
-  const { text, statements } = parsed;
-  const toNeed = ({ operand, reader }: ListRead): Need | [] =>
-    counts(operand)
+  isWorthFollowing: (operand: JinjaNode) => boolean,
+): readonly ListNeed[] {
+  const toNeed = ({ operand, reader }: ListRead): ListNeed | [] =>
+    isWorthFollowing(operand)
       ? {
-          span: spanOfNode(parsed.text, operand),
+          span: spanOfNode(text, operand),
           reader,
-          values: origins.ofExpression(operand, text, at),
+          values: origins.ofExpression(operand, text, place),
         }
       : [];
   const needs = listListReads(statements).flatMap(toNeed);
-  const loop = entriesOf(at.owners.at(-1)).find(
+  const loop = entriesOf(place.owners.at(-1)).find(
     ({ key }) => key === text.keys?.[0] && Object.hasOwn(loops, key),
   );
   if (loop === undefined) return needs;
@@ -178,15 +181,14 @@ function listNeeds(
     loop.value.kind === 'list' && loops[loop.key] === 'nested' ? loop.value.items : [loop.value];
   const list = lists.find((node) => node === text.span);
   if (list === undefined) return needs;
-  const [only, ...others] = statements;
-  if (only?.type !== 'output' || others.length > 0)
-    return [...needs, { span: list, reader: loop.key, values: [list] }];
-  return [
-    ...needs,
-    ...listSummands(only.value).flatMap((operand) => toNeed({ operand, reader: loop.key })),
-  ];
+  const expression = findOnlyOutput(statements);
+  const ofLoop = expression
+    ? listSummands(expression).flatMap((operand) => toNeed({ operand, reader: loop.key }))
+    : [{ span: list, reader: loop.key, values: [list] }];
+  return [...needs, ...ofLoop];
 }
 
+/** Whether a value is a template that spells a list, which ansible-core 2.19 leaves as text. */
 function staysText(value: Node, reader: string): boolean {
   if (value.kind !== 'string' || !isTemplated(value.value)) return false;
   const shape = findListShape(parseText(value.value, 'value').statements);
@@ -201,10 +203,10 @@ function describeEffect(reader: string): string {
   return `\`${reader}\` gets its characters, and not its items`;
 }
 
-function report(value: Node, { span, reader }: Need): Diagnostic {
+function report(value: Node, { span, reader }: ListNeed): Diagnostic {
   const message = `from ansible-core 2.19 on, this list in brackets stays text, so ${describeEffect(reader)}`;
   const isInLoop = span === value;
-  return diagnostic('lint/list-as-text', spanOf(value), message, {
+  return diagnostic('lint/list-as-text', value, message, {
     related: isInLoop ? [] : [{ span: spanOf(span), message: 'it is read as a list here' }],
     help: `build the list inside one expression, as in \`{{ [a, b] }}\` or with \`map\`${isInLoop ? '' : ', or add `| from_yaml` wherever it is read'}`,
   });

@@ -18,20 +18,16 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
 import { listTaskTexts } from './task-texts.js';
 import { listLoadedVariables, listVariableTexts } from './variable-texts.js';
+import { oncePerRun } from '../plays/caches.js';
 
 /** Equal texts share their `statements`. */
 export interface ParsedJinja extends SyntaxCheck {
   readonly text: JinjaText;
 }
 
-const parsedByFiles = new WeakMap<LintedFiles, readonly ParsedJinja[]>();
-
-export function listParsedJinja(
-  files: LintedFiles,
-  hosts: LintedHosts | undefined,
-): readonly ParsedJinja[] {
-  return memo(parsedByFiles, files, () => parseAll(files.use.project, listTexts(files, hosts)));
-}
+export const listParsedJinja = oncePerRun((files, hosts: LintedHosts | undefined) =>
+  parseAll(files.use.project, listTexts(files, hosts)),
+);
 
 function listTexts(files: LintedFiles, hosts: LintedHosts | undefined): JinjaText[] {
   const { project } = files.use;
@@ -52,32 +48,32 @@ function listTexts(files: LintedFiles, hosts: LintedHosts | undefined): JinjaTex
   return texts;
 }
 
-/** Appends the templates that texts name to `texts`, and parses them too. */
+/** Parses the texts. The templates that a text includes or looks up are appended to `texts`, and parsed in their turn. */
 function parseAll(project: Project, texts: JinjaText[]): readonly ParsedJinja[] {
   const parsed: ParsedJinja[] = [];
-
-  const namers = new Map<string, Usage[]>();
-  const follow = (path: string, options: TemplateOptions, namer: Usage): void => {
-    memo(namers, [path, ...options].join('\n'), () => {
+  // A template is read once for each set of options. It is reached if any text that names it is.
+  const usagesByTemplate = new Map<string, Usage[]>();
+  const follow = (path: string, options: TemplateOptions, usage: Usage): void => {
+    memo(usagesByTemplate, [path, ...options].join('\n'), () => {
       const usages: Usage[] = [];
       pushAll(
         texts,
-        readTemplate(project, path, options, { ...namer, isReached: testAny(usages) }),
+        readTemplate(project, path, options, { ...usage, isReached: testAny(usages) }),
       );
       return usages;
-    }).push(namer);
+    }).push(usage);
   };
   for (const text of texts) {
     const { usage, span } = text;
     const check = parseCode(text);
     parsed.push({ ...check, text });
-    for (const inner of check.named.filter(({ name }) =>
-      hasFixedText(toPattern(name.replace(/\.j2$/, ''))),
-    ))
+    for (const { name, options } of check.named) {
+      // A name such as `{{ item }}.j2` would fit every template.
+      if (!hasFixedText(toPattern(name.replace(/\.j2$/, '')))) continue;
       for (const place of usage.listPlaces())
-        for (const path of locate({ ...place, file: span.source.path }, 'templates', inner.name)
-          .paths)
-          follow(path, inner.options, usage);
+        for (const path of locate({ ...place, file: span.source.path }, 'templates', name).paths)
+          follow(path, options, usage);
+    }
   }
   return parsed;
 }
@@ -92,7 +88,7 @@ function testAny(usages: readonly Usage[]): () => boolean {
   };
 }
 
-/** The templates of the services that some host gets. */
+/** The templates of the services in a typed inventory that some host gets. */
 function listServiceTexts(project: Project, { resolved }: LintedHosts): readonly JinjaText[] {
   const assigned = [...new Set(resolved.hosts.map(({ services }) => services))].flat();
   const templates = [...new Set(assigned.map(({ service }) => service))].flatMap(({ components }) =>

@@ -1,4 +1,7 @@
-/** The Jinja of plays and tasks: their conditions, keywords and arguments, and the files that `template` renders. */
+/**
+ * Collects the Jinja of plays and tasks: their conditions, keywords and arguments, and the files that `template`
+ * renders. Each text can say whether a play gets to it.
+ */
 import { basename } from 'node:path';
 import { parseText, noOptions } from '../../analysis/jinja/parse-code.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
@@ -23,6 +26,7 @@ import type { Node, MapNode } from '../../formats/yaml/node.js';
 import { listDefaultWords } from '../plays/reached-tasks.js';
 import { listValueTexts, readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
 import type { Variable } from './variable-texts.js';
+import { resultKeywords } from '../../analysis/catalog/keywords.js';
 
 interface TaskTexts {
   readonly texts: readonly JinjaText[];
@@ -30,12 +34,7 @@ interface TaskTexts {
   readonly variables: readonly Variable[];
 }
 
-const conditionKeys: ReadonlySet<string> = new Set([
-  'when',
-  'changed_when',
-  'failed_when',
-  'until',
-]);
+const conditionKeys: ReadonlySet<string> = new Set(['when', ...resultKeywords]);
 
 /** These keys hold tasks or variables, or a name, whose errors Ansible ignores. */
 const skippedKeys: ReadonlySet<string> = new Set([
@@ -53,7 +52,9 @@ export function listTaskTexts(project: Project): TaskTexts {
   const texts: JinjaText[] = [];
   const variables: Variable[] = [];
   const scopes = project.plays.flatMap((play) => contentsOf(project, play).scopes);
+  // The base names of the `src` of all tasks. The set is complete before anything asks whether a text is reached.
   const fixedSources = new Set<string>();
+  // A scope is a role in a play, or the play's own tasks. Scopes with the same files are read once.
   for (const alike of groupedBy(scopes, keyOfFiles).values()) {
     const [{ play, use }] = alike;
     const place = { project, folder: play.folder, role: use?.role, file: play.node.source.path };
@@ -66,7 +67,7 @@ export function listTaskTexts(project: Project): TaskTexts {
     for (const task of listTasks(project, alike[0], () => true)) {
       const listSteps = once(() =>
         [...new Set(alike.map((scope) => scope.play))].flatMap(
-          (each) => indexPossibleSteps(project, each, task.place.file).get(task.node) ?? [],
+          (user) => indexPossibleSteps(project, user, task.place.file).get(task.node) ?? [],
         ),
       );
       const usage = {
@@ -99,6 +100,7 @@ export function listInOwner(owner: MapNode, usage: Usage): readonly JinjaText[] 
       return [];
     const shown = shortPluginName(key) === 'debug' ? findShown(value) : undefined;
     if (shown !== undefined) return listInConditions(shown, usage);
+    // The `that` of `assert` has conditions, which the callers list.
     return listValueTexts({ key, value }, usage).filter(({ keys = [] }) => keys[1] !== 'that');
   });
 }
@@ -146,6 +148,7 @@ function listRendered(
       const mayBeChosen = (): boolean =>
         (path.endsWith('.j2') || hasFixedText(toPattern(pattern))) &&
         !fixedSources.has(basename(path));
+      // `name` is undefined if only a run knows it.
       const leadsHere = (name: string | undefined): boolean =>
         name === undefined ? mayBeChosen() : locate(place, 'templates', name).paths[0] === path;
       const isReached = (): boolean =>

@@ -1,5 +1,5 @@
 /** Finds the filters and tests that do not exist, also where `map` or `select` gets their name as text. */
-import { spanOfNode, parseCode } from '../../analysis/jinja/parse-code.js';
+import { spanOfNode, parseCode, collectFromExpressions } from '../../analysis/jinja/parse-code.js';
 import { itemsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { checkName, openVocabulary } from '../../analysis/vocabulary/check-name.js';
@@ -8,11 +8,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { TextRange } from '../../formats/jinja/scan-jinja.js';
-import {
-  walkExpressions,
-  type JinjaNode,
-  type JinjaStatement,
-} from '../../formats/jinja/template-files.js';
+import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-files.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { findInstalledVersion } from '../installed-version.js';
@@ -21,6 +17,8 @@ import { isWrongInAllVersions, reportWrongWord } from '../wrong-words.js';
 import { failsWithText, type Usage } from './jinja-texts.js';
 import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
 import { listInConditions, listInOwner } from './task-texts.js';
+import { keyOfRealSpan } from '../plays/places.js';
+import { stringOf } from '../../formats/jinja/expressions.js';
 
 interface NamedPlugin extends TextRange {
   readonly kind: 'filter' | 'test';
@@ -40,15 +38,17 @@ export function findUnknownFilters(
     }),
   );
   const findings = new Map<string, RuleFinding>();
-  for (const parsed of [...listParsedJinja(files, hosts), ...parseUnusedTasks(project)]) {
-    const { text, statements } = parsed;
+  for (const { text, statements } of [
+    ...listParsedJinja(files, hosts),
+    ...parseUnusedTasks(project),
+  ]) {
     for (const { plugin, wrong } of mayNamePlugin(text.value) ? listWrong(statements) : []) {
       // A file that no task certainly renders may only be copied.
       if (text.form === 'file' && !text.usage.isReached()) continue;
-      const span = spanOfNode(parsed.text, plugin);
+      const span = spanOfNode(text, plugin);
       const place = text.form === 'file' ? text.usage.task?.node : span;
       if (place !== undefined && isForOtherVersion(project, wrong, place)) continue;
-      const key = `${project.files.system.realPath(span.source.path)}:${span.start} ${wrong.word}`;
+      const key = `${keyOfRealSpan(project, span)} ${wrong.word}`;
       if (findings.get(key)?.isCertainFailure === true) continue;
       const isCertainFailure = isWrongInAllVersions(wrong) && failsWithText(project, text);
       findings.set(key, { diagnostic: reportWrongWord(wrong, span), isCertainFailure });
@@ -88,23 +88,21 @@ const namingFilters: ReadonlyMap<string, readonly [NamedPlugin['kind'], number]>
 ]);
 
 function listPlugins(statements: readonly JinjaStatement[]): readonly NamedPlugin[] {
-  const plugins: NamedPlugin[] = [];
-  walkExpressions(statements, (node) => {
-    if (node.type !== 'filter' && node.type !== 'test') return;
-    plugins.push({ kind: node.type, name: node.name, ...node.nameSpan });
-    const inArgument =
-      node.type === 'filter' ? findNamed(node.name, node.args.positional) : undefined;
-    if (inArgument !== undefined) plugins.push(inArgument);
+  return collectFromExpressions<NamedPlugin>(statements, (node) => {
+    if (node.type !== 'filter' && node.type !== 'test') return [];
+    const plugin = { kind: node.type, name: node.name, ...node.nameSpan };
+    return node.type === 'filter'
+      ? [plugin, ...listNamedIn(node.name, node.args.positional)]
+      : plugin;
   });
-  return plugins;
 }
 
-function findNamed(filter: string, args: readonly JinjaNode[]): NamedPlugin | undefined {
+/** The filter or test that an argument names, as `'upper'` does in `map('upper')`. */
+function listNamedIn(filter: string, args: readonly JinjaNode[]): readonly NamedPlugin[] {
   const [kind, position = 0] = namingFilters.get(shortPluginName(filter)) ?? [];
   const argument = args[position];
-  if (kind === undefined || argument?.type !== 'constant') return undefined;
-  const { value, start, end } = argument;
-  return typeof value === 'string' && /^[\w.]+$/.test(value)
-    ? { kind, name: value, start: start + 1, end: end - 1 }
-    : undefined;
+  const name = stringOf(argument) ?? '';
+  return kind && argument && /^[\w.]+$/.test(name)
+    ? [{ kind, name, start: argument.start + 1, end: argument.end - 1 }]
+    : [];
 }

@@ -1,4 +1,7 @@
-/** The Jinja in variables. It counts if the variable is loaded, and if something that runs reads it. */
+/**
+ * Collects the Jinja in the values of variables. Ansible evaluates a variable only when something reads it, so such a
+ * text is reached only if the variable is loaded and a text that is reached reads it.
+ */
 import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { isCertain, findWrittenUses } from '../../analysis/search/uses.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
@@ -57,7 +60,10 @@ function listReadingPlaces(project: Project, file: string): readonly SearchStart
   return [...folders].map((folder) => ({ project, folder, role, file }));
 }
 
-/** `isEvaluated` says whether a play gets to a place in the project, which may be in another variable. */
+/**
+ * Lists the texts in the values of `variables`. `isEvaluated` says whether a play gets to a place in the project, which
+ * may lie in another variable.
+ */
 export function listVariableTexts(
   { use, sources }: LintedFiles,
   variables: readonly Variable[],

@@ -2,7 +2,6 @@
  * Finds the keys that `ansible_facts` never has, such as `ansible_facts['ansible_lsb']` and `ansible_facts.user`.
  * A key that the project may add itself is spared. The places of one key in a file are one finding.
  */
-import { findDefinitions } from '../../analysis/search/definitions.js';
 import { listAssigned } from '../../analysis/playbooks/tasks.js';
 import {
   explainWrongKey,
@@ -10,7 +9,7 @@ import {
   writeFactPath,
   type WrongKey,
 } from '../../analysis/templates/fact-keys.js';
-import { memo, once } from '../../base/data/memo.js';
+import { once } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { textAt } from '../../base/source/source.js';
@@ -18,6 +17,9 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listWrittenTasks } from '../plays/written-tasks.js';
 import { listAnsibleReads } from './ansible-reads.js';
+import { definitionsOf } from '../plays/ask-project.js';
+import { oncePerKey } from '../plays/caches.js';
+import { foldRepeats } from '../plays/shape-findings.js';
 
 export function findWrongFactKeys(
   files: LintedFiles,
@@ -31,10 +33,11 @@ export function findWrongFactKeys(
     const message = `\`ansible_facts\` never has the key \`${key}\`: ${reasons[wrong.cause]}`;
     const right = 'path' in wrong ? writeFactPath(wrong.path) : wrong.variable;
     const help = `write \`${isInHostvars ? 'hostvars[…].' : ''}${right}\``;
-    return {
-      diagnostic: diagnostic('lint/wrong-fact-key', span, message, { help }),
-      fold: { key: `${span.source.path} ${key}`, name: key, describe: () => message },
-    };
+    return foldRepeats(
+      `${span.source.path} ${key}`,
+      key,
+      diagnostic('lint/wrong-fact-key', span, message, { help }),
+    );
   });
 }
 
@@ -46,12 +49,16 @@ const reasons: Readonly<Record<WrongKey['cause'], string>> = {
   magic: 'a variable that Ansible sets itself is no fact',
 };
 
-/** Returns a test for whether a cacheable `set_fact`, a module of the project, or its own `ansible_facts` may have a key. */
-function createAddedKeyTest({ use, sources }: LintedFiles): (key: string) => boolean {
+/**
+ * Returns a test for whether the project may add a key to `ansible_facts`: with a cacheable `set_fact`, by setting the
+ * variable `ansible_facts` itself, or in one of its own modules.
+ */
+function createAddedKeyTest(files: LintedFiles): (key: string) => boolean {
+  const { use } = files;
   const cached = once(
     () =>
       new Set(
-        listWrittenTasks(use.project, mayCacheFacts)
+        listWrittenTasks(use.project, (text) => text.includes('cacheable'))
           .flat()
           .filter(({ action, args }) => {
             const cacheable = action === 'set_fact' ? nodeAt(args, 'cacheable') : undefined;
@@ -61,30 +68,18 @@ function createAddedKeyTest({ use, sources }: LintedFiles): (key: string) => boo
           .map(({ key }) => keyOfFact(key)),
       ),
   );
-  const replacements = once(
-    () => findDefinitions(use.project, 'ansible_facts', sources).definitions,
-  );
+  const replacements = once(() => definitionsOf(files, 'ansible_facts'));
   const moduleWords = once(() => {
     const modules = use.text.findLines(/ansible_facts/, modulePath).map(({ source }) => source);
     return new Set([...new Set(modules)].flatMap(({ text }) => text.match(/\w+/g) ?? []));
   });
-  const answers = new Map<string, boolean>();
-  return (key) =>
-    memo(
-      answers,
-      key,
-      () =>
-        cached().has(key) ||
-        replacements().some(
-          ({ kind, span }) => kind === 'register' || textAt(span).includes(key),
-        ) ||
-        // Ansible removes the prefix from the facts of modules too.
-        (keyOfFact(key) === key && moduleWords().has(key)),
-    );
+  return oncePerKey(
+    (key) =>
+      cached().has(key) ||
+      replacements().some(({ kind, span }) => kind === 'register' || textAt(span).includes(key)) ||
+      // Ansible removes the prefix from the facts of modules too.
+      (keyOfFact(key) === key && moduleWords().has(key)),
+  );
 }
 
 const modulePath = /\/(?:library|plugins\/(?:modules|action)|action_plugins)\//;
-
-function mayCacheFacts(text: string): boolean {
-  return text.includes('cacheable');
-}

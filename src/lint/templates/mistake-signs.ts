@@ -1,11 +1,13 @@
 /**
- * The signs that a variable is missing by mistake, and is not meant to come from `-e` or an encrypted file.
- * One is an unread twin on the host; a name of three or more words may also differ by one word. The other is
- * that another environment sets it in plain text. That does not count for the variable of a missing role, or if
- * an encrypted file is likely to have it: the name has the word `vault`, or the file has the same path in this
- * environment.
+ * Looks for a sign that a variable is missing by mistake, and is not meant to come from `-e` or an encrypted file.
+ * `undefined-variables.ts` warns only with such a sign. There are two:
+ *
+ * - The host has a similar variable that nothing reads, such as `db_hots` for `db_host`. A name of three or more words
+ *   may also differ by one word.
+ * - Another environment sets the variable in plain text. That is no sign for the variable of a missing role, or if an
+ *   encrypted file of this environment is likely to have it.
  */
-import { compareWithMissingRoles } from '../../analysis/names/unseen-setters.js';
+import { isOfMissingRole } from '../../analysis/names/unseen-setters.js';
 import type { Definition } from '../../analysis/search/definitions.js';
 import { openNearNames, type NearName } from '../../analysis/names/near-names.js';
 import { listNeeded } from '../../analysis/names/needed-variables.js';
@@ -19,12 +21,14 @@ import { listVariables } from '../plays/inventory-variables.js';
 import { unreadTester } from '../plays/unread-tests.js';
 import { listTemplated, type TemplatedValue } from './templated-values.js';
 
+/** What a sign adds to the finding: its help, and a second place. */
 export interface Sign {
   readonly help: string;
   readonly place: Diagnostic['related'][number];
 }
 
-interface Missing {
+/** A variable `name` that a `value` needs, and that these `hosts` lack. */
+interface MissingVariable {
   readonly name: string;
   readonly value: TemplatedValue;
   readonly hosts: readonly HostLayers[];
@@ -32,27 +36,26 @@ interface Missing {
   readonly worksElsewhere: boolean;
 }
 
+/**
+ * Returns a function that finds a sign. `mayBeHidden` says whether something that was not read may set variables for a
+ * host.
+ */
 export function openMistakeSigns(
   files: LintedFiles,
   linted: LintedHosts,
   mayBeHidden: (host: HostLayers) => boolean,
-): (missing: Missing, ofOtherEnvironments: readonly Definition[]) => Sign | undefined {
+): (missing: MissingVariable, ofOtherEnvironments: readonly Definition[]) => Sign | undefined {
   const { values, findWinner } = listTemplated(linted);
   const isUnread = unreadTester(files);
-  const isOfMissingRole = (name: string): boolean =>
-    compareWithMissingRoles(files.use.project, name) !== undefined;
   const nearNames = once(() =>
     openNearNames(
       [...new Set(values.flatMap(({ entry }) => listNeeded(entry.value)).map(({ name }) => name))],
       new Set(listVariables(files, linted).map(({ name }) => name)),
     ),
   );
-  const listSimilar = (name: string): readonly NearName[] =>
-    nearNames()(name)
-      .filter((near) => isSimilar(name, near))
-      .slice(0, maxSimilar);
-  const findSimilar = ({ name, value, hosts }: Missing): Sign | undefined => {
-    for (const other of listSimilar(name))
+  const findSimilar = ({ name, value, hosts }: MissingVariable): Sign | undefined => {
+    const similar = nearNames()(name).filter((near) => isSimilar(name, near));
+    for (const other of similar.slice(0, maxSimilar))
       for (const host of other.name === value.name ? [] : hosts) {
         const entry = findWinner(host, other.name);
         if (entry === undefined || (other.difference === 'other word' && mayBeHidden(host)))
@@ -66,23 +69,29 @@ export function openMistakeSigns(
   // Another environment may just override the default of a role that is not installed.
   return (missing, ofOtherEnvironments) =>
     findSimilar(missing) ??
-    (missing.worksElsewhere || isOfMissingRole(missing.name)
+    (missing.worksElsewhere || isOfMissingRole(files.use.project, missing.name)
       ? undefined
       : findElsewhere(missing, ofOtherEnvironments));
 }
 
-function findElsewhere({ name, hosts }: Missing, others: readonly Definition[]): Sign | undefined {
+function findElsewhere(
+  { name, hosts }: MissingVariable,
+  others: readonly Definition[],
+): Sign | undefined {
   const unread = hosts.flatMap(({ layers }) => layers.filter(({ isUnread }) => isUnread));
   const encrypted = new Set(unread.map(({ vars }) => placeInFolder(vars.source.path)));
-  // An environment for development often has in plain text what the others encrypt.
+  // An environment for development often has in plain text what the others encrypt. So a vault is likely to have the
+  // name if it has the word `vault`, or if the other environment's file is encrypted in this one.
   const isInVault =
     (encrypted.size > 0 && wordsOf(name).includes('vault')) ||
     others.some(({ span }) => encrypted.has(placeInFolder(span.source.path)));
-  const [other] = isInVault ? [] : others;
-  const place = other && { span: other.key ?? other.span, message: 'another environment sets it' };
-  return place && { help: 'set it for these hosts too', place };
+  const [other] = others;
+  if (isInVault || other === undefined) return undefined;
+  const place = { span: other.key ?? other.span, message: 'another environment sets it' };
+  return { help: 'set it for these hosts too', place };
 }
 
+/** The part of a path from `group_vars` or `host_vars` on, which is equal for the same file in two environments. */
 function placeInFolder(path: string): string {
   return path.replace(/^.*[/\\](?=(?:group|host)_vars[/\\])/, '');
 }
@@ -91,7 +100,7 @@ function wordsOf(name: string): readonly string[] {
   return name.split('_');
 }
 
-/** Shorter names are twins by chance. */
+/** Shorter names are one letter apart by chance. */
 const minLength = 4;
 
 /** Only names of at least so many words may differ by a word. */
@@ -99,7 +108,10 @@ const minWords = 3;
 
 const maxSimilar = 50;
 
-/** The word `vault` makes another name on purpose, as in `db_password: "{{ vault_db_password }}"`. */
+/**
+ * Whether a near name may be a slip. The word `vault` makes another name on purpose, as in `db_password: "{{
+ * vault_db_password }}"`.
+ */
 function isSimilar(name: string, near: NearName): boolean {
   if (!('words' in near)) return near.difference !== 'case' && name.length >= minLength;
   const wordCount = Math.max(wordsOf(name).length, wordsOf(near.name).length);

@@ -1,9 +1,13 @@
 /**
- * Finds values that need themselves and win for some host. Ansible evaluates a variable only when it is
- * read, so such a value never sees the one that it replaces. Only `set_fact` does.
- * A map may read another of its own keys, and a value from `-e` or an unread file of `include_vars` hides the one that is written.
+ * Finds a variable whose value reads itself, directly or through other variables, and wins for some host:
+ *
+ *     packages: "{{ packages + ['git'] }}"
+ *
+ * Ansible evaluates a variable only when it is read, so such a value never sees the one that it replaces, and the task
+ * fails. Only `set_fact` can do that. A map may read another of its own keys. A value from `-e`, or from an unread file
+ * of `include_vars`, hides the written one.
  */
-import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
+import { findDefinitions } from '../../analysis/search/definitions.js';
 import { includesUnreadFile, isPassed } from '../../analysis/names/unseen-setters.js';
 import type { PlayLayer } from '../../analysis/traces/values.js';
 import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
@@ -12,45 +16,49 @@ import type { Project, TaskScope } from '../../analysis/playbooks/model.js';
 import { listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
 import { listNeeded } from '../../analysis/names/needed-variables.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import { spanOf, textAt } from '../../base/source/source.js';
+import { textAt } from '../../base/source/source.js';
 import { nameChain } from '../../base/text/name-chain.js';
 import { findEntry, type Entry, type MapNode } from '../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { scopeViewer } from '../plays/scope-views.js';
-import { asHint } from '../seriousness.js';
 import { listTemplated } from './templated-values.js';
+import { oncePerKey } from '../plays/caches.js';
+import { hintIf } from '../plays/shape-findings.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { plain } from '../finding.js';
 
 export function findSelfReferences(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   const { project } = files.use;
-  const findKind = (name: string, kinds: RegExp): Definition | undefined =>
-    findDefinitions(project, name).definitions.find(({ kind }) => kinds.test(kind));
+  const isSetAs = (name: string, ...kinds: RegExp[]): boolean =>
+    findDefinitions(project, name).definitions.some(({ kind }) =>
+      kinds.some((pattern) => pattern.test(kind)),
+    );
   const mayBeIncluded = (entry: Entry): boolean =>
     includesUnreadFile({ project, sources: files.sources }, entry);
-  const cycles = listCycles(hosts).filter(
-    ([, names]) => !names.some((name) => isPassed(project, name)),
-  );
-  const inInventory = cycles.map(([entry, names]) => {
-    const finding = report(entry, names);
-    const isHidden =
-      mayBeIncluded(entry) ||
-      names.some((name) => findKind(name, abovePlays) ?? findKind(name, ofPlays));
-    return isHidden ? { diagnostic: asHint(finding.diagnostic) } : finding;
-  });
+  const inInventory = listCycles(hosts)
+    .filter(([, names]) => !names.some((name) => isPassed(project, name)))
+    .map(([entry, names]) => {
+      const mayLose = mayBeIncluded(entry) || names.some((name) => isSetAs(name, byTasks, byPlays));
+      return hintIf(mayLose, report(entry, names));
+    });
   const inPlays = listWinningInPlays(project, hosts)
-    .filter(({ key }) => findKind(key, abovePlays) === undefined && !isPassed(project, key))
-    .filter((entry) => !mayBeIncluded(entry))
+    .filter(
+      (entry) =>
+        !isSetAs(entry.key, byTasks) && !isPassed(project, entry.key) && !mayBeIncluded(entry),
+    )
     .map((entry) => report(entry, [entry.key]));
-  return [...inInventory, ...inPlays];
+  return [...inInventory, ...inPlays].map(plain);
 }
 
-/** What a task leaves behind may replace the value before anything reads it. */
-const abovePlays = /^(?:set_fact|register|include_vars|vars_prompt|loop_var)$/;
-const ofPlays = /^(?:play_vars|import_vars|vars_files|role_(?:vars|params|entry_vars))$/;
+/** The kinds of definitions that may replace any written value before something reads it. */
+const byTasks = /^(?:set_fact|register|include_vars|vars_prompt|loop_var)$/;
+/** The kinds of definitions that replace a value of the inventory. */
+const byPlays = /^(?:play_vars|import_vars|vars_files|role_(?:vars|params|entry_vars))$/;
 
-/** A map may read another of its own keys. */
+/** Whether a value reads its own variable. `db.url` may read `db.host`, so a read of another key does not count. */
 function refersToItself({ key, value }: Entry): boolean {
   return listNeeded(value).some(
     ({ name, keys, path }) =>
@@ -67,28 +75,33 @@ function listCycles(linted: LintedHosts): readonly (readonly [Entry, readonly st
   const cycles = new Map<Entry, readonly string[]>();
   const reported = new Set<Entry>();
   const { values, findWinner } = listTemplated(linted);
-  const byName = new Map<string, Set<string>>();
-  for (const { name, entry } of values.filter((own) => own.entry.value.kind === 'string'))
-    for (const need of listNeeded(entry.value))
-      byName.set(name, (byName.get(name) ?? new Set()).add(need.name));
+  const byName = groupedBy(values, ({ name }) => name);
+  // The names that any value of a variable reads. Only a cycle among these is searched for on each host.
+  const listPossibleNext = oncePerKey(
+    (name) => new Set(byName.get(name)?.flatMap(({ entry }) => listReadNames(entry))),
+  );
   for (const { name, entry, listHosts } of values) {
     const isDirect = refersToItself({ ...entry, key: name });
-    if (!isDirect && findWayBack(name, (own) => byName.get(own) ?? []) === undefined) continue;
+    if (reported.has(entry) || (!isDirect && findWayBack(name, listPossibleNext) === undefined))
+      continue;
     for (const host of listHosts()) {
-      const listNext = (own: string): readonly string[] => {
-        const value = findWinner(host, own)?.value;
-        return value?.kind === 'string' ? listNeeded(value).map((need) => need.name) : [];
-      };
-      const names = isDirect ? [name] : findWayBack(name, listNext);
-      if (names === undefined || reported.has(entry)) continue;
+      const names = isDirect
+        ? [name]
+        : findWayBack(name, (next) => listReadNames(findWinner(host, next)));
+      if (names === undefined) continue;
       cycles.set(entry, names);
-      for (const own of names) reported.add(findWinner(host, own) ?? entry);
+      for (const member of names) reported.add(findWinner(host, member) ?? entry);
       break;
     }
   }
   return [...cycles];
 }
 
+function listReadNames(entry: Entry | undefined): readonly string[] {
+  return entry?.value.kind === 'string' ? listNeeded(entry.value).map(({ name }) => name) : [];
+}
+
+/** The shortest chain of names that leads from `start` back to it. */
 function findWayBack(
   start: string,
   listNext: (name: string) => Iterable<string>,
@@ -103,32 +116,36 @@ function findWayBack(
   return undefined;
 }
 
-const listOwn = oncePerObject(({ entries }: MapNode): readonly Entry[] =>
+const listSelfReading = oncePerObject(({ entries }: MapNode): readonly Entry[] =>
   entries.filter((entry) => textAt(entry.value).includes(entry.key) && refersToItself(entry)),
 );
 
+/** The variables of plays, roles and tasks that read themselves, and that nothing overrides for some host. */
 function listWinningInPlays(project: Project, linted: LintedHosts): readonly Entry[] {
   const { below, above } = listPossibleVars(project);
   const ofTasks = (scope: TaskScope): readonly Entry[] =>
-    listTasks(project, scope, mayReferToItself).flatMap(({ vars }) => vars.flatMap(listOwn));
+    listTasks(project, scope, mayReferToItself).flatMap(({ vars }) =>
+      vars.flatMap(listSelfReading),
+    );
   const hasAny =
-    [...below, ...above].some(({ vars }) => listOwn(vars).length > 0) ||
+    [...below, ...above].some(({ vars }) => listSelfReading(vars).length > 0) ||
     listDistinctScopes(project).some((scope) => ofTasks(scope).length > 0);
   const winners = new Set<Entry>();
   for (const view of hasAny ? scopeViewer(project, linted)() : []) {
     if (view.certain.length === 0) continue;
     const sources = [...view.below, ...view.above];
-    // Some versions apply the `vars` of a role entry a second time.
-    const findTop = (name: string, own?: PlayLayer): PlayLayer | undefined =>
+    // Finds the highest map that sets a name, or that was not read. Some versions of Ansible apply the `vars` of a role
+    // entry a second time, and that conditional copy of `asked` does not count.
+    const findTop = (name: string, asked?: PlayLayer): PlayLayer | undefined =>
       sources.findLast(
         (other) =>
-          (other.vars !== own?.vars || other.condition === undefined) &&
+          (other.vars !== asked?.vars || other.condition === undefined) &&
           (other.gap !== undefined || findEntry(other.vars, name)),
       );
     const lacks = ({ layers }: HostLayers, name: string): boolean =>
       !layers.some(({ isUnread }) => isUnread) && findDecidingLayer(layers, name) === undefined;
     for (const source of sources)
-      for (const entry of source.condition === undefined ? listOwn(source.vars) : [])
+      for (const entry of source.condition === undefined ? listSelfReading(source.vars) : [])
         if (
           findTop(entry.key, source) === source &&
           (source.kind !== 'role_defaults' || view.certain.some((host) => lacks(host, entry.key)))
@@ -140,17 +157,16 @@ function listWinningInPlays(project: Project, linted: LintedHosts): readonly Ent
   return [...winners];
 }
 
+/** A quick test for a key that comes again in a template on its line, or that has a block scalar. */
 const repeatsKey = /\b(\w{1,100})["']?: [^\n]{0,300}?\{[{%][^\n]{0,300}?\b\1\b|: [>|]/;
 const mayReferToItself = (text: string): boolean => text.includes('vars:') && repeatsKey.test(text);
 
-function report(entry: Entry, [name = '', ...others]: readonly string[]): Foldable {
-  const way = others.length === 0 ? '' : ` (${nameChain([name, ...others, name])})`;
-  return {
-    diagnostic: diagnostic(
-      'lint/self-reference',
-      spanOf(entry),
-      `\`${name}\` refers to itself${way}, so a task that reads it fails`,
-      { help: 'a value cannot read the one that it replaces: give one of them another name' },
-    ),
-  };
+/** `names` are the variables of the cycle, starting with that of `entry`. */
+function report(entry: Entry, names: readonly string[]): Diagnostic {
+  const [name = ''] = names;
+  const way = names.length === 1 ? '' : ` (${nameChain([...names, name])})`;
+  const message = `\`${name}\` refers to itself${way}, so a task that reads it fails`;
+  return diagnostic('lint/self-reference', entry, message, {
+    help: 'a value cannot read the one that it replaces: give one of them another name',
+  });
 }

@@ -1,4 +1,7 @@
-/** The values of an inventory that have templates, each with the hosts on which it wins. */
+/**
+ * Lists the values of an inventory that have templates, each with the hosts on which it wins over all other values of
+ * the inventory. The rules on undefined variables and self-references start from these.
+ */
 import { findDecidingLayer } from '../../ansible/layers/fold.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
 import { containsTemplate } from '../../analysis/templates/convert-value.js';
@@ -13,7 +16,10 @@ export interface TemplatedValue {
   /** Its name in Ansible. */
   readonly name: string;
   readonly entry: Entry;
-  /** A host counts once for each folder of playbooks that has variables files. */
+  /**
+   * The hosts on which it wins. A host is listed once for each folder of playbooks with its own `group_vars` or
+   * `host_vars`.
+   */
   readonly listHosts: () => readonly HostLayers[];
 }
 

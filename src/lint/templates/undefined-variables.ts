@@ -1,17 +1,17 @@
 /**
- * Finds values of the inventory that need a variable which nothing sets for a host. It may come from `-e`,
- * so a warning needs a sign of a mistake: another environment sets it, or a similar variable is never read.
- * A variable in a branch of a condition, or before `default` or `mandatory`, is not needed. Nothing is reported
- * if an encrypted file, a missing file or a missing role could set it, or if the project passes it with `-e`.
+ * Finds a value of the inventory that needs a variable which nothing sets for some host:
+ *
+ *     db_url: "postgres://{{ db_host }}/shop"    # web2 has no `db_host`
+ *
+ * The variable may come from `-e`, so a warning needs a sign of a mistake (`mistake-signs.ts`). Without one, the
+ * finding is a hint, and hosts are left out for which an encrypted file, a missing file or a missing role could set the
+ * variable. A variable in a branch of a condition, or before `default` or `mandatory`, is not needed. Nothing is
+ * reported if a play or role sets it, or if the project passes it with `-e`.
  */
 import { isGiven } from '../../analysis/search/given-names.js';
-import { listDefinitions, sortSetters } from '../../analysis/names/setters.js';
-import {
-  findSettingSource,
-  hiddenValueTester,
-  isPassed,
-} from '../../analysis/names/unseen-setters.js';
-import { openPlays } from '../../analysis/traces/open-plays.js';
+import { sortSetters } from '../../analysis/names/setters.js';
+import { findSettingSource, hiddenValueTester } from '../../analysis/names/unseen-on-hosts.js';
+import { isPassed } from '../../analysis/names/unseen-setters.js';
 import { findFirstRead } from '../../analysis/playbooks/reads.js';
 import { listNeeded, type NeededVariable } from '../../analysis/names/needed-variables.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -25,7 +25,10 @@ import { scopeViewer } from '../plays/scope-views.js';
 import { asHint } from '../seriousness.js';
 import { openMistakeSigns, type Sign } from './mistake-signs.js';
 import { listTemplated, type TemplatedValue } from './templated-values.js';
+import { playsOf, definitionsOf } from '../plays/ask-project.js';
+import { hintIf } from '../plays/shape-findings.js';
 
+/** A variable that a `value` of the inventory always reads. */
 interface Need extends NeededVariable {
   readonly value: TemplatedValue;
 }
@@ -49,7 +52,7 @@ export function findUndefinedVariables(
       need.guard.kind === 'none' ? { ...need, value } : [],
     ),
   );
-  const mayBeHidden = hiddenValueTester(use, openPlays(project, linted.inventory, linted.resolved));
+  const mayBeHidden = hiddenValueTester(use, playsOf(project, linted));
   const findSign = openMistakeSigns(files, linted, mayBeHidden);
   const homes = once(() =>
     [...folders, ...sources].map(({ path }) => project.files.system.realPath(path)),
@@ -70,37 +73,40 @@ export function findUndefinedVariables(
       : [{ ...need, hosts, worksElsewhere: hosts.length < all.length }];
   };
   const check = (name: string, lacks: readonly Lack[]): Foldable | readonly Foldable[] => {
-    const setters = sortSetters(listDefinitions({ project, sources }, name), use, homes());
+    const setters = sortSetters(definitionsOf(files, name), use, homes());
     const isInSource = linted.gaps.some((gap) => gap.mayChangeKnownHosts && gap.mayName(name));
-    if (isInSource || setters.ofRun.length > 0 || isPassed(project, name)) return [];
+    if (isInSource || setters.has('run') || isPassed(project, name)) return [];
     const findSource = ({ hosts }: Lack): string | undefined =>
-      findSettingSource(linted.gaps, hosts, setters.ofInventory)?.label;
+      findSettingSource(linted.gaps, hosts, setters.get('inventory') ?? [])?.label;
     for (const lack of lacks) {
-      const sign = findSign(lack, setters.ofOtherEnvironments);
+      const sign = findSign(lack, setters.get('other environment') ?? []);
       if (sign === undefined) continue;
-      const isHidden = lack.hosts.some(mayBeHidden);
-      return { diagnostic: weigh(report(lack, lacks, sign), findSource(lack), isHidden) };
+      const source = findSource(lack);
+      const doubt =
+        source ?? (lack.hosts.some(mayBeHidden) ? 'a file that was not read' : undefined);
+      return { diagnostic: hintIf(source !== undefined, report(lack, lacks, sign, doubt)) };
     }
-    // A default for all hosts may well need a variable that only those have which read it.
+    // A value for all hosts may need a variable that only some have. That is fine unless a play reads it on the others.
     const certain = lacks
       .filter((lack) => findSource(lack) === undefined)
       .map((lack) => ({ ...lack, hosts: lack.hosts.filter((host) => !mayBeHidden(host)) }))
       .filter((lack) => lack.hosts.length > 0 && (!lack.worksElsewhere || isRead(lack)));
-    return certain[0] ? toHint(name, report(certain[0], certain, undefined)) : [];
+    return certain[0] ? toHint(name, report(certain[0], certain)) : [];
   };
-  const open = needs.filter((need) => !isGiven(need.name) && !isSetForAll(need.name));
-  return [...groupedBy(open.flatMap(toLack), ({ name }) => name)].flatMap(([name, lacks]) =>
+  const unsure = needs.filter((need) => !isGiven(need.name) && !isSetForAll(need.name));
+  return [...groupedBy(unsure.flatMap(toLack), ({ name }) => name)].flatMap(([name, lacks]) =>
     check(name, lacks),
   );
 }
 
 const maxRelated = 3;
 
-function report(lack: Lack, all: readonly Lack[], sign: Sign | undefined): Diagnostic {
+/** `all` are the lacks of the same variable. `doubt` names something that was not read and may set it. */
+function report(lack: Lack, all: readonly Lack[], sign?: Sign, doubt?: string): Diagnostic {
   const { name, value, hosts, span } = lack;
   const names = [...new Set(hosts.map((host) => host.name))];
   const others = all.filter((other) => other.value.name !== value.name).slice(0, maxRelated);
-  const message = `\`${value.name}\` needs \`${name}\`, which nothing sets for ${someNames(names)}`;
+  const message = `\`${value.name}\` needs \`${name}\`, which nothing sets for ${someNames(names)}${doubt ? `, unless ${doubt} does` : ''}`;
   return diagnostic('lint/undefined-variable', span, message, {
     help: sign?.help ?? 'set it, or pass it with `-e`',
     related: [
@@ -111,15 +117,6 @@ function report(lack: Lack, all: readonly Lack[], sign: Sign | undefined): Diagn
       })),
     ],
   });
-}
-
-/** `unread` names a source of the inventory that may set the variable. */
-function weigh(finding: Diagnostic, unread: string | undefined, isHidden: boolean): Diagnostic {
-  const doubt = unread ?? (isHidden ? 'a file that was not read' : undefined);
-  const doubted = doubt
-    ? { ...finding, message: `${finding.message}, unless ${doubt} does` }
-    : finding;
-  return unread === undefined ? doubted : asHint(doubted);
 }
 
 function toHint(name: string, finding: Diagnostic): Foldable {

@@ -1,6 +1,7 @@
 /** What a text does with a name, whether it always reads it, and the reads in Jinja that is parsed but not rendered. */
 import { expect } from 'chai';
-import { listReadsOfText, type NameRead } from '../../../src/analysis/names/reads.js';
+import { listReadsOfText } from '../../../src/analysis/jinja/read-text.js';
+import type { NameRead } from '../../../src/analysis/names/reads.js';
 
 function listReads(text: string): readonly NameRead[] {
   const span = { source: { path: '/a.j2', name: 'a.j2', text }, start: 0, end: text.length };

@@ -1,0 +1,36 @@
+/** The questions that many rules ask the analysis, in terms of the inputs that a rule gets. */
+import { findReads, type NameRead } from '../../analysis/names/reads.js';
+import type { Play, Project } from '../../analysis/playbooks/model.js';
+import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
+import { openPlays, type Plays } from '../../analysis/traces/open-plays.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+
+/** The places in the project and its inventory that set a variable, whether or not a play loads them. */
+export function definitionsOf({ use, sources }: LintedFiles, name: string): readonly Definition[] {
+  return findDefinitions(use.project, name, sources).definitions;
+}
+
+export function isSetAnywhere(files: LintedFiles, name: string): boolean {
+  return definitionsOf(files, name).length > 0;
+}
+
+/** The places in the project and its inventory that read a variable. */
+export function readsOf({ use, sources }: LintedFiles, name: string): readonly NameRead[] {
+  return findReads(use.project, name, sources);
+}
+
+/** The plays of a project, joined with the hosts of the inventory. */
+export function playsOf(project: Project, { inventory, resolved }: LintedHosts): Plays {
+  return openPlays(project, inventory, resolved);
+}
+
+/** The plays that stand in playbooks. The others are made up, for a service or for a role that no playbook uses. */
+export function listWrittenPlays({ plays }: Project): readonly Play[] {
+  return plays.filter(({ service }) => service === undefined);
+}
+
+/** The folders of the playbooks that have plays. */
+export const listPlayFolders = oncePerObject(
+  ({ plays }: Project): ReadonlySet<string> => new Set(plays.map(({ folder }) => folder.path)),
+);

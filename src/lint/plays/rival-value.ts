@@ -1,0 +1,77 @@
+/**
+ * Finds the value of a play or role that certainly replaces a value of the inventory. A value that is equal, or that is
+ * built from the variable of the same name, does not count, since nothing is lost to it.
+ */
+import { listWinners } from '../../ansible/layers/fold.js';
+import type { PlayLayer } from '../../analysis/traces/values.js';
+import { textAt } from '../../base/source/source.js';
+import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import type { Variable } from './inventory-variables.js';
+
+export interface Rival {
+  readonly winner: Entry;
+  /** The rule of precedence, such as "play `vars` win". */
+  readonly rule: string;
+}
+
+const winningKinds: Readonly<Partial<Record<PlayLayer['kind'], string>>> = {
+  play_vars: 'play `vars` win',
+  vars_files: '`vars_files` win',
+  role_vars: "a role's `vars/` win",
+  role_params: 'role parameters win',
+};
+
+/**
+ * `above` are the maps of variables with which a play or role overrides the inventory, lowest first. Undefined if a
+ * task there sees the value of the inventory or an equal one, or may do so.
+ */
+export function findRival(
+  above: readonly PlayLayer[],
+  { name, layer, entry }: Variable,
+  combines: NonNullable<Layer['combines']>,
+): Rival | undefined {
+  const vars = { ...layer.vars, entries: [{ ...entry, key: name }] };
+  const ofInventory: Layer = { ...layer, vars, combines };
+  const setters = above.flatMap((source) => {
+    const written = findEntry(source.vars, name);
+    return written ? { ...source, combines, written } : [];
+  });
+  const certain = setters.filter(({ condition }) => condition === undefined);
+  const winners = listWinners([ofInventory, ...certain], name).map((winner) => winner.layer);
+  const index = setters.findIndex((setter) => setter === winners.at(-1));
+  const top = setters[index];
+  const rule = top && winningKinds[top.kind];
+  if (top === undefined || rule === undefined || winners.includes(ofInventory)) return undefined;
+  // A conditional map above the winner may apply too.
+  const keepsValue = ({ written: { value } }: typeof top): boolean =>
+    textAt(value).split(/\W+/).includes(name) || mayBeEqual(value, entry.value);
+  return setters.slice(index).some(keepsValue) ? undefined : { winner: top.written, rule };
+}
+
+/**
+ * Compares two values. It ignores spaces in templates, the spelling of a boolean, and the difference between `5432` and
+ * `'5432'`.
+ */
+function mayBeEqual(left: Node, right: Node | undefined): boolean {
+  if (right === undefined) return false;
+  if (right.kind === 'unknown' || right.kind === 'unset') return true;
+  if (left.kind === 'map')
+    return (
+      right.kind === 'map' &&
+      left.entries.length === right.entries.length &&
+      left.entries.every(({ key, value }) => mayBeEqual(value, findEntry(right, key)?.value))
+    );
+  if (left.kind === 'list')
+    return (
+      right.kind === 'list' &&
+      left.items.length === right.items.length &&
+      left.items.every((item, index) => mayBeEqual(item, right.items[index]))
+    );
+  const describe = (node: Node): string => {
+    const text = 'value' in node ? String(node.value) : node.kind;
+    if (/^(?:true|yes|false|no)$/i.test(text)) return String(/^[ty]/i.test(text));
+    return text.includes('{{') ? text.replace(/\s+/g, '') : text;
+  };
+  return describe(left) === describe(right);
+}
