@@ -1,6 +1,10 @@
 /**
- * The way from comparisons to a review. `publish/` words their tasks and files, the account checks that the words
- * cover every changed file and edit, and `publish/` then hides the secrets in the variables.
+ * Turns the comparisons of all inventories into one `Review`, in three steps:
+ *
+ * 1. `publish/` puts their changed tasks and files into words.
+ * 2. `accountForChange` checks that these words cover every changed file and edit, and adds a doubt for each that
+ * they miss.
+ * 3. `publish/` hides the secrets in the changed variables, and leaves only plain data.
  */
 import { listRuns } from './runs/list-runs.js';
 import type { System } from '../base/platform/system.js';
@@ -24,7 +28,7 @@ import { oncePerObject } from '../base/data/memo.js';
 
 export interface Comparisons extends Pick<Remainder, 'comparesTasks' | 'doubts'> {
   readonly inventories: readonly InventoryEntry<ComparedInventory>[];
-  /** The results of the `inventories`, and what those without a result make of the changed files. */
+  /** Which changed files each inventory accounts for. One that was compared has its comparison here too. */
   readonly coverages: readonly (ComparedInventory | FileCoverage<never>)[];
 }
 
@@ -45,25 +49,30 @@ export function makeReview<Reader extends Audience>(
   return publish(entries, { ...rest, doubts: [...rest.doubts, ...doubts] }, audience, failOn);
 }
 
-/** Returns a function that gives one of `all` its entries, the doubts about the hosts that these do not name, and its runs. */
+/**
+ * Returns a function that words one of `all`, once. It adds the doubts about hosts that no entry names, and the
+ * commands that apply the change.
+ */
 function openEntries(
   system: System,
   all: readonly ComparedInventory[],
 ): (findings: ComparedInventory) => WordedComparison {
+  // Drops the findings that another inventory refutes, such as that no host runs a task.
   const select = oncePerObject(openRefutedFilter(all));
   const word = openWording(all.map(select));
   return oncePerObject((given: ComparedInventory) => {
-    const findings = { ...given, ...select(given) };
-    const { comparison, namedHosts } = word(select(given));
+    const findings = select(given);
+    const { comparison, namedHosts } = word(findings);
     const { calls } = findings;
     const doubts = calls
       ? doubtOtherHosts(calls.sides, calls.edits, calls.compared, namedHosts)
       : [];
     const worded = { ...comparison, doubts: [...comparison.doubts, ...doubts] };
-    return { ...worded, runs: listRuns(system, findings, worded) };
+    return { ...worded, runs: listRuns(system, { ...given, calls }, worded) };
   });
 }
 
+/** Collects the results of the chosen inventories for `makeReview`. */
 export function joinEntries(
   entries: readonly ComparedEntry[],
   { play }: Pick<CompareSettings, 'play'>,

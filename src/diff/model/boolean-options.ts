@@ -1,6 +1,7 @@
 /**
- * The keywords, options and variables for which `yes` and `"yes"` are the same. Anywhere else, a text is taken to be
- * expected, and Ansible writes the boolean as `True`. A name that is missing here costs a line, never an all-clear.
+ * Lists the module options, keywords and variables that Ansible reads as booleans, so that `diff` does not report
+ * `become: yes` → `become: "yes"` as a change. Anywhere else the two differ, because Ansible turns the boolean into
+ * the text `True`. A name that is missing here only causes a needless line in a review; it never hides a change.
  */
 
 /** These are booleans in every module of ansible-core 2.22 that has them. */

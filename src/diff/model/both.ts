@@ -1,4 +1,4 @@
-/** One thing for each side of `diff`. */
+/** A pair of values, one for the old and one for the new side of `diff`, and functions that treat both alike. */
 import type { SideKey } from './model.js';
 
 export type Both<T> = Readonly<Record<SideKey, T>>;
@@ -13,10 +13,26 @@ export function mapBoth<T, U>(both: Both<T>, map: (item: T, key: SideKey) => U):
   return { old: map(both.old, 'old'), new: map(both.new, 'new') };
 }
 
-/** The old side comes first. */
+/** Like `mapBoth`, for work that is awaited. The old side is finished before the new one starts. */
 export async function awaitBoth<T, U>(
   both: Both<T>,
   map: (item: T, key: SideKey) => Promise<U>,
 ): Promise<Both<U>> {
   return { old: await map(both.old, 'old'), new: await map(both.new, 'new') };
+}
+
+/** Keeps on each side the items that the other side lacks. Items count as equal if `keyOf` gives the same. */
+export function keepUnshared<T>(
+  lists: Both<readonly T[]>,
+  keyOf = (item: T): unknown => item,
+): Both<readonly T[]> {
+  const keys = mapBoth(lists, (items) => new Set(items.map(keyOf)));
+  return mapBoth(lists, (items, side) =>
+    items.filter((item) => !keys[otherOf(side)].has(keyOf(item))),
+  );
+}
+
+/** The values of the sides that have one, the old one first. */
+export function listPresent<T>({ old, new: current }: Both<T | undefined>): readonly T[] {
+  return [old, current].filter((item) => item !== undefined);
 }

@@ -1,15 +1,19 @@
-/** One line of a diff, and how long values are cut to fit it. */
+/**
+ * The lines below a changed task or file, such as `state  present → latest` or `+ dim=40`, and how long values are
+ * cut to fit on one.
+ */
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
 
 export interface ChangeLine {
+  /** `+` added, `-` removed, `~` changed, `?` uncertain, `x` failing, `@` a title, and a space for none. */
   readonly sign: '+' | '-' | '~' | '?' | 'x' | '@' | ' ';
   readonly text: string;
   /** The argument or keyword of a task that it is about. */
   readonly key?: string | undefined;
   /** For a line with an old and a new value: its text without the old one. */
   readonly newText?: string | undefined;
-  /** True if it is in our words, and so may be wrapped. */
+  /** True if the text is a sentence of ours and no value, so that it may be wrapped. */
   readonly isRemark?: boolean | undefined;
 }
 
@@ -29,6 +33,7 @@ export function conditionLine(text: string): ChangeLine {
   return { ...line(' ', [text]), key: 'when' };
 }
 
+/** Joins the parts that are not empty with two spaces, and escapes control characters. */
 export function line(sign: ChangeLine['sign'], parts: readonly string[]): ChangeLine {
   return { sign, text: escapeControls(parts.filter((part) => part !== '').join('  ')) };
 }
@@ -42,11 +47,14 @@ export const maxValueLength = 120;
 /** Up to this length of both values together, a change is printed whole and not in parts. */
 export const maxShortChange = 60;
 
-/** This much of the common text stays before a difference, and after one that another follows. */
-const [leadLength, trailLength] = [30, 12];
+/** The length of the common text that is kept before a difference, and after one that another follows. */
+const leadLength = 30;
+const trailLength = 12;
 
-/** Common text of this length parts two differences. It is searched only this far. */
-const [gapLength, maxSearched] = [50, 4000];
+/** Two differences count as separate if a common text of this length, a *gap*, lies between them. */
+const gapLength = 50;
+/** A gap is searched only this far behind a difference. */
+const maxSearched = 4000;
 
 /** Returns both strings. Long ones are cut to the parts around their first three differences. */
 export function contrast(old: string, current: string): readonly [string, string] {
@@ -69,7 +77,10 @@ function cutAround(texts: readonly [string, string], maxPlaces: number): readonl
   return [join(0), join(1)];
 }
 
-/** The offsets, in both strings, within the first long common text after `start` that another difference follows. */
+/**
+ * Finds the first gap after `start`, and returns where to cut both strings inside it. Undefined if no further
+ * difference follows.
+ */
 function findGap(
   old: string,
   current: string,
@@ -89,6 +100,7 @@ function findGap(
   return undefined;
 }
 
+/** Such as "a, b and 3 more". */
 export function listSome(names: readonly string[], max = 2): string {
   const rest = names.length > max ? ` and ${names.length - max} more` : '';
   return names.slice(0, max).join(', ') + rest;

@@ -1,4 +1,8 @@
-/** All that `diff` has found out about one inventory. It may hold secrets, so no printer imports it. */
+/**
+ * The result of comparing the two sides of one inventory: its differences, its failures, and its *doubts*, the
+ * things that could not be checked. It may hold secrets, so the printers never see it; `publish/` turns it into a
+ * `Review`.
+ */
 import type { Runs } from './runs.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { Both } from './both.js';
@@ -10,10 +14,16 @@ import type { CallChange, TaskNotice } from './task-changes.js';
 import type { VersionChange } from './version-changes.js';
 import type { EditReason, FailureReason, Needs, SourceReason } from './reasons.js';
 
-/** Text and Markdown are for people, and tend to be published. JSON is for programs, and has unencrypted secrets. */
+/**
+ * Text and Markdown are for people, and tend to be published. JSON is for programs, and shows the secrets that are
+ * not encrypted.
+ */
 export type Audience = 'people' | 'programs';
 
-/** What is left to say beside the differences. The files that no inventory uses have their own. */
+/**
+ * What a review says beside the differences. Each inventory has one, and so do the changed files that no inventory
+ * uses.
+ */
 export interface Remainder {
   /** False if only the inventories and their variables were compared. */
   readonly comparesTasks: boolean;
@@ -31,7 +41,7 @@ export interface Comparison extends Diff, Remainder {
   /** Set if tasks were to be compared, and could not be. */
   readonly uncomparedTasks?: UncomparedTasks | undefined;
   readonly loadFailures: readonly LoadFailure[];
-  /** Only `--fail-on warning` looks for them. Those about the plays are added when they are worded. */
+  /** Set only with `--fail-on warning`. The warnings about plays are added later, by `publish/`. */
   readonly warnings?: readonly DescribedWarning[] | undefined;
   /** True if the tasks that the changed variables reach are left out, because they are too many. */
   readonly omitsTasks?: boolean;
@@ -66,7 +76,7 @@ export interface Entries {
   readonly taskNotices: readonly TaskNotice[];
   /** The sides on which a line, or a part of one, was hidden because it may be a secret. */
   readonly redactedSides: Diff['exposedSides'];
-  /** The words in the lines, by which the ledger knows that an edit is shown. */
+  /** The words of the printed lines. By them, `ledger/` checks that each edit shows up in the review. */
   readonly printedWords: ReadonlySet<string>;
 }
 
@@ -78,7 +88,10 @@ export const noEntries: Entries = {
   printedWords: new Set(),
 };
 
-/** Its entries may be published, but its variables still hold secrets. */
+/**
+ * A comparison whose tasks and files have been put into words. Those may be published, but its variables still hold
+ * secrets.
+ */
 export interface WordedComparison extends Comparison, Entries {
   readonly runs?: Runs;
 }
@@ -91,11 +104,11 @@ export type Doubt =
   | ({ readonly kind: 'version-change' } & VersionChange)
   /** A changed file that nothing is known to use. */
   | ({ readonly kind: 'other-file' } & OtherFile)
-  /** One of those that is a playbook, and is taken to run only with the inventory of its own folder. */
+  /** A changed playbook that is assumed to run only with the inventory of its own folder. */
   | { readonly kind: 'other-playbook'; readonly name: string }
-  /** An edit for which the ledger has found neither an effect nor a reason. */
+  /** An edit that shows up nowhere in the review, and for which `ledger/` has found no harmless reason. */
   | ({ readonly kind: 'unexplained-edit' } & Edit)
-  /** A role that Ansible's search path lacks on both sides, and that was guessed. */
+  /** A role that Ansible's search path lacks on both sides. The review has read the folder that is probably meant. */
   | ({ readonly kind: 'guessed-role' } & RoleOffPath)
   /** A guessed role that Ansible found before the change, or that needs another setting since. */
   | ({ readonly kind: 'lost-role' } & RoleOffPath)
@@ -148,7 +161,7 @@ export interface RoleOffPath {
   readonly needs: Needs;
 }
 
-/** A source of hosts for which there are stand-ins. */
+/** A source of hosts that could not be read, so that made-up hosts, the *stand-ins*, were compared instead. */
 export interface UnreadSource {
   /** The display name. */
   readonly file: string;
@@ -156,7 +169,7 @@ export interface UnreadSource {
   readonly cause: 'not run' | 'ignored' | 'missing' | 'private' | 'submodule';
 }
 
-/** An edit as the ledger names it. */
+/** One edited key or file, as `ledger/` finds it by reading the changed files as plain YAML. */
 export interface Edit {
   readonly span: Span;
   /** The variable, keyword or argument. Empty for a whole file. */
@@ -176,8 +189,16 @@ export function doubtUncompared(files: readonly UncomparedFile[]): readonly Doub
 
 /** The comparison of two inventories of which nothing else is known. */
 export function toComparison(diff: Diff, names: Both<SideName>): Comparison {
-  const nothing = { notices: [], loadFailures: [], doubts: [], idleEdits: [] };
-  return { ...diff, ...nothing, names, comparesTasks: false, isSecret: () => false };
+  return {
+    ...diff,
+    names,
+    notices: [],
+    loadFailures: [],
+    doubts: [],
+    idleEdits: [],
+    comparesTasks: false,
+    isSecret: () => false,
+  };
 }
 
 /** One of the chosen inventories. `Result` is its comparison, or its review. */
@@ -191,7 +212,10 @@ export interface InventoryEntry<Result> {
   readonly isReached: boolean;
   /** True if JSON has the fields of its review at the top level too. */
   readonly isMain: boolean;
-  /** With `errors`, the command fails. A `reason` says why it cannot be read, unless a side has errors. */
+  /**
+   * With `errors`, the command fails. `reason` says why the inventory cannot be read, and is undefined if a side has
+   * errors.
+   */
   readonly outcome:
     | { readonly status: 'unaffected' }
     | {
@@ -227,7 +251,10 @@ export function isLacking(entry: InventoryEntry<unknown>): boolean {
   return status === 'errors' || (status === 'not_compared' && isAffected(entry));
 }
 
-/** A script that is not run, a file that Git ignores, and the lack of any inventory are gaps of a sound project. Any other unread source may be a mistake. */
+/**
+ * Whether all sources are unread for a normal reason: a script that is not run, or a file that Git ignores. Also
+ * true if there is no inventory. Any other unread source may be a mistake.
+ */
 export function areSourcesSkipped(sources: readonly Pick<UnreadSource, 'cause'>[]): boolean {
   return sources.every(({ cause }) => cause === 'not run' || cause === 'ignored');
 }

@@ -1,6 +1,7 @@
 /**
- * What one comparison of tasks has done with the changed files, for the ledger. It says where the comparison has
- * looked, and never what a task means. All paths are real paths. It may hold secrets, and is never printed.
+ * Records how far the comparison of tasks got with each changed task, variable and file. `ledger/` reads this to
+ * explain the edits that show up nowhere in the review, as in "every host skips it". All paths are real paths. It
+ * may hold secrets, and is never printed.
  */
 import type { FileUse } from '../../analysis/file-users/file-users.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -20,6 +21,7 @@ const stages = ['unread', 'skipped', 'overridden', 'traced', 'equal', 'differs']
 
 export type Stage = (typeof stages)[number];
 
+/** What the comparison has found for one task, variable or file, over all hosts. */
 export interface Finding {
   readonly stage: Stage;
   /** True if a host skips it only because a name is undefined, which an unread vault or a missing role may set. */
@@ -36,7 +38,7 @@ export interface Evidence {
   readonly sources: ReadonlySet<string>;
   /** The changed files that the inventory or a play can reach. `inventory` stands for `group_vars` and `host_vars`. */
   readonly kinds: ReadonlyMap<string, FileUse['kind'] | 'inventory'>;
-  /** Those of them that a followed play has loaded, on either side. */
+  /** The files in `kinds` that a compared play has loaded, on either side. */
   readonly loaded: ReadonlySet<string>;
   /** The files that fit a computed name of `include_vars`, so that `-e` may choose them. */
   readonly listChoices: () => ReadonlySet<string>;
@@ -56,7 +58,10 @@ export interface Evidence {
   readonly files: ReadonlyMap<string, Finding>;
   /** For the changed templates: the known text of all files that were rendered with them. */
   readonly renderings: Both<ReadonlyMap<string, string>>;
-  /** The roles in which a host skips an include only because of an undefined name. Undefined stands for plays. */
+  /**
+   * The roles in which a host skips an include only because a name is undefined. `undefined` stands for the tasks of
+   * a play itself.
+   */
   readonly assumingRoles: ReadonlySet<string | undefined>;
   /** The keywords whose values the comparison looks at, wherever a task inherits them from. */
   readonly comparedKeywords: ReadonlySet<string>;
@@ -64,11 +69,12 @@ export interface Evidence {
   readonly showsMove: boolean;
 }
 
+/** Identifies a task, block or play by its file and the offset at which it starts. */
 export function keyOfPlace(path: string, start: number): string {
   return `${start} ${path}`;
 }
 
-/** What two findings on the same thing say together. */
+/** Merges two findings on the same thing. The furthest stage wins. */
 export function joinFindings(left: Finding | undefined, right: Finding): Finding {
   if (left === undefined) return right;
   const [first, second] = [left.assumedNames, right.assumedNames];

@@ -1,4 +1,7 @@
-/** What a change does to the files on hosts. All text in it may be published. */
+/**
+ * How a change alters the files that `template`, `copy` and services write on hosts. All text in it may be
+ * published.
+ */
 import type { Span } from '../../base/source/source.js';
 import type { ChangeLine } from './change-line.js';
 import type { MissingName } from './task-changes.js';
@@ -8,27 +11,31 @@ export interface FileChange {
   readonly status: 'changed' | 'may change' | 'added' | 'no longer written' | 'fails';
   readonly path: string;
   readonly hosts: readonly string[];
-  /** The task or config, and the display name of its source, on the newer side if that has it. */
+  /** The task or config that writes it, on the new side if that has it. */
   readonly span: Span;
+  /** The display name of its template, or of the file that is copied. */
   readonly source: string | undefined;
 
-  /** What only a run decides about whether it is written. */
+  /** The conditions for writing it that only a run decides. */
   readonly conditions: readonly string[];
-  /** Of these, the ones that the project has written as `when`. */
+  /** Those of the `conditions` that the project has written as `when`. */
   readonly guards: readonly string[];
-  /** Short names for some of the others, such as `rescue`. */
+  /** Short names for some of the other `conditions`, such as `rescue`. */
   readonly labels: readonly string[];
   /** The changed variables and files that it reads. */
   readonly causes: readonly string[];
   /** Set if it fails because a name is not defined. */
   readonly missingName?: MissingName | undefined;
-  /** With the status `fails`: true if it does so newly and certainly, or has lost a name. */
+  /** With the status `fails`: true if the failure stops `--fail-on failure`. */
   readonly isNewFailure?: boolean | undefined;
   readonly notifies: readonly string[];
   /** Such as "mode 0644 → 0600". */
   readonly remarks: readonly string[];
 
-  /** The role or collection of which both sides have read one version, although they require different ones. */
+  /**
+   * Set if it comes from a role or collection whose required version changes, while only one version is installed:
+   * its name.
+   */
   readonly bumped?: string | undefined;
   /** A heading has a space as its sign, and a line that changes in a hidden part has `~`. */
   readonly lines: readonly ChangeLine[];

@@ -1,4 +1,7 @@
-/** What is new and probably a mistake, for `--fail-on warning`. Only a `DescribedWarning` may be published. */
+/**
+ * The warnings of `diff --fail-on warning`: what a change introduces that is probably a mistake, such as a
+ * misspelled variable. Only a `DescribedWarning` may be published.
+ */
 import type { Code } from '../../base/diagnostics/codes.js';
 import type { Span } from '../../base/source/source.js';
 import type { FileWrite } from '../../analysis/host-files/model.js';

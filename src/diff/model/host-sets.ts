@@ -1,17 +1,13 @@
-/** Numbers for lists of hosts. */
+/**
+ * Numbers the distinct lists of hosts, so that a long list which many changes share is compared and written only
+ * once.
+ */
+import { memo, oncePerObject } from '../../base/data/memo.js';
 
-/** Assigns numbers to lists of names: equal lists have the same number. */
+/** Returns a function that gives equal lists the same number, counting from 0. */
 export function hostSets(): (hosts: readonly string[]) => number {
-  const setByHosts = new Map<readonly string[], number>();
   const byText = new Map<string, number>();
-  return (hosts) => {
-    let set = setByHosts.get(hosts);
-    if (set === undefined) {
-      const text = hosts.join(' ');
-      set = byText.get(text) ?? byText.size;
-      byText.set(text, set);
-      setByHosts.set(hosts, set);
-    }
-    return set;
-  };
+  return oncePerObject((hosts: readonly string[]) =>
+    memo(byText, hosts.join(' '), () => byText.size),
+  );
 }

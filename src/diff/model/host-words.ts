@@ -1,4 +1,7 @@
-/** Words for a list of hosts. Stand-ins are described by their groups, and never counted. */
+/**
+ * Words a list of hosts. If the real hosts are not known, the list has *stand-ins*: made-up hosts whose names say
+ * which groups they are in, such as `⟦web:&prod⟧`. These are described by their groups, and never counted.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted } from '../../base/text/counted.js';
 import { namesText } from '../../base/text/fold-ranges.js';
@@ -18,7 +21,7 @@ export function describeHosts(hosts: readonly string[], maxNames = 3): string {
 /** Marks text that comes from the project, so that none of it becomes markup. */
 export type Quote = (text: string) => string;
 
-/** The same without the count. The project's names pass through `quote`, and our words do not. */
+/** Like `describeHosts`, without the count. The project's names pass through `quote`, and our words do not. */
 export function nameHosts(hosts: readonly string[], maxNames = 3, quote: Quote = String): string {
   if (!hosts.some(isStandInName)) return quote(namesText(hosts, maxNames));
   if (hosts.includes(anyHost))
@@ -33,7 +36,10 @@ export function nameHosts(hosts: readonly string[], maxNames = 3, quote: Quote =
   return parts.join('; ');
 }
 
-/** Those that differ only in their first group share a phrase, and so do phrases that differ only in the rest. */
+/**
+ * Words stand-ins in few phrases. Those that differ only in their first group are merged first ("a host of web or db
+ * that is also in prod"), and then the phrases that differ only in their other groups, or only in their host.
+ */
 function describeStandIns(
   names: readonly string[],
   maxNames: number,
@@ -47,24 +53,24 @@ function describeStandIns(
   const byRest = groupedBy(standIns, ({ also, host }) => `${also}\n${host}`);
   const phrases = Array.from(byRest.values(), (alike) => ({
     ...alike[0],
-    firsts: joinWithOr(
+    firstGroups: joinWithOr(
       alike.map(({ first }) => first),
       maxNames,
     ),
   }));
-  const byFirsts = groupedBy(phrases, ({ firsts, also, host }) =>
-    [firsts, host === '' ? also === '' : also].join('\n'),
+  const byFirstGroups = groupedBy(phrases, ({ firstGroups, also, host }) =>
+    [firstGroups, host === '' ? also === '' : also].join('\n'),
   );
-  return Array.from(byFirsts.values(), (alike) => {
-    const [{ firsts, also, host }] = alike;
+  return Array.from(byFirstGroups.values(), (alike) => {
+    const [{ firstGroups, also, host }] = alike;
     const list = (key: 'also' | 'host'): string =>
       joinWithOr(
         alike.map((phrase) => phrase[key]),
         maxNames,
       );
     if (host !== '')
-      return `${list('host')}, if it is in ${[firsts, also].filter(Boolean).join(' and ')}`;
-    return `a host of ${firsts}${also === '' ? '' : ` that is also in ${list('also')}`}`;
+      return `${list('host')}, if it is in ${[firstGroups, also].filter(Boolean).join(' and ')}`;
+    return `a host of ${firstGroups}${also === '' ? '' : ` that is also in ${list('also')}`}`;
   });
 }
 

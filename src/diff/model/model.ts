@@ -1,6 +1,7 @@
 /**
- * The differences between two inventories as plain data: the inputs (`Side`), and one `Change` for
- * each difference, which lists all hosts that share it. Values still hold secrets, which `publish/` hides.
+ * The differences between two inventories as plain data: the two inputs (`Side`), and one `Change` for each
+ * difference, which lists all hosts that share it. A changed variable also lists the values that change with it
+ * because their templates read it (`DerivedValue`). Values still hold secrets, which `publish/` hides.
  */
 import type { FileUse } from '../../analysis/file-users/file-users.js';
 import type { Controller } from '../../analysis/templates/controller.js';
@@ -80,7 +81,10 @@ export type Action = 'added' | 'removed' | 'changed' | 'renamed' | 'joined' | 'l
 
 /** A value on one side of a change. */
 export type ComparedValue =
-  /** That of a variable or an export, to which `keys` lead. What is a secret in its `counterpart` is one here too. */
+  /**
+   * The value of a variable or export at the path `keys`. What is a secret in `counterpart`, the value of the other
+   * side, is hidden here too.
+   */
   | {
       readonly kind: 'node';
       readonly node: Node;
@@ -200,7 +204,7 @@ export interface DerivedValue {
   readonly name: string;
   readonly keys: readonly string[];
   readonly isConnection: boolean;
-  /** Several of them may be equal: `joinResults` joins those. */
+  /** Several results may be equal, apart from their hosts. `joinResults` merges those. */
   readonly results: readonly DerivedResult[];
   /** Sentences about what could make a play see other results. */
   readonly notes: readonly Note[];
@@ -221,8 +225,9 @@ export interface DerivedResult {
 }
 
 /**
- * A `node` holds no encrypted secret. Only JSON shows it and the `reason`, because they may quote
- * any variable. For people, `publish/` evaluates the `origin` again without what they may not see.
+ * What a template gives on one side. A `node` holds no encrypted secret, but it and the `reason` may quote any other
+ * variable. Before people see them, `publish/` evaluates the `origin` again to find out whether it reads a hidden
+ * value.
  */
 export type TemplateResult =
   | { readonly kind: 'value'; readonly node: Node; readonly origin: ResultOrigin }
@@ -256,6 +261,7 @@ export interface WrittenValue {
   readonly path: Path;
 }
 
+/** All that is needed to evaluate a template again. */
 export interface ResultOrigin extends WrittenValue {
   readonly side: SideKey;
   /** True if the result has read a recognised secret on either side. */
@@ -311,7 +317,7 @@ export interface UncomparedFile<Why = FileReason> {
   /** The display name of a file in use whose names may lead to it. */
   readonly namedIn?: string | undefined;
   readonly hosts: readonly string[];
-  /** True for a file of requirements that has bumps among other edits. */
+  /** True for a file of requirements in which versions change, and other things too. */
   readonly hasOtherEdits?: boolean;
   /** For a file of requirements: the names of the roles and collections that only one side asks for. */
   readonly loneRequirements?: Readonly<Record<SideKey, readonly string[]>>;
@@ -342,7 +348,9 @@ export interface Diff {
   readonly reordered: readonly Change[];
   /** True for an ordinary inventory, which has groups in place of tags. */
   readonly isOrdinary: boolean;
-  /** The sides that lack encrypted text of the other side, and so may have its plain text anywhere. */
+  /**
+   * The sides that lack encrypted text which the other side has, and so may have that secret as plain text anywhere.
+   */
   readonly exposedSides: readonly SideKey[];
   /** What a reference to a secret replaces, or is replaced by. */
   readonly replacedTexts: readonly ReplacedText[];

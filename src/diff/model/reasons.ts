@@ -1,4 +1,7 @@
-/** Why the comparison doubts, fails or warns. A reason names files, keys and names, but no value. `publish/word-reasons.ts` words it. */
+/**
+ * The reasons that the comparison gives for its doubts, failures and warnings, as data. A reason names files, keys
+ * and variables, but never a value. `publish/word-reasons.ts` and `publish/word-edits.ts` have their sentences.
+ */
 import type { NeededSetting } from '../../analysis/playbooks/model.js';
 import type { Fault } from '../../analysis/catalog/faults/model.js';
 import type { UnseenSetter } from '../../analysis/names/unseen-setters.js';
@@ -6,12 +9,13 @@ import type { Code } from '../../base/diagnostics/codes.js';
 
 export type Reason = FileReason | FailureReason | Loss | NameReason | SourceReason;
 
-/** Fields such as `at` and `tasks` have places, as in `site.yml:3`. */
+/** A reason of one kind. Fields such as `at` and `tasks` hold places, as in `site.yml:3`. */
 type Of<Kind extends string, Fields = unknown> = Readonly<{ kind: Kind } & Fields>;
 
 /** A message that the loader or the analysis has worded. */
 type Message = Of<'message', { message: string }>;
 
+/** The setting with which Ansible would find a role, such as an entry of `roles_path`. */
 export type Needs = Omit<NeededSetting, 'folder'>;
 
 /** Why a changed file is not compared, or may change a host although nothing is known to use it. */
@@ -54,7 +58,7 @@ export type NameReason = Of<
 /** Why a source of the inventory is left out. */
 export type SourceReason = Message | Of<'absent-source'>;
 
-/** Why the ledger takes an edit for idle or unexplained. */
+/** Why an edit shows up nowhere in the review: either it reaches no host, or its effect was not found. */
 export type EditReason =
   | 'outside-folders'
   | 'unnamed-template'

@@ -36,7 +36,7 @@ export {
   mapResult,
   resultOf,
 } from './comparison.js';
-export { isFailingDoubt, isNewFailure } from './verdict.js';
+export { isNewFailure } from './verdict.js';
 export type { Run, Trap } from './runs.js';
 export type { VersionChange } from './version-changes.js';
 export type { RoleOffPath, UnreadSource } from './comparison.js';
@@ -82,6 +82,10 @@ export type WordedDoubt =
       Record<'file' | 'reason' | 'sentence', string>
     >);
 
+/**
+ * The verdict, and what could not be checked. Each inventory has one, and so do the changed files that no inventory
+ * uses.
+ */
 export interface ShownRemainder {
   readonly comparesTasks: boolean;
   readonly verdict: Verdict;
@@ -140,9 +144,9 @@ export interface ShownAspect {
   readonly place: Place | undefined;
 }
 
-/** Changes that are shown as one are grouped, so that only the values which are printed need to be prepared. */
+/** The changes of an inventory for text and Markdown. Those that are shown as one are grouped. */
 export interface ChangesForPeople {
-  /** Those of hosts. The changes in a group have the same action and the same tags. */
+  /** The added, removed, renamed and moved hosts. The changes in a group have the same action and the same tags. */
   readonly hosts: readonly {
     readonly changes: readonly [ChangeHead, ...ChangeHead[]];
     readonly derived: ShownDerived | undefined;
@@ -214,6 +218,7 @@ export interface ShownResult {
   readonly exampleOf?: number;
 }
 
+/** The changes of an inventory for JSON, one by one. */
 export interface ChangesForPrograms {
   readonly changes: readonly ListedChange[];
   readonly notices: readonly ListedChange[];
@@ -237,7 +242,10 @@ export type ListedResult =
   | { readonly kind: 'unknown'; readonly reason: string }
   | { readonly kind: 'too-large' | 'omit' | 'secret' };
 
-/** The review of a change: that of each inventory, and what is left of the change. */
+/**
+ * The review of a change: one for each inventory, the `rest` for the changed files that no inventory uses, and the
+ * verdict on all.
+ */
 export interface Review<Changes = ChangesForPeople> {
   readonly inventories: readonly InventoryEntry<InventoryReview<Changes>>[];
   readonly rest: ShownRemainder;

@@ -1,12 +1,13 @@
-/** The commands that bring a change to the hosts. Nothing here is a secret. */
+/** The `ansible-playbook` commands that bring a change to the hosts, which end a review. Nothing here is a secret. */
 
 export interface Run {
   /** The display name, or the name of a collection's playbook. */
   readonly playbook: string;
   /** The affected hosts, as far as they are known. */
   readonly hosts: readonly string[];
+  /** The value of `--limit`, if the command has one. */
   readonly limit: string | undefined;
-  /** Where the paths of the command start. It starts at the working directory. */
+  /** The folder in which to run the command, relative to the working directory. */
   readonly directory: string;
   readonly command: readonly string[];
   /** Why it has no limit. */
@@ -17,7 +18,7 @@ export interface Run {
   readonly lacksValues: boolean;
 }
 
-/** What could give the hosts of a limit something else than a full run. */
+/** A task that makes `--limit` unsafe, because the selected hosts could get something else than in a full run. */
 export interface Trap {
   readonly kind: 'adds' | 'fetches' | 'ends' | 'counts' | 'selects' | 'reads' | 'unread';
   /** The file and line of the task, or the name of what was not read. */

@@ -1,4 +1,7 @@
-/** The variables that are secrets because of where a template writes them, whatever their own names say. */
+/**
+ * Tests for the variables that are secrets because of where a template writes them, whatever their own names say. In
+ * `PrivateKey = {{ wg.key }}`, the *label* `PrivateKey` makes `wg.key` a secret.
+ */
 import type { Path } from '../../analysis/templates/convert-value.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { InspectedValue } from '../../base/secrecy/secrecy.js';
@@ -9,6 +12,7 @@ import type { Change } from './model.js';
 
 /** A variable, or a part of one, that is written after the label of a secret. */
 export interface SecretPath {
+  /** The name of the variable and the keys below it. `null` stands for any key or index. */
   readonly keys: ValueKeys;
   /** Such as `PrivateKey`. */
   readonly label: string;
@@ -24,7 +28,10 @@ export function anyOf(tests: readonly SecretTest[]): SecretTest {
   return (path, scalar, file) => tests.some((test) => test(path, scalar, file));
 }
 
-/** Judges a value as if the label were its key, so the path after `private_key =` is no secret. */
+/**
+ * Returns a test for the values at or below these paths. A value is judged as if the label were its key, so a file
+ * name after `private_key =` is no secret.
+ */
 export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {
   const distinct = new Map(secrets.map((secret) => [JSON.stringify(secret), secret]));
   const byName = groupedBy([...distinct.values()], ({ keys }) => keys[0]);
@@ -41,7 +48,10 @@ export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {
     }) === true;
 }
 
-/** The path of a changed value from the name of its variable, if `keys` lead to it. Empty if it is no variable. */
+/**
+ * Turns the `keys` of a change into a path that starts with the variable's name. For a group, the first key is
+ * skipped. Empty if only the order of keys changes.
+ */
 export function variablePathOf(
   { subject, reorders }: Pick<Change, 'subject' | 'reorders'>,
   keys: readonly string[],

@@ -2,7 +2,10 @@
 import type { Files } from '../../ansible/files/files.js';
 import { mapBoth, type Both } from './both.js';
 
-/** Gets a line without the spaces at its end, and the heading above it. A heading stands in its own section. */
+/**
+ * Says whether a line is left out. It gets the line without trailing spaces, and the heading of its section, such as
+ * `[defaults]`.
+ */
 export type IgnoredLine = (line: string, section: string) => boolean;
 
 /** True if both sides have the file, and only its comments, its blank lines and the ignored lines differ. */
@@ -13,6 +16,7 @@ export function haveSameSettings(
 ): boolean {
   const texts = mapBoth(paths, (path, key) => {
     const source = files[key].read(path);
+    // The names of the sides differ, so two missing files do not count as equal.
     if (!source.ok) return key;
     let section = '';
     const lines = source.value.text.split('\n').flatMap((line) => {

@@ -1,11 +1,14 @@
-/** What a change does to the tasks of hosts. All text in it may be published. */
+/**
+ * The entries of a review for tasks that change, start, stop or fail, and for the roles and files that could not be
+ * read. An entry (`CallChange`) is put together from the parts below. All text in it may be published.
+ */
 import type { Span } from '../../base/source/source.js';
 import type { ChangeLine } from './change-line.js';
 
 /** One task, or another part of a run, that changes alike on some hosts. */
 export type CallChange = CallDescription & Recipients;
 
-/** What a host's call makes of an entry, before the entries of all hosts are joined. */
+/** An entry as one call of a module on one host gives it, before the equal entries of all hosts are joined. */
 export type CallDescription = Subject & Finding & Written & Conditions;
 
 /** What an entry stands for. */
@@ -58,14 +61,17 @@ interface Failing {
   readonly status: 'fails';
   /** The name that is not defined, if that is why it fails. */
   readonly missingName: MissingName | undefined;
-  /** True if it stops the gate. Only `failures/` decides that. */
+  /** True if it stops `--fail-on failure`. Only `failures/` decides that. */
   readonly isNewFailure: boolean;
 }
 
 interface PossibleChange {
   readonly status: 'may change';
   readonly why: Uncertainty;
-  /** The role or collection of which both sides have read one version, although they require different ones. */
+  /**
+   * Set if it comes from a role or collection whose required version changes, while only one version is installed:
+   * its name.
+   */
   readonly bumped?: string | undefined;
 }
 
@@ -88,14 +94,17 @@ export interface UnreadPart {
 
   /** Why the part was not read, if it is a role. A role in a submodule is `not checked out`. */
   readonly absence: 'not installed' | 'not checked out' | undefined;
-  /** If only a run chooses its source: whether that could `be` one of the files in `mayRead`, or `read` a variable there. */
+  /**
+   * Set if only a run decides the task's `src`: whether that could `be` one of the files in `mayRead`, or `read` a
+   * variable listed there.
+   */
   readonly openSource: 'be' | 'read' | undefined;
 }
 
 /** The subject as the project has written it. */
 interface Written {
-  readonly name: string | undefined;
-  readonly role: string | undefined;
+  readonly name?: string | undefined;
+  readonly role?: string | undefined;
   /** On the newer side, if that has it. */
   readonly span: Span;
   readonly isHandler: boolean;
@@ -106,15 +115,15 @@ interface Written {
 
 /** When it runs. */
 interface Conditions {
-  /** What only a run decides about whether it happens. */
+  /** The conditions that only a run decides. */
   readonly conditions: readonly string[];
-  /** Of these, the ones that the project has written as `when`. The others are in our words. */
+  /** Those of the `conditions` that the project has written as `when`. The others are in our words. */
   readonly guards: readonly string[];
-  /** Short names for some of the others, such as `rescue`. */
+  /** Short names for some of the other `conditions`, such as `rescue`. */
   readonly labels: readonly string[];
 
   /** The tags that select it, if it has the tag `never`. */
-  readonly onlyWith: readonly string[] | undefined;
+  readonly onlyWith?: readonly string[] | undefined;
 }
 
 /** Who gets it. */
@@ -123,7 +132,7 @@ interface Recipients {
   readonly playbooks: readonly string[];
   readonly hosts: readonly string[];
   /** The pattern of a play without hosts, for which a host stood in. */
-  readonly standIn: string | undefined;
+  readonly standIn?: string | undefined;
   /** The changed variables and files that it reads. */
   readonly causes: readonly string[];
   /** The tasks that read its result, and so may change too. */
@@ -151,6 +160,11 @@ export interface TaskNotice {
 /** A possible change whose lines or reason say why it is only possible. */
 export const mayChange: PossibleChange = { status: 'may change', why: { kind: 'as worded' } };
 
+/** A possible change with no lines, for which `reason` says why. */
+export function mayChangeBecause(reason: string): Finding {
+  return { ...mayChange, lines: [], reason };
+}
+
 /** An entry that no call stands behind, such as that of a file which was not read. */
 export function toEntry(
   what: Subject & Outcome,
@@ -159,7 +173,7 @@ export function toEntry(
   return {
     ...what,
     ...part,
-    role: undefined,
+
     isHandler: false,
     isEdited: false,
     notifies: [],
@@ -169,9 +183,8 @@ export function toEntry(
     guards: [],
     labels: [],
 
-    onlyWith: undefined,
     playbooks: [],
-    standIn: undefined,
+
     causes: [],
     readers: [],
   };
@@ -197,9 +210,9 @@ export function findUncertainty<Kind extends Uncertainty['kind']>(
   entry: Outcome,
   kind: Kind,
 ): Extract<Uncertainty, { readonly kind: Kind }> | undefined {
-  const hasKind = (why: Uncertainty): why is Extract<Uncertainty, { readonly kind: Kind }> =>
-    why.kind === kind;
-  return entry.status === 'may change' && hasKind(entry.why) ? entry.why : undefined;
+  return entry.status === 'may change' && entry.why.kind === kind
+    ? (entry.why as Extract<Uncertainty, { readonly kind: Kind }>)
+    : undefined;
 }
 
 /** The undefined name on which a task or file fails. */

@@ -1,4 +1,8 @@
-/** Judges a comparison. The exit code, the field `equal` and the first line all come from here. */
+/**
+ * Judges a comparison. The exit code, the JSON field `equal` and the first line of a review all come from its
+ * `Verdict`. Beside the differences, the *doubts* count: the things that could not be checked. With `--fail-on`, a
+ * *gate* decides the exit code, and fails only for new mistakes.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import {
   areSourcesSkipped,
@@ -9,6 +13,7 @@ import {
   type InventoryEntry,
   type Remainder,
   type WordedComparison,
+  noEntries,
 } from './comparison.js';
 import type { FileChange } from './file-changes.js';
 import { findUncertainty, type Outcome } from './task-changes.js';
@@ -63,7 +68,7 @@ const fixedWeights = {
 
 export function weigh(doubt: Doubt, { comparesTasks, doubts }: Remainder): Weight {
   switch (doubt.kind) {
-    // The tasks that it may affect are among the differences.
+    // If tasks are compared, those that the unread values may affect are among the differences.
     case 'unread-values':
       return comparesTasks ? 'remark' : 'caveat';
     case 'missing-code':
@@ -94,52 +99,40 @@ export function judge(comparison: Remainder & Findings, failOn?: GateLevel): Ver
   const mayPassOn =
     changes.some(({ subject }) => subject === 'variable') &&
     doubts.some(({ kind }) => kind === 'unread-values' || kind === 'unread-vault');
-  // If tasks are compared, what a notice is about has been followed to the tasks.
+  // A play that gains or loses hosts leaves nothing open if its tasks were compared.
   const isExhaustive =
     [...weights].every((weight) => weight === 'remark') &&
     (comparesTasks || notices.length === 0) &&
     !mayPassOn &&
     comparison.mayReachCreatedHosts !== true;
-  const quiet = isNoteworthy ? 'noteworthy' : 'equal';
-  const unknownHosts = findUnknownHosts(doubts);
+  const withoutDifferences = isNoteworthy ? 'noteworthy' : 'equal';
+  const unknownHosts = doubts.find((doubt) => doubt.kind === 'unknown-hosts');
   const lacksSource =
     unknownHosts?.isAccepted === false && !areSourcesSkipped(unknownHosts.sources);
-  const ofDifferences = isDifferent ? 1 : 0;
+  const diffExitCode = isDifferent ? 1 : 0;
   const givesUp = tasks.some((task) => findUncertainty(task, 'over limit')?.gate === 'gave up');
   const fails =
     [...tasks, ...files].some(isNewFailure) ||
-    doubts.some(isFailingDoubt) ||
+    doubts.some(({ kind }) => kind === 'lost-role') ||
     comparison.loadFailures.length + (comparison.warnings?.length ?? 0) > 0;
   return {
-    outcome: isDifferent ? 'different' : quiet,
+    outcome: isDifferent ? 'different' : withoutDifferences,
     failOn,
     gate: failOn && (fails ? 'fails' : 'passes'),
-    exitCode: givesUp || lacksSource ? 2 : ofDifferences,
-    areHostsKnown: areHostsKnown(comparison),
+    exitCode: givesUp || lacksSource ? 2 : diffExitCode,
+    areHostsKnown: unknownHosts === undefined,
     restsOnAssumption: weights.has('assumption'),
     isExhaustive,
   };
 }
 
 export function areHostsKnown({ doubts }: Remainder): boolean {
-  return findUnknownHosts(doubts) === undefined;
+  return !doubts.some(({ kind }) => kind === 'unknown-hosts');
 }
 
-const findUnknownHosts = oncePerObject((doubts: readonly Doubt[]) =>
-  doubts.find((doubt) => doubt.kind === 'unknown-hosts'),
-);
-
-/** For the files that no inventory uses. */
+/** The verdict on the changed files that no inventory uses. */
 export function judgeRemainder(remainder: Remainder): Verdict {
-  return judge({
-    ...remainder,
-    changes: [],
-    notices: [],
-    files: [],
-    tasks: [],
-    taskNotices: [],
-    loadFailures: [],
-  });
+  return judge({ ...remainder, ...noEntries, changes: [], notices: [], loadFailures: [] });
 }
 
 const documentation = /\.(?:md|rst|adoc)$|(?:^|\/)(?:README|LICENSE|CHANGELOG)[^/]*$|(?:^|\/)\.git/;
@@ -170,11 +163,11 @@ export function joinVerdicts(
   const hasErrors =
     lacking.some(({ outcome }) => outcome.status === 'errors') ||
     verdicts.some(({ exitCode }) => exitCode === 2);
-  const quiet = isEqual ? 'equal' : 'noteworthy';
-  const ofDifferences = isDifferent ? 1 : 0;
+  const withoutDifferences = isEqual ? 'equal' : 'noteworthy';
+  const diffExitCode = isDifferent ? 1 : 0;
   return {
-    outcome: isDifferent ? 'different' : quiet,
-    exitCode: hasErrors ? 2 : ofDifferences,
+    outcome: isDifferent ? 'different' : withoutDifferences,
+    exitCode: hasErrors ? 2 : diffExitCode,
     failOn,
     gate: failOn && (verdicts.some(({ gate }) => gate === 'fails') ? 'fails' : 'passes'),
     areHostsKnown: verdicts.every((verdict) => verdict.areHostsKnown),
@@ -188,13 +181,6 @@ export function isNewFailure(
   entry: Outcome | Pick<FileChange, 'status' | 'isNewFailure'>,
 ): boolean {
   return entry.status === 'fails' && entry.isNewFailure === true;
-}
-
-/** Whether a doubt fails that gate. */
-export function isFailingDoubt<Shown extends Pick<Doubt, 'kind'>>(
-  doubt: Shown,
-): doubt is Shown & { readonly kind: 'lost-role' } {
-  return doubt.kind === 'lost-role';
 }
 
 /** The exit code of the process. */

@@ -1,4 +1,7 @@
-/** What a change does to the required versions of roles and collections. A version may be a piece of a URL, which `publish/` hides. */
+/**
+ * A role or collection whose required version changes in `requirements.yml`. A version may be a piece of a URL,
+ * which `publish/` hides.
+ */
 import type { Both } from './both.js';
 
 export interface VersionChange {

@@ -1,10 +1,15 @@
-/** What a review takes for granted, as the sentences that JSON lists under `assumptions`. */
+/**
+ * Words what a review takes for granted, such as "Encrypted files are assumed to override no visible value:
+ * vault.yml". Each sentence covers all *doubts* of one kind; a doubt is something that could not be checked. JSON
+ * lists the sentences under `assumptions`, and the page prints some of them.
+ */
 import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { listSome } from '../model/change-line.js';
 import type { RoleOffPath, ShownDoubt, ShownRemainder, UnreadSource } from '../model/review.js';
 import type { Quote } from '../model/host-words.js';
-import { selectDoubts, unite } from './pool.js';
+import { selectDoubts, unite, listNames } from './pool.js';
+import { plural } from '../../base/text/counted.js';
 
 type Kind = ShownDoubt['kind'];
 type Wording<Wanted extends Kind> = (
@@ -12,19 +17,19 @@ type Wording<Wanted extends Kind> = (
   quote: Quote,
 ) => string | undefined;
 
-/** A sentence that ends with some of the names. */
+/** Returns a wording that appends the names of the doubts to a sentence. */
 function naming(sentence: string): (doubts: readonly { readonly name: string }[]) => string {
-  return (doubts) => `${sentence}: ${listSome([...new Set(doubts.map(({ name }) => name))])}`;
+  return (doubts) => `${sentence}: ${listSome(listNames(doubts))}`;
 }
 
 /** A sentence about roles outside the search path, which ends with the settings that they need. */
 function describeGuess(doubts: readonly RoleOffPath[], quote: Quote): string {
-  const names = [...new Set(doubts.map(({ name }) => name))];
+  const names = listNames(doubts);
   const advice = adviseOnSettings(
     doubts.map(({ needs }) => needs),
     quote,
   );
-  const roles = `the ${names.length === 1 ? 'role' : 'roles'} ${listSome(names.map(quote))}`;
+  const roles = `the ${plural(names.length, 'role')} ${listSome(names.map(quote))}`;
   return `Ansible does not find ${roles}, so this review reads a guess: ${advice}`;
 }
 
@@ -36,14 +41,14 @@ export function describeUnreadSources(
   const clauses = Array.from(
     groupedBy(sources, ({ cause }) => cause),
     ([cause, alike]) => {
-      const files = unite(alike, ({ file }) => [quote(file)]);
-      return `${listSome(files)} ${causeWords[cause][files.length === 1 ? 0 : 1]}`;
+      const files = unite(alike, ({ file }) => quote(file));
+      return `${listSome(files)} ${plural(files.length, ...causeWords[cause])}`;
     },
   );
   return clauses.join(', and ') || 'There is no inventory in the usual places';
 }
 
-/** For one source, and for several. */
+/** The singular and the plural. */
 const causeWords: Readonly<Record<UnreadSource['cause'], readonly [string, string]>> = {
   'not run': ['was not run', 'were not run'],
   ignored: ['is not in Git', 'are not in Git'],
@@ -55,12 +60,12 @@ const causeWords: Readonly<Record<UnreadSource['cause'], readonly [string, strin
   private: ['is kept out of Git and was not read', 'are kept out of Git and were not read'],
 };
 
-/** In the order of the JSON. */
+/** In the order of the JSON. The other kinds of doubts are no assumptions. */
 const wordings: { readonly [Each in Kind]?: Wording<Each> } = {
   'unknown-hosts': (doubts) =>
     `${describeUnreadSources(doubts.flatMap(({ sources }) => sources))}, so this compares any host of each group, with the variables in Git`,
   'private-source': (doubts, quote) =>
-    `Both sides read ${listSome(doubts.map(({ name }) => quote(name)))} from outside Git, so ${doubts.length === 1 ? 'its' : 'their'} own changes are not compared`,
+    `Both sides read ${listSome(doubts.map(({ name }) => quote(name)))} from outside Git, so ${plural(doubts.length, 'its', 'their')} own changes are not compared`,
   'other-repository': (doubts, quote) =>
     `The revisions are those of the Git repository ${listSome(doubts.map(({ name }) => quote(name)))}, so edits outside it are not compared`,
   'lost-role': (doubts, quote) => `After this change, ${describeGuess(doubts, quote)}`,
@@ -97,11 +102,8 @@ export function wordAssumption(
   quote: Quote = String,
 ): string | undefined {
   const doubts = selectDoubts(review, kind);
-  return doubts.length === 0 ? undefined : wordingOf(kind)?.(doubts, quote);
-}
-
-function wordingOf<Each extends Kind>(kind: Each): Wording<Each> | undefined {
-  return wordings[kind];
+  const wording = wordings[kind] as Wording<Kind> | undefined;
+  return doubts.length === 0 ? undefined : wording?.(doubts, quote);
 }
 
 export function wordAssumptions(review: ShownRemainder): readonly string[] {

@@ -1,19 +1,20 @@
-/** Says in words why a value has changed. */
+/**
+ * Says in words why the value of a variable has changed for some hosts, such as "tag web (order 20), which they now
+ * have".
+ */
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import type { Cause } from '../model/review.js';
 
-/** Of many plays only one is named, to keep the heading short. */
+/** Names the plays that see the change, such as ", in site.yml and 3 more". Empty if the inventory alone shows it. */
 export function reachText({ plays = [] }: Cause): string {
   const named = plays.length > 2 ? [plays[0], `${plays.length - 1} more`] : plays;
   return plays.length === 0 ? '' : `, in ${named.join(' and ')}`;
 }
 
-/** The reason in words: "tag web (order 20), which they now have". */
-export function causeText(
-  { kind, name, order, reason, over, plays = [] }: Cause,
-  sets: 'sets' | 'gives' = 'sets',
-): string {
-  const subject = causeSubject(kind, name, order);
+/** A source `sets` a variable, and `gives` the membership of a group. "They" are the hosts. */
+export function causeText(cause: Cause, verb: 'sets' | 'gives' = 'sets'): string {
+  const { kind, reason, over = '', plays = [] } = cause;
+  const subject = nameSource(cause);
   switch (reason) {
     case 'edited':
       return subject;
@@ -21,32 +22,21 @@ export function causeText(
       return `${subject}, which they now have`;
     case 'left':
       return `${subject}, which they no longer have`;
-    case 'silent':
-      // The hosts may have left the play, while its files are unchanged.
-      return `${subject}, which no longer ${/^(?:inventory|host)$|_vars$|_files$/.test(kind) ? 'set' : sets} it${plays.length > 0 ? ' for them' : ''}`;
+    case 'silent': {
+      const isPlural = /^(?:inventory|host)$|_vars$|_files$/.test(kind);
+      // "For them", because the hosts may have left the play, while its files are unchanged.
+      return `${subject}, which no longer ${isPlural ? 'set' : verb} it${plays.length > 0 ? ' for them' : ''}`;
+    }
     case 'wins':
-      return `${subject}, which now wins over ${over ?? ''}`;
+      return `${subject}, which now wins over ${over}`;
   }
 }
 
-function causeSubject(
-  kind: Cause['kind'],
-  name: string | undefined,
-  order: number | undefined,
-): string {
-  switch (kind) {
-    case 'host':
-      return "the host's own vars";
-
-    case 'extra_vars':
-      return '-e';
-
-    case 'upstream':
-      return `the upstream value${name?.includes(', ') === true ? 's' : ''} ${name ?? ''}`;
-    case 'groups':
-    case 'keyed_groups':
-      return `${describeLayer({ kind, name, order })}: ${name ?? ''}`;
-    default:
-      return describeLayer({ kind, name, order });
-  }
+function nameSource(cause: Cause): string {
+  const { kind, name = '', order } = cause;
+  if (kind === 'host') return "the host's own vars";
+  if (kind === 'extra_vars') return '-e';
+  if (kind === 'upstream') return `the upstream value${name.includes(', ') ? 's' : ''} ${name}`;
+  const layer = describeLayer({ kind, name: cause.name, order });
+  return kind === 'groups' || kind === 'keyed_groups' ? `${layer}: ${name}` : layer;
 }

@@ -1,4 +1,7 @@
-/** One change as the data of its JSON. Secrets are `"<redacted>"`, and marked with `redacted`. */
+/**
+ * Turns one change of an inventory into its object in the JSON of `diff` and `apply`. A secret is `"<redacted>"`,
+ * and is marked with `redacted`.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
@@ -10,12 +13,12 @@ import type {
   Place,
   ShownAspect,
 } from '../model/review.js';
-import { written } from './json-text.js';
+import { written, unlessEmpty } from './json-text.js';
 
-/** Returns the index of a set of hosts. */
+/** Returns the index of a list of hosts in `host_sets`, where the JSON writes each list once. */
 export type SetNumbers = (hosts: readonly string[]) => number;
 
-/** Stand-ins do not count. */
+/** The made-up hosts that stand in for unknown ones do not count. */
 const countHosts = oncePerObject(
   (hosts: readonly string[]): number => hosts.filter((host) => !isStandInName(host)).length,
 );
@@ -32,12 +35,12 @@ export function changeData(change: ListedChange, numberOf: SetNumbers = () => 0)
     subject,
     action,
     name,
-    disabled: switched === undefined ? undefined : switched.to === 'disabled',
+    disabled: switched ? switched.to === 'disabled' : undefined,
     reason: switched?.reason,
-    keys: keys.length === 0 ? undefined : keys,
+    keys: unlessEmpty(keys),
     old: old && aspectData(old),
     new: current && aspectData(current),
-    uncertain: change.isUncertain === true ? true : undefined,
+    uncertain: change.isUncertain ? true : undefined,
     cause: cause && causeData(cause),
     tags: change.tags,
     ...change.effects,

@@ -1,27 +1,34 @@
-/** The line that closes a review: what was compared, the gaps that every review of the project has, and what is left out. */
+/**
+ * Words the last line of a review. It says what was compared, what no review of this project can read, and what the
+ * output leaves out:
+ *
+ *     Compared HEAD~1 with HEAD in hosts.ini. Not read: 1 vault. Also changed: README.md.
+ */
 import { counted } from '../../base/text/counted.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
 import type { SideName } from '../model/review.js';
 import { wordAssumption } from './assumptions.js';
 import { nameSome, joinSentences } from './page.js';
-import { selectDoubts, unite, type Pool } from './pool.js';
+import { selectDoubts, unite, type Pool, listNames } from './pool.js';
 import type { Quote } from '../model/host-words.js';
 
 export function describeRest(pool: Pool, quote: Quote): string {
   const { reviews, isUnfolded } = pool;
-  const standing = ['other-repository', 'private-source', 'guessed-role'] as const;
+  const assumptions = ['other-repository', 'private-source', 'guessed-role'] as const;
   return joinSentences([
     describeSides(pool, quote),
+    // With `-v`, the section "Not known" lists these.
+
     ...(isUnfolded
       ? []
       : [
-          ...standing.map((kind) => wordAssumption(pool, kind, quote)),
+          ...assumptions.map((kind) => wordAssumption(pool, kind, quote)),
           nameSome(listUnreadValues(pool).map(quote)),
           describeGaps(pool),
         ]),
     describeOtherFiles(pool, quote),
     explainHidden(pool),
-    ...unite(reviews, ({ changes: { note } }) => (note ? [`Note: ${note}`] : [])),
+    ...unite(reviews, ({ changes: { note } }) => (note ? `Note: ${note}` : [])),
     reviews.some(({ omitsLines }) => omitsLines) &&
       `${quote('--tasks')} shows the arguments and lines that are left out`,
     reviews.some(({ omitsTasks }) => omitsTasks) &&
@@ -29,12 +36,13 @@ export function describeRest(pool: Pool, quote: Quote): string {
   ]);
 }
 
+/** Such as "Compared main with the working tree in hosts.ini". An inventory that both sides share is named once. */
 function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): string {
   if (review === undefined) return '';
   const { old, new: current } = review.names;
   const nameVersion = ({ kind, name, commit = '' }: SideName): string => {
     if (kind === 'working tree') return 'the working tree';
-    // Of several inventories, the first stands for the folder that has them all.
+    // If folders with several inventories are compared, the path of the first inventory gives the folder.
     const suffix = `/${review.inventories.join()}`;
     if (kind === 'path' && name.endsWith(suffix)) return quote(name.slice(0, -suffix.length));
     // A job in CI names revisions by their whole hashes.
@@ -69,7 +77,7 @@ function describeOtherFiles(pool: Pool, quote: Quote): string {
   return files.length === 0 ? '' : `Also changed: ${nameSome(files, pool.isUnfolded ? 100 : 3)}`;
 }
 
-/** What is unread in every commit, and that the review has had to assume something about. */
+/** Counts the vaults, roles and plugins that were not read, and about which the review has had to assume something. */
 function describeGaps(pool: Pool): string {
   const missing = selectDoubts(pool, 'missing-code').filter(
     ({ weight }) => weight === 'assumption',
@@ -79,10 +87,9 @@ function describeGaps(pool: Pool): string {
     [[...missing, ...selectDoubts(pool, 'unread-reader')], 'role or file', 'roles or files'],
     [selectDoubts(pool, 'own-lookup'), 'lookup plugin', 'lookup plugins'],
   ] as const;
-  const counts = gaps.flatMap(([doubts, singular, several]) => {
-    const { size } = new Set(doubts.map(({ name }) => name));
-    return size === 0 ? [] : counted(size, singular, several);
-  });
+  const counts = gaps.flatMap(([doubts, singular, several]) =>
+    doubts.length === 0 ? [] : counted(listNames(doubts).length, singular, several),
+  );
   return counts.length === 0 ? '' : `Not read: ${joinWithAnd(counts)}`;
 }
 
@@ -91,8 +98,11 @@ function explainHidden({ reviews }: Pool): string {
   return sides && `Some ${sides} values are hidden because they may be the plain text of a secret`;
 }
 
-/** Such as a vars plugin that was not run. An encrypted file that stays closed stands under "Not known", and the first line names an unread source of hosts. */
+/**
+ * The warnings about unread sources of values, such as a vars plugin that was not run. Encrypted files are left to
+ * "Not known", and unknown hosts to the first line.
+ */
 function listUnreadValues(pool: Pool): readonly string[] {
   const doubts = pool.areHostsKnown ? selectDoubts(pool, 'unread-values') : [];
-  return unite(doubts, ({ isEncrypted, warning }) => (isEncrypted ? [] : [warning]));
+  return unite(doubts, ({ isEncrypted, warning }) => (isEncrypted ? [] : warning));
 }

@@ -1,21 +1,24 @@
-/** Makes the page of a review. After the verdict come the failures and warnings, the inventory's own changes, the changes on hosts, what is not known, and the affected runs. */
+/**
+ * Turns a review into a `Page`, which text and Markdown then lay out. After the verdict come the failures and
+ * warnings, the changes of the inventory itself, the changes on hosts, what is not known, and the commands that
+ * apply the change.
+ */
 import { fileWord } from '../../base/text/shell-word.js';
 import { resultOf, isLacking } from '../model/review.js';
 import type { Review } from '../model/review.js';
-import { wordAssumption } from './assumptions.js';
 import { describeRest } from './closing-line.js';
 import { withoutEchoes } from './echoes.js';
 import { listIdleEdits } from './edit-entries.js';
 import { listFailures, titleOfFailures } from './failures.js';
 import { describeVerdict } from './first-line.js';
 import { listHostSections } from './host-sections.js';
-import { describeInventories, describeLacking } from './inventories.js';
+import { describeInventories, describeInventory } from './inventories.js';
 import { listInventorySections } from './inventory-sections.js';
 import { listTaskNotices } from './notice-entries.js';
 import { keepFirst, row, section, toFindOut, type Entry, type Page } from './page.js';
 import { openPool, selectDoubts, type Pool } from './pool.js';
 import { listRunSections } from './run-section.js';
-import { listAssumptions, listUnknowns } from './unknowns.js';
+import { listAssumptions, listUnknowns, listAssumption } from './unknowns.js';
 import { listWarningEntries } from './warning-entries.js';
 
 interface PageOptions {
@@ -24,14 +27,14 @@ interface PageOptions {
   /** True with `-r`, which asks for a row for each inventory. */
   readonly listsInventories?: boolean;
 
-  /** The edited files that look like inventories, and that no search finds. */
+  /** The edited files that look like inventories, but lie where `diff` does not search for any. */
   readonly unfoundInventories?: readonly string[];
   /** Why the vault password that Ansible's settings name was not used. */
   readonly ignoredPassword?: string | undefined;
 }
 
 export function composePage(review: Review, options: PageOptions = {}): Page {
-  const { isUnfolded = false, ignoredPassword } = options;
+  const { isUnfolded = false, listsInventories = false, ignoredPassword } = options;
   const { inventories, verdict } = review;
   const reviews = inventories.flatMap((inventory) => {
     const result = resultOf(inventory);
@@ -39,35 +42,36 @@ export function composePage(review: Review, options: PageOptions = {}): Page {
   });
   const whole = openPool(reviews, review.rest, isUnfolded);
   const pool = isUnfolded ? whole : withoutEchoes(whole);
-  const others = new Set(selectDoubts(pool, 'other-file').map(({ file }) => file));
-  // A file that a compared inventory includes or reads is none of the other files.
-  const unfound = options.unfoundInventories?.filter((name) => others.has(name)) ?? [];
+  const unusedFiles = new Set(selectDoubts(pool, 'other-file').map(({ file }) => file));
+  // A file that a compared inventory includes or reads is no separate inventory.
+  const unfound = options.unfoundInventories?.filter((name) => unusedFiles.has(name)) ?? [];
   const lacking = inventories.filter(isLacking);
-  const unknowns = [
-    ...lacking.map(describeLacking),
+  const unknowns = listUnknowns(pool);
+  const notKnown = [
+    ...lacking.map((entry) => describeInventory('?', entry)),
     ...unfound.map(describeUnfound),
-    ...listUnknowns(pool),
+    ...unknowns,
   ];
   const leftOut = selectDoubts(pool, 'left-out-source').map(({ file }) => file);
   const uncompared = [...lacking.map(({ file }) => file), ...unfound, ...leftOut];
   const idleEdits = isUnfolded || verdict.outcome !== 'different' ? pool.idleEdits : [];
-  const regained = wordAssumption(pool, 'regained-role');
+
   const sections = [
     ...section(titleOfFailures(pool), listFailures(pool)),
     ...section('Warnings', listWarningEntries(pool)),
-    ...describeInventories(review, isUnfolded || options.listsInventories === true),
+    ...describeInventories(review, isUnfolded || listsInventories),
     ...listInventorySections(pool),
-    ...section('Roles', regained ? [[row('+', [regained])]] : []),
+    ...section('Roles', listAssumption(pool, 'regained-role', '+')),
     ...listHostSections(pool),
     ...section('Edits that change no task', [
       ...listTaskNotices(pool),
       ...listIdleEdits(
         pool,
-        idleEdits.filter(({ place }) => !others.has(place.file)),
+        idleEdits.filter(({ place }) => !unusedFiles.has(place.file)),
       ),
     ]),
     ...section('Not known', [
-      ...keepFirst(unknowns, isUnfolded ? Infinity : maxUnknowns),
+      ...keepFirst(notKnown, isUnfolded ? Infinity : maxUnknowns),
       ...(isUnfolded ? listAssumptions(pool) : []),
       ...(ignoredPassword && (isUnfolded || showsVault(pool))
         ? [[row('?', [ignoredPassword])]]
@@ -77,12 +81,7 @@ export function composePage(review: Review, options: PageOptions = {}): Page {
   ];
   return {
     verdict: (quote) =>
-      describeVerdict(
-        pool,
-        verdict,
-        { unknowns: unknowns.length - lacking.length - unfound.length, uncompared },
-        quote,
-      ),
+      describeVerdict(pool, verdict, { unknowns: unknowns.length, uncompared }, quote),
     sections,
     closing: (quote) => describeRest(pool, quote),
   };

@@ -1,4 +1,7 @@
-/** The values that change through templates, as details of the change that causes them. */
+/**
+ * The rows for values that change because their templates read a changed variable. With `url: "http://web:{{ port
+ * }}"`, the new `url` is a detail below the change that affects `port`.
+ */
 import { counted } from '../../base/text/counted.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
 import { describeHosts, nameHosts } from '../model/host-words.js';
@@ -16,7 +19,10 @@ export function derivedRows(derived: ShownDerived | undefined): Entry {
   ];
 }
 
-/** Its hosts are left out if they are those of the heading. */
+/**
+ * The rows for one result of a template. Its hosts are left out if they equal `ofHeading`, the hosts of the row
+ * above.
+ */
 export function resultRows(
   { name, words, hosts, exampleOf }: ShownResult,
   ofHeading: readonly string[],

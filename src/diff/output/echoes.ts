@@ -1,4 +1,8 @@
-/** One cause is one entry. This drops the findings that only repeat another; `-v` and JSON keep them. */
+/**
+ * Drops the findings that only repeat another one, so that one cause has one entry on the page. For example, if
+ * "Fails" says that `port` is no longer defined, the removal of `port` is not listed again. `-v` and JSON keep all
+ * findings.
+ */
 import {
   findMissingName,
   findUncertainty,
@@ -12,17 +16,22 @@ import {
 } from '../model/review.js';
 import { listFailing, isFailing } from './failures.js';
 import { listEffects } from './host-sections.js';
-import type { Pool } from './pool.js';
+import { type Pool, listHostChanges } from './pool.js';
 import { isUnknown } from './unknowns.js';
 import { listVariables } from './variable-entries.js';
 
 export function withoutEchoes(whole: Pool): Pool {
-  const pool = foldMovedHosts(whole);
-  const missing = new Set(listFailing(pool).map((failing) => findMissingName(failing)?.name));
-  const unloaded = new Set(pool.loadFailures.map(({ name }) => name));
-  const unread = new Set(pool.tasks.filter(isUnknown).map(({ name }) => name));
-  const handed = pool.tasks.flatMap((task) => findUncertainty(task, 'unread part')?.mayRead ?? []);
-  const named = new Set([...unloaded, ...handed]);
+  const pool = foldAddedHosts(whole);
+  const undefinedNames = new Set(
+    listFailing(pool).map((failing) => findMissingName(failing)?.name),
+  );
+  const unloadedFiles = new Set(pool.loadFailures.map(({ name }) => name));
+  const unreadNames = new Set(pool.tasks.filter(isUnknown).map(({ name }) => name));
+  const mayBeRead = pool.tasks.flatMap(
+    (task) => findUncertainty(task, 'unread part')?.mayRead ?? [],
+  );
+  // The files that a failure or an unread task names already.
+  const named = new Set([...unloadedFiles, ...mayBeRead]);
   const isOfConnection = createConnectionTest(pool);
   const hasEffects = listEffects(pool).some((effect) => !('kind' in effect && isSpecCheck(effect)));
   // The tasks and files show what becomes of the values that read a host or group.
@@ -33,10 +42,10 @@ export function withoutEchoes(whole: Pool): Pool {
     reviews: pool.reviews.map((review) => ({
       ...review,
       changes: {
-        ...withoutRemovals(review.changes, missing, unloaded),
+        ...withoutRemovals(review.changes, undefinedNames, unloadedFiles),
         hosts: review.changes.hosts.map(withoutDerived),
         others: withoutBareGroups(review.changes.others)
-          .filter(({ subject, name }) => subject !== 'file' || !unread.has(name))
+          .filter(({ subject, name }) => subject !== 'file' || !unreadNames.has(name))
           // The row of an inventory that only one side has stands for its groups and files.
           .filter(({ subject }) => isOnBothSides(review) || !/^(?:group|file)$/.test(subject))
           .map(withoutDerived),
@@ -45,7 +54,7 @@ export function withoutEchoes(whole: Pool): Pool {
     tasks: pool.tasks.filter(
       (task) =>
         !isOfConnection(task) &&
-        !(isUnknown(task) && unloaded.has(task.name ?? '')) &&
+        !(isUnknown(task) && unloadedFiles.has(task.name ?? '')) &&
         !(hasEffects && isSpecCheck(task)),
     ),
     doubts: pool.doubts.filter(
@@ -58,14 +67,14 @@ function isOnBothSides({ names }: InventoryReview): boolean {
   return names.old.exists && names.new.exists;
 }
 
-/** The check of `argument_specs` comes and goes with the tasks of its role. */
+/** Whether a task is the check of `argument_specs`, which comes and goes with the other tasks of its role. */
 function isSpecCheck(task: ShownTask): boolean {
   return (
     nameModule(task) === 'validate_argument_spec' && startsOrStops(task) && task.isOfRole === true
   );
 }
 
-/** "Fails" says that these names are no longer defined, and that these files no longer load. */
+/** Drops the variables that "Fails" covers: the removed `names`, and those of the `files` that no longer load. */
 function withoutRemovals(
   changes: InventoryReview['changes'],
   names: ReadonlySet<string | undefined>,
@@ -79,7 +88,7 @@ function withoutRemovals(
   return { ...changes, variables };
 }
 
-/** Returns a test for the plays of which only a variable such as `ansible_host` changes, whose own entry says so. */
+/** Returns a test for the entries of plays that only repeat the change of a variable such as `ansible_host`. */
 function createConnectionTest(pool: Pool): (task: ShownTask) => boolean {
   const shown = new Set(
     listVariables(pool)
@@ -100,22 +109,23 @@ function createConnectionTest(pool: Pool): (task: ShownTask) => boolean {
     );
 }
 
-/** An added or removed host is one row with its plays. It leaves all other entries, apart from failures. */
-function foldMovedHosts(pool: Pool): Pool {
-  const heads = pool.reviews.flatMap(({ changes }) =>
-    changes.hosts.flatMap((group) => group.changes),
+/** Gives each added or removed host one row with its plays, and takes it out of all other entries, except failures. */
+function foldAddedHosts(pool: Pool): Pool {
+  const addedOrRemoved = new Set(
+    listHostChanges(pool)
+      .filter(comesOrGoes)
+      .map(({ name }) => name),
   );
-  const moved = new Set(heads.filter(comesOrGoes).map(({ name }) => name));
-  if (moved.size === 0) return pool;
-  const withoutMoved = <Item extends { readonly hosts: readonly string[] | undefined }>(
+  if (addedOrRemoved.size === 0) return pool;
+  const keepOtherHosts = <Item extends { readonly hosts: readonly string[] | undefined }>(
     item: Item,
   ): readonly Item[] => {
-    const hosts = item.hosts?.filter((host) => !moved.has(host));
+    const hosts = item.hosts?.filter((host) => !addedOrRemoved.has(host));
     if (hosts?.length === item.hosts?.length) return [item];
     return hosts?.length === 0 ? [] : [{ ...item, hosts }];
   };
   const unlessFailing = <Item extends ShownTask | ShownFile>(item: Item): readonly Item[] =>
-    isFailing(item) ? [item] : withoutMoved(item);
+    isFailing(item) ? [item] : keepOtherHosts(item);
   const reviews = pool.reviews.map((review) => {
     const { hosts, notices, variables } = review.changes;
     const listPlays = (head: ChangeHead): readonly string[] =>
@@ -125,9 +135,9 @@ function foldMovedHosts(pool: Pool): Pool {
     const changes = {
       ...review.changes,
       hosts: hosts.map((group) => ({ ...group, plays: listPlays(group.changes[0]) })),
-      notices: notices.flatMap(withoutMoved),
+      notices: notices.flatMap(keepOtherHosts),
       // Without plays, the values are all that there is to say of a host.
-      variables: review.comparesTasks ? variables.flatMap(withoutMoved) : variables,
+      variables: review.comparesTasks ? variables.flatMap(keepOtherHosts) : variables,
     };
     return { ...review, changes };
   });
@@ -139,16 +149,18 @@ function foldMovedHosts(pool: Pool): Pool {
   };
 }
 
-/** A group that comes or goes with its hosts has one row, which names them. */
+/** Drops "group added" and "group removed" if another row names the hosts that join or leave that group. */
 function withoutBareGroups(changes: readonly ShownChange[]): readonly ShownChange[] {
-  const ofGroups = changes.filter(({ subject, keys }) => subject === 'group' && keys.length === 0);
+  const isOfGroup = ({ subject, keys }: ShownChange): boolean =>
+    subject === 'group' && keys.length === 0;
   const withHosts = new Set(
-    ofGroups.flatMap(({ action, name }) => (action === 'joined' || action === 'left' ? name : [])),
+    changes
+      .filter(isOfGroup)
+      .flatMap(({ action, name }) => (action === 'joined' || action === 'left' ? name : [])),
   );
-  const bare = new Set(
-    ofGroups.filter((change) => comesOrGoes(change) && withHosts.has(change.name)),
+  return changes.filter(
+    (change) => !(isOfGroup(change) && comesOrGoes(change) && withHosts.has(change.name)),
   );
-  return changes.filter((change) => !bare.has(change));
 }
 
 function comesOrGoes({ action }: ChangeHead): boolean {

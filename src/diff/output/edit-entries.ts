@@ -1,18 +1,23 @@
-/** The entries of the ledger: the edits for which no effect was found, and those that reach no host. They have no values. */
-import { groupedBy } from '../../base/data/grouped-by.js';
+/**
+ * The entries for edited lines that change no task: the *unexplained* edits, for which no effect was found, and the
+ * *idle* ones, which reach no host for a known reason. An entry names the edited key and its place, but no value.
+ */
 import { shorten } from '../../base/text/shorten.js';
 import type { ShownEdit } from '../model/review.js';
 import { at, nameSome, row, type Entry } from './page.js';
-import { selectDoubts, unite, type Pool } from './pool.js';
+import { selectDoubts, unite, type Pool, splitBy } from './pool.js';
 
-/** The edits of one file share an entry, and so do the whole files with one reason. */
+/**
+ * Edited keys share an entry if they are in one file. Whole files, which have no key, share one if they have the
+ * same reason.
+ */
 export function listUnexplainedEdits(pool: Pool): readonly Entry[] {
-  const groups = groupedBy(selectDoubts(pool, 'unexplained-edit'), (edit) =>
+  const groups = splitBy(selectDoubts(pool, 'unexplained-edit'), (edit) =>
     pool.isUnfolded ? edit : (edit.key && edit.place.file) || edit.reason,
   );
-  return Array.from(groups.values(), (group) => {
+  return groups.map((group) => {
     const [{ key, place }] = group;
-    const hints = unite(group, ({ reason, isBare }) => (isBare ? [] : [reason]));
+    const hints = unite(group, ({ reason, isBare }) => (isBare ? [] : reason));
     return [
       row('?', [
         nameSome(group.map(nameOf), 6),
@@ -25,8 +30,8 @@ export function listUnexplainedEdits(pool: Pool): readonly Entry[] {
 
 /** The edits of one file with the same reason share an entry. */
 export function listIdleEdits({ isUnfolded }: Pool, edits: readonly ShownEdit[]): readonly Entry[] {
-  const groups = groupedBy(edits, (edit) => (isUnfolded ? edit : edit.place.file + edit.reason));
-  return Array.from(groups.values(), (group) => {
+  const groups = splitBy(edits, (edit) => (isUnfolded ? edit : edit.place.file + edit.reason));
+  return groups.map((group) => {
     const [{ key, reason, place }] = group;
     return [row(' ', [nameSome(group.map(nameOf)), reason, key === '' ? '' : at(place)])];
   });

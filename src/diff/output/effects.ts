@@ -1,42 +1,48 @@
-/** An effect is an entry that belongs to some hosts. Too many of them are folded, but never an edit. */
-import { groupedBy } from '../../base/data/grouped-by.js';
+/**
+ * Shortens the list of *effects*, the entries for tasks, files and variables that change on some hosts. Many results
+ * of one task become "with other values", and a long tail of entries becomes "12 more tasks". A changed task or
+ * variable that the user has edited never ends up in that tail.
+ */
 import { counted } from '../../base/text/counted.js';
 import { aside, nameSome, row, extendEntry, type Entry, type Sign } from './page.js';
-import { joinScopes, unite, type Group, type Scope } from './pool.js';
+import { joinScopes, unite, type Group, type Scope, splitBy } from './pool.js';
 
-/** An entry that belongs under the hosts which get it. */
+/** An entry of the page, with the hosts that get it. */
 export interface Effect extends Scope {
   readonly rows: Entry;
   readonly sign: Sign;
   readonly noun: 'task' | 'file' | 'variable' | 'version';
-  /** What it is about, for a row that stands for several. */
+  /** Its tasks, files or variables. A row that replaces several effects lists them. */
   readonly names: readonly string[];
   /** The changed variables and files that it reads. */
   readonly causes: readonly string[];
   /** True if Git shows it as edited, added or removed. */
   readonly isEdited: boolean;
-  /** Equal for the results that one task has on different hosts. */
+  /** Identifies the task or template. Effects with the same origin are *variants*: its results on different hosts. */
   readonly origin?: string;
 }
 
-/** So many results of one task are shown. Of a newly written task, which Git shows, one is enough. */
+/** The number of variants that are shown in full. */
 const maxVariants = 2;
-/** Additions and removals are folded after this many rows, and so are the changes that only follow from an edit. */
+/** Additions and removals are folded after this many rows. */
 export const maxLoneRows = 30;
+/** Changes that only follow from an edit elsewhere are folded after this many rows. */
 const maxFollowingRows = 300;
 
 export function foldEffects(effects: readonly Effect[]): readonly Effect[] {
   return foldOverflow(foldVariants(effects));
 }
 
+/** Equal for scopes with the same hosts and inventories. */
 export function keyOfScope({ hosts, inventories, standIn }: Scope): string {
   return JSON.stringify([hosts.toSorted(), inventories, hosts.length === 0 && standIn]);
 }
 
-/** A template that has the name of its host in a changed line would otherwise take one entry for each host. */
+/** Without this, a changed line with `{{ inventory_hostname }}` would take one entry for each host. */
 function foldVariants(effects: readonly Effect[]): readonly Effect[] {
-  return [...groupedBy(effects, (effect) => effect.origin ?? effect).values()].flatMap((all) => {
+  return splitBy(effects, (effect) => effect.origin ?? effect).flatMap((all) => {
     const [first, second] = all;
+    // Git shows a newly written task, so one example is enough.
     if (second && first.isEdited && first.sign === '+') {
       const example = aside('(values differ by host)');
       return { ...join(all), rows: extendEntry(first.rows, example) };
@@ -56,6 +62,7 @@ function foldVariants(effects: readonly Effect[]): readonly Effect[] {
   });
 }
 
+/** Replaces the effects beyond the limits on rows with one row for each kind and set of hosts. */
 function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
   const room = { lone: maxLoneRows, following: maxFollowingRows };
   const overflow = new Set<Effect>();
@@ -68,12 +75,12 @@ function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
     if (room[kind] <= 0) overflow.add(effect);
     room[kind] -= effect.rows.length;
   }
-  const groups = groupedBy(effects, (effect) =>
+  const groups = splitBy(effects, (effect) =>
     overflow.has(effect)
       ? [effect.sign, effect.noun, effect.isEdited, keyOfScope(effect)].join()
       : effect,
   );
-  return [...groups.values()].flatMap((group): Effect | Group<Effect> => {
+  return groups.flatMap((group): Effect | Group<Effect> => {
     if (group.length <= 3) return group;
     const rest = join(group);
     const cells = [
@@ -94,7 +101,7 @@ function join(group: Group<Effect>): Effect {
   };
 }
 
-/** The later results of a task leave out the lines that they share with the first. */
+/** Takes the lines of the first variant out of the later ones, if they share at least three. */
 function withoutSharedLines(variants: readonly Effect[]): readonly Effect[] {
   const ofFirst = new Set(variants[0]?.rows.slice(1).map((line) => JSON.stringify(line)));
   return variants.map((effect, index) => {

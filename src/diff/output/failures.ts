@@ -1,4 +1,10 @@
-/** The section "Fails". One cause is one entry: a name that is not defined stands once, with all tasks that need it. */
+/**
+ * The section "Fails": roles and files that no longer load, and the tasks and templates that fail. One cause is one
+ * entry, so an undefined variable appears once, with all tasks that need it:
+ *
+ *     x port is no longer defined (it was at group_vars/all.yml:1)
+ *         3 tasks on shop[1:2], such as "Fetch prices"  site.yml:7
+ */
 import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted, plural } from '../../base/text/counted.js';
@@ -21,11 +27,14 @@ import {
   type Group,
   type Pool,
   type Pooled,
+  splitBy,
+  listNames,
 } from './pool.js';
 import { countPlaces, titleOf } from './task-entries.js';
 
 type Failing = Pooled<ShownTask> | Pooled<ShownFile>;
 
+/** A variable that the play expects from `-e` is undefined on purpose, so that is no failure. */
 export function isFailing(entry: ShownTask | ShownFile): boolean {
   return entry.status === 'fails' && entry.missingName?.isExpected !== true;
 }
@@ -34,7 +43,7 @@ export function listFailing({ tasks, files }: Pool): readonly Failing[] {
   return [...tasks, ...files].filter(isFailing);
 }
 
-/** The section says "Fails" only if it has something that stops the gate. */
+/** The title is "Fails" only if something in the section would stop `--fail-on failure`. */
 export function titleOfFailures(pool: Pool): string {
   const isSure =
     listFailing(pool).some(isNewFailure) ||
@@ -43,13 +52,13 @@ export function titleOfFailures(pool: Pool): string {
 }
 
 export function listFailures(pool: Pool): readonly Entry[] {
-  const byCause = groupedBy(listFailing(pool), (failing) => {
+  const byCause = splitBy(listFailing(pool), (failing) => {
     const missingName = findMissingName(failing);
     return missingName
       ? (missingName.loss ?? missingName.name)
       : failing.place.text + reasonOf(failing);
   });
-  const entries = Array.from(byCause.values(), (group) =>
+  const entries = byCause.map((group) =>
     findMissingName(group[0]) ? describeMissing(pool, group) : describeOther(pool, group),
   );
   const unloaded = pool.loadFailures.map((failure) => [
@@ -64,7 +73,7 @@ export function listFailures(pool: Pool): readonly Entry[] {
 
 function listLostRoles(pool: Pool): readonly Entry[] {
   const lost = selectDoubts(pool, 'lost-role');
-  const names = unite(lost, ({ name }) => [name]);
+  const names = listNames(lost);
   if (lost.length === 0) return [];
   const advice = adviseOnSettings(
     lost.map(({ needs }) => needs),
@@ -89,9 +98,8 @@ function nameOf(failing: Failing): string {
   return failing.name === undefined ? titleOf(failing) : `"${shorten(failing.name, 60)}"`;
 }
 
-/** The changed arguments of an edited task, which are never folded. */
-function listEdits(pool: Pool, group: Group<Failing>): Entry {
-  const [first] = group;
+/** The lines with the changed arguments of a task, if the user has edited it or asks for `-v`. */
+function listEdits(pool: Pool, [first]: Group<Failing>): Entry {
   return 'path' in first || !(first.isEdited || pool.isUnfolded) ? [] : first.lines.map(showLine);
 }
 
@@ -121,11 +129,14 @@ function describeWhere(pool: Pool, group: Group<Failing>): readonly string[] {
   ];
 }
 
-/** The undefined names, and then their users: the tasks and files that need them. Edited ones are listed, and others counted. */
+/**
+ * The undefined names, and then their *users*: the tasks and files that need them. Edited users are listed, and the
+ * others counted.
+ */
 function describeMissing(pool: Pool, group: Group<Failing>): Entry {
   const missing = group.flatMap((failing) => findMissingName(failing) ?? []);
-  // A user has one finding for each way on which hosts and playbooks get to it.
-  const users = [...groupedBy(group, ({ place }) => place.text).values()];
+  // A user may have several findings, since hosts and playbooks may reach it in several ways.
+  const users = splitBy(group, ({ place }) => place.text);
   const isListed = (ways: Group<Failing>): boolean =>
     pool.isUnfolded || users.length === 1 || listEdits(pool, ways).length > 0;
   const listed = users
@@ -142,8 +153,8 @@ function describeMissing(pool: Pool, group: Group<Failing>): Entry {
 }
 
 function describeNames(missing: readonly MissingName[], isUnfolded: boolean): Entry {
-  const names = unite(missing, ({ name }) => [name]);
-  const places = unite(missing, ({ wasAt }) => (wasAt === undefined ? [] : [wasAt]));
+  const names = listNames(missing);
+  const places = unite(missing, ({ wasAt }) => wasAt ?? []);
   const subject = `${nameSome(names, isUnfolded ? Infinity : 3)} ${plural(names.length, 'is', 'are')}`;
   const loss = missing[0]?.loss;
   if (loss !== undefined)

@@ -1,11 +1,18 @@
-/** The entries of the files that change on hosts. Files with the same changed lines share one, across hosts and destinations. */
-import { groupedBy } from '../../base/data/grouped-by.js';
+/**
+ * The entries for the files that change on hosts. Files with the same changed lines share one, even if their hosts
+ * or destinations differ:
+ *
+ *     ~ /etc/screen.conf  notifies "Restart screen"
+ *         - dim=30
+ *         + dim=40
+ */
 import type { ShownFile } from '../model/review.js';
 import { describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, type Effect } from './effects.js';
 import { aside, detail, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';
-import { joinScopes, unite, type Group, type Pool, type Pooled } from './pool.js';
+import { joinScopes, unite, type Group, type Pool, type Pooled, splitBy } from './pool.js';
 import { describeExpected } from './task-entries.js';
+import { showsHole } from '../../analysis/host-files/model.js';
 
 type File = Pooled<ShownFile>;
 
@@ -20,7 +27,7 @@ const signs: Readonly<Record<ShownFile['status'], Sign>> = {
 
 export function listFileEffects(pool: Pool, files: readonly File[]): readonly Effect[] {
   const order = Object.keys(signs);
-  return [...groupedBy(files, (file) => keyOfResult(pool, file)).values()]
+  return splitBy(files, (file) => keyOfResult(pool, file))
     .flatMap(splitOverlapping)
     .sort(([left], [right]) => order.indexOf(left.status) - order.indexOf(right.status))
     .map((group) => {
@@ -31,14 +38,15 @@ export function listFileEffects(pool: Pool, files: readonly File[]): readonly Ef
         sign: signs[status],
         noun: 'file',
         causes: unite(group, ({ causes }) => causes),
-        names: unite(group, (file) => [file.path]),
-        // Its template may be the edit.
+        names: unite(group, (file) => file.path),
+        // The user may have edited its template, so a changed file counts as an edit.
         isEdited: status === 'changed' || status === 'may change',
         origin: `${status} ${lines.length === 0 && status === 'may change' ? path : source}`,
       };
     });
 }
 
+/** Equal for the files that may share an entry. */
 function keyOfResult({ isUnfolded }: Pool, file: File): string {
   const { status, notifies, remarks, lines, place } = file;
   const conditions = isUnfolded ? file.conditions : [file.guards, file.labels];
@@ -52,7 +60,7 @@ function keyOfResult({ isUnfolded }: Pool, file: File): string {
  */
 function splitOverlapping(group: Group<File>): readonly Group<File>[] {
   if (group.every(({ path }) => path === group[0].path)) return [group];
-  const parts = [...groupedBy(group, keyOfScope).values()];
+  const parts = splitBy(group, keyOfScope);
   const hosts = parts.flatMap(([file]) => file.hosts);
   return new Set(hosts).size === hosts.length ? [group] : parts;
 }
@@ -65,10 +73,12 @@ function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
   );
   if (status === 'no longer written')
     return [row('-', [paths, status]), ...unite(group, (file) => file.remarks).map(remark)];
+  // The remarks of a brief entry stand in its first row.
   const isBrief =
     status === 'added' || (status !== 'fails' && remarks.length === 1 && lines.length === 0);
+  // The source tells files apart whose destination only a run knows.
   const sources = group.flatMap(({ source, path, causes }) =>
-    source && (isUnfolded || path.includes('⟦')) && !causes.includes(source) ? source : [],
+    source && (isUnfolded || showsHole(path)) && !causes.includes(source) ? source : [],
   );
   const below = missingName?.isExpected ? [describeExpected(missingName.name)] : remarks;
   return [

@@ -1,4 +1,9 @@
-/** The verdict in words. It says what fails, which hosts change, what restarts and how much is not known, and agrees with the exit code. */
+/**
+ * Words the first line of a review, which agrees with the exit code. It says what fails, which hosts change, which
+ * handlers are notified, and how much is not known:
+ *
+ *     Changes 2 of 3 hosts (shop[1:2]), and notifies "Restart screen". 1 thing is not known.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted, plural } from '../../base/text/counted.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
@@ -17,6 +22,9 @@ import {
   gather,
   type Pool,
   type Scope,
+  listNames,
+  listHostChanges,
+  selectReviews,
 } from './pool.js';
 import { listVariables } from './variable-entries.js';
 
@@ -35,30 +43,29 @@ export function describeVerdict(
   quote: Quote,
 ): string {
   const passes = verdict.gate === 'passes' && verdict.exitCode !== 2;
-  const warnings = unite(pool.warnings, ({ code, subject, place }) => [
-    `${code} ${subject ?? place.text}`,
-  ]).length;
-  const regained = unite(selectDoubts(pool, 'regained-role'), ({ name }) => [name]).length;
+  const warnings = unite(
+    pool.warnings,
+    ({ code, subject, place }) => `${code} ${subject ?? place.text}`,
+  ).length;
+  const regained = listNames(selectDoubts(pool, 'regained-role')).length;
   const unseen = describeUnseenHosts(pool);
   const findings = [
     ...describeFailures(pool, quote),
     warnings > 0 && `${counted(warnings, 'new warning stops', 'new warnings stop')} the gate`,
     regained > 0 && `${counted(regained, 'role is', 'roles are')} now found`,
-    describeHostMoves(pool),
+    describeHostChanges(pool),
     describeEffects(pool, quote),
     (unseen !== '' || listEffects(pool).length === 0) &&
       describeInventoryChanges(pool, verdict, quote),
   ].filter(Boolean);
   const unread = selectDoubts(pool, 'unknown-hosts').flatMap(({ sources }) => sources);
-  const whose = pool.reviews.some(
+  const knowsOthers = pool.reviews.some(
     (review) => review.verdict.areHostsKnown || review.names.new.otherSources,
-  )
-    ? 'some'
-    : 'the';
+  );
   const gaps = [
     unseen,
     !verdict.areHostsKnown &&
-      `${describeUnreadSources(unread, quote)}, so ${whose} hosts are not known`,
+      `${describeUnreadSources(unread, quote)}, so ${knowsOthers ? 'some' : 'the'} hosts are not known`,
     unknowns > 0 && `${counted(unknowns, 'thing is', 'things are')} not known`,
     uncompared.length > 0 &&
       `${nameSome(uncompared.map(quote))} ${plural(uncompared.length, 'was', 'were')} not compared`,
@@ -69,8 +76,8 @@ export function describeVerdict(
       : 'no differences';
     return gaps.some(Boolean) ? joinSentences([same, ...gaps]) : same;
   }
-  const calm = findings.length === 0 && describeCalm(pool, verdict);
-  return joinSentences([passes && 'The gate passes', ...findings, calm, ...gaps]);
+  const nothing = findings.length === 0 && describeNoFindings(pool, verdict);
+  return joinSentences([passes && 'The gate passes', ...findings, nothing, ...gaps]);
 }
 
 /** Empty unless a limit on the work has stopped the comparison. */
@@ -85,6 +92,7 @@ function describeUnseenHosts(pool: Pool): string {
   return length === 0 ? '' : `${noun} not compared in full`;
 }
 
+/** Such as "1 role fails to load" and "Fails on 2 of 3 hosts (web[1:2])". */
 function describeFailures(pool: Pool, quote: Quote): readonly string[] {
   const failing = listFailing(pool);
   const verb = failing.some(isNewFailure) ? 'Fails' : 'May fail';
@@ -95,7 +103,7 @@ function describeFailures(pool: Pool, quote: Quote): readonly string[] {
   const byNoun = groupedBy(unloaded, ({ isRole }) => (isRole ? 'role' : 'file'));
   return [
     ...Array.from(byNoun, ([noun, alike]) => {
-      const count = unite(alike, ({ name }) => [name]).length;
+      const count = listNames(alike).length;
       return `${counted(count, `${noun} fails`, `${noun}s fail`)} to load`;
     }),
     failing.length > 0 ? `${verb} on ${countHosts(pool, joinScopes(failing), quote)}` : '',
@@ -103,7 +111,7 @@ function describeFailures(pool: Pool, quote: Quote): readonly string[] {
 }
 
 /** What can be said if the review has found no change. */
-function describeCalm(pool: Pool, { outcome, isExhaustive, exitCode }: Verdict): string {
+function describeNoFindings(pool: Pool, { outcome, isExhaustive, exitCode }: Verdict): string {
   if (
     outcome === 'different' ||
     exitCode === 2 ||
@@ -118,15 +126,13 @@ function comparesAllTasks({ comparesTasks, reviews }: Pool): boolean {
   return comparesTasks && reviews.every((review) => review.comparesTasks);
 }
 
-function describeHostMoves({ reviews }: Pool): string {
-  const changes = reviews.flatMap((review) =>
-    review.changes.hosts.flatMap((group) => group.changes),
-  );
-  const byWord = groupedBy(changes, ({ action, switched }) => switched?.to ?? action);
+/** Such as "2 hosts are added and 1 host is disabled". */
+function describeHostChanges(pool: Pool): string {
+  const byWord = groupedBy(listHostChanges(pool), ({ action, switched }) => switched?.to ?? action);
   const counts = Array.from(byWord, ([word, alike]) =>
     word === 'moved'
       ? 'the order of hosts changes'
-      : `${counted(unite(alike, ({ name }) => [name]).length, 'host is', 'hosts are')} ${word}`,
+      : `${counted(listNames(alike).length, 'host is', 'hosts are')} ${word}`,
   );
   return joinWithAnd(counts).replace(/^t/, 'T');
 }
@@ -168,25 +174,26 @@ function describeInventoryChanges(pool: Pool, { isExhaustive }: Verdict, quote: 
   if (named.length === 0) return '';
   const counts = Array.from(
     groupedBy(named, ({ noun }) => noun),
-    ([noun, alike]) => counted(unite(alike, ({ name }) => [name]).length, noun),
+    ([noun, alike]) => counted(listNames(alike).length, noun),
   );
   const scope = joinScopes(changes.map(({ hosts = [], inventories }) => ({ hosts, inventories })));
   const where = scope.hosts.length === 0 ? '' : ` on ${countHosts(pool, scope, quote)}`;
-  const isSpared =
+  const changesNoTask =
     comparesAllTasks(pool) &&
     pool.reviews.every(({ tasks, files }) => tasks.length + files.length === 0);
   const spared = isExhaustive
     ? ', but no task or file changes'
     : ', and no task is known to change';
   const verb = counts.length === 1 && counts.join().startsWith('1 ') ? 'changes' : 'change';
-  return `${joinWithAnd(counts)} ${verb}${where}${isSpared ? spared : ''}`;
+  return `${joinWithAnd(counts)} ${verb}${where}${changesNoTask ? spared : ''}`;
 }
 
-/** Such as "2 of 13 hosts (web[1:2] in production)". Stand-ins, and hosts that the inventories lack, are only named. */
+/**
+ * Such as "2 of 13 hosts (web[1:2] in production)". Made-up hosts, and those that the inventories lack, are named
+ * but not counted.
+ */
 function countHosts(pool: Pool, scope: Scope, quote: Quote): string {
-  const reviews = pool.reviews.filter(({ inventories }) =>
-    inventories.every((name) => scope.inventories.includes(name)),
-  );
+  const reviews = selectReviews(pool, scope);
   const { length } = scope.hosts;
   const names = describeScope(pool, scope, quote);
   const isOutside = (host: string): boolean =>

@@ -1,4 +1,8 @@
-/** Sorts what changes by the hosts that get it, with the causes beside it. */
+/**
+ * Groups the changed tasks, files and variables by the hosts that get them, under titles such as "On web[1:2]".
+ * Beside each task or file stand its *causes*, the changed variables and files that it reads: "from port 80 → 8080,
+ * group_vars/web.yml:3".
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { ShownTask, ShownFile } from '../model/review.js';
@@ -31,7 +35,10 @@ export function listEffects({
   );
 }
 
-/** The first section has no title. It has the entries for the hosts of the first line, and those that name their hosts themselves. */
+/**
+ * The first section has no title. It has the entries for the hosts that the first line of the review names. An entry
+ * that would be alone in its section stands there too, and names its hosts itself.
+ */
 export function listHostSections(pool: Pool): readonly Section[] {
   const isUnderPlays = createPlayTest(pool);
   const entries = listEffects(pool);
@@ -58,11 +65,11 @@ export function listHostSections(pool: Pool): readonly Section[] {
     keyOfScope,
   );
   const others = [...byScope].flatMap(([key, ofHosts]) => (key === inFirstLine ? [] : [ofHosts]));
-  const lone = others.flatMap((ofHosts) => (ofHosts.length === 1 ? ofHosts : []));
+  const alone = others.flatMap((ofHosts) => (ofHosts.length === 1 ? ofHosts : []));
   return [
     ...section('', [
       ...(byScope.get(inFirstLine) ?? []).map(withCauses),
-      ...lone.map((effect) =>
+      ...alone.map((effect) =>
         withCauses({
           ...effect,
           rows: extendEntry(effect.rows, `on ${describeScope(pool, effect)}`),
@@ -78,9 +85,14 @@ export function listHostSections(pool: Pool): readonly Section[] {
 }
 
 interface Causes {
-  /** The variables that no effect names, as effects of their own. */
+  /**
+   * The changed variables that are the cause of no effect, and so need their own entries. With `-v`, these are all.
+   */
   readonly unnamed: readonly Effect[];
-  /** Call it in the order of the output, since only the first mention of a variable has its values and its place. */
+  /**
+   * The rows of an effect, with its causes. Call it in the order of the output, since only the first mention of a
+   * variable has its values and its place.
+   */
   readonly withCauses: (effect: Effect) => Entry;
 }
 

@@ -1,4 +1,7 @@
-/** What a review says about each of its inventories. */
+/**
+ * The status of each inventory in a review of several: its row on the page, its `status` in JSON, and the markers by
+ * which the CI action decides whether to post a comment.
+ */
 import { counted } from '../../base/text/counted.js';
 import { resultOf, listResults, isLacking, isAffected } from '../model/review.js';
 import type { InventoryEntry, InventoryReview, Review, ShownRemainder } from '../model/review.js';
@@ -13,7 +16,7 @@ type Inventory = InventoryEntry<InventoryReview>;
 
 type Status = 'unaffected' | 'errors' | 'not_compared' | 'equal' | 'changed';
 
-/** One that lacks a source counts as having errors, although it was compared with stand-ins. */
+/** An inventory that lacks a source of hosts has `errors`, although it was compared with made-up hosts. */
 export function statusOf({ outcome }: InventoryEntry<ShownRemainder>): Status {
   if (outcome.status !== 'compared') return outcome.status;
   const { exitCode, areHostsKnown } = outcome.result.verdict;
@@ -28,25 +31,24 @@ export function explainStatus(entry: InventoryEntry<ShownRemainder>): string | u
   return statusOf(entry) === 'errors' ? wordAssumption(outcome.result, 'unknown-hosts') : undefined;
 }
 
-export function describeLacking(inventory: Inventory): Entry {
-  return describeInventory('?', inventory);
-}
-
-function describeInventory(sign: Sign, inventory: Inventory): Entry {
+export function describeInventory(sign: Sign, inventory: Inventory): Entry {
   return [row(sign, [`${inventory.file}: ${describeResult(inventory)}`])];
 }
 
-/** Whether its row says more than the rest of the page: only one side has it. */
-function hasNews(inventory: Inventory): boolean {
+/** Whether only one side has the inventory, which the rest of the page does not say. */
+function isOnOneSide(inventory: Inventory): boolean {
   const { old, new: current } = resultOf(inventory)?.names ?? {};
   return old?.exists !== current?.exists;
 }
 
-/** A row for each inventory, with its own verdict . Unless `isWhole`, only for those with news. */
-export function describeInventories({ inventories }: Review, isWhole: boolean): readonly Section[] {
+/** A row for each inventory, with its own verdict. Without `listsAll`, only for those that are added or removed. */
+export function describeInventories(
+  { inventories }: Review,
+  listsAll: boolean,
+): readonly Section[] {
   if (inventories.length === 1 && listResults(inventories).length === 1) return [];
   const listed = inventories.filter(
-    (inventory) => !isLacking(inventory) && (isWhole || hasNews(inventory)),
+    (inventory) => !isLacking(inventory) && (listsAll || isOnOneSide(inventory)),
   );
   const unaffected = listed
     .filter((inventory) => statusOf(inventory) === 'unaffected')
@@ -88,16 +90,18 @@ function describeResult(inventory: Inventory): string {
  * to say than "no differences". `incomplete`: it lacks an inventory or a source that the change affects.
  */
 export function listMarkers({ inventories, rest }: Review): readonly ('notices' | 'incomplete')[] {
-  const verdicts = inventories.flatMap((inventory) => resultOf(inventory)?.verdict ?? []);
   const hasNotices =
     rest.verdict.outcome !== 'equal' ||
-    verdicts.some(({ outcome, exitCode }) => outcome !== 'equal' && exitCode === 0);
+    listResults(inventories).some(
+      ({ verdict }) => verdict.outcome !== 'equal' && verdict.exitCode === 0,
+    );
   return [
     ...(hasNotices ? ['notices' as const] : []),
     ...(inventories.some(isIncomplete) ? ['incomplete' as const] : []),
   ];
 }
 
+/** Whether the change affects an inventory, or a source of it, that was not compared. */
 function isIncomplete(inventory: Inventory): boolean {
   const { outcome, causes } = inventory;
   if (outcome.status !== 'compared') return isAffected(inventory);

@@ -1,5 +1,7 @@
-/** The sections on the inventory's own changes, such as its hosts, tags and services. */
-import { groupedBy } from '../../base/data/grouped-by.js';
+/**
+ * The sections on what changes in the inventory itself, such as "Hosts", "Groups" and "Services". Changed variables
+ * are not listed here, but with the tasks and files of their hosts.
+ */
 import { namesText } from '../../base/text/fold-ranges.js';
 import { pathText } from '../../base/text/path-text.js';
 import { contrast } from '../model/change-line.js';
@@ -20,8 +22,9 @@ import {
   type Cell,
   type Entry,
   type Section,
+  type Row,
 } from './page.js';
-import { gather, type Group, type Pool, type Pooled } from './pool.js';
+import { gather, type Group, type Pool, type Pooled, splitBy, inInventories } from './pool.js';
 import { pairRows } from './part-rows.js';
 import { signs, valueRows, valueText } from './value-rows.js';
 
@@ -51,8 +54,7 @@ function listSectionsOn(
   subject: keyof typeof titles,
 ): readonly Section[] {
   const title = titles[subject];
-  const select = <Change extends ChangeHead>(changes: readonly Change[]): readonly Change[] =>
-    changes.filter((change) => change.subject === subject);
+
   if (subject === 'host') {
     const groups = gather(reviews, ({ changes, isOrdinary }) =>
       changes.hosts.map((group) => ({ ...group, noun: isOrdinary ? 'groups' : 'tags' })),
@@ -60,7 +62,7 @@ function listSectionsOn(
     return byInventories(title, groups, (alike) =>
       alike.map(({ changes, derived, noun, plays = [] }) => [
         ...extendEntry(
-          describeHostChanges(changes, noun),
+          [describeHostChanges(changes, noun)],
           plays.length === 0 ? '' : `in ${nameSome(plays)}`,
         ),
         ...derivedRows(derived),
@@ -75,7 +77,7 @@ function listSectionsOn(
   }
   return byInventories(
     title,
-    gather(reviews, ({ changes }) => select(changes.others)),
+    gather(reviews, ({ changes }) => changes.others.filter((change) => change.subject === subject)),
     (alike) => alike.map(describeChange),
   );
 }
@@ -86,48 +88,37 @@ function byInventories<Item>(
   items: readonly Pooled<Item>[],
   describe: (alike: Group<Pooled<Item>>) => readonly Entry[],
 ): readonly Section[] {
-  return [...groupedBy(items, ({ inventories }) => inventories.join('\n')).values()].flatMap(
-    (alike) => {
-      const [{ inventories }] = alike;
-      return section(
-        (quote) =>
-          inventories.length === 0 ? title : `${title} in ${nameSome(inventories.map(quote))}`,
-        describe(alike),
-      );
-    },
-  );
+  return splitBy(items, ({ inventories }) => inventories.join('\n')).flatMap((alike) => {
+    const [{ inventories }] = alike;
+    return section((quote) => title + inInventories(inventories, quote), describe(alike));
+  });
 }
 
-/** Hosts with the same action and the same tags share a row. */
-function describeHostChanges(similar: Group<ChangeHead>, noun: string): Entry {
+/**
+ * One row for hosts with the same action and the same tags. `noun` is "groups" in an ordinary inventory, and "tags"
+ * in a typed one.
+ */
+function describeHostChanges(similar: Group<ChangeHead>, noun: string): Row {
   const [first] = similar;
-  if (first.action === 'renamed')
-    return [
-      row('~', [
-        `${first.old?.name ?? ''} → ${first.name}`,
-        `same address ${first.new?.value ?? ''}`,
-        placesOf(first),
-      ]),
-    ];
-  if (first.action === 'moved')
-    return [
-      row('~', [namesText(first.hosts ?? [], 12), 'moved in the host order', placesOf(first)]),
-    ];
-  const { switched } = first;
-  const count = similar.length === 1 ? '' : ` (${similar.length} hosts)`;
-  const tags =
-    (first.tags ?? []).length === 0 ? `no ${noun}` : `${noun} ${(first.tags ?? []).join(', ')}`;
-  return [
-    row(signs[first.action], [
-      `${namesText(
-        similar.map(({ name }) => name),
-        12,
-      )}${count}`,
-      ...(switched ? [[switched.to, switched.reason].filter(Boolean).join(': ')] : []),
-      tags,
-      placesOf(first, similar.length > 1),
-    ]),
-  ];
+  const { action, name, old, new: current, hosts = [], tags = [], switched } = first;
+  if (action === 'renamed')
+    return row('~', [
+      `${old?.name ?? ''} → ${name}`,
+      `same address ${current?.value ?? ''}`,
+      placesOf(first),
+    ]);
+  if (action === 'moved')
+    return row('~', [namesText(hosts, 12), 'moved in the host order', placesOf(first)]);
+  const names = namesText(
+    similar.map((change) => change.name),
+    12,
+  );
+  return row(signs[action], [
+    similar.length === 1 ? names : `${names} (${similar.length} hosts)`,
+    [switched?.to, switched?.reason].filter(Boolean).join(': '),
+    tags.length === 0 ? `no ${noun}` : `${noun} ${tags.join(', ')}`,
+    placesOf(first, similar.length > 1),
+  ]);
 }
 
 /** A change of a tag, group, service, export or the like. */
@@ -138,7 +129,7 @@ export function describeChange(change: ShownChange): Entry {
 function describeSubject(change: ShownChange): Entry {
   const { subject, action, name, keys, hosts, old, new: current } = change;
   const prefix = `${subject.replace('_', ' ')} `;
-  const subjectName = `${prefix}${[name, ...(keys.length === 0 ? [] : [pathText(keys)])].join(' ')}`;
+  const subjectName = prefix + (keys.length === 0 ? name : `${name} ${pathText(keys)}`);
   if (action === 'joined' || action === 'left') return describeMembers(change, subjectName);
   if (keys[0] === 'listed') return describeListing(change);
   if (action === 'moved')
@@ -160,6 +151,7 @@ function affectedHostsText(subject: Subject, hosts: readonly string[]): string {
   return subject === 'group' ? '' : 'on no host';
 }
 
+/** For hosts that join or leave a tag, group or service. */
 function describeMembers(
   { action, hosts = [], tags, cause, old, new: current, subject }: ShownChange,
   title: string,
@@ -193,6 +185,7 @@ function describeListing({ name, hosts = [], tags, new: current }: ShownChange):
   ];
 }
 
+/** Names the references by which other inventories read an export. */
 function consumerRows({ consumers }: ShownChange): Entry {
   if (consumers === undefined) return [];
   if (consumers.length === 0) return [remark('no inventory uses it')];
@@ -201,7 +194,7 @@ function consumerRows({ consumers }: ShownChange): Entry {
   );
 }
 
-/** With `isExample`, there are more places. */
+/** The old and the new place. With `isExample`, an ellipsis says that there are more. */
 function placesOf(
   { old, new: current }: Partial<Pick<ChangeHead, 'old' | 'new'>>,
   isExample = false,

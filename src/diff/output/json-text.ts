@@ -12,6 +12,7 @@ class Written {
   }
 }
 
+/** Marks text that is JSON already, so that `jsonLine` inserts it as it is. */
 export function written(text: string | undefined): object | undefined {
   return text === undefined ? undefined : new Written(text);
 }
@@ -38,4 +39,9 @@ function listFields(
   return Object.entries(data).flatMap(([key, field]) =>
     field === undefined ? [] : [[key, write(field)] as const],
   );
+}
+
+/** For a field that is left out if its list is empty. */
+export function unlessEmpty<Item>(items: readonly Item[]): readonly Item[] | undefined {
+  return items.length === 0 ? undefined : items;
 }

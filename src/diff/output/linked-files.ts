@@ -1,8 +1,8 @@
 /**
- * Renames the findings in a file that environments reach through different links. They get the name of the file itself,
- * which is the one that Git shows, so that the joined review has one entry for each edit.
+ * Gives a file one name if several environments reach it through symbolic links, such as `staging/site.yml` and
+ * `production/site.yml` for `site.yml`. The findings get the name of the file itself, which is the one that Git
+ * shows, so that the page has one entry for each edit.
  */
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapResult } from '../model/review.js';
 import {
   listResults,
@@ -11,7 +11,7 @@ import {
   type Place,
   type Review,
 } from '../model/review.js';
-import { unite } from './pool.js';
+import { unite, splitBy } from './pool.js';
 
 /**
  * Returns the reviews with one name for each linked file. `follow` gives the absolute path and the display name of the
@@ -23,9 +23,9 @@ export function joinLinkedFiles(
 ): Review {
   const reviews = listResults(whole.inventories);
   if (reviews.length < 2) return whole;
-  const byTarget = groupedBy(unite(reviews, listFiles), (file) => follow(file).path);
+  const byTarget = splitBy(unite(reviews, listFiles), (file) => follow(file).path);
   const targets = new Map(
-    [...byTarget.values()]
+    byTarget
       .flatMap((names) => (names.length > 1 ? names : []))
       .map((name) => [name, follow(name)]),
   );

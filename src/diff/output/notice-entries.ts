@@ -1,20 +1,22 @@
-/** The entries of plays that gain or lose hosts, and of edits that change no task. */
-import { groupedBy } from '../../base/data/grouped-by.js';
+/**
+ * The entries for *notices*, which are worth a line but are no difference: plays that gain or lose hosts, and edited
+ * tasks that still do the same.
+ */
 import { plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { describeHosts } from '../model/host-words.js';
-import type { ChangeHead, ShownTask } from '../model/review.js';
+import { type ChangeHead, type ShownTask, startsOrStops } from '../model/review.js';
 import { at, nameSome, row, type Entry } from './page.js';
-import type { Pool } from './pool.js';
+import { type Pool, splitBy, listNames } from './pool.js';
 
 /** Plays that gain or lose the same hosts share an entry. */
 export function listPlayEntries(changes: readonly ChangeHead[]): readonly Entry[] {
-  const groups = groupedBy(changes, ({ action, hosts = [], isUncertain, old, new: current }) =>
+  const groups = splitBy(changes, ({ action, hosts = [], isUncertain, old, new: current }) =>
     [action, isUncertain, old === undefined, current === undefined, ...hosts].join(' '),
   );
-  return Array.from(groups.values(), (similar) => {
+  return groups.map((similar) => {
     const [{ action, hosts = [] }] = similar;
-    const names = nameSome(similar.map(({ name }) => name));
+    const names = nameSome(listNames(similar));
     return [
       row(action === 'joined' ? '+' : '-', [
         names,
@@ -34,20 +36,22 @@ function verbOf({ action, isUncertain, old, new: current }: ChangeHead, count: n
 
 /** The tasks with the same reason share an entry. */
 export function listTaskNotices({ taskNotices, isUnfolded }: Pool): readonly Entry[] {
-  const groups = groupedBy(taskNotices, (notice) => (isUnfolded ? notice : notice.reason));
-  return Array.from(groups.values(), (alike) => {
+  const groups = splitBy(taskNotices, (notice) => (isUnfolded ? notice : notice.reason));
+  return groups.map((alike) => {
     const [{ reason, place }] = alike;
     return [row('~', [nameSome(alike.map(({ name }) => shorten(name, 60))), reason, at(place)])];
   });
 }
 
-/** Returns a test for the plays that start or stop, and of which the section "Plays" says so. */
+/**
+ * Returns a test for the entries that only say that a play starts or stops, which the section "Plays" says already.
+ */
 export function createPlayTest({ reviews }: Pool): (task: ShownTask) => boolean {
   const plays = reviews.flatMap(({ changes }) => changes.notices);
   const places = new Set(plays.flatMap((play) => [play.old?.place?.text, play.new?.place?.text]));
-  return ({ kind, status, lines, place }) =>
-    kind === 'play' &&
-    (status === 'added' || status === 'no longer run') &&
-    lines.length === 0 &&
-    places.has(place.text);
+  return (task) =>
+    task.kind === 'play' &&
+    startsOrStops(task) &&
+    task.lines.length === 0 &&
+    places.has(task.place.text);
 }

@@ -78,12 +78,12 @@ export function at(place: Place | undefined): Cell {
   return aside(place ? `${place.file}:${place.line}` : '');
 }
 
-/** A line of a file, or a changed argument of a task. */
+/** The row for a line of a file, or for a changed argument of a task. */
 export function showLine({ sign, text, isRemark }: ChangeLine): Row {
   return detail(sign, [isRemark ? text : value(text)]);
 }
 
-/** Empty if there are no entries. */
+/** A list with one section, or an empty list if there are no entries. */
 export function section(title: Prose | string, entries: readonly Entry[]): readonly Section[] {
   if (entries.length === 0) return [];
   return [{ title: typeof title === 'string' ? () => title : title, entries }];

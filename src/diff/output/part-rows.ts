@@ -8,7 +8,7 @@ import { detail, remark, row, value, type Cells, type Entry } from './page.js';
 const maxParts = 20;
 
 export function partRows(parts: ItemChanges | PartDifference): Entry {
-  if (parts.unit !== 'keys') return wholePartRows(parts);
+  if (parts.unit !== 'keys') return removedAndAddedRows(parts);
   const shown = parts.changes.slice(0, 2 * maxParts);
   return [
     ...shown.flatMap(itemRows),
@@ -29,7 +29,10 @@ function itemRows({ path, old, new: current }: ItemChange): Entry {
   return pairRows(path, contrast(old, current), [], { isDetail: true });
 }
 
-/** A changed value. It starts an entry, unless it is a detail of one. */
+/**
+ * The rows for an old and a new value: `old → new` if both are short, and else a row for each. With `isDetail`, they
+ * continue an entry.
+ */
 export function pairRows(
   title: string,
   [before, after]: readonly [string, string],
@@ -46,7 +49,7 @@ export function pairRows(
       ];
 }
 
-function wholePartRows({ unit, counts, removed, added }: PartDifference): Entry {
+function removedAndAddedRows({ unit, counts, removed, added }: PartDifference): Entry {
   if (removed.length + added.length === 0)
     return [remark(`same ${counts[0]} ${unit} in a different order`)];
   const rest = Math.max(0, removed.length - maxParts) + Math.max(0, added.length - maxParts);
@@ -58,7 +61,7 @@ function wholePartRows({ unit, counts, removed, added }: PartDifference): Entry 
   ];
 }
 
-/** A text that would look like one of the other side is cut to the place where they differ. */
+/** Shortens a text. If it would then look like one of the `others`, it is cut around the place where they differ. */
 function cutAgainst(text: string, others: readonly string[]): string {
   const start = shorten(text, maxValueLength);
   const lookalike = others.find((other) => shorten(other, maxValueLength) === start);

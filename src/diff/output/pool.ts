@@ -1,4 +1,8 @@
-/** Puts the findings of all compared inventories together, so that an edit which several of them have becomes one entry. */
+/**
+ * Merges the reviews of all compared inventories into one *pool*, from which the page is written. A finding that
+ * staging and production both have becomes one finding that names both. This file also says in words on which hosts
+ * a finding lies.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { nameHosts, type Quote } from '../model/host-words.js';
 import type {
@@ -9,16 +13,18 @@ import type {
   ShownRemainder,
   ShownTask,
   ShownWarning,
+  ChangeHead,
 } from '../model/review.js';
 import { nameSome } from './page.js';
 
-/** A finding with the names of the inventories that have it. There are none if only one inventory is compared. */
+/** A finding with the names of the inventories that have it. The list is empty if only one inventory is compared. */
 export type Pooled<Finding> = Finding & { readonly inventories: readonly string[] };
 
+/** A list with at least one item. */
 export type Group<Item> = readonly [Item, ...Item[]];
 
 export interface Pool extends Pick<ShownRemainder, 'idleEdits'> {
-  /** True if those of any inventory were compared. */
+  /** True if the tasks of any inventory were compared. */
   readonly comparesTasks: boolean;
   readonly reviews: readonly Pooled<InventoryReview>[];
   readonly tasks: readonly Pooled<ShownTask>[];
@@ -32,7 +38,7 @@ export interface Pool extends Pick<ShownRemainder, 'idleEdits'> {
   readonly isUnfolded: boolean;
 }
 
-/** `rest` has what belongs to no inventory. */
+/** `rest` has the doubts and edits that belong to no inventory. */
 export function openPool(
   reviews: Pool['reviews'],
   rest: ShownRemainder | undefined,
@@ -54,7 +60,7 @@ export function openPool(
   };
 }
 
-/** One list of each part. Findings of several parts that differ only in their hosts and causes become one. */
+/** Collects what `list` gives for each inventory. Findings that differ only in their hosts and causes become one. */
 export function gather<Part, Finding extends object>(
   parts: readonly Pooled<Part>[],
   list: (part: Pooled<Part>) => readonly Finding[],
@@ -63,18 +69,21 @@ export function gather<Part, Finding extends object>(
     list(part).map((finding) => ({ ...finding, inventories: part.inventories })),
   );
   if (parts.every(({ inventories }) => inventories.length === 0)) return all;
-  return Array.from(groupedBy(all, keyOf).values(), (copies) => joinCopies(copies));
+  return splitBy(all, keyOf).map((copies) => joinCopies(copies));
 }
 
+/** The fields in which the copies of a finding may differ, at any depth. */
 const unitedLists = new Set(['hosts', 'inventories', 'causes']);
 
-/** A finding that shows the values of one host as an example stays alone. */
+/** Equal for the copies of a finding. One that shows a single host as an example is never merged. */
 function keyOf(finding: object): unknown {
   if ('differ' in finding && finding.differ !== 'nothing') return finding;
   return JSON.stringify(finding, (key, part: unknown) => (unitedLists.has(key) ? undefined : part));
 }
 
-/** The copies are plain data with the same key. The result is like them, and each list of hosts is their union. */
+/**
+ * Merges the copies of a finding, or of its field `key`: the `unitedLists` are united, and all else is equal anyway.
+ */
 function joinCopies<Value>(copies: readonly Value[], key = ''): Value {
   const [first] = copies as [Value];
   if (copies.length === 1 || typeof first !== 'object' || first === null) return first;
@@ -99,64 +108,92 @@ export function selectDoubts<Doubt extends ShownDoubt, Kind extends ShownDoubt['
   );
 }
 
-/** Where something happens. */
+/** The hosts to which a finding applies, and their inventories. */
 export interface Scope {
   readonly hosts: readonly string[];
   readonly inventories: readonly string[];
-  /** The pattern of a play without hosts. */
+  /** Set for a play that matches no host, and was compared for a made-up one: its `hosts` pattern. */
   readonly standIn?: string | undefined;
 }
 
 /** The names that any of the items has, each once. */
 export function unite<Item>(
   items: readonly Item[],
-  namesOf: (item: Item) => readonly string[],
+  namesOf: (item: Item) => string | readonly string[],
 ): readonly string[] {
   return [...new Set(items.flatMap(namesOf))];
 }
 
+/** The `name` of each item, without repetitions. */
+export function listNames(
+  items: readonly { readonly name?: string | undefined }[],
+): readonly string[] {
+  return unite(items, ({ name = '' }) => name);
+}
+
+/** Splits items into the groups that have the same key. */
+export function splitBy<Item>(
+  items: readonly Item[],
+  keyOf: (item: Item) => unknown,
+): Group<Item>[] {
+  return [...groupedBy(items, keyOf).values()];
+}
+
+/** The changes that add, remove, rename or move a host. */
+export function listHostChanges({ reviews }: Pool): readonly ChangeHead[] {
+  return reviews.flatMap(({ changes }) => changes.hosts.flatMap((group) => group.changes));
+}
+
+/** The reviews of the inventories in a scope. */
+export function selectReviews({ reviews }: Pool, scope: Scope): Pool['reviews'] {
+  return reviews.filter(({ inventories }) =>
+    inventories.every((name) => scope.inventories.includes(name)),
+  );
+}
+
 export function joinScopes(scopes: readonly Scope[]): Scope {
-  // The longest list has the most hosts in their order.
+  // The longest list comes first, so that as many hosts as possible keep their order.
   const bySize = scopes.toSorted((left, right) => right.hosts.length - left.hosts.length);
   const hosts = unite(bySize, (scope) => scope.hosts);
-  // Real hosts are named in place of a made-up one, and must not seem to be in its inventory.
+  // If there are real hosts, only they are named, so the inventory of a made-up host is left out.
   const named = scopes.filter((scope) => scope.hosts.length > 0 || !scope.standIn || !hosts.length);
   return {
     hosts,
     inventories: unite(named, ({ inventories }) => inventories),
-    standIn: unite(scopes, ({ standIn }) => (standIn ? [standIn] : [])).join(' or ') || undefined,
+    standIn:
+      unite(scopes, ({ standIn = '' }) => standIn)
+        .filter(Boolean)
+        .join(' or ') || undefined,
   };
 }
 
 /** Such as "web[1:2], db1", or "web1 in production and staging". */
 export function describeScope(pool: Pool, scope: Scope, quote: Quote = String): string {
   const { hosts, inventories, standIn } = scope;
-  const where = inventories.length === 0 ? '' : ` in ${nameSome(inventories.map(quote))}`;
-  if (areAll(pool, scope)) return `all ${hosts.length} hosts${where}`;
+  const where = inInventories(inventories, quote);
+  if (coversAllHosts(pool, scope)) return `all ${hosts.length} hosts${where}`;
   if (hosts.length > 0) return nameHosts(hosts, pool.isUnfolded ? 20 : 4, quote) + where;
   if (standIn === undefined) return `no host${where || ' of the inventory'}`;
   return `a host of ${quote(standIn)}${where}${pool.areHostsKnown ? ' (there is none yet)' : ''}`;
 }
 
-/** Whether these are all hosts of their inventories, and too many to name. */
-function areAll(
-  { reviews, areHostsKnown, isUnfolded }: Pool,
-  { hosts, inventories }: Scope,
-): boolean {
-  const inScope = reviews.filter((review) =>
-    review.inventories.every((name) => inventories.includes(name)),
-  );
-  const isSameFleet = inScope.every(
+/**
+ * Whether a scope can be called "all N hosts". Equal counts prove that only if no host comes or goes, and none is
+ * from outside the inventory.
+ */
+function coversAllHosts(pool: Pool, scope: Scope): boolean {
+  if (!pool.areHostsKnown || pool.isUnfolded) return false;
+  const { hosts } = scope;
+  const reviews = selectReviews(pool, scope);
+  const isComparable = reviews.every(
     ({ changes, outsideHosts }) =>
       changes.hosts.length === 0 && !outsideHosts.some((host) => hosts.includes(host)),
   );
-  const total = inScope.reduce((sum, review) => sum + review.hosts.new, 0);
-  return (
-    areHostsKnown &&
-    !isUnfolded &&
-    isSameFleet &&
-    hosts.length === total &&
-    total > 2 &&
-    !hosts.includes('localhost')
-  );
+  const total = reviews.reduce((sum, review) => sum + review.hosts.new, 0);
+  return isComparable && hosts.length === total && total > 2 && !hosts.includes('localhost');
+}
+
+/** Such as " in production and staging". Empty if only one inventory is compared. */
+export function inInventories(inventories: readonly string[], quote: Quote): string {
+  return inventories.length === 0 ? '' : ` in ${nameSome(inventories.map(quote))}`;
 }

@@ -1,5 +1,4 @@
 /** Formats a review as JSON, as documented in `docs/json.md`. Each list of hosts is written once, and entries refer to it by index. */
-import { groupedBy } from '../../base/data/grouped-by.js';
 import {
   isStandInName,
   anyHost,
@@ -8,7 +7,6 @@ import {
 } from '../../base/text/stand-in-names.js';
 import { hostSets } from '../model/host-sets.js';
 import {
-  isFailingDoubt,
   isNewFailure,
   isCertain,
   findMissingName,
@@ -30,8 +28,8 @@ import {
 import { wordAssumptions } from './assumptions.js';
 import { changeData, hostFields, placeData, type SetNumbers } from './change-json.js';
 import { statusOf, explainStatus } from './inventories.js';
-import { written, jsonLines, jsonLine } from './json-text.js';
-import { selectDoubts, unite } from './pool.js';
+import { written, jsonLines, jsonLine, unlessEmpty } from './json-text.js';
+import { selectDoubts, unite, splitBy } from './pool.js';
 
 type JsonReview = InventoryReview<ChangesForPrograms>;
 
@@ -43,21 +41,18 @@ export function renderReviewJson(
   const reviews = listResults(inventories);
   const [main] = listResults(inventories.filter(({ isMain }) => isMain));
   const whole = { ...rest, doubts: [...reviews, rest].flatMap(({ doubts }) => doubts) };
-  const uncompared = new Map(
-    selectDoubts(whole, 'uncompared-file').map((doubt) => [
-      doubt.uncompared.file,
-      doubt.uncompared,
-    ]),
+  const uncomparedByName = new Map(
+    selectDoubts(whole, 'uncompared-file').map(({ uncompared }) => [uncompared.file, uncompared]),
   );
   const fields = {
     ...(main && inventoryFields(listsInventories ? main : { ...main, doubts: whole.doubts })),
     ...verdictFields(verdict, reviews),
-    assumptions: [...new Set([...reviews, rest].flatMap(wordAssumptions))],
+    assumptions: unite([...reviews, rest], wordAssumptions),
     other_files: selectDoubts(rest, 'other-file').map(({ file, action }) => ({ file, action })),
     unexplained: rest.comparesTasks ? listUnexplained(rest) : undefined,
     ...(listsInventories
       ? {
-          not_compared: Array.from(uncompared.values(), uncomparedData),
+          not_compared: Array.from(uncomparedByName.values(), uncomparedData),
           inventories: inventories.map((entry) => written(jsonLines(entryFields(entry), '    '))),
         }
       : { left_out: listLeftOut(whole) }),
@@ -87,7 +82,7 @@ function inventoryFields(review: JsonReview): object {
     sets[number] ??= members;
     return number;
   };
-  // The sets of the changes themselves keep their numbers, whatever their templates add.
+  // The hosts of the changes are numbered first, so that their numbers do not depend on the results of templates.
   for (const change of changes.changes) if (change.hosts !== undefined) numberOf(change.hosts);
   return {
     ...verdictFields(verdict, [review]),
@@ -134,11 +129,7 @@ function inventoryFields(review: JsonReview): object {
   };
 }
 
-function unlessEmpty<Item>(items: readonly Item[]): readonly Item[] | undefined {
-  return items.length === 0 ? undefined : items;
-}
-
-/** The verdict, and for a gate all that it rests on. */
+/** The verdict. With `--fail-on`, the failures and warnings that decide it are listed too. */
 function verdictFields(
   { gate, failOn, exitCode, areHostsKnown }: Verdict,
   reviews: readonly JsonReview[],
@@ -169,9 +160,9 @@ function listWarnings({ warnings }: JsonReview): readonly object[] {
 function listFailures({ tasks, files, loadFailures, doubts }: JsonReview): readonly object[] {
   return [
     ...loadFailures.map(({ place, reason }) => ({ place: place.text, reason })),
-    ...doubts
-      .filter(isFailingDoubt)
-      .map(({ name }) => ({ reason: `Ansible does not find the role \`${name}\`` })),
+    ...selectDoubts({ doubts }, 'lost-role').map(({ name }) => ({
+      reason: `Ansible does not find the role \`${name}\``,
+    })),
     ...[...tasks, ...files].filter(isNewFailure).map((entry) => {
       const { name, wasAt, loss } = findMissingName(entry) ?? {};
       const reason =
@@ -181,7 +172,7 @@ function listFailures({ tasks, files, loadFailures, doubts }: JsonReview): reado
   ];
 }
 
-/** The stand-ins of a set, each as Ansible's pattern for the hosts that it stands for. */
+/** Ansible's patterns, such as `web:&prod`, for the made-up hosts in a list. */
 function listPatterns(hosts: readonly string[]): readonly string[] {
   return hosts.filter(isStandInName).map((name) => {
     if (name === anyHost) return 'all';
@@ -201,11 +192,11 @@ function listUnexplained(rest: ShownRemainder): readonly object[] {
 
 /** Each task once, with all its hosts. */
 function nameTasks(tasks: readonly ShownTask[], numberOf: SetNumbers): readonly object[] {
-  const byTask = groupedBy(
+  const byTask = splitBy(
     tasks.filter(({ kind }) => kind !== 'play'),
     ({ place, name = '' }) => `${place.text} ${name}`,
   );
-  return Array.from(byTask.values(), (entries) => {
+  return byTask.map((entries) => {
     const [{ name, place }] = entries;
     return {
       name,

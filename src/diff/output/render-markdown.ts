@@ -1,6 +1,7 @@
 /**
- * Lays out the page of a review as a comment. The user's text stands in a fence or a code span that is longer than any run
- * of backticks in it, so that it never becomes markup. Lines that do not fit the limit are counted.
+ * Lays out the page of a review as Markdown, for a comment on a pull request. The user's text stands in a code fence
+ * or span with more backticks than it has itself, so that it never becomes markup. Lines beyond the limit on the
+ * length are left out and counted.
  */
 import { maxOf } from '../../base/data/arrays.js';
 import { counted } from '../../base/text/counted.js';
@@ -24,7 +25,7 @@ interface MarkdownOptions {
   readonly limit?: number;
   /** The command line that prints the whole review. */
   readonly command?: string;
-  /** Words for programs, which end the comment invisibly. */
+  /** Words for the CI action, which end the text as HTML comments. */
   readonly markers?: readonly string[];
 }
 
@@ -50,6 +51,7 @@ export function renderMarkdown(page: Page, options: MarkdownOptions = {}): strin
   );
 }
 
+/** A section as Markdown. `ticks` are the backticks of its fence. */
 interface Block {
   readonly title: string;
   readonly lines: readonly string[];
@@ -94,28 +96,27 @@ function cut(block: Block, room: number): { readonly text: string; readonly omit
 }
 
 /**
- * Small sections get all that they need, and the larger ones share the rest equally. If there are too many, those in
- * the middle get nothing, since the first has the failures, and the last two what is not known and the runs.
- * The first stays whole if it needs at most a quarter of the room.
+ * Divides `room` characters among sections with these lengths. Small sections get all that they need, and the larger
+ * ones share the rest equally. The first section has the failures, and stays whole if it needs at most a quarter of
+ * the room. If there are too many sections, those in the middle get nothing, since the last two have what is not
+ * known and the runs.
  */
 function shareRoom(lengths: readonly number[], room: number): readonly number[] {
-  const all = [...lengths.entries()];
   const [first = 0] = lengths;
   const reserved = first <= room / 4 ? first : 0;
-  let free = room;
-  const admitted = [...all.slice(0, 1), ...all.slice(1).slice(-2), ...all.slice(1, -2)]
-    .filter(
-      ([index, length]) =>
-        (free -= Math.max(index === 0 ? reserved : 0, Math.min(length, minSectionLength))) >= 0 ||
-        index === 0,
-    )
-    .map(([index, length]) => [index, index === 0 ? length - reserved : length] as const)
-    .sort(([, left], [, right]) => left - right);
-  const shares: number[] = [];
+  const others = [...lengths.entries()].slice(1);
+  let free = room - Math.max(reserved, Math.min(first, minSectionLength));
+  const admitted = [...others.slice(-2), ...others.slice(0, -2)].filter(
+    ([, length]) => (free -= Math.min(length, minSectionLength)) >= 0,
+  );
+  const needs = [[0, first - reserved] as const, ...admitted].sort(
+    ([, left], [, right]) => left - right,
+  );
+  const shares = [reserved];
   let remaining = room - reserved;
-  for (const [rank, [index, length]] of admitted.entries()) {
-    const share = Math.min(length, Math.floor(remaining / (admitted.length - rank)));
-    shares[index] = index === 0 ? share + reserved : share;
+  for (const [rank, [index, length]] of needs.entries()) {
+    const share = Math.min(length, Math.floor(remaining / (needs.length - rank)));
+    shares[index] = (shares[index] ?? 0) + share;
     remaining -= share;
   }
   return shares;

@@ -35,7 +35,7 @@ export function renderRow(row: Row, screen: Screen): string {
   return layOutCells(isDetail ? `    ${mark}` : mark || '  ', row, screen);
 }
 
-/** `lead` has the sign and the indentation. A row continues further in than its details start. */
+/** Paints the cells of a row, and wraps them to the width of the screen. `lead` has the sign and the indentation. */
 export function layOutCells(lead: string, { sign, cells }: Row, { paint, width }: Screen): string {
   const show = ({ kind, text }: Cell): string => {
     const safe = escapeControls(text);

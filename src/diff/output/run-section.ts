@@ -1,4 +1,7 @@
-/** The last section of a review: the commands that it affects, each ready to be pasted. */
+/**
+ * The last section of a review: the `ansible-playbook` commands that bring the change to the hosts, each ready to be
+ * pasted.
+ */
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
 import type { Run, Trap } from '../model/review.js';
@@ -24,6 +27,7 @@ export function listRunSections(
   );
 }
 
+/** Why a command has no `--limit`: what a task of its playbook does that needs the other hosts. */
 const wordsOfTrap: Readonly<Record<Trap['kind'], string>> = {
   adds: 'adds hosts, or sets their facts',
   fetches: 'fetches a file that other hosts may need',

@@ -1,5 +1,10 @@
-/** The entries of the tasks that change. One cause is one entry, such as a role that a play gains or a keyword that its tasks inherit. */
-import { groupedBy } from '../../base/data/grouped-by.js';
+/**
+ * The entries for the tasks that change. A task has an entry of its own, unless several change for one cause, such
+ * as a role that a play gains or a keyword that they inherit:
+ *
+ *     ~ nginx : Install  apt  state  present → latest  roles/nginx/tasks/main.yml:1
+ *     + backup : 4 tasks  "Install", "Configure", "Schedule" and 1 more  site.yml
+ */
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { ChangeLine } from '../model/change-line.js';
@@ -25,15 +30,26 @@ import {
   type Sign,
   type Cell,
 } from './page.js';
-import { describeScope, joinScopes, unite, type Group, type Pool, type Pooled } from './pool.js';
+import {
+  describeScope,
+  joinScopes,
+  unite,
+  type Group,
+  type Pool,
+  type Pooled,
+  splitBy,
+} from './pool.js';
 import { keepShared } from '../../query/render/describe-conditions.js';
 
 type Task = Pooled<ShownTask>;
 
-/** A task with one result, and all the ways on which hosts and playbooks get to it. */
+/**
+ * All findings with the same task and result. Its `ways` are these findings, which differ in hosts, playbooks or
+ * conditions.
+ */
 type Joined = Task & {
   readonly ways: Group<Task>;
-  /** Set if it starts to run here, and stops there. */
+  /** Set if the task starts to run here because it has moved: the finding that says where it stops. */
   readonly movedFrom?: Joined | undefined;
 };
 
@@ -51,12 +67,12 @@ const signs: Readonly<Record<ShownTask['status'], Sign>> = {
 const maxInline = 100;
 
 export function listTaskEffects(pool: Pool, tasks: readonly Task[]): readonly Effect[] {
-  const byCause = groupedBy(joinTasks(tasks), (task) =>
+  const byCause = splitBy(pairMoves(joinWays(tasks)), (task) =>
     pool.isUnfolded ? task : keyOfCause(task),
   );
   let room = maxLoneRows;
-  const groups = [...byCause.values()].flatMap((group): readonly Group<Joined>[] => {
-    // The tasks of a newly written role are news, as long as there is room for them.
+  const groups = byCause.flatMap((group): readonly Group<Joined>[] => {
+    // The tasks of a newly written role each get an entry, as long as there is room for them.
     const size = group.reduce((sum, { lines }) => sum + 1 + lines.length, 0);
     if (size > room || !isNewlyWritten(group[0])) return [group];
     room -= size;
@@ -65,22 +81,17 @@ export function listTaskEffects(pool: Pool, tasks: readonly Task[]): readonly Ef
   return groups.map((group) => toEffect(pool, group));
 }
 
-/** One for each task and result. A task that has moved stands only where it now runs. */
-function joinTasks(tasks: readonly Task[]): readonly Joined[] {
-  return pairMoves(joinWays(tasks));
-}
-
 function isNewlyWritten({ status, isEdited, movedFrom }: Joined): boolean {
   return status === 'added' && isEdited && movedFrom === undefined;
 }
 
 function joinWays(tasks: readonly Task[]): readonly Joined[] {
-  const byResult = groupedBy(tasks, (task) => {
+  const byResult = splitBy(tasks, (task) => {
     const { place, status, kind, name, lines, reason, standIn, onlyWith } = task;
     const subject = [place.text, kind, nameModule(task), name];
     return JSON.stringify([subject, status, lines, reason, standIn === undefined, onlyWith]);
   });
-  return Array.from(byResult.values(), (ways) => ({
+  return byResult.map((ways) => ({
     ...ways[0],
     ...joinScopes(ways),
     ways,
@@ -89,17 +100,21 @@ function joinWays(tasks: readonly Task[]): readonly Joined[] {
   }));
 }
 
-/** A task that stops on some hosts or in some playbook, and starts alike elsewhere, has moved. */
+/**
+ * A task that stops on some hosts or in some playbook, and starts with the same text elsewhere, has moved. Only the
+ * start is kept.
+ */
 function pairMoves(tasks: readonly Joined[]): readonly Joined[] {
   const identify = (task: Joined): string | undefined =>
     startsOrStops(task) && task.textDigest !== undefined
       ? JSON.stringify([task.textDigest, task.inventories, task.name, task.role, task.lines])
       : undefined;
   const sources = new Map<Joined, Joined>();
-  for (const alike of groupedBy(tasks.filter(startsOrStops), identify).values()) {
+  for (const alike of splitBy(tasks, identify)) {
     const stopping = alike.filter(({ status }) => status === 'no longer run');
     const starting = alike.filter(({ status }) => status === 'added');
-    for (const [index, task] of starting.length === stopping.length ? starting.entries() : []) {
+    if (starting.length !== stopping.length) continue;
+    for (const [index, task] of starting.entries()) {
       const source = stopping[index];
       if (source && keyOfRun(source) !== keyOfRun(task)) sources.set(task, source);
     }
@@ -110,18 +125,15 @@ function pairMoves(tasks: readonly Joined[]): readonly Joined[] {
     .map((task) => ({ ...task, movedFrom: sources.get(task) }));
 }
 
+/** Equal for tasks that run on the same hosts in the same playbooks. */
 function keyOfRun(task: Joined): string {
   return keyOfScope(task) + task.playbooks.join();
 }
 
-function findInheritedCondition(task: ShownTask): string | undefined {
-  return startsOrStops(task) ? task.inheritedCondition : undefined;
-}
-
-/** Equal for the tasks that share an entry. */
+/** Equal for the tasks that share an entry. A task that needs an entry of its own is its own key. */
 function keyOfCause(task: Joined): unknown {
   const { status, role, lines, kind, movedFrom } = task;
-  const inheritedCondition = findInheritedCondition(task);
+  const inheritedCondition = startsOrStops(task) ? task.inheritedCondition : undefined;
   const key = (...parts: readonly unknown[]): string =>
     JSON.stringify([status, keyOfScope(task), parts]);
   if (movedFrom) return key(role, keyOfRun(movedFrom), task.playbooks);
@@ -156,17 +168,16 @@ function toEffect(pool: Pool, group: Group<Joined>): Effect {
 
 /** As Ansible prints it, such as `nginx : Install`. */
 export function titleOf(task: ShownTask): string {
-  const { role, name } = task;
-  const noun = nounOf(task);
-  if (noun === 'task')
+  const { kind, role, name } = task;
+  if (countsAsTask(task))
     return (role === undefined ? '' : `${role} : `) + shorten(name ?? nameModule(task), 80);
-  if (name === undefined) return noun;
-  return `${noun} ${noun === 'play' ? `"${shorten(name, 80)}"` : name}`;
+  if (name === undefined) return kind;
+  return `${kind} ${kind === 'play' ? `"${shorten(name, 80)}"` : name}`;
 }
 
-/** What an entry counts as. A `play` stands for the keywords and the connection of a play. */
-function nounOf({ kind }: ShownTask): 'task' | 'play' | 'playbook' | 'role' {
-  return kind === 'vault' || kind === 'unread' ? 'task' : kind;
+/** False for the entry of a whole play, playbook or role. */
+function countsAsTask({ kind }: ShownTask): boolean {
+  return kind === 'task' || kind === 'vault' || kind === 'unread';
 }
 
 function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
@@ -175,7 +186,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
   const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
   const editedWhen = lines.find(({ key }) => key === 'when')?.text;
   const [label, condition] = describeWays(ways, pool.isUnfolded, editedWhen);
-  const namesModule = name !== undefined && nounOf(task) === 'task';
+  const namesModule = name !== undefined && countsAsTask(task);
   const inline = inlineOf(shown);
   const remarks = [
     shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
@@ -188,8 +199,8 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
     row(sign, [
       titleOf(task),
       namesModule ? nameModule(task).replace(/^.*\./, '') : '',
-      describeCourse(pool, [task]),
-      inline ?? '',
+      describeStatus(pool, [task]),
+      inline,
       label,
       // "no longer runs  if x" would say that it still runs otherwise.
       status === 'no longer run' && condition !== '' ? `(it ran ${condition})` : condition,
@@ -202,7 +213,10 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
   ];
 }
 
-/** An edit is shown whole. Of a new task with a loop, which Git shows, the first items are enough. */
+/**
+ * How many lines of a task are shown without `-v`. An edited task shows all, except that a few items are enough for
+ * a loop that is added or removed whole.
+ */
 function countShownLines(task: Joined): number {
   if (!task.isEdited) return 20;
   const listsItems =
@@ -210,9 +224,10 @@ function countShownLines(task: Joined): number {
   return listsItems && task.lines.length > 4 ? 3 : Infinity;
 }
 
+/** One entry for several tasks with the same cause. It counts them, and shows the lines that they share. */
 function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
   const [first] = group;
-  const roles = group.every(({ role }) => role) ? unite(group, ({ role = '' }) => [role]) : [];
+  const roles = group.every(({ role }) => role) ? unite(group, ({ role = '' }) => role) : [];
   const count = counted(countPlaces(group), first.kind === 'play' ? 'play' : 'task');
   const names = group.map((task) =>
     task.name === undefined ? nameModule(task) : `"${shorten(task.name, 40)}"`,
@@ -221,15 +236,14 @@ function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
     ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1)
     : first.lines;
   const inline = inlineOf(shared);
-  const isShared = (guard: string): boolean => group.every(({ guards }) => guards.includes(guard));
-  const guards = first.guards.filter(isShared);
+  const guards = keepShared(group.map((task) => task.guards));
   const labels = keepShared(group.map(({ ways }) => listLabels(ways)));
 
   return [
     row(sign, [
       roles.length === 0 ? count : `${nameSome(roles)} : ${count}`,
-      describeCourse(pool, group),
-      inline ?? '',
+      describeStatus(pool, group),
+      inline,
       ...(first.status === 'added' && shared.length === 0
         ? describeWays([{ hosts: [], conditions: guards, guards, labels }], false)
         : []),
@@ -248,7 +262,7 @@ export function countPlaces(tasks: readonly Pick<ShownTask, 'place'>[]): number 
 }
 
 /** What happens to the tasks, if their sign does not say it. */
-function describeCourse(pool: Pool, group: Group<Joined>): string {
+function describeStatus(pool: Pool, group: Group<Joined>): string {
   const [task] = group;
   const { status, movedFrom } = task;
   const runs = countPlaces(group) === 1 ? 'runs' : 'run';
@@ -271,13 +285,14 @@ function describeCourse(pool: Pool, group: Group<Joined>): string {
   return status === 'works again' ? 'loads again' : '';
 }
 
+/** The remark below a task that says why it may change or fail. Empty if the page says that elsewhere. */
 function explain(task: ShownTask): string {
   const { status, reason } = task;
   const missingName = findMissingName(task);
   if (missingName?.isExpected) return describeExpected(missingName.name);
   // "Not known" says that an added role is missing.
   if (task.kind === 'role' && startsOrStops(task)) return '';
-  // Its causes stand beside it.
+  // The changed inputs stand beside the task as its causes.
   if (findUncertainty(task, 'changed inputs') && task.causes.length > 0) return '';
   return status === 'may change' && reason !== undefined
     ? `may change, because ${reason}`
@@ -288,6 +303,7 @@ export function describeExpected(name: string): string {
   return `needs ${name}, which the play expects from the run, as with -e ${name}=VALUE`;
 }
 
+/** The cell for a single short line, which then stands beside the name of its task and not below it. */
 function inlineOf([only, second]: readonly ChangeLine[]): Cell | undefined {
   if (!only || second || only.isRemark || only.text.length > maxInline) return undefined;
   return only.sign === ' ' || only.key ? value(`${only.sign} ${only.text}`.trim()) : undefined;

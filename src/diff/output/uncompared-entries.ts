@@ -1,7 +1,9 @@
-/** The entries of the changed files whose effect is not known. */
-import { groupedBy } from '../../base/data/grouped-by.js';
+/**
+ * The entries of "Not known" for changed files whose effect could not be worked out, such as "library/probe.py
+ * cannot tell what this changes on web1".
+ */
 import type { UncomparedFile } from '../model/review.js';
-import { aside, nameSome, row, type Entry } from './page.js';
+import { aside, nameSome, row, type Entry, type Cells } from './page.js';
 import {
   describeScope,
   joinScopes,
@@ -9,14 +11,17 @@ import {
   type Group,
   type Pool,
   type Pooled,
+  splitBy,
 } from './pool.js';
 
 type File = Pooled<UncomparedFile>;
 
-/** The files of a role share an entry, and so do those that one file names. If there are more files than this, so do those of a folder. */
+/** With more files than this, those of one folder share an entry. */
 const maxSingle = 12;
 
-/** Those that reach no host come last. */
+/**
+ * The files of a role share an entry, and so do those that the same file names. Files that reach no host come last.
+ */
 export function listUncomparedFiles(pool: Pool): readonly Entry[] {
   const files = selectDoubts(pool, 'uncompared-file')
     .map(({ uncompared, inventories }) => ({ ...uncompared, inventories }))
@@ -29,10 +34,10 @@ export function listUncomparedFiles(pool: Pool): readonly Entry[] {
   };
   const rank = ([{ isUncertain, hosts }]: Group<File>): number =>
     isUncertain ? 2 : Number(hosts.length === 0);
-  const byFolder = groupedBy(files, (file) =>
+  const byFolder = splitBy(files, (file) =>
     [folderOf(file), file.reason, file.isUncertain, file.namedIn].join(),
   );
-  const groups = [...byFolder.values()].sort((left, right) => rank(left) - rank(right));
+  const groups = byFolder.sort((left, right) => rank(left) - rank(right));
   return groups.map((group) => describeFiles(pool, group, folderOf(group[0])));
 }
 
@@ -42,16 +47,15 @@ function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
   const names = nameSome(group.map((file) => file.file.slice(start.length) + remarkOn(file)));
   const title = start === '' ? names : `${start}: ${names}`;
   const scope = joinScopes(group);
-  if (reason !== undefined)
-    return [row('?', [title, `cannot tell what this changes on hosts: ${reason}`])];
-  if (isUncertain) return [row('?', [title, 'changed, but no play is known to load it'])];
-  if (scope.hosts.length === 0) return [row('?', [title, 'changed, but reaches no host'])];
+  const entry = (...cells: Cells): Entry => [row('?', [title, ...cells])];
+  if (reason !== undefined) return entry(`cannot tell what this changes on hosts: ${reason}`);
+  if (isUncertain) return entry('changed, but no play is known to load it');
+  if (scope.hosts.length === 0) return entry('changed, but reaches no host');
   const chain = aside(namedIn === undefined ? '' : `a name in ${namedIn} may lead there`);
-  return [
-    row('?', [title, `cannot tell what this changes on ${describeScope(pool, scope)}`, chain]),
-  ];
+  return entry(`cannot tell what this changes on ${describeScope(pool, scope)}`, chain);
 }
 
+/** What happens to the file, in parentheses. Empty for an ordinary edit. */
 function remarkOn(file: UncomparedFile): string {
   const { action, hasOtherEdits, isStillNamed } = file;
 

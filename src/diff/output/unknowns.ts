@@ -1,5 +1,9 @@
-/** The section "Not known". Each entry says what is not known, why, and what to type if something helps. */
-import { groupedBy } from '../../base/data/grouped-by.js';
+/**
+ * The section "Not known": the tasks that could not be read or evaluated, and the *doubts*, which are other things
+ * that could not be checked. Each entry says what is not known, why, and what to type to find out:
+ *
+ *     ? the role nginx is not installed, and may use port  on web1  to find out: ansible-galaxy install -r requirements.yml
+ */
 import { plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import {
@@ -10,7 +14,7 @@ import {
 } from '../model/review.js';
 import { wordAssumption } from './assumptions.js';
 import { listUnexplainedEdits } from './edit-entries.js';
-import { at, nameSome, row, showLine, toFindOut, type Entry } from './page.js';
+import { at, nameSome, row, showLine, toFindOut, type Entry, type Sign } from './page.js';
 import {
   describeScope,
   joinScopes,
@@ -19,6 +23,8 @@ import {
   type Group,
   type Pool,
   type Pooled,
+  splitBy,
+  listNames,
 } from './pool.js';
 import { countPlaces, titleOf } from './task-entries.js';
 import { listUncomparedFiles } from './uncompared-entries.js';
@@ -27,8 +33,9 @@ import { listUnreadVersions } from './version-entries.js';
 type Task = Pooled<ShownTask>;
 
 /**
- * Where each kind of doubt stands, in the order of the output. A function makes its entries in this section. Those that
- * stand `elsewhere` are under "Fails" or "Roles", or in the first or the closing line.
+ * Where each kind of doubt is printed, in the order of the output. A function makes its entries in this section. An
+ * `assumption` is one sentence here with `-v`. The kinds marked `elsewhere` are under "Fails" or "Roles", or in the
+ * first or the closing line.
  */
 const places: Readonly<
   Record<ShownDoubt['kind'], ((pool: Pool) => readonly Entry[]) | 'assumption' | 'elsewhere'>
@@ -38,7 +45,7 @@ const places: Readonly<
   'unexplained-edit': listUnexplainedEdits,
   'left-out-source': 'elsewhere',
   'unread-values': (pool) => listUnreadValues(pool, true),
-  'left-out-guest': (pool) => state(pool, 'left-out-guest'),
+  'left-out-guest': (pool) => listAssumption(pool, 'left-out-guest'),
   'unknown-hosts': listMissingSources,
   'guessed-role': 'assumption',
   'private-source': 'assumption',
@@ -55,23 +62,23 @@ const places: Readonly<
 };
 
 export function listUnknowns(pool: Pool): readonly Entry[] {
-  const byCause = groupedBy(pool.tasks.filter(isUnknown), (task) => {
+  const byCause = splitBy(pool.tasks.filter(isUnknown), (task) => {
     if (pool.isUnfolded) return task;
     const part = findUncertainty(task, 'unread part');
     return part?.absence ?? (part && task.kind === 'unread' ? task.kind : task.reason);
   });
   return [
-    ...Array.from(byCause.values(), (group) => describeUnknownTasks(pool, group)),
+    ...byCause.map((group) => describeUnknownTasks(pool, group)),
     ...listAddedRoles(pool),
     ...Object.values(places).flatMap((place) => (typeof place === 'function' ? place(pool) : [])),
   ];
 }
 
-/** They stand in every review of the project, so only `-v` lists them. */
+/** The gaps that every review of the project has, and that only `-v` lists. */
 export function listAssumptions(pool: Pool): readonly Entry[] {
   const kinds = Object.keys(places) as readonly ShownDoubt['kind'][];
   return [
-    ...kinds.flatMap((kind) => (places[kind] === 'assumption' ? state(pool, kind) : [])),
+    ...kinds.flatMap((kind) => (places[kind] === 'assumption' ? listAssumption(pool, kind) : [])),
     ...listOwnLookups(pool),
     ...listUnreadValues(pool, false),
     ...selectDoubts(pool, 'left-out-source').map(({ sentence, help }) => [
@@ -80,10 +87,14 @@ export function listAssumptions(pool: Pool): readonly Entry[] {
   ];
 }
 
-/** One sentence for all doubts of a kind. */
-function state(pool: Pool, kind: ShownDoubt['kind']): readonly Entry[] {
+/** One entry with the sentence for all doubts of a kind, if there are any. */
+export function listAssumption(
+  pool: Pool,
+  kind: ShownDoubt['kind'],
+  sign: Sign = '?',
+): readonly Entry[] {
   const sentence = wordAssumption(pool, kind);
-  return sentence === undefined ? [] : [[row('?', [sentence])]];
+  return sentence === undefined ? [] : [[row(sign, [sentence])]];
 }
 
 const unreadKinds: ReadonlySet<ShownTask['kind']> = new Set(['role', 'vault', 'unread']);
@@ -115,7 +126,7 @@ function describeUnknownTasks(pool: Pool, group: Group<Task>): Entry {
   if (unreadKinds.has(kind)) {
     const advice =
       kind === 'vault' ? 'add --vault-password-file FILE' : adviseToInstall(pool, group);
-    const names = unite(group, ({ name = '' }) => [name]);
+    const names = listNames(group);
     const why =
       read && names.length > 1
         ? `${nameSome(names)} could not be read, and may use ${read}`
@@ -134,11 +145,14 @@ function describeUnknownTasks(pool: Pool, group: Group<Task>): Entry {
 }
 
 function describeMissingRoles(roles: readonly Task[], absence: string): string {
-  const names = unite(roles, ({ name = '' }) => [name]);
+  const names = listNames(roles);
   return `the ${plural(names.length, 'role')} ${nameSome(names)} ${plural(names.length, 'is', 'are')} ${absence}`;
 }
 
-/** The missing roles that the change adds or gives other settings. These settings stand under their hosts. */
+/**
+ * One entry for the missing roles that the change adds or gives other parameters. The parameters are listed with
+ * their hosts.
+ */
 function listAddedRoles(pool: Pool): readonly Entry[] {
   const roles = pool.tasks.filter(
     (task) => task.kind === 'role' && task.status !== 'no longer run' && !isUnknown(task),
@@ -151,12 +165,12 @@ function listAddedRoles(pool: Pool): readonly Entry[] {
 function adviseToInstall(pool: Pool, roles: readonly Task[]): string {
   const names = new Set(roles.map(({ name }) => name));
   const files = unite(selectDoubts(pool, 'missing-code'), ({ name, requirements }) =>
-    requirements !== undefined && names.has(name) ? [requirements] : [],
+    requirements !== undefined && names.has(name) ? requirements : [],
   );
   return files.map((file) => `ansible-galaxy install -r ${file}`).join('; ');
 }
 
-/** A file that the given password does not open is news. Other sources of values, such as plugins, are unread in every review. */
+/** The sources of values that could not be read: either the encrypted files, or the others, such as plugins. */
 function listUnreadValues(pool: Pool, areEncrypted: boolean): readonly Entry[] {
   return selectDoubts(pool, 'unread-values')
     .filter(({ isEncrypted }) => isEncrypted === areEncrypted)
@@ -164,26 +178,25 @@ function listUnreadValues(pool: Pool, areEncrypted: boolean): readonly Entry[] {
 }
 
 function listOwnLookups(pool: Pool): readonly Entry[] {
-  const names = unite(selectDoubts(pool, 'own-lookup'), ({ name }) => [name]);
+  const names = listNames(selectDoubts(pool, 'own-lookup'));
   const subject = `the project's lookup ${plural(names.length, 'plugin')} ${nameSome(names)}`;
   return names.length === 0 ? [] : [[row('?', [`${subject} may read what changed`])]];
 }
 
-/** The first row that applies is printed. */
-const adviceByCause = [
-  ['private', 'leave out --markdown'],
-  ['submodule', 'git submodule update --init'],
-] as const;
-
-/** The first line says why the hosts are not known. This is for a source whose lack gives the exit code 2. */
+/**
+ * An entry that explains the exit code 2 if a source of hosts is missing. The first line of the review names that
+ * source.
+ */
 function listMissingSources(pool: Pool): readonly Entry[] {
   const open = selectDoubts(pool, 'unknown-hosts').filter(
     ({ isAccepted, sources }) => !isAccepted && !areSourcesSkipped(sources),
   );
   if (open.length === 0) return [];
   const causes = new Set(open.flatMap(({ sources }) => sources.map(({ cause }) => cause)));
-  const advice =
-    adviceByCause.find(([cause]) => causes.has(cause))?.[1] ?? 'name an inventory with -i';
+  const forMissing = causes.has('submodule')
+    ? 'git submodule update --init'
+    : 'name an inventory with -i';
+  const advice = causes.has('private') ? 'leave out --markdown' : forMissing;
   return [
     [
       row('?', [

@@ -1,4 +1,7 @@
-/** A changed variable is named beside the tasks and files that it changes. If there are none, it has an entry of its own. */
+/**
+ * Words the changed variables. A variable is normally named as a cause beside the tasks and files that it changes,
+ * as in "port 80 → 8080, group_vars/web.yml:3". If it changes none, it gets an entry of its own.
+ */
 import { maxShortChange } from '../model/change-line.js';
 import { nameHosts } from '../model/host-words.js';
 import type { HostGroup, ShownChange } from '../model/review.js';
@@ -10,6 +13,7 @@ import { gather, type Pool, type Pooled } from './pool.js';
 import { pairRows } from './part-rows.js';
 import { signs, valueRows } from './value-rows.js';
 
+/** One changed variable, with the hosts that get the change. */
 export type Variable = Pooled<
   Omit<HostGroup<ShownChange>, 'changes'> & { readonly change: ShownChange }
 >;
@@ -24,11 +28,10 @@ export function listVariables({ reviews }: Pool): readonly Variable[] {
 
 export function toVariableEffect(pool: Pool, variable: Variable): Effect {
   const { hosts, inventories, change } = variable;
-  const rows = describeVariable(pool, variable);
   return {
     hosts,
     inventories,
-    rows,
+    rows: describeVariable(pool, variable),
     sign: signs[change.action],
     noun: 'variable',
     names: [change.name],
@@ -37,7 +40,10 @@ export function toVariableEffect(pool: Pool, variable: Variable): Effect {
   };
 }
 
-/** A template shows its result. Its text appears only if there is none, or if the results look equal. A long list shows its edited items. */
+/**
+ * If the value is a template, its old and new result are shown in place of its text. The text appears with `-v`, if
+ * the results cannot be shown, or if only some items of a long value are edited.
+ */
 function describeVariable({ isUnfolded, comparesTasks }: Pool, variable: Variable): Entry {
   const { change, hosts } = variable;
   const { results = [], notes = [] } = change.derived ?? {};
@@ -68,9 +74,10 @@ function titleOfVariable({ name, old, reorders }: ShownChange): string {
   );
 }
 
+/** The cells that say for which host the values are shown, and why the value changes. */
 function describeReach(variable: Variable, isUnfolded: boolean): Cells {
   const { cause, change, differ } = variable;
-  // The place says where a value was edited or removed.
+  // A value that was simply edited or removed needs no explanation beside its place.
   const isPlain =
     cause?.reason === 'edited'
       ? cause.kind !== 'upstream'

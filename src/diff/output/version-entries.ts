@@ -1,10 +1,16 @@
-/** The entries of the roles and collections whose required version changes. */
+/**
+ * The entries for the roles and collections whose version changes in `requirements.yml`, such as "role nginx  1.2 →
+ * 1.3".
+ */
 import type { VersionChange } from '../model/review.js';
 import type { Effect } from './effects.js';
 import { aside, remark, row, value, type Entry, type Row, type Sign } from './page.js';
 import { describeScope, selectDoubts, type Pool } from './pool.js';
 
-/** Those of which each side has its own copy, so that the review shows what they change. */
+/**
+ * The changes for which each side has its own copy of the role or collection, so that the review shows their
+ * effects.
+ */
 export function listVersionEffects(pool: Pool): readonly Effect[] {
   return selectDoubts(pool, 'version-change')
     .filter(({ isCompared }) => isCompared)
@@ -20,6 +26,7 @@ export function listVersionEffects(pool: Pool): readonly Effect[] {
     }));
 }
 
+/** The changes whose two versions could not be compared, for the section "Not known". */
 export function listUnreadVersions(pool: Pool): readonly Entry[] {
   return selectDoubts(pool, 'version-change')
     .filter(({ isCompared }) => !isCompared)

@@ -1,8 +1,10 @@
-/** The section "Warnings". Those with one code, subject and description are one entry, with all their places. */
-import { groupedBy } from '../../base/data/grouped-by.js';
+/**
+ * The section "Warnings" of `--fail-on warning`. Warnings with the same code, subject and description are one entry,
+ * with all their places.
+ */
 import type { ShownWarning } from '../model/review.js';
 import { aside, at, keepFirst, nameSome, remark, row, type Entry } from './page.js';
-import { unite, type Group, type Pool, type Pooled } from './pool.js';
+import { unite, type Group, type Pool, type Pooled, splitBy } from './pool.js';
 
 /** Without `-v`, the section has at most this many entries. */
 const maxEntries = 20;
@@ -10,16 +12,12 @@ const maxEntries = 20;
 const howToAccept =
   'to accept a warning, add `# inventory-script: ignore CODE` above its line of YAML, or `CODE = hint` below `[inventory_script_lint]` in ansible.cfg';
 
-function groupWarnings({ warnings }: Pool): readonly Group<Pooled<ShownWarning>>[] {
-  const groups = groupedBy(
-    warnings,
+export function listWarningEntries(pool: Pool): readonly Entry[] {
+  const groups = splitBy(
+    pool.warnings,
     ({ code, subject = '', description }) => `${code} ${subject} ${description}`,
   );
-  return [...groups.values()];
-}
-
-export function listWarningEntries(pool: Pool): readonly Entry[] {
-  const entries = groupWarnings(pool).map((group) => describeWarning(pool, group));
+  const entries = groups.map((group) => describeWarning(pool, group));
   if (entries.length === 0) return [];
   return [
     ...keepFirst(entries, pool.isUnfolded ? Infinity : maxEntries),

@@ -1,6 +1,7 @@
 /**
- * Formats values for display: vault text and sensitive values are redacted, and unknown values show
- * the reference that they depend on.
+ * Formats the old and new values of a change, both as JSON and as words for people. Encrypted and sensitive values
+ * are redacted in both forms. The words also hide the plain values that look like secrets, such as that of
+ * `db_password`.
  */
 import { dataToJson, nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
 import type { Data } from '../../inventory/model/component-data.js';
@@ -10,10 +11,11 @@ import type { Node } from '../../formats/yaml/node.js';
 import { holdsUnlogged } from '../../analysis/templates/origin.js';
 import { mayBeSecret, mirrorSecrets } from './mirror-secrets.js';
 import { holdsPlainText, jsonOfNode } from '../inventory/compared-values.js';
-import type { Aspect, Change, ComparedValue } from '../model/model.js';
+import type { Change, ComparedValue } from '../model/model.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { pathText } from '../../base/text/path-text.js';
 import { fieldsOf } from '../inventory/data-differences.js';
+import { mapBoth } from '../model/both.js';
 
 export interface DisplayValue {
   /** JSON on one line; secrets are `"<redacted>"`. */
@@ -24,7 +26,10 @@ export interface DisplayValue {
   readonly isSecret: boolean;
   /** True if it shows a string or number that could be the plain text of a secret. */
   readonly holdsPlainText?: boolean;
-  /** The value itself, the same without its secrets, and its path. Only `shown` may be printed. */
+  /**
+   * For a variable: its real value (`compared`), the value without its secrets (`shown`), and its path. Only `shown`
+   * may be printed.
+   */
   readonly nodes?: {
     readonly compared: Node;
     readonly shown: Node;
@@ -47,13 +52,16 @@ export const redactedDisplay: DisplayValue = {
 };
 
 export function displayChange(change: Change): DisplayedChange {
-  const display = (aspect: Aspect | undefined): Aspect<DisplayValue> | undefined =>
-    aspect && {
-      ...aspect,
-      type: aspect.type && displayValue(aspect.type),
-      value: aspect.value && displayValue(aspect.value),
-    };
-  return { ...change, old: display(change.old), new: display(change.new) };
+  const aspects = mapBoth(
+    change,
+    (aspect) =>
+      aspect && {
+        ...aspect,
+        type: aspect.type && displayValue(aspect.type),
+        value: aspect.value && displayValue(aspect.value),
+      },
+  );
+  return { ...change, ...aspects };
 }
 
 /** A value that is encrypted or sensitive on the other side is redacted here too, and so is one that `no_log` hides on either side. */
@@ -62,12 +70,7 @@ function displayValue(value: ComparedValue): DisplayValue {
     case 'secret':
       return redactedDisplay;
     case 'label':
-      return {
-        json: value.json,
-        words: value.words,
-        isSecret: false,
-        holdsPlainText: value.holdsPlainText,
-      };
+      return { ...value, isSecret: false };
     case 'text':
       return { ...displayData(value.text), holdsPlainText: true };
     case 'part':
@@ -76,7 +79,7 @@ function displayValue(value: ComparedValue): DisplayValue {
       const { ref, type, reason } = value;
       const text = `(known after upstream apply: ${ref})`;
       const marker = JSON.stringify({ $unknown: { ref, type, reason, text } });
-      return { json: marker, words: text, isSecret: false, holdsPlainText: false };
+      return { json: marker, words: text, isSecret: false };
     }
     case 'node':
       return mayBeSecret(value.node, value.counterpart) ||
@@ -87,8 +90,8 @@ function displayValue(value: ComparedValue): DisplayValue {
 }
 
 /**
- * Formats a merged value, to which `keys` lead. Only its words hide unencrypted secrets, and the parts that
- * are sensitive in `marked`.
+ * Formats the value at the path `keys`. The words are made from `marked`, a copy in which more parts may be marked
+ * as sensitive.
  */
 export function displayNode(
   node: Node,
@@ -112,7 +115,7 @@ export function wordsOf(node: Node): string {
   return nodeToJson(node, words, '');
 }
 
-/** The text of a file that is sensitive on either side is not shown. */
+/** Formats a part of a service. The text of a file that is sensitive on either side is not shown. */
 function displayPart({
   data,
   keys,
@@ -129,8 +132,7 @@ function displayPart({
       ? part
       : new Map([...fields].map(([key, field]) => [key, redact(field, [...path, key])]));
   };
-  const shown = displayData(redact(data, keys));
-  return { ...shown, holdsPlainText: hasPlainText };
+  return { ...displayData(redact(data, keys)), holdsPlainText: hasPlainText };
 }
 
 /** Formats a field of a component. */

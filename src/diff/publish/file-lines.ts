@@ -1,4 +1,9 @@
-/** Splits the content of a file into lines, and finds those that differ between two. */
+/**
+ * Splits the content of a file into lines, and finds the lines that differ between two contents. A content is a list
+ * of *segments*: plain text, the value of a `{{ … }}`, a *hole* whose value only a run knows, or an *open* `if` or
+ * `for` that only a run decides. Holes and open statements are written as markers, such as `⟦ansible_hostname⟧` and
+ * `⟦if tls⟧`.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { diffArrays } from 'diff';
@@ -8,7 +13,7 @@ import { createSecretFinder, cutRanges } from '../../query/render/show-content.j
 import type { SideKey } from '../model/model.js';
 import { oncePerObject } from '../../base/data/memo.js';
 
-/** The part of a segment that lies on one line, or the marker of a hole or a block. */
+/** The part of a segment that lies on one line, or a marker. */
 export interface Piece {
   readonly text: string;
   readonly segment: Segment;
@@ -35,6 +40,7 @@ function split(all: readonly Segment[], isCommand: boolean): readonly FileLine[]
   const lines: Piece[][] = [[]];
   const mark = (segment: Segment, written: string): void => {
     const secrets = segment.kind === 'hole' ? findSecrets() : [];
+    // A marker such as `⟦if tls⟧` at the start of a line gets that line to itself.
     const isAlone = segment.kind === 'open' && lines.at(-1)?.length === 0;
     lines.at(-1)?.push({ text: inBrackets(written), segment, secrets });
     if (isAlone) lines.push([]);
@@ -76,8 +82,8 @@ export interface ChangedLine {
 const maxEditLength = 2000;
 
 /**
- * Lists the removed and added lines in order. With `skipsMoved`, or if the sides are too different to align, a text that
- * both have equally often is left out.
+ * Lists the removed and added lines in order. With `skipsMoved`, or if the sides are too different to align, a line
+ * that both sides have equally often is left out, since it has only moved.
  */
 export function compareLines(
   { old, new: current }: Both<readonly FileLine[]>,
@@ -97,7 +103,11 @@ export function compareLines(
       const key = added ? 'new' : 'old';
       for (const end = next[key] + count; next[key] < end; next[key]++)
         changed.push({ key, index: next[key], hunk });
-    } else [next.old, next.new, hunk] = [next.old + count, next.new + count, hunk + 1];
+    } else {
+      next.old += count;
+      next.new += count;
+      hunk++;
+    }
   }
   if (aligned !== undefined && !skipsMoved) return changed;
   const copies = mapBoth(texts, (all) => groupedBy(all, (text) => text));

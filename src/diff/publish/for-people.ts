@@ -1,4 +1,7 @@
-/** The changes for text and Markdown. They are grouped first, so that only the values which are printed are prepared. */
+/**
+ * Prepares the changes of an inventory for text and Markdown. It groups those that are shown as one, such as the
+ * same new value on many hosts, and then hides the secrets in the values that are printed.
+ */
 import { isOldCoreNote } from '../../analysis/templates/notes.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
@@ -14,7 +17,7 @@ import { partDifference } from './part-differences.js';
 import { headOf } from './places.js';
 import { showDerived } from './show-derived.js';
 
-/** `isSecret` knows the values that any part of the output hides. */
+/** `isSecret` tests for the values that are hidden because of their use or origin. */
 export function showChanges(
   changes: readonly DisplayedChange[],
   notices: readonly DisplayedChange[],
@@ -63,7 +66,10 @@ function showChange(change: DisplayedChange, isSecret: SecretTest): ShownChange 
   };
 }
 
-/** Beside a side that is hidden, a list with secrets would show all its items, also those that stay. */
+/**
+ * Whether all that can be shown is that the values differ. That holds if both have secrets and look the same. It
+ * also holds if one is hidden whole and the other is a list, which would be printed with all its unchanged items.
+ */
 function showsNothing(
   values: readonly [DisplayValue | undefined, DisplayValue | undefined],
 ): boolean {

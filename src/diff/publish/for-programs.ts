@@ -1,4 +1,7 @@
-/** The changes for JSON. Only encrypted and sensitive values are hidden, and templates have their whole results. */
+/**
+ * Prepares the changes of an inventory for JSON. Only encrypted and sensitive values are hidden, and templates have
+ * their whole results.
+ */
 import { withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 import { originData } from '../../query/explain/explain-text.js';
 import type { Allowance } from '../derived/allowance.js';
@@ -15,6 +18,7 @@ import type { DisplayedChange } from './display.js';
 import { headOf } from './places.js';
 import { listNotes } from './word-reasons.js';
 
+/** `allowance` limits the total size of the results of templates. */
 export function listChanges(
   changes: readonly DisplayedChange[],
   notices: readonly DisplayedChange[],

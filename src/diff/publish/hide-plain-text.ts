@@ -1,11 +1,14 @@
 /**
- * When a change encrypts or decrypts a value, one side has the secret in plain text. This file hides every value that contains
- * that text. If a side lacks encrypted text that the other side has, it is *exposed*: the variables that only this side has are
- * hidden too, because they may be the same secrets.
+ * When a change encrypts or decrypts a value, one side has the secret in plain text, and a review must not print it.
+ * This file formats the changes of an inventory, and hides that text by two rules:
+ *
+ * - A side is *exposed* if it lacks encrypted text that the other side has. Its values are hidden unless they are
+ * ordinary edits, because any of them may be that secret.
+ * - If the plain text is known, as when `pin 1234` becomes `pin {{ vault_pin }}`, every value with a *copy* of it is
+ * hidden.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { tagGroup } from '../../inventory/model/safe-name.js';
-import { oncePerObject } from '../../base/data/memo.js';
 import { textsIn } from '../../base/secrecy/redact-text.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 import {
@@ -14,7 +17,7 @@ import {
   type DisplayedChange,
   type DisplayValue,
 } from './display.js';
-import { isCutFrom, losesNoSecret, successorOf } from './lost-words.js';
+import { isCutFrom, mayBePlainSecret } from './lost-words.js';
 import { otherOf, sideKeys } from '../model/both.js';
 import type {
   Diff,
@@ -28,55 +31,51 @@ import type { SecretTest } from '../model/secret-paths.js';
 import { readsHiddenValue } from './hidden-reads.js';
 import { createCopyHiders, type HideCopies } from './replaced-text.js';
 
-/** Formats the values of a diff. `redactedSides` are those of its exposed sides that had something to hide. */
-export function hidePlainText({ changes, sides, exposedSides: exposed, replacedTexts }: Diff): {
+/**
+ * `redactedSides` are the sides on which the possible plain text of a secret was hidden. A side may be listed twice.
+ */
+export function hidePlainText({ changes, sides, exposedSides, replacedTexts }: Diff): {
   readonly changes: readonly DisplayedChange[];
   readonly redactedSides: readonly SideKey[];
 } {
   const redactedSides: SideKey[] = [];
-  let shown: readonly DisplayedChange[] = changes.map(displayChange);
-  for (const key of exposed) {
-    const hidden = hideSide(shown, sides[key], key);
-    if (shown.some((change, index) => change !== hidden[index])) redactedSides.push(key);
-    shown = hidden;
-  }
+  let shown = changes.map(displayChange);
+  /** Applies a rule to all changes, and says whether it has hidden anything. */
+  const apply = (rule: Rule): boolean => {
+    const before = shown;
+    shown = before.map(rule);
+    return shown.some((change, index) => change !== before[index]);
+  };
+  for (const key of exposedSides)
+    if (apply(createExposedRule(sides[key], key))) redactedSides.push(key);
   const hiders = createCopyHiders(replacedTexts);
-  for (const key of replacedTexts.length === 0 ? [] : sideKeys) {
-    const hidden = shown.map((change) => hideCopiesIn(change, key, hiders[key]));
-    const isReplacedSide = replacedTexts.some(({ side }) => side === key);
-    if (isReplacedSide && shown.some((change, index) => change !== hidden[index]))
+  for (const key of replacedTexts.length === 0 ? [] : sideKeys)
+    if (apply(createCopyRule(hiders[key], key)) && replacedTexts.some(({ side }) => side === key))
       redactedSides.push(key);
-    shown = hidden;
-  }
-  return { changes: shown, redactedSides: [...new Set(redactedSides)] };
+  return { changes: shown, redactedSides };
 }
 
-/** A change with nothing to hide is returned as the same object. */
-function hideCopiesIn(change: DisplayedChange, key: SideKey, hide: HideCopies): DisplayedChange {
+/** Hides something on one side of a change. Returns the same object if there is nothing to hide. */
+type Rule = (change: DisplayedChange) => DisplayedChange;
+
+function createCopyRule(hide: HideCopies, key: SideKey): Rule {
   const hasCopy = (text: string): boolean => hide(text) !== text;
-  const { subject, name, [key]: aspect } = change;
-  const value = aspect?.value;
-  const texts = value?.nodes ? textsIn(value.nodes.compared) : [value?.text ?? value?.json ?? ''];
-  let shown = change;
-  if (aspect !== undefined && value?.holdsPlainText === true && texts.some(hasCopy))
-    shown = hideResults({ ...shown, [key]: { ...aspect, value: redactedDisplay } }, key);
-  // A group of `keyed_groups` may be named after the value.
-  if (subject === 'group' && hasCopy(name)) shown = { ...shown, name: redacted };
-  const results = (change.derived ?? []).flatMap(({ results }) =>
-    results.map((result) => result[key]),
-  );
+  const isCopy: SecretTest = (_path, { value }) => hasCopy(String(value));
   // A template may compute something from the plain text, whichever change it is listed under.
   const readsCopy = (result: TemplateResult): boolean =>
     ('node' in result && textsIn(result.node).some(hasCopy)) ||
-    ('origin' in result && readsHiddenValue(result.origin, toCopyTest(hide)));
-  return results.some(readsCopy) ? hideResults(shown, key) : shown;
+    ('origin' in result && readsHiddenValue(result.origin, isCopy));
+  return (change) => {
+    const { subject, name, derived = [] } = change;
+    const value = change[key]?.value;
+    const texts = value?.nodes ? textsIn(value.nodes.compared) : [value?.text ?? value?.json ?? ''];
+    let shown = value?.holdsPlainText && texts.some(hasCopy) ? hideValue(change, key) : change;
+    // A group of `keyed_groups` may be named after the value.
+    if (subject === 'group' && hasCopy(name)) shown = { ...shown, name: redacted };
+    const isRead = derived.some(({ results }) => results.some((result) => readsCopy(result[key])));
+    return isRead ? hideResults(shown, key) : shown;
+  };
 }
-
-const toCopyTest = /* @__PURE__ */ oncePerObject(
-  (hide: HideCopies): SecretTest =>
-    (_path, { value }) =>
-      hide(String(value)) !== String(value),
-);
 
 /** The strings of the variables that are hidden on an exposed side, to be hidden wherever they are read. */
 export function listSuspectedTexts(diff: Diff): readonly ReplacedText[] {
@@ -87,52 +86,46 @@ export function listSuspectedTexts(diff: Diff): readonly ReplacedText[] {
       const value = change[side]?.value;
       if (value?.kind !== 'node' || hidden[index]?.[side]?.value?.isSecret !== true) return [];
       return textsIn(value.node)
-        .filter((text) => !holdsTemplate(text) && !losesNoSecret(text, successorOf('')))
+        .filter((text) => !holdsTemplate(text) && mayBePlainSecret(text))
         .map((text): ReplacedText => ({ text, side, isSuspected: true }));
     }),
   );
 }
 
-/** A change with nothing to hide is returned as the same object. */
-function hideSide(
-  changes: readonly DisplayedChange[],
-  side: Side,
-  key: SideKey,
-): readonly DisplayedChange[] {
-  const computed = computedNames(side);
+function createExposedRule(side: Side, key: SideKey): Rule {
+  const keyedGroups = listKeyedGroups(side);
   const composed = new Set(side.resolved.inventory.ansible.compose.map(({ name }) => name));
-  return changes.map((change) => {
-    const { subject, name, keys, cause, [key]: aspect, [otherOf(key)]: counterpart } = change;
+  return (change) => {
+    const { subject, name, keys, cause, isSameLayer, [key]: aspect } = change;
     if (aspect === undefined) return change;
     let shown = change;
-    if (subject === 'group' && computed.has(name)) shown = { ...shown, name: redacted };
+    if (subject === 'group' && keyedGroups.has(name)) shown = { ...shown, name: redacted };
     // A condition may compare a variable with the plain text.
     if (cause?.kind === 'groups') shown = { ...shown, cause: { ...cause, name: redacted } };
+    const { value } = aspect;
+    if (!value?.holdsPlainText) return shown;
+    const counterpart = change[otherOf(key)]?.value;
     // The text of a service or an export has no value that could be paired with a secret.
-    const stays =
-      subject === 'variable'
-        ? change.isSameLayer === true && counterpart?.value && !composed.has(keys[0] ?? '')
-        : isPlainEdit(aspect.value, counterpart?.value);
-    return stays || aspect.value?.holdsPlainText !== true || isHarmlessLoss(change, key)
-      ? shown
-      : hideResults({ ...shown, [key]: { ...aspect, value: redactedDisplay } }, key);
-  });
+    if (subject !== 'variable')
+      return isPlainEdit(value, counterpart) ? shown : hideValue(shown, key);
+    // A variable is harmless if it is edited in its place, or is a quantity that only this side has.
+    const isHarmless = counterpart
+      ? isSameLayer && !composed.has(keys[0] ?? '')
+      : isQuantity(value);
+    return isHarmless ? shown : hideValue(shown, key);
+  };
 }
 
-/** Whether a variable that the other side lacks is a quantity, such as `720h`. */
-function isHarmlessLoss(change: DisplayedChange, key: SideKey): boolean {
-  const aspect = change[key];
-  const counterpart = change[otherOf(key)];
-  if (
-    change.subject !== 'variable' ||
-    aspect?.value === undefined ||
-    counterpart?.value !== undefined
-  )
-    return false;
-  const { json, words } = aspect.value;
-  return json === words && /\d/.test(json) && losesNoSecret(json, successorOf(''));
+/** Such as `8080` or `720h`. */
+function isQuantity({ json, words }: DisplayValue): boolean {
+  return json === words && /\d/.test(json) && !mayBePlainSecret(json);
 }
 
+function hideValue(change: DisplayedChange, key: SideKey): DisplayedChange {
+  return hideResults({ ...change, [key]: { ...change[key], value: redactedDisplay } }, key);
+}
+
+/** Hides one side of the values that templates derive from a change. */
 function hideResults(change: DisplayedChange, key: SideKey): DisplayedChange {
   const isShown = ({ results }: DerivedValue): boolean =>
     results.some((result) => result[key].kind !== 'secret');
@@ -146,11 +139,8 @@ function hideResults(change: DisplayedChange, key: SideKey): DisplayedChange {
 }
 
 /** Whether `counterpart` is a literal of the same kind, and not just `value` with a possible secret cut out. */
-function isPlainEdit(
-  value: DisplayValue | undefined,
-  counterpart: DisplayValue | undefined,
-): boolean {
-  if (value === undefined || counterpart?.holdsPlainText !== true) return false;
+function isPlainEdit(value: DisplayValue, counterpart: DisplayValue | undefined): boolean {
+  if (counterpart?.holdsPlainText !== true) return false;
   const { json, words, isSecret } = counterpart;
   // The two forms differ if the value is unsafe, or if a part of it is not known yet.
   if (isSecret || json !== words || holdsTemplate(json)) return false;
@@ -164,7 +154,7 @@ function isNumber(json: string): boolean {
 }
 
 /** The groups whose names `keyed_groups` computes from values. */
-function computedNames({ resolved: { groups, inventory } }: Side): ReadonlySet<string> {
+function listKeyedGroups({ resolved: { groups, inventory } }: Side): ReadonlySet<string> {
   const names = new Set<string>();
   for (const { name, hosts, children } of groups.values()) {
     const isKeyed = [...hosts.values()].some(({ section }) => section === 'keyed_groups');

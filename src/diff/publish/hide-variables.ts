@@ -1,32 +1,26 @@
-/** Hides the parts of a variable that are secrets because of their use or their origin. */
+/**
+ * Hides the parts of a changed variable that are secrets because of their use or their origin, such as a value that
+ * a template writes after `password =`, or one from a file that Git ignores.
+ */
 import type { Path } from '../../analysis/templates/convert-value.js';
 import { asSensitive, isRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { listParts, mapParts } from '../../formats/yaml/walk.js';
-import type { Aspect } from '../model/model.js';
 import { variablePathOf, type SecretTest } from '../model/secret-paths.js';
-import { displayNode, type DisplayedChange, type DisplayValue } from './display.js';
+import { displayNode, type DisplayedChange } from './display.js';
+import { mapBoth } from '../model/both.js';
 
 export function hideVariable(change: DisplayedChange, isSecret: SecretTest): DisplayedChange {
-  return {
-    ...change,
-    old: change.old && hideAspect(change, change.old, isSecret),
-    new: change.new && hideAspect(change, change.new, isSecret),
-  };
+  const aspects = mapBoth(change, (aspect) => {
+    const { compared, keys } = aspect?.value?.nodes ?? {};
+    if (!aspect || !compared || !keys) return aspect;
+    const hidden = hideNode(compared, variablePathOf(change, keys), isSecret);
+    return hidden === compared ? aspect : { ...aspect, value: displayNode(compared, keys, hidden) };
+  });
+  return { ...change, ...aspects };
 }
 
-function hideAspect(
-  change: DisplayedChange,
-  aspect: Aspect<DisplayValue>,
-  isSecret: SecretTest,
-): Aspect<DisplayValue> {
-  const { compared, keys } = aspect.value?.nodes ?? {};
-  if (compared === undefined || keys === undefined) return aspect;
-  const hidden = hideNode(compared, variablePathOf(change, keys), isSecret);
-  return hidden === compared ? aspect : { ...aspect, value: displayNode(compared, keys, hidden) };
-}
-
-/** Returns the same object if it has nothing to hide. */
+/** Marks each scalar that passes the test as sensitive. Returns the same object if there is none. */
 export function hideNode(node: Node, path: Path, isSecret: SecretTest): Node {
   if (isRedacted(node)) return node;
   const parts = listParts(node);

@@ -4,13 +4,13 @@
  * example.
  */
 import { sideKeys } from '../model/both.js';
-import type { Aspect } from '../model/model.js';
+import type { SideKey } from '../model/model.js';
 import type { HostGroup } from '../model/review.js';
 import { causeKey } from '../inventory/variables.js';
 import { memo } from '../../base/data/memo.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { hostSets } from '../model/host-sets.js';
-import type { DisplayedChange as Change, DisplayValue } from './display.js';
+import type { DisplayedChange as Change } from './display.js';
 
 type Group = HostGroup<Change>;
 
@@ -29,29 +29,30 @@ export function groupByHosts(changes: readonly Change[]): readonly Group[] {
     changes: groupedChanges,
     differ: 'nothing',
   }));
-  return fold(fold(hostGroups, 2, 'places', valuesOf), minGroupsToFold, 'values', () => '');
+  const byValues = fold(hostGroups, 2, 'places', valuesOf);
+  return fold(byValues, minGroupsToFold, 'values', () => '');
 }
 
 /**
- * A new line adds a value in most plays, and changes it where a role has a default. That is one edit, so the
- * hosts for which it is a change lose the addition. The same goes for a removal.
+ * One new line in `group_vars` may be an added variable in most plays, and a changed one in a play whose role has a
+ * default for it. The hosts that get the change are taken out of the addition, so that the edit is shown once. The
+ * same goes for a removal.
  */
 export function withoutEchoes(changes: readonly Change[]): readonly Change[] {
-  const placeOf = (
-    { name }: Change,
-    aspect: Aspect<DisplayValue> | undefined,
-  ): string | undefined =>
-    aspect?.span && `${name} ${aspect.span.source.name}:${aspect.span.start}`;
-  const changed = new Map<string | undefined, Set<string>>();
+  const placeOf = (change: Change, key: SideKey): string | undefined => {
+    const span = change[key]?.span;
+    return span && `${key} ${change.name} ${span.source.name}:${span.start}`;
+  };
+  const changedHosts = new Map<string | undefined, Set<string>>();
   for (const change of changes.filter(({ action }) => action === 'changed'))
     for (const key of sideKeys)
       for (const host of change.hosts ?? [])
-        memo(changed, `${key} ${placeOf(change, change[key]) ?? ''}`, () => new Set()).add(host);
+        memo(changedHosts, placeOf(change, key), () => new Set()).add(host);
   return changes.flatMap((change) => {
     if ((change.action !== 'added' && change.action !== 'removed') || change.derived?.length)
       return change;
-    const key = change.action === 'added' ? 'new' : 'old';
-    const others = changed.get(`${key} ${placeOf(change, change[key]) ?? '-'}`);
+    const place = placeOf(change, change.action === 'added' ? 'new' : 'old');
+    const others = place && changedHosts.get(place);
     if (!others) return change;
     const hosts = (change.hosts ?? []).filter((host) => !others.has(host));
     return hosts.length === 0 ? [] : { ...change, hosts };
@@ -62,7 +63,10 @@ function valuesOf({ old, new: current }: Change): string {
   return `${old?.value?.words ?? ''} → ${current?.value?.words ?? ''}`;
 }
 
-/** Merges groups with the same changes into one, if there are at least `minGroups` of them. */
+/**
+ * Merges the groups whose changes have the same names and the same `valueOf`, if there are at least `minGroups` of
+ * them. The first serves as the example, and `differ` says how the others differ from it.
+ */
 function fold(
   groups: readonly Group[],
   minGroups: number,

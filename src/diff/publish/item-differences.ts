@@ -1,8 +1,8 @@
 /**
- * Compares two lists of maps, such as users or virtual hosts. Items are paired by the key that names
- * them, or else by their place, and each pair is compared key by key.
+ * Compares two lists of maps, such as users or virtual hosts, so that a review shows `[name=anna].shell  "sh" →
+ * "zsh"` and not both whole lists. Items are paired by the key that names them, then by equal content, and then by
+ * their place. Each pair is compared key by key.
  */
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { shorten } from '../../base/text/shorten.js';
 import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
@@ -11,6 +11,9 @@ import { wordsOf, type DisplayValue } from './display.js';
 import { contentOf } from './mirror-secrets.js';
 import type { ItemChange, ItemChanges } from '../model/review.js';
 import { differences, nameOfDifference } from '../../inventory/resolve/node-differences.js';
+import { pairBy } from '../plays/pair-plays.js';
+import { maxOf } from '../../base/data/arrays.js';
+import type { Both } from '../model/both.js';
 
 interface Item {
   readonly index: number;
@@ -19,7 +22,7 @@ interface Item {
   readonly shown: Node;
 }
 
-/** Undefined unless a map has changed into another map. */
+/** Undefined unless both values are lists, and an item of one has changed into an item of the other. */
 export function compareItems(old: DisplayValue, current: DisplayValue): ItemChanges | undefined {
   const [before, after] = [listItems(old), listItems(current)];
   return before && after && compareLists(before, after);
@@ -27,10 +30,7 @@ export function compareItems(old: DisplayValue, current: DisplayValue): ItemChan
 
 function compareLists(before: readonly Item[], after: readonly Item[]): ItemChanges | undefined {
   const nameKey = findNameKey(before, after);
-  const partners = new Map<Item, Item>();
-  if (nameKey !== undefined) pairBy(before, after, (item) => nameOf(item, nameKey) ?? '', partners);
-  pairBy(before, after, (item) => JSON.stringify(contentOf(item.compared)), partners);
-  pairByPlace(before, after, partners);
+  const partners = findPartners({ old: before, new: after }, nameKey);
   const label = (item: Item): string => {
     const name = nameKey === undefined ? undefined : nameOf(item, nameKey);
     return name === undefined ? `[${item.index}]` : `[${nameKey ?? ''}=${shorten(name, 60)}]`;
@@ -60,10 +60,10 @@ function compareLists(before: readonly Item[], after: readonly Item[]): ItemChan
 export function listItems({ nodes }: DisplayValue): readonly Item[] | undefined {
   const { compared, shown } = nodes ?? {};
   if (compared?.kind !== 'list' || shown?.kind !== 'list' || isRedacted(shown)) return undefined;
-  return pairItems(compared, shown);
+  return toItems(compared, shown);
 }
 
-function pairItems(compared: Node | undefined, shown: Node | undefined): readonly Item[] {
+function toItems(compared: Node | undefined, shown: Node | undefined): readonly Item[] {
   return itemsOf(compared).map((node, index) => ({
     index,
     compared: node,
@@ -77,7 +77,7 @@ function nameOf({ shown }: Item, key: string): string | undefined {
   return value.kind === 'string' || value.kind === 'int' ? String(value.value) : undefined;
 }
 
-/** `name`, or else the first key, if no two items of a list have the same value for it. */
+/** The first of `name`, `id` and the first key of an item for which each item of a list has a different value. */
 function findNameKey(before: readonly Item[], after: readonly Item[]): string | undefined {
   const keys = entriesOf(after[0]?.compared).map(({ key }) => key);
   const tellsApart = (key: string, items: readonly Item[]): boolean =>
@@ -87,47 +87,35 @@ function findNameKey(before: readonly Item[], after: readonly Item[]): string | 
   );
 }
 
-/** Gives the new items that have no partner yet an old one with the same identity. */
-function pairBy(
-  before: readonly Item[],
-  after: readonly Item[],
-  identify: (item: Item) => string,
-  partners: Map<Item, Item>,
-): void {
-  const paired = new Set(partners.values());
-  const free = groupedBy(before.filter((item) => !paired.has(item)).reverse(), identify);
-  const stacks = new Map([...free].map(([identity, items]) => [identity, [...items]]));
-  for (const item of after) {
-    const partner = partners.has(item) ? undefined : stacks.get(identify(item))?.pop();
-    if (partner !== undefined) partners.set(item, partner);
-  }
-}
-
 /** Items that were added or removed in between are passed over, up to this many. */
 const maxSkipped = 8;
 
-/** Pairs the remaining items in their order, where they are alike. */
-function pairByPlace(
-  before: readonly Item[],
-  after: readonly Item[],
-  partners: Map<Item, Item>,
-): void {
-  const paired = new Set(partners.values());
-  const free = before.filter((item) => !paired.has(item));
+/** Maps new items to the old ones that they come from. */
+function findPartners(
+  items: Both<readonly Item[]>,
+  nameKey: string | undefined,
+): ReadonlyMap<Item, Item> {
+  const byContent = (item: Item): string => JSON.stringify(contentOf(item.compared));
+  const pairs = pairBy(
+    items,
+    nameKey === undefined ? [byContent] : [(item) => nameOf(item, nameKey) ?? '', byContent],
+  );
+  const unpaired = pairs.flatMap((pair) => (pair.new ? [] : (pair.old ?? [])));
   let next = 0;
-  for (const item of after) {
-    if (partners.has(item)) continue;
-    const near = free.slice(next, next + maxSkipped + 1);
+  /** Takes the most similar of the next unpaired old items, if at least half of its keys have equal values. */
+  const takeSimilar = (item: Item): Item | undefined => {
+    const near = unpaired.slice(next, next + maxSkipped + 1);
     const shares = near.map((other) => shareOfEqualKeys(other.compared, item.compared));
-    const best = shares.reduce(
-      (top, share, index) => (share > (shares[top] ?? 0) ? index : top),
-      0,
-    );
-    const partner = near[best];
-    if (partner === undefined || (shares[best] ?? 0) < 0.5) continue;
-    partners.set(item, partner);
+    const best = shares.indexOf(maxOf(shares, 0.5));
     next += best + 1;
+    return near[best];
+  };
+  const partners = new Map<Item, Item>();
+  for (const { old, new: item } of pairs) {
+    const partner = item && (old ?? takeSimilar(item));
+    if (partner) partners.set(item, partner);
   }
+  return partners;
 }
 
 function shareOfEqualKeys(old: Node, current: Node): number {
@@ -145,7 +133,7 @@ function compareKeys(label: string, old: Item, current: Item): readonly ItemChan
     const after = difference.new && shownAt(current.shown, difference.keys);
     const inner =
       isOpenList(before) && isOpenList(after)
-        ? compareLists(pairItems(difference.old, before), pairItems(difference.new, after))
+        ? compareLists(toItems(difference.old, before), toItems(difference.new, after))
         : undefined;
     if (inner === undefined || inner.isReordered)
       return { path, old: before && wordsOf(before), new: after && wordsOf(after) };
@@ -157,7 +145,7 @@ function isOpenList(node: Node | undefined): boolean {
   return node?.kind === 'list' && !isRedacted(node);
 }
 
-/** Ends early at a part that is hidden as a whole. */
+/** The part of a value at a path, or the redacted part that holds it. */
 function shownAt(node: Node, [key, ...rest]: readonly string[]): Node | undefined {
   if (key === undefined || isRedacted(node)) return node;
   const child = nodeAt(node, key);

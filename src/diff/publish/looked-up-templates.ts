@@ -1,7 +1,9 @@
 /**
- * Replaces the result of `lookup('template', …)` with the parts of that template, so that its changed lines are shown
- * by the rules for any template. As one value, it would be hidden like the content of a file. The same goes for the
- * result of a `{% set %}` or `{% filter %}` block.
+ * *Opens* a value that is itself a rendered template: replaces it with the segments of that template, so that a
+ * review can show its changed lines. As one value, it would be hidden whole. This applies to the results of the
+ * lookup `template`, and of `{% set %}` and `{% filter %}` blocks:
+ *
+ *     content: "{{ lookup('template', 'site.conf.j2') | trim }}"
  */
 import {
   createInputTest,
@@ -20,11 +22,14 @@ import { classifyName } from '../../base/secrecy/secret-names.js';
 type Contents = Both<readonly Segment[]>;
 
 export interface OpenedTemplates {
-  /** For the lines of the review. */
+  /** The opened contents, from which the lines of the review are made. */
   readonly shown: Contents;
-  /** The same, unless a filter may undo a difference. */
+  /**
+   * The contents that decide whether a change is certain. They stay closed if a filter is still to be applied, since
+   * that may undo a difference.
+   */
   readonly exact: Contents;
-  /** Says so if the lines are not yet those that the host gets. */
+  /** A remark for the reader, if the shown lines lack a filter that the host gets. */
   readonly remarks: readonly string[];
 }
 
@@ -35,6 +40,7 @@ export interface OpenedTemplates {
 const lookup =
   /^lookup\( ?["'](?:ansible\.builtin\.)?template["'](?:[^()]|\([^()]*\))*\)((?: ?\| ?(?:trim|string|from_yaml(?:_all)?|from_json|list|indent)(?:\([^()]*\))?)*)$/;
 
+/** Longer code is not matched against the patterns in this file. */
 const maxCode = 400;
 
 /** So many blocks and lookups inside each other are opened. */
@@ -42,6 +48,7 @@ const maxDepth = 4;
 
 const holdsRendering = createInputTest(({ kind }) => kind === 'rendered');
 
+/** Returns the contents as they are if nothing can be opened, or if the sides use different filters. */
 export function openTemplates(
   contents: Contents,
   publicity: Publicity,
@@ -88,6 +95,7 @@ const readsText = createInputTest(
   ({ kind }) => kind === 'string' || kind === 'file' || kind === 'secret',
 );
 
+/** Opens the result of a `set` or `filter` block, unless its name or the text before it marks it as a secret. */
 function openBlock(
   segment: Segment,
   all: readonly Segment[],
@@ -108,6 +116,7 @@ function openBlock(
   return { segments: [...start, ...block.rendering.segments], filters, isBlock: true };
 }
 
+/** Opens a lookup, or a variable that is defined as nothing but a lookup, unless it is marked as a secret. */
 function openTemplate(
   segment: Segment,
   all: readonly Segment[],
@@ -121,10 +130,7 @@ function openTemplate(
   const rendering = inputs.find(({ kind, name }) => kind === 'rendered' && name === '')?.rendering;
   if (rendering === undefined || findLabelled(all).has(segment)) return undefined;
   const definition = inputs.find(({ kind, name }) => kind === 'string' && name === segment.written);
-  if (
-    isVariable &&
-    (definition === undefined || isSecret(definition) || holdsSecret(segment.inputs))
-  )
+  if (isVariable && (!definition || isSecret(definition) || holdsSecret(segment.inputs)))
     return undefined;
   const code = definition ? definition.text.trim().slice(2, -2).trim() : segment.written;
   const filters =
@@ -156,7 +162,10 @@ function trimEnds(segments: readonly Segment[]): readonly Segment[] {
   });
 }
 
-/** Each value then counts as having read all that the lookup has read, and so stays as it is written. */
+/**
+ * For a lookup with `template_vars`: adds all inputs of the lookup to each value, so that a value is hidden if any
+ * of them is a secret.
+ */
 function withInputs(segments: readonly Segment[], inputs: Inputs): readonly Segment[] {
   return segments.map((segment) => {
     if (segment.kind === 'value') return { ...segment, inputs: [segment.inputs, inputs] };

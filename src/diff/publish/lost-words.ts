@@ -1,44 +1,47 @@
 /**
- * A change that adds a secret may take its plain text out of a value or a line. This file tells which of the words that
- * are lost cannot be that text. For a change that removes a secret, the sides change places.
+ * Decides whether a text that a change removes may be the plain text of a secret. When `pin 1234` becomes `pin {{
+ * vault_pin }}`, the word `1234` is *lost*, and must not be shown. Words that the new text still has, booleans and
+ * quantities such as `720h` are harmless. For a change that removes a secret, the sides change places.
  */
 import { secretHint } from '../../base/secrecy/secret-names.js';
 
 /** The text that a value or a line has become. */
 export interface Successor {
   readonly words: ReadonlySet<string>;
-  /** The words after which it has a value that is not shown. The empty word stands for the start of a line. */
+  /**
+   * The words that stand right before a value which is not shown, such as `pin`. The empty word stands for the start
+   * of a line.
+   */
   readonly labels: Pick<ReadonlySet<string>, 'has'>;
   /** Its words that stand in changed lines. */
   readonly changedWords: ReadonlySet<string>;
 }
 
-/** `\n` is a line break in JSON. */
+/** Splits at spaces and punctuation, and at the escapes `\n` and `\"` of JSON. */
 export function splitWords(text: string): readonly string[] {
   return text.split(/\\[n"]|[\s=:,;"'()[\]{}<>]/).filter((word) => word !== '');
 }
 
 /** For a value without templates and secrets. */
-export function successorOf(text: string): Successor {
+function successorOf(text: string): Successor {
   const words = new Set(splitWords(text));
   return { words, changedWords: words, labels: new Set(words.size === 0 ? [''] : []) };
 }
 
-/** Whether each word of a text is a number, a boolean, or a word of its successor. */
-export function losesNoSecret(text: string, successor: Successor): boolean {
-  return listLostWords(text, successor).length === 0;
+/** For a text that the other side lacks altogether. */
+export function mayBePlainSecret(text: string): boolean {
+  return losesSecret(text, successorOf(''));
 }
 
-/** The words that may be a secret. Even a number may be one if a hidden value takes its place, as in `pin 1234` and `pin {{ vault_pin }}`. */
-function listLostWords(
-  text: string,
-  { words, changedWords, labels }: Successor,
-): readonly string[] {
-  return splitWords(text).filter((word, index, all) => {
+/** Whether a word of `text` may be a secret that its successor has replaced. */
+export function losesSecret(text: string, { words, changedWords, labels }: Successor): boolean {
+  return splitWords(text).some((word, index, all) => {
     const label = all[index - 1] ?? '';
     if (changedWords.has(word) || /^(?:true|false|yes|no|on|off)$/i.test(word)) return false;
     if (secretHint.test(label) || /licen[cs]e|pin$|code$|serial/i.test(label)) return true;
-    return !quantity.test(word) && (labels.has(label) || !(words.has(word) || isPlainNumber(word)));
+    if (quantity.test(word)) return false;
+    // Even a number may be a secret if a hidden value takes its place.
+    return labels.has(label) || !(words.has(word) || isPlainNumber(word));
   });
 }
 
@@ -56,5 +59,5 @@ export function isCutFrom(rest: string, text: string): boolean {
   let matched = 0;
   for (const character of text)
     if (rest.startsWith(character, matched)) matched += character.length;
-  return matched === rest.length && !losesNoSecret(text, successorOf(rest));
+  return matched === rest.length && losesSecret(text, successorOf(rest));
 }

@@ -1,7 +1,7 @@
 /**
- * When a change encrypts or decrypts a value, one side of the diff contains the secret in plain
- * text. This module finds that text. Values are matched by their keys alone, because the same
- * change may also reorder list items.
+ * When a change encrypts or decrypts a part of a value, the other side has that secret in plain text at the same
+ * keys. This file marks that text as sensitive, so that `{pin: 1234}` → `{pin: !vault …}` shows neither. List
+ * indices are ignored, because the same change may also reorder the items.
  */
 import {
   asSensitive,
@@ -11,6 +11,7 @@ import {
 } from '../../base/secrecy/secrecy.js';
 import { exactJson } from '../../inventory/state/changes.js';
 import type { Node } from '../../formats/yaml/node.js';
+import { mapParts, listParts } from '../../formats/yaml/walk.js';
 
 /** A scalar, or a collection that is redacted as a whole. */
 interface ComparedLeaf {
@@ -35,21 +36,8 @@ export function mirrorSecrets(node: Node, counterpart: Node | undefined): Node {
   const mirror = (value: Node, path: string): Node => {
     if (isRedacted(value) || value.kind === 'unknown') return value;
     if (!secretPaths.some((secretPath) => secretPath.startsWith(path))) return value;
-    if (value.kind === 'list')
-      return {
-        ...value,
-        kind: 'list',
-        items: value.items.map((item) => mirror(item, path)),
-      };
-    if (value.kind === 'map' && !secretPaths.includes(path))
-      return {
-        ...value,
-        kind: 'map',
-        entries: value.entries.map((entry) => ({
-          ...entry,
-          value: mirror(entry.value, path + JSON.stringify(entry.key)),
-        })),
-      };
+    if (value.kind === 'list' || (value.kind === 'map' && !secretPaths.includes(path)))
+      return mapParts(value, (part, index) => mirror(part, pathOfPart(value, path, index)));
     const isUnchanged = leavesOf(value, path).every((leaf) => counterpartIds.has(idOf(leaf)));
     return isUnchanged ? value : asSensitive(value);
   };
@@ -67,11 +55,12 @@ export function mayBeSecret(node: Node, counterpart: Node | undefined): boolean 
 }
 
 function leavesOf(node: Node, path: string): readonly ComparedLeaf[] {
-  if (isRedacted(node)) return [{ node, path }];
-  if (node.kind === 'list') return node.items.flatMap((item) => leavesOf(item, path));
-  return node.kind === 'map'
-    ? node.entries.flatMap(({ key, value }) => leavesOf(value, path + JSON.stringify(key)))
-    : [{ node, path }];
+  if (isRedacted(node) || (node.kind !== 'list' && node.kind !== 'map')) return [{ node, path }];
+  return listParts(node).flatMap((part, index) => leavesOf(part, pathOfPart(node, path, index)));
+}
+
+function pathOfPart(parent: Node, path: string, index: number): string {
+  return parent.kind === 'map' ? path + JSON.stringify(parent.entries[index]?.key) : path;
 }
 
 /** Identifies a leaf across both sides. The result contains secrets and must not be printed. */
@@ -79,7 +68,10 @@ function idOf({ node, path }: ComparedLeaf): string {
   return `${path} ${String(isRedacted(node))} ${JSON.stringify(contentOf(node))}`;
 }
 
-/** It contains secrets, and must not be printed. `exactJson` alone rejects unknown values. */
+/**
+ * Plain data that is equal for equal values, also for unknown ones, which `exactJson` rejects. It has secrets, and
+ * must not be printed.
+ */
 export function contentOf(node: Node): unknown {
   if (node.kind === 'list') return node.items.map(contentOf);
   if (node.kind === 'map')

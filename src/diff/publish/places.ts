@@ -1,9 +1,12 @@
-/** Replaces spans, which hold the whole text of their files, with plain places. */
+/**
+ * Replaces spans with plain places. A span refers to the whole text of its file, which may hold secrets, so no span
+ * may get into a review.
+ */
 import { formatLocation, positionAt } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
-import type { Aspect } from '../model/model.js';
-import type { ChangeHead, Place, Placed, ShownAspect } from '../model/review.js';
-import type { DisplayedChange, DisplayValue } from './display.js';
+import type { ChangeHead, Place, Placed } from '../model/review.js';
+import type { DisplayedChange } from './display.js';
+import { mapBoth } from '../model/both.js';
 
 export function placeOf(span: Span): Place {
   const { line, column } = positionAt(span.source, span.start);
@@ -23,18 +26,24 @@ export function withPlace<Entry extends { readonly span: Span }>({
   return { ...entry, place: placeOf(span) } as Placed<Entry>;
 }
 
-/** `form` chooses the words for people, or the JSON for programs. */
+/**
+ * Copies the fields of a change that may be published. `form` chooses whether its values are words for people, or
+ * JSON for programs.
+ */
 export function headOf(change: DisplayedChange, form: 'words' | 'json'): ChangeHead {
   const { subject, action, name, keys, hosts, cause, reorders, tags, effects, isUncertain } =
     change;
-  const show = (aspect: Aspect<DisplayValue> | undefined): ShownAspect | undefined =>
-    aspect && {
-      name: aspect.name,
-      type: aspect.type?.[form],
-      value: aspect.value?.[form],
-      isSecret: aspect.value?.isSecret === true,
-      place: aspect.span && placeOf(aspect.span),
-    };
+  const aspects = mapBoth(
+    change,
+    (aspect) =>
+      aspect && {
+        name: aspect.name,
+        type: aspect.type?.[form],
+        value: aspect.value?.[form],
+        isSecret: aspect.value?.isSecret === true,
+        place: aspect.span && placeOf(aspect.span),
+      },
+  );
   return {
     subject,
     action,
@@ -47,8 +56,7 @@ export function headOf(change: DisplayedChange, form: 'words' | 'json'): ChangeH
     tags,
     effects,
     isUncertain,
-    old: show(change.old),
-    new: show(change.new),
+    ...aspects,
     consumers: change.consumers?.map(({ reference, span }) => ({
       reference,
       place: placeOf(span),

@@ -1,4 +1,7 @@
-/** What the files and tasks of a review may show. */
+/**
+ * A `Publicity` bundles the rules on what may be shown of the files and tasks of one inventory. Every function that
+ * prints a line or an argument gets one. Its tests take an *input*: a variable or file that a template has read.
+ */
 import { resolve } from 'node:path';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { isSecretFile as namesSecretFile } from '../../base/secrecy/secret-files.js';
@@ -13,11 +16,14 @@ import { createCopyHiders, type HideCopies } from './replaced-text.js';
 export interface Publicity {
   /** Whether a value is hidden because of its use or its origin. */
   readonly isSecret: (input: Input) => boolean;
-  /** For a name such as a path, which has no side: also true if either side hides a copy in the value. */
+  /**
+   * The test for text that is printed once for both sides, such as a destination. It is also true if `hideCopies` of
+   * either side would hide something.
+   */
   readonly isSecretInName: (input: Input) => boolean;
   /** The sides of the task at hand that may have the plain text of a secret of the other one. */
   readonly redactedSides: ReadonlySet<SideKey>;
-  /** Hides the copies of what a secret replaces. */
+  /** Hides each copy of a plain text that the change replaces with a secret, or the reverse. */
   readonly hideCopies: Both<HideCopies>;
   /** Records that a line of this side was hidden because it may be a secret, so that the review can say so. */
   readonly noteHidden: (key: SideKey) => void;
@@ -28,14 +34,14 @@ export interface Publicity {
   readonly namesBranches?: boolean;
 }
 
-/** `noted` gets the sides of the lines that are hidden as possible secrets. */
+/** The sides on which lines get hidden as possible secrets are added to `noted`. */
 export function openPublicity(
   sides: Both<PlaySide>,
   { isSecret, replacedTexts }: Pick<Comparison, 'isSecret' | 'replacedTexts'>,
 
   noted: Set<SideKey>,
 ): Publicity {
-  // The review names hosts and groups anyway.
+  // The name of a host or group is never hidden, since the review prints it anyway.
   const names = once(
     () =>
       new Set(

@@ -1,4 +1,8 @@
-/** Decides what is shown of the arguments of a task. Each leaf is published like a small file, by the same rules. */
+/**
+ * Words the arguments and keywords of a task, as in `state  present → latest`, without their secrets. `publishPart`
+ * is for a value that differs between two calls of a module, and `publishCall` for a call that only one side makes.
+ * Each *leaf*, a scalar in an argument, is treated like a small file by `publish-lines.ts`.
+ */
 import type { Call } from '../../analysis/catalog/model.js';
 import type { Argument } from '../../analysis/host-files/model.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
@@ -17,7 +21,6 @@ import { mapBoth, type Both } from '../model/both.js';
 import {
   arrowLine,
   contrast,
-  listSome,
   line,
   remarkLine,
   maxValueLength,
@@ -25,7 +28,8 @@ import {
 } from '../model/change-line.js';
 import { nameOf } from '../../analysis/host-files/contents.js';
 import type { Publicity } from './publicity.js';
-import { isUndefinedName, publishLines } from './publish-lines.js';
+import { publishLines } from './publish-lines.js';
+import { isUndefinedName } from './hide-lines.js';
 import { splitLines } from './file-lines.js';
 import { actionOf, type SideKey } from '../model/model.js';
 import { listChain } from '../../analysis/traces/steps.js';
@@ -39,7 +43,7 @@ import {
 import type { SecretPath } from '../model/secret-paths.js';
 import { partsOfCall, typeOfLeaf, type PartChange } from '../files/call-parts.js';
 
-/** The leaves that are secrets because of their keys. */
+/** The leaves that are secrets because of their keys, such as `password`. */
 const secretsOf = oncePerObject(
   (call: Call) =>
     new Set(
@@ -67,7 +71,7 @@ function holdsCommand(key: string, value: Argument): boolean {
   return value.kind === 'leaf' && isCommandKey(key);
 }
 
-/** The publicity for a value under a key. */
+/** Tells the search for secrets whether an argument is shell code. */
 function forArgument(publicity: Publicity, key: string, value: Argument): Publicity {
   return { ...publicity, isCommand: holdsCommand(key, value) };
 }
@@ -75,6 +79,7 @@ function forArgument(publicity: Publicity, key: string, value: Argument): Public
 /** A longer pair of values takes a line for each. */
 const maxShort = 90;
 
+/** The lines for one changed argument or keyword. Empty if the change is nothing that a line could show. */
 export function publishPart(
   calls: Both<Call>,
   change: PartChange,
@@ -88,8 +93,10 @@ export function publishPart(
   const isSecret =
     (old !== undefined && secretsOf(calls.old).has(old)) ||
     (current !== undefined && secretsOf(calls.new).has(current));
-  if (isSecret && isSameCode(old, current)) return [];
-  if (isSecret) return [line(' ', [label, `${actionOf(old, current)} (not shown)`])];
+  if (isSecret)
+    return isSameCode(old, current)
+      ? []
+      : [line(' ', [label, `${actionOf(old, current)} (not shown)`])];
   if (old?.kind === 'list' && current?.kind === 'list')
     return [line(' ', [label, 'its items change their order'])];
   if (old?.kind === 'leaf' && current?.kind === 'leaf')
@@ -119,7 +126,7 @@ function publishWholes(
   return [line('-', [label, before]), line('+', [label, after])];
 }
 
-/** Whether two leaves are holes that differ only in what they depend on. */
+/** Whether both leaves are the same code, whose value only a run knows. */
 function isSameCode(...leaves: readonly (Argument | undefined)[]): boolean {
   const [old, current] = leaves.map((leaf) =>
     leaf?.kind === 'leaf' && leaf.segments.every(({ kind }) => kind === 'hole')
@@ -139,16 +146,19 @@ function publishLeaves(
   return lines.length === 0 ? [] : [...lines, ...remarks.map(remarkLine)];
 }
 
+/**
+ * Lays out the changed lines of a leaf: beside its label if they are one or two, and else below it. `shown` are the
+ * `leaves` with their looked-up templates opened.
+ */
 function publishOpened(
   label: string,
   leaves: Both<readonly Segment[]>,
   shown: Both<readonly Segment[]>,
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  const { lines, hiddenChanges } = publishLines(shown, publicity, maxValueLength);
+  const { lines, hiddenRemark } = publishLines(shown, publicity, maxValueLength);
   const types = mapBoth(leaves, typeOfLeaf);
-  const hidden =
-    hiddenChanges.length === 0 ? '' : `${listSome(hiddenChanges, 4)} changed (not shown)`;
+
   const [first, second, third] = lines;
   if (first === undefined) {
     if (types.old !== types.new) return [line(' ', [label, `${types.old} → ${types.new}`])];
@@ -156,26 +166,22 @@ function publishOpened(
       ? []
       : [line(' ', [label, 'its last newline changes'])];
   }
-  if (hidden === '' && changesOnlyLineEnds(lines))
+  if (hiddenRemark === '' && changesOnlyLineEnds(lines))
     return [line(' ', [label, 'only spaces at the ends of lines change'])];
   if (second === undefined)
-    return [line(first.sign === '~' ? ' ' : first.sign, [label, first.text, hidden])];
-  if (
-    third === undefined &&
-    first.sign === '-' &&
-    second.sign === '+' &&
-    first.text.length + second.text.length <= maxShort
-  )
+    return [line(first.sign === '~' ? ' ' : first.sign, [label, first.text, hiddenRemark])];
+  const isReplacement = third === undefined && first.sign === '-' && second.sign === '+';
+  if (isReplacement && first.text.length + second.text.length <= maxShort)
     return [arrowLine(label, first.text.trim() || '""', second.text.trim() || '""')];
-  if (third === undefined && hidden === '')
+  if (third === undefined && hiddenRemark === '')
     return lines.map(({ sign, text }) => line(sign, [label, text]));
   return [
-    line(' ', [label, hidden]),
+    line(' ', [label, hiddenRemark]),
     ...lines.map(({ sign, text }) => ({ sign, text: `  ${text}` })),
   ];
 }
 
-/** A reader cannot see that in the lines. */
+/** Whether only trailing spaces differ, which a reader could not see in the lines. */
 function changesOnlyLineEnds(lines: readonly ChangeLine[]): boolean {
   const [old = '', current = ''] = ['+', '-'].map((other) =>
     lines.flatMap(({ sign, text }) => (sign === other ? [] : `${text}\n`)).join(''),
@@ -184,12 +190,20 @@ function changesOnlyLineEnds(lines: readonly ChangeLine[]): boolean {
   return old !== current && trim(old) === trim(current);
 }
 
-/** Jinja would write `True` and nothing. */
+/** Spells a boolean or null as YAML does. Jinja would write `True`, and nothing for null. */
 function asYaml(segments: readonly Segment[]): readonly Segment[] {
   const value = typedValue(segments);
   return typeof value === 'boolean' || value === null
     ? [{ kind: 'text', text: String(value) }]
     : segments;
+}
+
+function publishOneSide(
+  segments: readonly Segment[],
+  key: SideKey,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  return publishLines({ old: [], new: [], [key]: segments }, publicity).lines;
 }
 
 /** A value that only one side has, on one line. */
@@ -200,12 +214,17 @@ function publishWhole(call: Call, argument: Argument, key: SideKey, publicity: P
     return `{${Array.from(argument.entries, ([name, part]) => `${name}: ${inner(part)}`).join(', ')}}`;
   const isUndefined = argument.segments.length === 1 && argument.segments.every(isUndefinedName);
   if (secretsOf(call).has(argument) && !isUndefined) return redacted;
-  const segments = asYaml(argument.segments);
-  const { lines } = publishLines({ old: [], new: [], [key]: segments }, publicity);
+  const lines = publishOneSide(asYaml(argument.segments), key, publicity);
   return lines.map(({ text }) => text.trim()).join(' ⏎ ') || '""';
 }
 
-/** The arguments of a call without a counterpart: all that its task has if that `isEdited`, and else those that tell the items of its loop apart. */
+/**
+ * The arguments of a call that only one side makes, as `name=value` on one line. A script with several lines follows
+ * below.
+ *
+ * If the task `isEdited`, all arguments that it has written are shown. Otherwise only those that tell the items of
+ * its loop apart; `fellow` is the call of another item, on the other side.
+ */
 export function publishCall(
   call: Call,
   key: SideKey,
@@ -238,20 +257,15 @@ export function publishCall(
       ?.get(name)
       ?.map((check) => publishCondition(check.written, key, publicity));
     if (checks) return shorten(`${name}=[${checks.join(', ')}]`, 400);
-    if (
-      isFreeForm &&
-      value.kind === 'leaf' &&
-      splitLines(value.segments, true).length > 1 &&
-      !secretsOf(call).has(value)
-    ) {
-      const lone = { old: [], new: [], [key]: value.segments };
-      pushAll(script, publishLines(lone, forArgument(publicity, name, value)).lines);
+    const ofArgument = forArgument(publicity, name, value);
+    const mayBeScript = isFreeForm && value.kind === 'leaf' && !secretsOf(call).has(value);
+    if (mayBeScript && splitLines(value.segments, true).length > 1) {
+      pushAll(script, publishOneSide(value.segments, key, ofArgument));
       return [];
     }
-    const [text, code] = [
-      publishWhole(call, value, key, forArgument(publicity, name, value)),
-      textOf(written.get(name)),
-    ];
+    const text = publishWhole(call, value, key, ofArgument);
+    const code = textOf(written.get(name));
+    // A list or map with hidden values is shown as the code that gives it.
     const shown =
       value.kind !== 'leaf' && code !== undefined && text.includes('{{')
         ? showCode(code, true)

@@ -1,8 +1,11 @@
-/** Shows conditions as they are written: those of `when`, of `assert`, and of keywords such as `failed_when`. */
+/**
+ * Words the conditions of tasks as the project has written them, without secrets: those of `when`, of `assert`, and
+ * of keywords such as `failed_when`.
+ */
 import type { Check } from '../../analysis/catalog/model.js';
 import { shorten } from '../../base/text/shorten.js';
 import { showCode, showCondition } from '../../query/render/show-content.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, type Both, keepUnshared } from '../model/both.js';
 import { contrast, line, type ChangeLine } from '../model/change-line.js';
 import type { SideKey } from '../model/model.js';
 import type { Publicity } from './publicity.js';
@@ -15,7 +18,7 @@ const stringOrName = /'[^']*'|"[^"]*"|\w+/g;
 /** A longer pair of conditions takes a line for each. */
 const maxShort = 90;
 
-/** A side that may have the plain text of a secret shows no strings. */
+/** On a side that may have the plain text of a secret, the strings in the condition are hidden. */
 export function publishCondition(
   code: string,
   key: SideKey,
@@ -30,11 +33,8 @@ function publishEdited(
   conditions: Both<readonly string[]>,
   publicity: Publicity,
 ): Both<readonly string[]> {
-  const sets = mapBoth(conditions, (codes) => new Set(codes));
-  return mapBoth(conditions, (codes, key) =>
-    codes.flatMap((code) =>
-      sets[otherOf(key)].has(code) ? [] : publishCondition(code, key, publicity),
-    ),
+  return mapBoth(keepUnshared(conditions), (codes, key) =>
+    codes.map((code) => publishCondition(code, key, publicity)),
   );
 }
 
@@ -44,10 +44,12 @@ export function publishWhen(
   publicity: Publicity,
 ): string | undefined {
   // A string of a `when` may be the plain text of a secret only if a variable has taken its place.
-  const names = mapBoth(conditions, (codes) => new Set(codes.join(' ').match(stringOrName)));
+  const words = keepUnshared<string>(
+    mapBoth(conditions, (codes) => codes.join(' ').match(stringOrName) ?? []),
+  );
   const redactedSides = new Set(
     [...publicity.redactedSides].filter((key) =>
-      [...names[otherOf(key)]].some((name) => /^\w/.test(name) && !names[key].has(name)),
+      words[otherOf(key)].some((word) => /^\w/.test(word)),
     ),
   );
   const { old, new: current } = mapBoth(
@@ -64,16 +66,19 @@ export function publishWhen(
   return `when  ${old} → ${current}`;
 }
 
-/** The conditions of a list that come or go, and those that stay and get another result. From `[a, b]` to `[a, c]`, that is `b` and `c`. */
+/**
+ * The lines for a list of conditions, such as `that` of `assert`: the conditions that come or go, and those that get
+ * another result. From `[a, b]` to `[a, c]`, `b` and `c` are shown.
+ */
 export function publishChecks(
   label: string,
   checks: Both<readonly Check[]>,
   publicity: Publicity,
 ): readonly ChangeLine[] {
   const codes = mapBoth(checks, (list) => list.map(({ written }) => written));
-  const before = new Map(checks.old.map(({ written, holds }) => [written, holds]));
+  const oldResults = new Map(checks.old.map(({ written, holds }) => [written, holds]));
   const results = checks.new.flatMap(({ written, holds }) => {
-    const held = before.get(written);
+    const held = oldResults.get(written);
     const isNewlyViolated = label === 'that' && holds === false && held !== false;
     const hasTurned = holds !== undefined && held === !holds;
     const code = shorten(publishCondition(written, 'new', publicity), maxLength);
@@ -112,15 +117,20 @@ const labels: Readonly<Partial<Record<NonNullable<OpenCondition['kind']>, string
   kept: 'force: false',
 };
 
-/** Divides conditions into those that the project has written as `when`, and labels for the others. */
-export function publishGuards(conditions: readonly OpenCondition[]): {
-  readonly guards: readonly string[];
-  readonly labels: readonly string[];
-} {
+/**
+ * The fields of an entry for the conditions that only a run decides: all of them, those written as `when`, and
+ * labels for the others.
+ */
+export function publishGuards(
+  conditions: readonly OpenCondition[],
+): Record<'conditions' | 'guards' | 'labels', readonly string[]> {
   return {
-    guards: conditions.flatMap(({ when, kind, written }) =>
-      when || kind === 'when' ? showCondition(written) : [],
-    ),
+    conditions: showConditions(conditions),
+    guards: showConditions(conditions.filter(({ when, kind }) => when ?? kind === 'when')),
     labels: [...new Set(conditions.flatMap(({ kind }) => (kind && labels[kind]) ?? []))],
   };
+}
+
+export function showConditions(conditions: readonly OpenCondition[]): readonly string[] {
+  return conditions.map(({ written }) => showCondition(written));
 }

@@ -1,48 +1,37 @@
-/** Decides what is shown of the parameters of an added role that is not installed. */
+/**
+ * Words the parameters of a role that a change adds or removes, and that is not installed. Its tasks are not known,
+ * so the parameters are all that a review can show.
+ */
 import type { Call } from '../../analysis/catalog/model.js';
 import type { Argument } from '../../analysis/host-files/model.js';
-import { mapBoth, type Both } from '../model/both.js';
 import { line, type ChangeLine } from '../model/change-line.js';
 import type { SideKey } from '../model/model.js';
-import type { PartChange } from '../files/call-parts.js';
 import { publishPart } from './publish-arguments.js';
 import type { Publicity } from './publicity.js';
 
+/** `key` is the side that has the role. A map or a list of maps takes a line for each value in it. */
 export function publishParameters(
   call: Call,
   key: SideKey,
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  return [...call.args].flatMap(([name, value]) => {
-    const part = { old: undefined, new: undefined, [key]: value, keys: [name], isKeyword: false };
-    return publishInput({ old: call, new: call }, part, publicity);
-  });
+  const publish = (keys: readonly string[], value: Argument): readonly ChangeLine[] => {
+    if (publicity.isSecret({ kind: 'string', name: keys.join('.'), text: 'value' }))
+      return [line(' ', [keys[0] ?? '', '(not shown)'])];
+    const inner = listInner(value);
+    if (inner.length > 0) return inner.flatMap(([name, part]) => publish([...keys, name], part));
+    const change = { old: undefined, new: undefined, [key]: value, keys, isKeyword: false };
+    return publishPart({ old: call, new: call }, change, publicity);
+  };
+  return [...call.args].flatMap(([name, value]) => publish([name], value));
 }
 
-/** A map or a list of maps that only one side has takes a line for each value. */
-function publishInput(
-  calls: Both<Call>,
-  part: PartChange,
-  publicity: Publicity,
-): readonly ChangeLine[] {
-  if (publicity.isSecret({ kind: 'string', name: part.keys.join('.'), text: 'value' }))
-    return hide(part);
-  const lone = part.old && part.new ? undefined : (part.old ?? part.new);
-  const inner = lone ? listInner(lone) : [];
-  if (inner.length === 0) return publishPart(calls, part, publicity);
-  return inner.flatMap(([keys, value]) => {
-    const sides = mapBoth(part, (side) => side && value);
-    return publishInput(calls, { ...part, ...sides, keys: [...part.keys, ...keys] }, publicity);
-  });
-}
-
-function listInner(argument: Argument): readonly (readonly [readonly string[], Argument])[] {
-  if (argument.kind === 'map') return [...argument.entries].map(([key, value]) => [[key], value]);
+/**
+ * The entries of a map, or the numbered items of a list that has maps. Empty for a value that is shown on one line.
+ */
+function listInner(argument: Argument): readonly (readonly [string, Argument])[] {
+  if (argument.kind === 'map') return [...argument.entries];
   return argument.kind === 'list' && argument.items.some(({ kind }) => kind === 'map')
-    ? argument.items.map((item, index) => [[String(index)], item])
+    ? Object.entries(argument.items)
     : [];
-}
-
-function hide({ keys: [name = ''] }: PartChange): readonly ChangeLine[] {
-  return [line(' ', [name, '(not shown)'])];
 }

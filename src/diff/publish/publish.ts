@@ -1,9 +1,10 @@
 /**
- * The door between a comparison and the printers. It hides the secrets that an audience may not see, and leaves only
- * plain data. `word-comparisons.ts` has done that for the tasks and files before.
+ * Turns comparisons, which hold secrets and syntax nodes, into a `Review`: the plain data that the printers get. It
+ * hides the secrets in variables that the audience may not see. `word-comparisons.ts` has done that for tasks and
+ * files before.
  */
 import { isStandInName } from '../../base/text/stand-in-names.js';
-import { createAllowance, type Allowance } from '../derived/allowance.js';
+import { createAllowance } from '../derived/allowance.js';
 import {
   noEntries,
   toComparison,
@@ -25,7 +26,7 @@ import type {
   ShownRemainder,
   WordedDoubt,
 } from '../model/review.js';
-import { anyOf, type SecretTest } from '../model/secret-paths.js';
+import { anyOf } from '../model/secret-paths.js';
 import {
   judge,
   judgeRemainder,
@@ -48,29 +49,30 @@ export type ChangesFor<Reader extends Audience> = {
   programs: ChangesForPrograms;
 }[Reader];
 
-/** What the reviews in one output have in common. */
-interface Shared {
-  readonly isSecret: SecretTest;
-  readonly allowance: Allowance;
-  /** False if a part of the change that belongs to no inventory is in doubt. */
-  readonly isRestClear?: boolean;
-}
-
 type Publisher<Reader extends Audience> = (
   changes: readonly DisplayedChange[],
   notices: readonly DisplayedChange[],
-  shared: Shared,
 ) => ChangesFor<Reader>;
 
-const publishers: { readonly [Reader in Audience]: Publisher<Reader> } = {
-  people: (changes, notices, { isSecret }) => showChanges(changes, notices, isSecret),
-  programs: (changes, notices, { allowance }) => listChanges(changes, notices, allowance),
-};
+/** The comparisons share one output, so a variable that is hidden in one of them is hidden in all. */
+function createPublisher<Reader extends Audience>(
+  comparisons: readonly WordedComparison[],
+  audience: Reader,
+): Publisher<Reader> {
+  const isSecret = anyOf(comparisons.map((comparison) => comparison.isSecret));
+  const allowance = createAllowance();
+  const publishers: { readonly [Each in Audience]: Publisher<Each> } = {
+    people: (changes, notices) => showChanges(changes, notices, isSecret),
+    programs: (changes, notices) => listChanges(changes, notices, allowance),
+  };
+  return publishers[audience];
+}
 
+/** `rest` is the verdict on the changed files that belong to no inventory. */
 function publishInventory<Reader extends Audience>(
   comparison: WordedComparison,
-  audience: Reader,
-  shared: Shared,
+  publisher: Publisher<Reader>,
+  rest: Verdict,
   failOn: GateLevel | undefined,
 ): InventoryReview<ChangesFor<Reader>> {
   const { names, hosts, isOrdinary, files, tasks, taskNotices } = comparison;
@@ -87,14 +89,14 @@ function publishInventory<Reader extends Audience>(
   const { list = [], isComplete = false } = comparison.runs ?? {};
   return {
     ...publishRemainder(comparison, verdict),
-    runs: { list, isComplete: isComplete && verdict.isExhaustive && shared.isRestClear === true },
+    runs: { list, isComplete: isComplete && verdict.isExhaustive && rest.isExhaustive },
     names,
     hosts,
     isOrdinary,
     redactedSides: sideKeys.filter(
       (key) => redactedSides.includes(key) || comparison.redactedSides.includes(key),
     ),
-    changes: publishers[audience](changes, comparison.notices.map(displayChange), shared),
+    changes: publisher(changes, comparison.notices.map(displayChange)),
     files: files
       .map(withoutCopies)
       .map((file) => ({
@@ -115,6 +117,7 @@ function publishInventory<Reader extends Audience>(
   };
 }
 
+/** The hosts of tasks and files that neither inventory has, such as the target of a `delegate_to`. */
 function listOutsideHosts({ sides, files, tasks }: WordedComparison): readonly string[] {
   const hosts = new Set([...tasks, ...files].flatMap((entry) => entry.hosts));
   for (const { resolved } of [sides.old, sides.new])
@@ -122,7 +125,7 @@ function listOutsideHosts({ sides, files, tasks }: WordedComparison): readonly s
   return [...hosts].filter((host) => !isStandInName(host));
 }
 
-/** The inventories share one output, so a variable that is hidden in one of them is hidden in all. */
+/** `remainder` has the doubts about the changed files that no inventory uses. */
 export function publish<Reader extends Audience>(
   entries: readonly InventoryEntry<WordedComparison>[],
   remainder: Remainder,
@@ -130,9 +133,9 @@ export function publish<Reader extends Audience>(
   failOn?: GateLevel,
 ): Review<ChangesFor<Reader>> {
   const rest = publishRemainder(remainder, judgeRemainder(remainder));
-  const shared = { ...share(listResults(entries)), isRestClear: rest.verdict.isExhaustive };
+  const publisher = createPublisher(listResults(entries), audience);
   const inventories = entries.map((entry) =>
-    mapResult(entry, (comparison) => publishInventory(comparison, audience, shared, failOn)),
+    mapResult(entry, (comparison) => publishInventory(comparison, publisher, rest.verdict, failOn)),
   );
   return { inventories, rest, verdict: joinVerdicts(inventories, rest, failOn) };
 }
@@ -153,14 +156,7 @@ export function publishChanges<Reader extends Audience>(
   changes: readonly Change[],
   audience: Reader,
 ): ChangesFor<Reader> {
-  return publishers[audience](changes.map(displayChange), [], share([]));
-}
-
-function share(comparisons: readonly WordedComparison[]): Shared {
-  return {
-    isSecret: anyOf(comparisons.map(({ isSecret }) => isSecret)),
-    allowance: createAllowance(),
-  };
+  return createPublisher([], audience)(changes.map(displayChange), []);
 }
 
 function publishRemainder(remainder: Remainder, verdict: Verdict): ShownRemainder {
@@ -199,7 +195,7 @@ function publishDoubt(doubt: Doubt): WordedDoubt {
   }
 }
 
-/** Text that is no version, range or name of a revision may be a piece of a URL. */
+/** Hides text that is no version, range or name of a revision, since it may be a piece of a URL with a password. */
 function showVersion(version: string | undefined): string | undefined {
   return version === undefined || /^[\w.+*/<>=!~^, -]{1,80}$/.test(version)
     ? version

@@ -1,4 +1,8 @@
-/** Relates the secrets in rendered files to the variables that they come from. */
+/**
+ * Finds the variables that a rendered file uses as secrets, so that the review hides them everywhere: `password = {{
+ * pw }}` makes `pw` one. This file also prints destinations and attributes of files without the secret values in
+ * them.
+ */
 import {
   inBrackets,
   type FileWrite,
@@ -22,14 +26,14 @@ export function listRenderedSecrets(
   segments: readonly Segment[],
   isCommand = false,
 ): readonly SecretPath[] {
-  const hidden = splitLines(segments, isCommand).flatMap(({ text: line, pieces }) => {
+  const secretPieces = splitLines(segments, isCommand).flatMap(({ text: line, pieces }) => {
     let end = 0;
     return pieces.filter(({ text, secrets }) => {
       end += text.length;
       return secrets.length > 0 && !namesFetchedSecret(line, { start: end - text.length, end });
     });
   });
-  return [...groupedBy(hidden, ({ segment }) => segment)].flatMap(([leaf, pieces]) => {
+  return [...groupedBy(secretPieces, ({ segment }) => segment)].flatMap(([leaf, pieces]) => {
     if (leaf.kind !== 'value') return [];
     const texts = new Set(
       pieces.flatMap(({ text, secrets }) =>
@@ -42,17 +46,21 @@ export function listRenderedSecrets(
         .split('\n')
         .every((line) => texts.has(line.trim()));
     const inputs = listInputs(leaf.inputs).filter(isVariable);
+    // The inputs that stand there as they are. If there are none, the secret was computed, and all inputs count.
     const verbatim = inputs.filter(({ text }) => isHidden(text));
     const isComputed = verbatim.length === 0 && isHidden(leaf.text);
     return (isComputed ? inputs : verbatim).map((input) => ({
-      // The items of a list move.
+      // The index of an item may differ on the other side, so any index counts.
       keys: pathOf(input).map((key) => (typeof key === 'number' ? null : key)),
       label: unnamedLabel,
     }));
   });
 }
 
-/** The same for a file that its name calls a secret. The other values in it, such as the name of a host, stay public. */
+/**
+ * For a file whose name calls it a secret, such as `.pgpass`: the variable in the last value of each line. The other
+ * values, such as the name of a host, stay public.
+ */
 export function listSecretsOfSecretFile(segments: readonly Segment[]): readonly SecretPath[] {
   return splitLines(segments).flatMap(({ text, pieces }) => {
     const last = pieces.findLast(({ segment }) => segment.kind === 'value');
@@ -83,7 +91,7 @@ export function publishPath(
   return hideValues(path, dest, isSecret);
 }
 
-/** The same for an attribute of a file, such as its owner. */
+/** An attribute of a file, such as its owner, with the code in place of each value that reads a secret. */
 export function publishName(
   segments: readonly Segment[],
   isSecret: (input: Input) => boolean,

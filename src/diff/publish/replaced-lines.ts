@@ -1,16 +1,24 @@
-/** Finds the files and arguments that gain or lose a secret, since their other side may have its plain text. */
+/**
+ * Finds the plain text of secrets in files and arguments that gain or lose a secret. If `pin {{ pin }}` becomes `pin
+ * {{ vault_pin }}`, the old side lacks a secret that the new one reads. It is then *exposed*, and its value of `pin`
+ * may be that secret. The *inputs* of a content are the variables and files that it has read.
+ */
 import { holdsSecret, type Input, type Segment } from '../../analysis/host-files/model.js';
 import { inputsOf, listInputs, type Inputs } from '../../formats/jinja/template-files.js';
 import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
-import { losesNoSecret, splitWords, successorOf } from './lost-words.js';
+import { splitWords, mayBePlainSecret } from './lost-words.js';
 
 /** The sides that lack a secret which the other one reads. */
 export function listExposedSides(inputs: Both<Inputs>): readonly SideKey[] {
-  return sideKeys.filter((key) => listOwnSecrets(inputs, otherOf(key)).size > 0);
+  const lists = mapBoth(inputs, listInputs);
+  return sideKeys.filter((key) => readsOtherSecret(lists[otherOf(key)], lists[key]));
 }
 
-/** What a secret replaces in a file or in the arguments of a task: the values that only the exposed side reads, and the word in the secret's place. */
+/**
+ * The texts that may be such a secret: the values that only an exposed side reads, and its word in the secret's
+ * place.
+ */
 export function listReplacedTexts(contents: Both<readonly Segment[]>): readonly ReplacedText[] {
   const inputs = mapBoth(contents, inputsOf);
   return listExposedSides(inputs).flatMap((side) => {
@@ -19,6 +27,7 @@ export function listReplacedTexts(contents: Both<readonly Segment[]>): readonly 
       ...listInputs(inputs[otherOf(side)]).map(({ text }) => text),
       ...other.flatMap(listWords),
     ]);
+    // The words that stand right before a secret on the other side.
     const labels = new Set(
       other.flatMap((segment, index) =>
         'inputs' in segment && holdsSecret(segment.inputs)
@@ -33,7 +42,7 @@ export function listReplacedTexts(contents: Both<readonly Segment[]>): readonly 
       .flatMap(listWords)
       .filter((_word, index, all) => labels.has(all[index - 1] ?? ''));
     return [...values, ...words]
-      .filter((text) => !kept.has(text) && !losesNoSecret(text, successorOf('')))
+      .filter((text) => !kept.has(text) && mayBePlainSecret(text))
       .map((text) => ({ text, side, isSuspected: true }));
   });
 }
@@ -42,28 +51,27 @@ function listWords(segment: Segment | undefined): readonly string[] {
   return segment && 'text' in segment ? splitWords(segment.text) : [];
 }
 
-/** The names of the secrets that one side reads and the other does not. The places of secrets in lists do not count. */
-function listOwnSecrets(inputs: Both<Inputs>, key: SideKey): ReadonlySet<string> {
-  const { old, new: current } = mapBoth(inputs, listInputs);
-  const [ofSide, others] = key === 'old' ? [old, current] : [current, old];
-  const namesOf = (list: readonly Input[], ...kinds: Input['kind'][]): ReadonlySet<string> =>
-    new Set(list.flatMap(({ kind, name }) => (kinds.includes(kind) ? nameOfSecret(name) : [])));
-  // A secret that has become undefined is still read, unless another variable may take its place, as with `default`.
-  const written = namesOf(ofSide, 'string', 'scalar', 'secret');
+/** Whether `inputs` have a secret that the `others` lack. */
+function readsOtherSecret(inputs: readonly Input[], others: readonly Input[]): boolean {
+  const read = namesOf(inputs, 'string', 'scalar', 'secret');
   const hasSubstitute = [...namesOf(others, 'string', 'scalar')].some(
-    (name) => name !== '' && !written.has(name),
+    (name) => name !== '' && !read.has(name),
   );
+  // A secret that has become undefined is still read, unless another variable may take its place, as with `default`.
   const stillRead = hasSubstitute ? namesOf(others, 'secret') : namesOf(others, 'secret', 'unset');
   // An unread vault may set any name that nothing else sets, but that makes no number a secret.
-  const unset = namesOf(ofSide, 'unset');
+  const unset = namesOf(inputs, 'unset');
   const scalars = namesOf(others, 'scalar');
-  return new Set(
-    [...namesOf(ofSide, 'secret')].filter(
-      (name) => name !== '' && !stillRead.has(name) && !(unset.has(name) && scalars.has(name)),
-    ),
+  return [...namesOf(inputs, 'secret')].some(
+    (name) => name !== '' && !stillRead.has(name) && !(unset.has(name) && scalars.has(name)),
   );
 }
 
-function nameOfSecret(name: string): string {
-  return name.replaceAll(/\[\d+\]/g, '');
+/** The names of the inputs of these kinds, without list indices, since items may move. */
+function namesOf(inputs: readonly Input[], ...kinds: Input['kind'][]): ReadonlySet<string> {
+  return new Set(
+    inputs.flatMap(({ kind, name }) =>
+      kinds.includes(kind) ? name.replaceAll(/\[\d+\]/g, '') : [],
+    ),
+  );
 }

@@ -1,7 +1,10 @@
-/** Hides the copies of the plain text that a reference to a secret replaces, or is replaced by. */
+/**
+ * When `pin 1234` becomes `pin {{ vault_pin }}`, or the reverse, `1234` is the plain text of a secret. This file
+ * hides each copy of such texts, wherever the review would print one.
+ */
 import { textRedactor } from '../../base/secrecy/redact-text.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
-import { otherOf, type Both } from '../model/both.js';
+import type { Both } from '../model/both.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
 
 /** Replaces the copies in a text. Returns the same text if it has none. */
@@ -10,10 +13,9 @@ export type HideCopies = (text: string) => string;
 /** Returns the function for each side. A short text, such as `12`, counts only as a whole word. */
 export function createCopyHiders(texts: readonly ReplacedText[]): Both<HideCopies> {
   const forSide = (key: SideKey): HideCopies => {
+    // A text that is only suspected is hidden only on the side that has it.
     const hidden = new Set(
-      texts
-        .filter(({ side, isSuspected }) => isSuspected !== true || side !== otherOf(key))
-        .map(({ text }) => text),
+      texts.filter(({ side, isSuspected }) => !isSuspected || side === key).map(({ text }) => text),
     );
     if (hidden.size === 0) return (text) => text;
     const redact = textRedactor(hidden, (text, matches) => [

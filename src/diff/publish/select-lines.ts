@@ -1,4 +1,7 @@
-/** Leaves the arguments of tasks and the lines of files out of a review, so that it only names what changes. */
+/**
+ * Leaves the arguments of tasks, and perhaps the lines of files, out of a review, so that it only names what
+ * changes. `omitsLines` then tells the reader that `--tasks` shows more.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { mapResult } from '../model/comparison.js';
 import { distinctLines, type ChangeLine } from '../model/change-line.js';

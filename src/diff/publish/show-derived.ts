@@ -1,4 +1,8 @@
-/** What people see of the values that change through templates. */
+/**
+ * Words the *derived* values of a change for people. If `port` changes and `url` is `"http://web:{{ port }}"`, the
+ * review shows the old and new result for `url` too. A result is hidden if its template reads anything that the
+ * review hides.
+ */
 import { isOldCoreNote } from '../../analysis/templates/notes.js';
 import { hideValues } from '../../analysis/templates/obstacles.js';
 import { memo } from '../../base/data/memo.js';
@@ -17,6 +21,7 @@ import { displayNode } from './display.js';
 import { hideNode } from './hide-variables.js';
 import { readsHiddenValue } from './hidden-reads.js';
 import { listNotes } from './word-reasons.js';
+import { itemAt } from '../../base/data/arrays.js';
 
 /** With more different results than this, one of them is shown as an example. */
 const maxResults = 3;
@@ -43,7 +48,6 @@ function showResults(
   isInPlays: boolean,
   isSecret: SecretTest,
 ): readonly ShownResult[] {
-  const [first] = results;
   const byResult = new Map<string, ShownResult['words']>();
   const show = (result: DerivedResult): ShownResult => ({
     name,
@@ -51,12 +55,12 @@ function showResults(
     hosts: result.hosts,
   });
   const joined = joinResults(results, (result) => JSON.stringify(show(result).words), maxResults);
-  if (first === undefined || joined !== undefined) return joined?.map(show) ?? [];
+  if (joined !== undefined) return joined.map(show);
   // Several plays may report a host.
   const exampleOf = isInPlays
     ? new Set(results.flatMap(({ hosts }) => hosts)).size
     : results.reduce((sum, { hosts }) => sum + hosts.length, 0);
-  return [{ ...show(first), exampleOf }];
+  return [{ ...show(itemAt(results, 0)), exampleOf }];
 }
 
 function describe(
@@ -92,7 +96,7 @@ function wordsOf(result: TemplateResult, keys: readonly string[], isSecret: Secr
   }
 }
 
-/** The message may quote a value. */
+/** Why a result is not known. The message may quote a value, which is taken out if the template reads a hidden one. */
 function explainUnknown(
   { origin, obstacle }: Extract<TemplateResult, { kind: 'unknown' }>,
   isSecret: SecretTest,

@@ -1,7 +1,8 @@
 /**
- * Finds the values in the variables of plays and roles that may be the plain text of a secret. If one side has encrypted
- * text that the other lacks, any variable that only the other has may be that text. `hide-plain-text.ts`
- * applies the same rule to the variables of the inventory.
+ * Finds the values in the variables of plays and roles that may be the plain text of a secret, so that the review
+ * hides them. A side is *exposed* if it lacks encrypted text that the other side has. Any value that only the
+ * exposed side has may then be that secret, as when `token: abc` leaves `defaults/main.yml` and a vault gains a
+ * line. `hide-plain-text.ts` applies the same rule to the variables of the inventory.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -14,18 +15,21 @@ import { editsVault, hasOwn, type PlacedSecret } from '../inventory/exposed-side
 import type { ReplacedText, SideKey } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { FileUse } from '../../analysis/file-users/file-users.js';
-import { losesNoSecret, successorOf } from './lost-words.js';
+import { mayBePlainSecret } from './lost-words.js';
 
 interface EditedFile extends Pick<FileUse, 'kind'> {
   readonly paths: Both<string>;
 }
 
-/** A scalar, or a whole file that cannot be decrypted. Its `identity` is its text. Its `path` has no list indices, and is empty for a file. */
+/**
+ * A scalar of an edited file, or a whole file that cannot be decrypted. `identity` is its text. `path` has its keys,
+ * each after a line break, and is empty for a whole file.
+ */
 interface Leaf extends PlacedSecret {
   readonly kind: 'encrypted' | 'variable' | 'other';
 }
 
-/** `exposed` are the sides that lack encrypted text of the other side's inventory. */
+/** `exposed` are the sides that are known to be exposed by the variables of the inventory. */
 export function findSuspectedValues(
   sides: Both<PlaySide>,
   files: readonly EditedFile[],
@@ -48,7 +52,7 @@ export function findSuspectedValues(
         ? leaves
         : keepFormerReferences(leaves, ofPlays[otherOf(side)], sides[otherOf(side)]);
     if (suspects.length === 0) return [];
-    return listOwnValues(suspects, readAll()[otherOf(side)]).map((text): ReplacedText => ({
+    return listUnsharedValues(suspects, readAll()[otherOf(side)]).map((text): ReplacedText => ({
       text,
       side,
       isSuspected: true,
@@ -56,6 +60,10 @@ export function findSuspectedValues(
   });
 }
 
+/**
+ * Whether a side lacks an encrypted value of the other one. An edited vault counts against the old side, since it
+ * may have gained a secret.
+ */
 function lacksEncrypted(leaves: Both<readonly Leaf[]>, side: SideKey): boolean {
   const encrypted = mapBoth(leaves, (all) => all.filter(({ kind }) => kind === 'encrypted'));
   const vaults = mapBoth(encrypted, (all) => all.filter(({ path }) => path === ''));
@@ -64,8 +72,11 @@ function lacksEncrypted(leaves: Both<readonly Leaf[]>, side: SideKey): boolean {
   );
 }
 
-/** Leaves out quantities, and the ordinary edits, which replace one literal with another. */
-function listOwnValues(leaves: readonly Leaf[], others: readonly Leaf[]): readonly string[] {
+/**
+ * The values of the variables that `others` lack. It leaves out quantities, and the ordinary edits, which replace
+ * one literal with another.
+ */
+function listUnsharedValues(leaves: readonly Leaf[], others: readonly Leaf[]): readonly string[] {
   const kept = new Set(others.map(({ identity }) => identity));
   const byPath = groupedBy(others, ({ path }) => path);
   const isPlainEdit = ({ path }: Leaf): boolean =>
@@ -75,7 +86,7 @@ function listOwnValues(leaves: readonly Leaf[], others: readonly Leaf[]): readon
   return leaves
     .filter((leaf) => leaf.kind === 'variable' && !kept.has(leaf.identity) && !isPlainEdit(leaf))
     .map(({ identity }) => identity)
-    .filter((text) => !holdsTemplate(text) && !losesNoSecret(text, successorOf('')));
+    .filter((text) => !holdsTemplate(text) && mayBePlainSecret(text));
 }
 
 function readLeaves(side: PlaySide, path: string, use: FileUse['kind']): readonly Leaf[] {
@@ -99,7 +110,7 @@ function listLeaves(node: Node, path: string, isVariable: boolean): readonly Lea
   return [{ kind: isVariable && 'value' in node ? 'variable' : 'other', path, identity }];
 }
 
-/** The parameters of a role count too. */
+/** Whether the value of `key` is or holds variables: below `vars` and `set_fact`, and as the parameter of a role. */
 function holdsVariables(path: string, key: string): boolean {
   const isParameter =
     /\n(?:roles|dependencies)$/.test(path) && !/^(?:role|name|tags|when)$/.test(key);

@@ -1,6 +1,6 @@
 /**
- * Gives the comparisons of one output their entries for tasks and files. It first collects the secrets of all, because
- * a text that is hidden in one inventory is hidden in the others too.
+ * Puts the changed tasks and files of several inventories into words that may be published. It first collects the
+ * secrets of all of them, because a text that is hidden in one inventory must be hidden in the others too.
  */
 import { once } from '../../base/data/memo.js';
 import { type WordedComparison, noEntries } from '../model/comparison.js';
@@ -12,7 +12,7 @@ import { wordCalls } from './entries/word-calls.js';
 
 interface Worded {
   readonly comparison: WordedComparison;
-  /** The hosts of its tasks. */
+  /** The hosts that its entries for tasks name. */
   readonly namedHosts: ReadonlySet<string>;
 }
 

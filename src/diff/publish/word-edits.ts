@@ -1,4 +1,7 @@
-/** Words the edits that the ledger takes for idle or unexplained. */
+/**
+ * The sentences that say why an edit shows up nowhere else in a review, such as "every host skips it". `ledger/`
+ * chooses the reason.
+ */
 import { showCondition } from '../../query/render/show-content.js';
 import type { Edit } from '../model/comparison.js';
 import type { EditReason } from '../model/reasons.js';

@@ -7,6 +7,7 @@ import type { DerivedValue, Note } from '../model/model.js';
 import type { NameReason, Reason } from '../model/reasons.js';
 import type { MissingName } from '../model/task-changes.js';
 import type { Failure } from '../tasks/differences.js';
+import { plural } from '../../base/text/counted.js';
 
 type ByKind = { [Each in Reason as Each['kind']]: Each };
 
@@ -44,7 +45,7 @@ const sentences: { readonly [Kind in keyof ByKind]: (reason: ByKind[Kind]) => st
   'dropped-file': () => 'the play no longer loads that file',
   'moved-playbook': ({ varsFolder }) => `the playbook has moved away from ${varsFolder}/`,
   'left-groups': ({ groups }) =>
-    `the host has left the ${groups.length === 1 ? 'group' : 'groups'} ${listSome(groups)}`,
+    `the host has left the ${plural(groups.length, 'group')} ${listSome(groups)}`,
 
   'unset-name': ({ setters, isOfSomeHosts }) =>
     (isOfSomeHosts ? 'Some hosts lose its value. ' : '') + describeSetters(setters),
@@ -64,6 +65,7 @@ const setterWords: Readonly<Record<NameReason['setters'][number], string | undef
   'secret store': undefined,
 };
 
+/** Says what may still set a variable that has no visible definition. */
 function describeSetters(kinds: NameReason['setters']): string {
   const setters = kinds.flatMap((kind) => setterWords[kind] ?? []).join(', ');
   if (setters === '') return 'Only `-e` may still set it.';
@@ -74,6 +76,10 @@ export function wordMissingName({ missingName }: Failure): MissingName | undefin
   return missingName && { ...missingName, loss: missingName.loss && wordReason(missingName.loss) };
 }
 
+/**
+ * The notes on a value that changes through its template, with a warning if it was evaluated without the variables
+ * of plays.
+ */
 export function listNotes({ notes, lacksPlayVariables }: DerivedValue): readonly Note[] {
   const text = "evaluated with the inventory's values, which a play may override";
   return lacksPlayVariables

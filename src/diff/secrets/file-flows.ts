@@ -1,4 +1,11 @@
-/** Where one file puts the values of variables: after the label of a secret, or into another variable. */
+/**
+ * Reads from one file, without evaluating it, where the values of variables go. `find-labelled.ts` follows the
+ * results across files to learn which variables end up as passwords.
+ *
+ *     password = {{ db.pass }}     a *secret*: `db.pass` is written after the label `password`
+ *     db: "{{ databases.main }}"   a *flow* from `databases.main` into `db`
+ *     loop: "{{ users }}"          a *loop*: a flow from each item of `users` into `item`
+ */
 import { basename } from 'node:path';
 import { pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -14,7 +21,7 @@ import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import { overlap, unnamedLabel, type SecretPath } from '../model/secret-paths.js';
 import { readOutputs, type TemplateOutputs } from './template-outputs.js';
 
-/** `target: "{{ source }}"`. */
+/** The definition `target: "{{ source }}"`. In both paths, `null` stands for any key or index. */
 export interface Flow {
   readonly target: ValueKeys;
   readonly source: ValueKeys;
@@ -34,7 +41,10 @@ interface FileFlows {
   readonly loops: readonly Loop[];
 }
 
-/** The part of the source of a flow that becomes a secret in its target, if any does. */
+/**
+ * Follows a secret back through a flow: with `db: "{{ main }}"`, the secret `db.pass` gives `main.pass`. Gives `[]`
+ * if the flow does not lead to the secret.
+ */
 export function traceBack({ target, source }: Flow, { keys, label }: SecretPath): SecretPath | [] {
   return overlap(target, keys) ? { keys: [...source, ...keys.slice(target.length)], label } : [];
 }
@@ -51,7 +61,10 @@ function isTemplate({ path, isInTemplates, isSecret }: TemplatedFile): boolean {
   return isInTemplates === true || isSecret === true || path.endsWith('.j2');
 }
 
-/** Splits a YAML file into its variables, tasks or plays, so that only those with a name need to be read. */
+/**
+ * Splits a YAML file into its top-level variables, tasks or plays, so that only the parts that mention a name need
+ * to be read. A file with aliases stays whole.
+ */
 export function splitFile(source: TemplatedFile): readonly TemplatedFile[] {
   const { path, text } = source;
   if (isTemplate(source) || !/\.ya?ml$/.test(path) || /: \*\w/.test(text)) return [source];
@@ -59,6 +72,10 @@ export function splitFile(source: TemplatedFile): readonly TemplatedFile[] {
   return parts.flatMap((part) => (part.includes('{{') ? { ...source, text: part } : []));
 }
 
+/**
+ * Works on the text in which each `{{ … }}` is replaced by a plain word, an *output*, so that the usual search for
+ * secrets applies.
+ */
 export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): FileFlows => {
   const { path, text } = file;
   const outputs = readOutputs(text);
@@ -66,7 +83,7 @@ export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): Fi
   // A string in double quotes may hold a whole file, and a secret ends with its line there too.
   const lines = filled.replaceAll('\\n', '\n\n');
   const whole = { key: secretFileLabel, start: 0, end: lines.length };
-  const written = [
+  const secretRanges = [
     ...findWrittenSecrets(lines),
     ...(isTemplate(file) && (file.isSecret === true || isSecretFile(path)) ? [whole] : []),
   ]
@@ -78,17 +95,18 @@ export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): Fi
   }: OffsetRange & { readonly key?: string }): readonly SecretPath[] =>
     listWritten(range).map((keys) => ({ keys, label: key || unnamedLabel }));
   const secretsIn = (range: OffsetRange): readonly SecretPath[] =>
-    overlappingRanges(written, range).flatMap(toPaths);
+    overlappingRanges(secretRanges, range).flatMap(toPaths);
   const flows: Flow[] = [];
   const loops: Loop[] = [];
   const definitions: OffsetRange[] = [];
-  /** `target` is undefined outside the definitions of variables. */
+  /** `target` is the path of the variable that `value` defines. It is undefined in tasks and plays. */
   const visit = (value: Outline, target: ValueKeys | undefined): void => {
     if (target === undefined) pushAll(loops, listLoops(value, outputs, secretsIn));
-    else
+    else {
+      pushAll(definitions, value.scalars);
       for (const source of value.scalars.filter(outputs.endsWithOutputs).flatMap(listWritten))
         flows.push({ target, source });
-    if (target !== undefined) pushAll(definitions, value.scalars);
+    }
     const above = definesVariables(value) ? [] : target;
     for (const part of value.parts) {
       const isTaskOrPlay = above?.length === 0 && part.key === undefined;
@@ -101,7 +119,7 @@ export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): Fi
     overlappingRanges(definitions, secret).some(({ start }) => start >= secret.start - 1) &&
     !outputs.endsWithOutputs(secret);
   return {
-    secrets: written.filter((secret) => !isComposed(secret)).flatMap(toPaths),
+    secrets: secretRanges.filter((secret) => !isComposed(secret)).flatMap(toPaths),
     flows,
     loops,
   };
@@ -119,6 +137,7 @@ function listLastOutputs(text: string, content: WrittenSecret): readonly Written
   );
 }
 
+/** Whether the keys of this map are variables: those below `vars` and `set_fact`, and the parameters of a role. */
 function definesVariables({ key, parts }: Outline): boolean {
   return key === undefined
     ? parts.some((part) => part.key === 'role')

@@ -1,7 +1,7 @@
 /**
- * Finds the variables that a template writes after the label of a secret, as in
- * `PrivateKey = {{ wg_key }}`, also by way of other variables. No play is traced and nothing is
- * rendered: any template of the project counts, whichever hosts get it.
+ * Finds the variables that a template writes after the *label* of a secret, as in `PrivateKey = {{ wg_key }}`, so
+ * that a review hides their values. It also follows definitions such as `wg_key: "{{ keys.main }}"`, and loops. No
+ * play is traced and nothing is rendered: any template of the project counts, whichever hosts get it.
  */
 import { basename } from 'node:path';
 import { wordSearcher } from '../../analysis/playbooks/word-search.js';
@@ -24,7 +24,7 @@ export function createLabelTest(listTemplates: () => readonly Source[]): SecretT
 }
 
 interface TemplateIndex {
-  /** The files whose code has a name. */
+  /** The files that mention a name inside `{{ … }}` or `{% … %}`. */
   readonly listReaders: (name: string) => readonly Source[];
   readonly byFileName: () => ReadonlyMap<string, readonly Source[]>;
 }
@@ -45,6 +45,10 @@ function indexTemplates(files: readonly Source[]): TemplateIndex {
   };
 }
 
+/**
+ * Follows a variable forward into all variables that get its value, collects the secrets among them, and traces
+ * those back.
+ */
 function findLabelled(
   variable: string,
   { listReaders, byFileName }: TemplateIndex,
@@ -61,8 +65,11 @@ function findLabelled(
         if (typeof target === 'string') names.add(target);
       }
       for (const loop of file.loops.get(name) ?? []) {
-        const named = loop.fileNames.flatMap((fileName) => byFileName().get(fileName) ?? []);
-        const inLoop = [...loop.secrets, ...named.flatMap((source) => readFlows(source).secrets)];
+        const taskFiles = loop.fileNames.flatMap((fileName) => byFileName().get(fileName) ?? []);
+        const inLoop = [
+          ...loop.secrets,
+          ...taskFiles.flatMap((source) => readFlows(source).secrets),
+        ];
         pushAll(
           secrets,
           inLoop.flatMap((secret) => traceBack(loop, secret)),
@@ -99,9 +106,9 @@ function withSources(
   const all = new Map(secrets.map((secret) => [JSON.stringify(secret), secret]));
   const counts = new Map<unknown, number>();
   for (const secret of all.values())
-    for (const origin of byTarget
-      .get(secret.keys[0] ?? null)
-      ?.flatMap((flow) => traceBack(flow, secret)) ?? []) {
+    for (const origin of (byTarget.get(secret.keys[0] ?? null) ?? []).flatMap((flow) =>
+      traceBack(flow, secret),
+    )) {
       if (all.has(JSON.stringify(origin))) continue;
       const count = counts.get(origin.keys[0]) ?? 0;
       const added = count < maxPaths ? origin : { ...origin, keys: origin.keys.slice(0, 1) };

@@ -1,4 +1,7 @@
-/** The files of a project that may have `{{ … }}`, a destination or a label: templates, tasks and variables. */
+/**
+ * Collects the files in which `find-labelled.ts` looks for variables that are used as secrets: all templates, tasks
+ * and variables files of a project.
+ */
 import { join } from 'node:path';
 import type { Files } from '../../ansible/files/files.js';
 import { listRolesPaths } from '../../analysis/playbooks/locations.js';
@@ -11,7 +14,7 @@ import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { liesIn, type ProjectPlace } from '../../ansible/files/path-kind.js';
 
-/** Those of the new side, and the old versions of the changed ones. */
+/** The files of the new side, the sources of both inventories, and the old versions of the changed files. */
 export function listTemplates(
   sides: Both<PlaySide>,
   changed: readonly ChangedFile[],
@@ -24,15 +27,16 @@ export function listTemplates(
     ...inventory.sourceFiles,
     ...[...side.documents, ...(side.templates?.values() ?? [])].map(({ source }) => source),
   ]);
-  const sources = new Set([
-    ...ofInventories.map((source) => markTemplate({ files, root }, source)),
-    ...files.keep(listPaths, root, () => readAll({ files, root }, listPaths(files, root))),
-    ...readAll(
-      { files: sides.old.inventory.files, root: sides.old.root },
-      changed.map(({ old }) => old),
-    ),
-  ]);
-  return [...sources];
+  return [
+    ...new Set([
+      ...ofInventories.map((source) => markTemplate({ files, root }, source)),
+      ...files.keep(listPaths, root, () => readAll({ files, root }, listPaths(files, root))),
+      ...readAll(
+        { files: sides.old.inventory.files, root: sides.old.root },
+        changed.map(({ old }) => old),
+      ),
+    ]),
+  ];
 }
 
 /** Documentation, images and archives. */
@@ -53,10 +57,14 @@ function markTemplate(place: ProjectPlace, source: Source): TemplatedFile {
   return liesIn(place, source.path, 'templates') ? { ...source, isInTemplates: true } : source;
 }
 
-/** A walk passes over folders of variables and hidden templates, such as `.env.j2`, so these are added. */
+/**
+ * All files of the project and its roles. `files.walk` skips `group_vars`, `host_vars` and hidden templates such as
+ * `.env.j2`, so these are added.
+ */
 function listPaths(files: Files, root: string): readonly string[] {
   const { system } = files;
   const folders = [root];
+  // This skips nothing, and only records the folders that the walk visits.
   const skipsFolder = (folder: string): boolean => {
     folders.push(folder);
     return false;

@@ -14,25 +14,28 @@ export function listSecretTemplates(files: readonly Source[]): ReadonlySet<strin
   return new Set(names.map((name) => basename(name)));
 }
 
-/** A word of the form `key=value` may have templates, and so spaces. */
+/** The value after `dest=` or `dest:`. It may have spaces only inside a template, as in `{{ home }}/.pgpass`. */
 const value = String.raw`((?:\{\{.{0,200}?\}\}|[^\s,}"'])+)`;
 const anyDestination = new RegExp(String.raw`\bdest["']?[:=]\s*["']?${value}`, 'g');
-const inWords = (key: string): RegExp => new RegExp(String.raw`\b${key}=["']?${value}`);
-const [sourceInWords, destinationInWords] = [inWords('src'), inWords('dest')];
+/** Matches an argument in the form `key=value`. */
+const matchInline = (key: string): RegExp => new RegExp(String.raw`\b${key}=["']?${value}`);
+const [inlineSource, inlineDestination] = [matchInline('src'), matchInline('dest')];
 
+/** A quick test that spares most files the outline. */
 function mayWriteSecretFile(text: string): boolean {
   return [...text.matchAll(anyDestination)].some(([, path = '']) => isSecretFile(path));
 }
 
+/** The `src` of each map in the outline whose `dest` is a secret file. */
 function listSources(outline: Outline, text: string): readonly string[] {
   const textOf = (part: Outline | undefined): string =>
     part?.scalars.map(({ start, end }) => unquoted(text.slice(start, end))).join(' ') ?? '';
   const read = (key: string, pattern: RegExp): string =>
     textOf(outline.parts.find((part) => part.key === key)) ||
     (pattern.exec(textOf(outline))?.[1] ?? '');
-  const source = read('src', sourceInWords);
+  const source = read('src', inlineSource);
   return [
-    ...(source !== '' && isSecretFile(read('dest', destinationInWords)) ? [source] : []),
+    ...(source !== '' && isSecretFile(read('dest', inlineDestination)) ? [source] : []),
     ...outline.parts.flatMap((part) => listSources(part, text)),
   ];
 }

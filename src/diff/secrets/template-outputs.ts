@@ -1,4 +1,8 @@
-/** What the `{{ … }}` of a text may write, judged from the text alone. */
+/**
+ * Finds, from the text of a template alone, which variables each `{{ … }}` (an *output*) may write. For `key = {{
+ * keys[stage] | default(fallback) }}` these are `keys` and `fallback`, but not `stage`, which only chooses the
+ * value.
+ */
 import { openTemplates } from '../../formats/jinja/expressions.js';
 import { scanJinja, type JinjaToken, type ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import { once } from '../../base/data/memo.js';
@@ -6,9 +10,9 @@ import type { OffsetRange } from '../../base/source/ranges.js';
 import { namesFetchedSecret } from '../../base/secrecy/fetched-secrets.js';
 
 export interface TemplateOutputs {
-  /** The text without statements and comments, and with a plain word for each `{{ … }}`. */
+  /** The text without statements and comments, and with a plain word such as `Output0Z` for each output. */
   readonly filled: string;
-  /** The variables that may be written in a range of `filled`, except those that only name a secret. */
+  /** The variables that may be written in a range of `filled`, except those that only say which secret to fetch. */
   readonly listWritten: (range: OffsetRange) => readonly ValueKeys[];
   /** Whether the last word of a range has nothing but outputs, as in `Bearer {{ key }}`. */
   readonly endsWithOutputs: (range: OffsetRange) => boolean;
@@ -48,7 +52,10 @@ export function readOutputs(text: string): TemplateOutputs {
   };
 }
 
-/** After a tag that Jinja cannot read, as in a comment of YAML, only those on one line are found. */
+/**
+ * The ranges of Jinja's tags. After one that is never closed, as in a comment of YAML, only the tags within one line
+ * are found.
+ */
 export function listTags(text: string): readonly OffsetRange[] {
   return openTemplates(text).flatMap(({ start, end }) =>
     end < Infinity
@@ -59,8 +66,10 @@ export function listTags(text: string): readonly OffsetRange[] {
   );
 }
 
+/** Matches `for user in` and `for key, user in` (first group), or `set name =` and `with name =` (second group). */
 const binding = /^\s*(?:for[\s(]+(?:\w+\s*,\s*)?(\w+)[\s)]+in\b|(?:set|with)\s+(\w+)\s*=)/;
 
+/** Adds the name that a statement binds, if any, to the locals. */
 function bind(statement: string, locals: Locals): Locals {
   const [head, item, name = item] = binding.exec(statement) ?? [];
   if (head === undefined || name === undefined) return locals;
@@ -100,6 +109,7 @@ function listGiven(code: string, locals: Locals): readonly ValueKeys[] {
 
 /** The inside of one pair of brackets, or the whole expression. */
 interface Level {
+  /** True if the values on this level can become the result. */
   readonly gives: boolean;
   /** True between `if` and `else`. */
   isCondition: boolean;

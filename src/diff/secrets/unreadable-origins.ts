@@ -1,4 +1,8 @@
-/** Tells the files that every reader of the repository can read from those whose values a review must not show. */
+/**
+ * Decides which values a review hides because of the file that they come from. A review may be read by anybody who
+ * can read the repository, so it must not show values from other places: `-e`, files that Git ignores or encrypts,
+ * and files outside the project.
+ */
 import { isAbsolute, join } from 'node:path';
 import { listExtraFiles } from '../../ansible/vars-files/extra-vars.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
@@ -24,7 +28,8 @@ export function createOriginTest(
   isPublished: boolean,
 ): SecretTest {
   const isUnreadable = createFileTest(system, origins, projects, isPublished);
-  // The value of a reference has the place of the reference, so it is known by its text.
+  // A value that comes from an upstream inventory has the place of its reference, so it can only be recognised by
+  // its text.
   const listOfUpstreams = once(() =>
     [...loaded.old.side.uses, ...loaded.new.side.uses].flatMap(
       ({ result, scalar, origins: steps }) => {
@@ -49,6 +54,7 @@ function hasCopy(value: string, text: string): boolean {
   return text.length < 4 ? value === text : value.includes(text);
 }
 
+/** Returns a function that says whether the values of a file must be hidden. */
 function createFileTest(
   system: System,
   origins: Both<Snapshot>,
@@ -86,6 +92,7 @@ function isInstalledContent({ plays }: PlaySide, path: string): boolean {
   return files.admits(path) && files.isInstalled(path);
 }
 
+/** `filtered` files pass through a filter of Git, as with git-crypt. Ignored files have no state. */
 type FileState = 'tracked' | 'untracked' | 'filtered';
 
 /** The files of a side, without those of its submodules. If Git fails there are none, so that all values are hidden. */

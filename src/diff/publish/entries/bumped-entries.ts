@@ -1,7 +1,8 @@
 /**
- * Makes the differences in a bumped role possible instead of certain. Both sides have read one installed version, so a
- * side may show values that no host ever has. That also holds for the roles that the bumped one brings in, and
- * for any task whose old value is a default of that version.
+ * Turns the changes in a *bumped* role into "may change". A role or collection is bumped if `requirements.yml` asks
+ * for another version of it. Only one version is installed, and both sides have read that, so a side may show values
+ * that no host ever has. That also holds for the roles that the bumped one brings in, and for any task whose old
+ * value is one of its defaults.
  */
 import { keyOfSpan } from '../../../analysis/answers/join-answers.js';
 import { findReceiver } from '../../../analysis/catalog/files-of-hosts.js';
@@ -19,6 +20,7 @@ import type { VersionChange } from '../../model/version-changes.js';
 import type { Bump } from '../../versions/find-bumps.js';
 import type { Origins } from '../../tasks/reach/causes.js';
 import { findGivenValue } from '../../../analysis/traces/given-value.js';
+import { listPresent } from '../../model/both.js';
 
 interface Entries {
   readonly files: readonly FileChange[];
@@ -33,7 +35,7 @@ export function doubtBumped(
 ): Entries {
   if (bumps.length === 0) return entries;
   const byPlace = indexPlaces(differences, bumps, origins);
-  // Some hosts may get to a task through the bumped role, and others without it.
+  // Some hosts may reach a task through the bumped role, and others without it, so an entry may be split.
   const split = <Entry extends FileChange | CallChange>(
     entry: Entry,
     doubt: (entry: Entry, change: VersionChange) => Entry,
@@ -55,7 +57,7 @@ export function doubtBumped(
   };
 }
 
-/** A failure depends only on the new side. */
+/** A failure depends only on the new side, so it is certain if the installed version is the new one. */
 function isRealFailure({ status }: FileChange | CallChange, { copy }: VersionChange): boolean {
   return status === 'fails' && copy.kind === 'installed' && copy.fits === 'new';
 }
@@ -73,12 +75,14 @@ function indexPlaces(
     paths
       .flatMap((path) => pathAndParents(run.interpreter.project.files.system.realPath(path)))
       .flatMap((folder) => byFolder.get(folder) ?? [])[0];
-  const findAround = oncePerObject((step: Step) =>
+  /** The bump whose folder holds the play of a step, or a role through which it is reached. */
+  const findEnclosing = oncePerObject((step: Step) =>
     findBump(step, [
       step.play.node.source.path,
       ...[...step.parents, step.use ?? []].flat().map(({ role }) => role.path),
     ]),
   );
+  /** The bump whose folder gives a changed variable its old value, unless the old version is the installed one. */
   const findInOldValues = ({
     host,
     calls,
@@ -107,8 +111,8 @@ function indexPlaces(
         .set(findReceiver(new Set(), host, write), change);
   };
   for (const difference of byFolder.size === 0 ? [] : differences)
-    for (const call of [difference.calls.old ?? [], difference.calls.new ?? []].flat()) {
-      const change = findAround(call.step) ?? findInOldValues(difference);
+    for (const call of listPresent(difference.calls)) {
+      const change = findEnclosing(call.step) ?? findInOldValues(difference);
       if (change !== undefined) add(call, difference.host, change);
     }
   return byPlace;
@@ -126,7 +130,10 @@ function hasReadOld({ copy }: VersionChange): boolean {
 }
 
 /** If the old version was not read, no host need ever have had the old values, so only the new ones stay. */
-function keepRead(lines: readonly ChangeLine[], change: VersionChange): readonly ChangeLine[] {
+function withoutUnreadValues(
+  lines: readonly ChangeLine[],
+  change: VersionChange,
+): readonly ChangeLine[] {
   if (hasReadOld(change)) return lines;
   return lines
     .filter(({ sign }) => sign !== '-')
@@ -139,7 +146,7 @@ function doubtFile(file: FileChange, change: VersionChange): FileChange {
   // Remarks such as `mode 0644 → 0600` have old values too.
   const keepsRemarks = file.status === 'fails' || (file.status !== 'added' && hasReadOld(change));
   const remarks = [...(keepsRemarks ? file.remarks : []), explain(file, change)];
-  const lines = keepRead(file.lines, change);
+  const lines = withoutUnreadValues(file.lines, change);
   return { ...file, status: 'may change', remarks, lines, bumped: change.name };
 }
 
@@ -155,7 +162,7 @@ function doubtTask(task: CallChange, change: VersionChange): CallChange {
     why: task.status === 'may change' ? task.why : mayChange.why,
     lines: [
       ...remarks.map((text) => line(' ', [text])),
-      ...(isWholeRole ? [] : keepRead(task.lines, change)),
+      ...(isWholeRole ? [] : withoutUnreadValues(task.lines, change)),
     ],
     reason: undefined,
     bumped: change.name,

@@ -1,4 +1,7 @@
-/** Says why two unknown values may differ, by naming the *inputs* that differ: the variables and files that each has read. */
+/**
+ * Says why a value that only a run knows may differ between the sides, as in "port, db_host changed". It names the
+ * *inputs* that differ: the variables and files that the value has read.
+ */
 import type { Digests } from '../../../analysis/host-files/digests.js';
 import { givenName } from '../../../analysis/host-files/engine.js';
 import type { Input, Inputs } from '../../../analysis/host-files/model.js';
@@ -15,12 +18,13 @@ export function describeReason(inputs: Both<Inputs>): string {
 
 const reasonsOf = oncePerObject((_digests: Digests) => new Map<string, string>());
 
-/** Like `describeReason`, for the inputs that all files of a task have alike. A loop may have thousands of both. */
+/** Like `describeReason`, with a cache. A loop may write thousands of files that share thousands of inputs. */
 export function explainOnce(inputs: Both<Inputs>, digests: Digests): string {
   const key = `${digests.ofInputs(inputs.old)} ${digests.ofInputs(inputs.new)}`;
   return memo(reasonsOf(digests), key, () => describeReason(inputs));
 }
 
+/** The kinds of inputs that are never named as a reason. */
 const namelessKinds: ReadonlySet<Input['kind']> = new Set([
   'unset',
   'secret',
@@ -28,7 +32,10 @@ const namelessKinds: ReadonlySet<Input['kind']> = new Set([
   'rendered',
 ]);
 
-/** Names the inputs that only one side has. A list stands for its items, whose indexes may only have shifted. A file has not changed just because only one side needs it. */
+/**
+ * Names the inputs whose texts differ, and the variables that only one side reads. A file has not changed just
+ * because only one side reads it. An item is named by its list, since its index may only have shifted.
+ */
 function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
   const all = mapBoth(inputs, (ofSide) =>
     listInputs(ofSide).filter(
@@ -51,6 +58,7 @@ function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
     return old && current ? !old.has(text) || !current.has(text) : !fileNames.has(name);
   };
   const changed = [...all.new, ...all.old].filter(hasChanged);
+  // The labels of unknown code and of unread files are named only if no written value differs.
   const written = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
   return [
     ...new Set(

@@ -1,26 +1,22 @@
-/** Words the changed files of hosts, and finds the secrets in them. */
+/**
+ * Makes the entries for the files that change on hosts. It gets a pair of *writes* for each host and destination,
+ * which say what each side writes there. Hosts with the same change share one entry, which also names its causes and
+ * failures.
+ */
 import { keyOfSpan } from '../../../analysis/answers/join-answers.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
-import { showsHole, type FileWrite, type Segment } from '../../../analysis/host-files/model.js';
+import { showsHole, type FileWrite } from '../../../analysis/host-files/model.js';
 import { pushAll } from '../../../base/data/arrays.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
-import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { displayName } from '../../../base/source/display-name.js';
-import { showCondition } from '../../../query/render/show-content.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import type { Both } from '../../model/both.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { describeChange, type Description } from './describe-change.js';
 import type { FileChange } from '../../model/file-changes.js';
 import type { WritePair } from '../../files/pair-files.js';
 import type { Publicity } from '../publicity.js';
-import {
-  listRenderedSecrets,
-  listSecretsOfSecretFile,
-  type ShowPath,
-} from '../rendered-secrets.js';
-import type { SecretPath } from '../../model/secret-paths.js';
+import type { ShowPath } from '../rendered-secrets.js';
 import {
   keyOfFailure,
   listWrites,
@@ -34,7 +30,10 @@ import { wordMissingName } from '../word-reasons.js';
 import type { Presentation } from './list-changes.js';
 import { orderRecipients } from './name-causes.js';
 
-/** Returns a function that says whether a difference writes a file that `pairs` has already, on the same host. */
+/**
+ * Returns a function that says whether the file of a changed call is among the `pairs`, so that its task need not
+ * show it again.
+ */
 export function createFileTest(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
@@ -49,43 +48,13 @@ export function createFileTest(
     );
 }
 
-/** The distinct pairs of contents. */
-export function listContents(
-  pairs: readonly WritePair[],
-): readonly Both<readonly Segment[] | undefined>[] {
-  const distinct = [
-    ...groupedBy(pairs, ({ writes }) => writes.old?.content ?? null).values(),
-  ].flatMap((sameOld) => [
-    ...groupedBy(sameOld, ({ writes }) => writes.new?.content ?? null).values(),
-  ]);
-  return distinct.map(([{ writes }]) =>
-    mapBoth(
-      writes,
-      (write) => write && ('segments' in write.content ? write.content.segments : []),
-    ),
-  );
-}
-
-/** The variables that the files use as secrets. */
-export function listSecretsOfFiles(
-  writes: readonly (FileWrite | undefined)[],
-): readonly SecretPath[] {
-  const contents = new Set(writes.map((write) => write?.content));
-  const ofSecretFiles = new Set(
-    writes.map((write) => write && !write.isSensitive && isSecretFile(write.path) && write.content),
-  );
-  return [...contents].flatMap((content) => {
-    if (!content || !('segments' in content) || content.kind === 'copy') return [];
-    return [
-      ...listRenderedSecrets(content.segments),
-      ...(ofSecretFiles.has(content) ? listSecretsOfSecretFile(content.segments) : []),
-    ];
-  });
-}
-
-/** Of the hosts that the same edits give the same lines, only this many are searched for the causes, since a file may read thousands of values. */
+/**
+ * A file may read thousands of values. So among the hosts that get the same lines through the same edits, only this
+ * many are searched for causes.
+ */
 const maxAsked = 20;
 
+/** `shownFailures` are the failures that these entries show, so that the entries of tasks leave them out. */
 export function describeWrites(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
@@ -108,6 +77,7 @@ export function describeWrites(
     const failures =
       description.status === 'fails' ? writers.flatMap(({ failure }) => failure ?? []) : [];
     for (const failure of failures) shownFailures.add(failure);
+    // A file that is new for this host may come from a task that has always failed.
     const isOld =
       !writes.old && failures.length > 0 && failures.every((failure) => failure.isOld?.());
     const failure = isOld
@@ -117,7 +87,7 @@ export function describeWrites(
       ...(isOld ? asOldFault(description) : description),
       path: tools.showPath(write),
       notifies,
-      conditions: write.conditions.map(({ written }) => showCondition(written)),
+
       ...publishGuards(write.conditions),
     };
     // The source tells apart the files whose destinations have the same hole.
@@ -140,7 +110,7 @@ export function describeWrites(
   return { files, shownFailures };
 }
 
-/** For a host or item that joins a task which has failed before. That is no news for the section "Fails". */
+/** A task that failed before the change is no news for the section "Fails". */
 function asOldFault(description: Description): Description {
   const remarks = description.remarks.map(
     (text) => `its task failed before the change too: ${text}`,
@@ -157,44 +127,39 @@ function createDescriber(
     Map<FileWrite | undefined, Description | undefined>
   >();
   return ({ writes, hasRivals, mayStay }) => {
-    const byNew = memo(
-      described,
-      writes.old,
-      () => new Map<FileWrite | undefined, Description | undefined>(),
-    );
-    const description: Description | undefined = mayStay
-      ? {
-          status: 'may change',
-          remarks: ['only a run knows whether its task still writes it'],
-          lines: [],
-        }
-      : memo(byNew, writes.new, () => describeChange(writes, tools));
-    if (description === undefined) return undefined;
-    const status = hasRivals && description.status !== 'fails' ? 'may change' : description.status;
-    if (status === description.status || description.status === 'changed')
-      return { ...description, status };
-    const remarks = [`this task ${writes.new ? 'now' : 'no longer'} writes it, beside another`];
-    return { ...description, status, remarks };
+    if (mayStay)
+      return {
+        status: 'may change',
+        remarks: ['only a run knows whether its task still writes it'],
+        lines: [],
+      };
+    const byNew = memo(described, writes.old, () => new Map());
+    const description = memo(byNew, writes.new, () => describeChange(writes, tools));
+    if (!description || !hasRivals || description.status === 'fails') return description;
+    // Another task writes the same file, and may do so after this one.
+    const remarks =
+      writes.old && writes.new
+        ? description.remarks
+        : [`this task ${writes.new ? 'now' : 'no longer'} writes it, beside another`];
+    return { ...description, status: 'may change', remarks };
   };
 }
 
-/** Returns a function that gives the differences behind a write. The items of a loop have one task, but each its own source. */
+/**
+ * Returns a function that gives the changed calls which make a write. The items of a loop share a task, and are told
+ * apart by their sources.
+ */
 function indexWriters(
   sides: Both<PlaySide>,
   differences: readonly Difference[],
 ): (host: string, write: FileWrite) => readonly Difference[] {
   const keyOf = (host: string, { span, source }: FileWrite): string =>
     `${host} ${keyOfSpan(span)} ${source ?? ''}`;
-  const writers = differences.flatMap((difference) =>
-    [
-      ...new Set(
-        (difference.calls.new ?? difference.calls.old)?.files.map((write) =>
-          keyOf(hostOf(sides, difference, write), write),
-        ),
-      ),
-    ].map((key) => ({ key, difference })),
-  );
-  const byWrite = groupedBy(writers, ({ key }) => key);
-  return (host, write) =>
-    byWrite.get(keyOf(host, write))?.map(({ difference }) => difference) ?? [];
+  const byWrite = new Map<string, Set<Difference>>();
+  for (const difference of differences)
+    for (const write of (difference.calls.new ?? difference.calls.old)?.files ?? [])
+      memo(byWrite, keyOf(hostOf(sides, difference, write), write), () => new Set()).add(
+        difference,
+      );
+  return (host, write) => [...(byWrite.get(keyOf(host, write)) ?? [])];
 }

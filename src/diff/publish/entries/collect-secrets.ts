@@ -1,11 +1,15 @@
-/** Collects the secrets in all that a review will print of tasks and files, since what is a secret in one entry is hidden in all. */
+/**
+ * Collects the secrets in the tasks and files of one inventory, before any of them is put into words. What is a
+ * secret in one entry must be hidden in all: a variable that one template writes as a password is also hidden where
+ * another task reads it.
+ */
 import type { Call } from '../../../analysis/catalog/model.js';
 import { listLeaves } from '../../../analysis/host-files/arguments.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Segment } from '../../../formats/jinja/template-files.js';
 import type { Findings } from '../../compare/compare-sides.js';
 import type { ComparedCalls } from '../../compare/compare-calls.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import { mapBoth, type Both, listPresent } from '../../model/both.js';
 import type { Comparison } from '../../model/comparison.js';
 import { anyOf, createSecretTest, type SecretPath } from '../../model/secret-paths.js';
 import { listWrites } from '../../tasks/differences.js';
@@ -13,7 +17,10 @@ import { listSuspectedTexts } from '../hide-plain-text.js';
 import { listSecretsOfCall } from '../publish-arguments.js';
 import { listReplacedTexts } from '../replaced-lines.js';
 import { findSuspectedValues } from '../suspected-values.js';
-import { createFileTest, listContents, listSecretsOfFiles } from './changed-writes.js';
+import { createFileTest } from './changed-writes.js';
+import type { FileWrite } from '../../../analysis/host-files/model.js';
+import { isSecretFile } from '../../../base/secrecy/secret-files.js';
+import { listRenderedSecrets, listSecretsOfSecretFile } from '../rendered-secrets.js';
 
 /** What must be hidden in the whole review. */
 export type Hidden = Pick<Comparison, 'isSecret' | 'replacedTexts'>;
@@ -22,9 +29,14 @@ export function collectSecrets({ comparison, calls }: Findings): Hidden {
   const ofVariables = [...comparison.replacedTexts, ...listSuspectedTexts(comparison)];
   if (calls === undefined) return { isSecret: comparison.isSecret, replacedTexts: ofVariables };
   const { sides, edits, writes, request } = calls;
-  const pairs = listPairs(calls);
+  const pairs = keepDistinctPairs(calls.compared.differences.map((difference) => difference.calls));
+  const ofFiles = keepDistinctPairs(
+    writes.map((pair) => mapBoth(pair.writes, (write) => write?.content)),
+  );
   const contents = [
-    ...listContents(writes).map((pair) => mapBoth(pair, (segments = []) => segments)),
+    ...ofFiles.map((pair) =>
+      mapBoth(pair, (content) => (content && 'segments' in content ? content.segments : [])),
+    ),
     ...pairs.flatMap((pair) => (pair.old && pair.new ? mapBoth(pair, joinArguments) : [])),
   ];
   const printed = request.isForPeople ? listPrintedSecrets(calls, pairs) : [];
@@ -46,11 +58,10 @@ function joinArguments(call: Call | undefined): readonly Segment[] {
   ]);
 }
 
-/** Lists each pair of calls once, since many hosts have the same.  */
-function listPairs({ compared }: ComparedCalls): readonly Both<Call | undefined>[] {
-  const pairs = compared.differences.map(({ calls }) => calls);
-  return [...groupedBy(pairs, ({ old }) => old ?? null).values()].flatMap((same) =>
-    Array.from(groupedBy(same, (pair) => pair.new ?? null).values(), ([first]) => first),
+/** Lists each pair of objects once, since many hosts have the same calls and contents. */
+function keepDistinctPairs<T>(pairs: readonly Both<T>[]): readonly Both<T>[] {
+  return [...groupedBy(pairs, ({ old }) => old ?? null).values()].flatMap((sameOld) =>
+    Array.from(groupedBy(sameOld, (pair) => pair.new ?? null).values(), ([first]) => first),
   );
 }
 
@@ -63,12 +74,28 @@ function listPrintedSecrets(
   const ofCalls = compared.differences.filter(
     (difference) => !difference.suspects && !isInFiles(difference),
   );
-  const calls = new Set(pairs.flatMap((pair) => [pair.old ?? [], pair.new ?? []].flat()));
+  const calls = new Set(pairs.flatMap(listPresent));
   return [
     ...listSecretsOfFiles([
-      ...writes.flatMap((pair) => [pair.writes.old, pair.writes.new]),
+      ...writes.flatMap((pair) => listPresent(pair.writes)),
       ...ofCalls.flatMap(listWrites),
     ]),
     ...[...calls].flatMap(listSecretsOfCall),
   ];
+}
+
+/** The variables that the files use as secrets. */
+function listSecretsOfFiles(writes: readonly FileWrite[]): readonly SecretPath[] {
+  const ofSecretFiles = new Set(
+    writes.flatMap(({ isSensitive, path, content }) =>
+      !isSensitive && isSecretFile(path) ? content : [],
+    ),
+  );
+  return [...new Set(writes.map(({ content }) => content))].flatMap((content) => {
+    if (!('segments' in content) || content.kind === 'copy') return [];
+    return [
+      ...listRenderedSecrets(content.segments),
+      ...(ofSecretFiles.has(content) ? listSecretsOfSecretFile(content.segments) : []),
+    ];
+  });
 }

@@ -1,4 +1,8 @@
-/** What changes between two calls, in words that may be published. */
+/**
+ * Describes one `Difference` in words that may be published. A difference has the old and the new *call* of a task
+ * on one host, which is one use of a module with its arguments. The result has a status such as "changed" or
+ * "fails", and lines such as `state  present → latest`. `describe-lone.ts` words the calls that only one side makes.
+ */
 import { listOpenInputs } from '../../../analysis/catalog/compared-calls.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { listUnrendered } from '../../../analysis/catalog/unknown.js';
@@ -6,14 +10,12 @@ import { certainlyDiffer, type Digests } from '../../../analysis/host-files/dige
 import { knownText, type Argument } from '../../../analysis/host-files/model.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
-import { showCondition, showCode } from '../../../query/render/show-content.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { listExposedSides } from '../replaced-lines.js';
 import type { Publicity } from '../publicity.js';
 import { pairBy } from '../../plays/pair-plays.js';
 import { openTemplates } from '../looked-up-templates.js';
 import { publishPath } from '../rendered-secrets.js';
-import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import {
   areRefusedAlike,
   listChangedParts,
@@ -24,7 +26,6 @@ import {
 } from '../../files/call-parts.js';
 import { conditionLine, line, listSome, remarkLine } from '../../model/change-line.js';
 import { isPrivate } from '../../../analysis/catalog/make-call.js';
-import { listNotified } from '../../../analysis/catalog/stops.js';
 import { textOfArgument } from '../../../analysis/host-files/arguments.js';
 import { compareContents, type Description } from './describe-change.js';
 import {
@@ -33,12 +34,13 @@ import {
   type Finding,
   type Subject,
   type UnreadPart,
+  mayChangeBecause,
 } from '../../model/task-changes.js';
 import { publishPart } from '../publish-arguments.js';
 import { publishGuards } from '../publish-conditions.js';
 import { otherHost } from '../../../analysis/traces/steps.js';
 import { describeMove } from './describe-order.js';
-import type { Difference, Move } from '../../tasks/differences.js';
+import type { Difference } from '../../tasks/differences.js';
 import { compareConditions } from './describe-conditions.js';
 import { listOtherChanges } from './other-changes.js';
 import { withRefusal } from './describe-refusal.js';
@@ -47,77 +49,81 @@ import { hasUnread } from '../../../analysis/host-files/unread.js';
 import { describeReason } from './changed-inputs.js';
 import { signLines, describeLone } from './describe-lone.js';
 import { wordMissingName, wordReason } from '../word-reasons.js';
+import { isStepEdited, listNotifiedBy, nameOfCall } from './call-facts.js';
+import { actionOf } from '../../model/model.js';
 
 /**
- * Words one difference. `isInFiles` says that the review shows the files of the call elsewhere, so they are left out
- * here. Undefined if nothing else is left to say.
+ * `call` is the new call, or else the old one. `isInFiles` says that the review shows the files of the call
+ * elsewhere, so they are left out here. Undefined if nothing else is left to say.
  */
 export function describeDifference(
   difference: Difference,
+  call: Call,
   isInFiles: boolean,
   publicity: Publicity,
 ): CallDescription | undefined {
   const { old, new: current } = difference.calls;
-  const call = current ?? old;
+  if (difference.move)
+    return toDescription(difference, call, {
+      status: 'moved',
+      lines: [describeMove(difference.move, call)],
+    });
   const finding =
     old && current
       ? comparePair(difference, { old, new: current }, isInFiles, publicity)
-      : call && describeLone(difference, call, isInFiles, publicity);
-
+      : describeLone(difference, call, isInFiles, publicity);
   const whole = withFailure(difference, finding && withRefusal(difference, finding, publicity));
-  return call && whole && toDescription(difference, call, withSwitches(difference, call, whole));
+  return whole && toDescription(difference, call, withSwitches(difference, call, whole));
 }
 
-/** A call that fails keeps its lines. The reason for a condition that gives no boolean is among those, or worded already. */
+/** Gives the finding of a failing call the status "fails". It keeps its lines. */
 function withFailure(
   { failure, calls }: Difference,
   finding: Finding | undefined,
 ): Finding | undefined {
-  if (failure?.isShown !== true) return finding;
-  const { isNewFailure } = failure;
-  const [reason, missingName] = [wordReason(failure.reason), wordMissingName(failure)];
-  const isWorded = calls.new?.fault?.kind === 'no boolean' && finding?.status === 'fails';
-  if (isWorded) return finding;
-  return { status: 'fails', missingName, isNewFailure, lines: finding?.lines ?? [], reason };
+  if (!failure?.isShown) return finding;
+  // `withRefusal` has already worded the failure of a condition that gives no boolean.
+  if (calls.new?.fault?.kind === 'no boolean' && finding?.status === 'fails') return finding;
+  return {
+    status: 'fails',
+    missingName: wordMissingName(failure),
+    isNewFailure: failure.isNewFailure,
+    lines: finding?.lines ?? [],
+    reason: wordReason(failure.reason),
+  };
 }
 
-/** Whatever happens to a task that only a run can switch on, it only may change. */
+/**
+ * A task that runs only if a run sets some variable, as with `-e`, only "may change". Such variables are its
+ * *switches*.
+ */
 function withSwitches(difference: Difference, call: Call, finding: Finding): Finding {
   const remark = describeSwitches(difference, call);
-  const isOfItems = !difference.comparer.isEdited(call.step, difference.calls.new ? 'new' : 'old');
-  return remark === undefined
-    ? finding
-    : {
-        ...mayChange,
-        lines: [
-          ...(isOfItems ? signLines(difference, finding.lines) : finding.lines),
-          remarkLine(remark),
-        ],
-      };
+  if (remark === undefined) return finding;
+  const lines = isStepEdited(difference, call.step)
+    ? finding.lines
+    : signLines(difference, finding.lines);
+  return { ...mayChange, lines: [...lines, remarkLine(remark)] };
 }
 
-export function describeSwitches(
-  { switches, calls, host, comparer }: Difference,
-  { step }: Call,
-): string | undefined {
+/** The remark that names the switches of a task, if it has any. */
+export function describeSwitches(difference: Difference, { step }: Call): string | undefined {
+  const { switches, calls, host } = difference;
   if (switches === undefined) return undefined;
-  const ofOld = calls.new ? 'edited' : 'removed';
-  const ofEdited = calls.old ? ofOld : 'new';
-  const state = comparer.isEdited(step, calls.new ? 'new' : 'old') ? `${ofEdited}; ` : '';
+  const edit = { added: 'new', removed: 'removed', changed: 'edited' }[
+    actionOf(calls.old, calls.new)
+  ];
+  const state = isStepEdited(difference, step) ? `${edit}; ` : '';
   const names = listSome(switches.map((name) => `\`${name}\``));
   return hasUnread(step, host)
     ? `${state}${names} may come from a missing role, an unread file or -e`
     : `${state}nothing in the project sets ${names}, but a run can, as with -e`;
 }
 
-/** For a difference that only says that the order between hosts changes. */
-export function describeMoved(difference: Difference, move: Move, call: Call): CallDescription {
-  const lines = [describeMove(move, call, nameOfCall)];
-  return toDescription(difference, call, { status: 'moved', lines });
-}
-
+/** Adds to a finding all that the entry says about the task itself: its name, place, conditions and handlers. */
 function toDescription(difference: Difference, call: Call, finding: Finding): CallDescription {
   const { step, span, role, tags, conditions } = call;
+  // The tag `never` has a field of its own, and a made-up host is assumed to be in its play.
   const open = conditions.filter(
     (doubt) => doubt.kind !== 'never' && (doubt.kind !== 'play' || difference.host !== otherHost),
   );
@@ -126,17 +132,15 @@ function toDescription(difference: Difference, call: Call, finding: Finding): Ca
     name: nameOfCall(call),
     role,
     span: difference.calls.new ? span : (difference.fellow?.span ?? span),
-    conditions: open.map(({ written }) => showCondition(written)),
+
     ...publishGuards(open),
 
     isHandler: step.isHandler,
-    isEdited:
-      step.task !== undefined &&
-      difference.comparer.isEdited(step, difference.calls.new ? 'new' : 'old'),
+    isEdited: step.task !== undefined && isStepEdited(difference, step),
     onlyWith: hasNeverTag(call)
       ? tags.filter((tag) => tag !== 'never' || tags.length === 1)
       : undefined,
-    notifies: step.task ? listNotified(step) : call.notifies,
+    notifies: listNotifiedBy(call),
     ...finding,
     isOfRole: finding.isOfRole === true,
     ...(finding.status === 'moved' &&
@@ -150,21 +154,17 @@ function classifyCall({ gap, step, module }: Call): Subject {
   return step.task === undefined && module === 'play' ? { kind: 'play' } : { kind: 'task', module };
 }
 
-export function nameOfCall({ step, gap, name, module }: Call): string | undefined {
-  const text =
-    gap?.name ?? (step.task || module === 'play' ? writtenName(step) : textOfArgument(name));
-  return text ? showCode(text, false) : undefined;
-}
-
+/**
+ * Why a call that looks the same may change. `suspects` are the changed variables and files that an unread part of
+ * it may read.
+ */
 function describeSuspects(call: Call, suspects: readonly string[]): string {
   const cause =
     call.gap?.message ??
     listUnrendered(call)[0]?.gap.message.replace(/^the content of `.*?` is unknown: /, '') ??
     'only Ansible can evaluate a part';
-  return `${cause}, and ${call.gap?.isRole ? '' : 'that '}may read ${suspects
-    .slice(0, 3)
-    .map((name) => `\`${name}\``)
-    .join(', ')}${suspects.length > 3 ? ' and more' : ''}`;
+  const names = suspects.slice(0, 3).map((name) => `\`${name}\``);
+  return `${cause}, and ${call.gap?.isRole ? '' : 'that '}may read ${names.join(', ')}${suspects.length > 3 ? ' and more' : ''}`;
 }
 
 function comparePair(
@@ -187,7 +187,7 @@ function comparePair(
         openSource: findOpenSource(calls.new, suspects),
       },
     };
-  // Equal calls that have not moved are only there for their fault.
+  // Equal calls that have not moved are a difference only because they fail, which `withFailure` words.
   if (comparer.isSame(calls))
     return difference.hasMoved === 'no'
       ? undefined
@@ -197,6 +197,7 @@ function comparePair(
   return describeUnequal(difference, calls, isInFiles, { ...publicity, redactedSides });
 }
 
+/** If only a run decides `src`: whether it could `be` one of the suspects, which are then all paths, or `read` one. */
 function findOpenSource(
   { args, files }: Call,
   suspects: readonly string[],
@@ -223,9 +224,11 @@ function describeUnequal(
   const parts = withEditedAssertion(calls, listChangedParts(digests, calls)).filter(
     ({ keys: [key = ''] }) => !isInFiles || !/^(?:dest|path|mode|owner|group)$/.test(key),
   );
+  // With `no_log` or `diff: false`, only the keys of the changed arguments are shown.
   const isHidden = isPrivate(calls.old.keywords) || isPrivate(calls.new.keywords);
   const ofParts = parts.flatMap((part) => {
-    const [ofPart, [key = '']] = [publishPart(calls, part, publicity), part.keys];
+    const ofPart = publishPart(calls, part, publicity);
+    const [key = ''] = part.keys;
     return isHidden && ofPart.length > 0 && !/^(?:no_log|diff)$/.test(key)
       ? line(' ', [key, 'changed (not shown)'])
       : ofPart.map((shown) => ({ ...shown, key }));
@@ -262,7 +265,7 @@ function describeUnequal(
 }
 
 /**
- * For calls that differ only in what their unknown parts depend on. One that stands for something unread names that too.
+ * For calls that look the same, but whose *holes*, the parts that only a run knows, read something that has changed.
  * A call that sends an edited file, as `script` and `synchronize` do, certainly changes.
  */
 function describeHoles(calls: Both<Call>): Finding {
@@ -278,7 +281,7 @@ function describeHoles(calls: Both<Call>): Finding {
     (module === 'script' || textOfArgument(args.get('src')) !== undefined) &&
     files.old.join() !== files.new.join();
   if (sendsEdit) return { status: 'changed', lines: [] };
-  if (gap) return { ...mayChange, lines: [], reason: `${gap.message}, and ${reason}` };
+  if (gap) return mayChangeBecause(`${gap.message}, and ${reason}`);
   return { status: 'may change', why: { kind: 'changed inputs' }, lines: [], reason };
 }
 
@@ -309,6 +312,10 @@ function describeContents(
   });
 }
 
+/**
+ * Whether an argument differs whatever its holes turn out to be. An edited condition, such as `failed_when`, always
+ * counts.
+ */
 function isCertainChange(
   digests: Digests,
   { old, new: current, keys }: PartChange,

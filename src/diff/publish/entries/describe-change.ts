@@ -1,4 +1,8 @@
-/** What changes between two writes of one destination. */
+/**
+ * Describes what changes in one file on a host. It gets the old and the new *write* of a destination, and gives a
+ * status, the changed lines, and remarks such as "mode 0644 → 0600". A *hole* is a part of the content that only a
+ * run knows; if only holes may differ, the status is "may change".
+ */
 import { describeSourceFault } from '../../../analysis/catalog/faults/describe-fault.js';
 import { oncePerObject, memo } from '../../../base/data/memo.js';
 import { listSome } from '../../model/change-line.js';
@@ -19,8 +23,8 @@ import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
 import { describeConditions } from '../../../query/render/describe-conditions.js';
-import { readsSecret, showCode, showCondition } from '../../../query/render/show-content.js';
-import { mapBoth, otherOf, type Both } from '../../model/both.js';
+import { readsSecret, showCode } from '../../../query/render/show-content.js';
+import { mapBoth, type Both, keepUnshared } from '../../model/both.js';
 import { splitLines } from '../file-lines.js';
 import type { FileChange } from '../../model/file-changes.js';
 import { openTemplates, type OpenedTemplates } from '../looked-up-templates.js';
@@ -28,6 +32,7 @@ import { publishName } from '../rendered-secrets.js';
 import type { Publicity } from '../publicity.js';
 import { publishLines } from '../publish-lines.js';
 import { describeReason, explainOnce } from './changed-inputs.js';
+import { showConditions } from '../publish-conditions.js';
 
 export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines'>;
 
@@ -35,20 +40,22 @@ interface Tools extends Publicity {
   readonly digests: Digests;
 }
 
-/** Undefined if there is nothing to say. */
+/** A side is undefined if it does not write the file. The result is undefined if there is nothing to say. */
 export function describeChange(
   { old, new: current }: Both<FileWrite | undefined>,
   tools: Tools,
 ): Description | undefined {
   if (current === undefined) return { status: 'no longer written', remarks: [], lines: [] };
   const { content } = current;
+  // A content without segments is one that cannot be rendered.
   if (!('segments' in content) && (old === undefined || 'segments' in old.content))
     return {
       status: 'fails',
       remarks: [`${formatLocation(content.span ?? current.span)}: ${describeSourceFault(content)}`],
       lines: [],
     };
-  // `pairFiles` has left these failing, so the new side lacks a name that the old one does not.
+  // If both sides lack the same names, `pairFiles` has turned these into holes. So here the new side lacks another
+  // one.
   if ([old?.content, content].every((version) => version?.kind === 'fails' && version.withHoles))
     return {
       status: 'fails',
@@ -74,6 +81,7 @@ export function describeChange(
   };
 }
 
+/** One aspect of the change, such as the content or the mode. */
 interface Finding extends Description {
   /** True if it is about whether or where the file is written. */
   readonly isOfWriting?: boolean;
@@ -83,7 +91,10 @@ function remark(isCertain: boolean, text: string): Finding {
   return { status: isCertain ? 'changed' : 'may change', remarks: [text], lines: [] };
 }
 
-/** A note that only one side has may change the file. The others stand only beside a change. */
+/**
+ * Notes say why a play may write something else. One that only one side has may change the file; the others are
+ * printed only beside a change.
+ */
 function compareNotes(writes: Both<FileWrite>, hasChanged: boolean): readonly Finding[] {
   const { old, new: current } = mapBoth(writes, ({ content }) =>
     'segments' in content ? (content.notes ?? []) : [],
@@ -104,7 +115,10 @@ const findings = oncePerObject((_tools: Tools) =>
   oncePerObject((_old: Content) => new Map<Content, Finding | undefined>()),
 );
 
-/** Many hosts may have the same pair of contents. */
+/**
+ * The result is cached, since many hosts may have the same pair of contents. A hidden content bypasses the cache,
+ * whose key lacks the destination.
+ */
 export function compareContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
   const { old, new: current } = writes;
   if (hidesContent(old) || hidesContent(current)) return describeContents(writes, tools);
@@ -133,7 +147,7 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
   const { digests } = tools;
   const { old, new: current } = mapBoth(writes, ({ content }) => content);
   const texts = mapBoth(writes, ({ content }) => digests.ofContent(content));
-  // No revision has a file that Git ignores.
+  // A source that Git ignores is missing in every revision, and not rendered in the working tree. That is no change.
   if (texts.old === texts.new || (old.kind === 'missing' && current.kind === 'not rendered'))
     return undefined;
   if (!('segments' in current))
@@ -163,19 +177,15 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
 }
 
 function describeLines(opened: OpenedTemplates, isCertain: boolean, tools: Tools): Finding {
-  const { lines, hiddenChanges } = publishLines(opened.shown, tools);
-  const remarks = [
-    ...(hiddenChanges.length === 0 ? [] : [`${listSome(hiddenChanges, 4)} changed (not shown)`]),
-
-    ...compareHoles(opened.shown, tools.digests),
-  ];
+  const { lines, hiddenRemark } = publishLines(opened.shown, tools);
+  const remarks = [hiddenRemark, ...compareHoles(opened.shown, tools.digests)].filter(Boolean);
   const status = isCertain ? 'changed' : 'may change';
   if (lines.length > 0) return { status, remarks: [...remarks, ...opened.remarks], lines };
   const otherwise = isCertain ? 'its last newline changes' : 'its holes change their order';
   return { status, remarks: remarks.length > 0 ? remarks : [otherwise], lines };
 }
 
-/** Two binary files are holes, but their bytes are known. */
+/** Whether two copied binary files differ. Their contents count as holes, but their bytes are known. */
 function areOtherBytes(...contents: readonly Content[]): boolean {
   const bytes = contents.map((content) => {
     const [hole] = content.kind === 'copy' ? content.segments : [];
@@ -198,7 +208,10 @@ function listUnknown(segments: readonly Segment[]): readonly Unknown[] {
   });
 }
 
-/** The holes that read alike on both sides, but depend on something else. Those with one reason share a remark. */
+/**
+ * Remarks on the holes that have the same code on both sides, but read other values. Those with the same reason
+ * share a remark.
+ */
 function compareHoles(contents: Both<readonly Segment[]>, digests: Digests): readonly string[] {
   const holes = mapBoth(contents, (segments) =>
     groupedBy(listUnknown(segments), ({ written }) => written),
@@ -207,10 +220,7 @@ function compareHoles(contents: Both<readonly Segment[]>, digests: Digests): rea
     const lists = mapBoth({ old: holes.old.get(written) ?? [], new: current }, (ofSide) =>
       ofSide.map(({ inputs }) => inputs),
     );
-    const keys = mapBoth(lists, (ofSide) => new Set(ofSide.map(digests.ofInputs)));
-    const differing = mapBoth(lists, (all, key) =>
-      all.filter((inputs) => !keys[otherOf(key)].has(digests.ofInputs(inputs))),
-    );
+    const differing = keepUnshared(lists, digests.ofInputs);
     return differing.old.length > 0 && differing.new.length > 0
       ? { written, reason: describeReason(differing) }
       : [];
@@ -243,22 +253,21 @@ function compareAttributes(
   });
 }
 
+/** Compares what only a run decides about whether and where the file is written. */
 function compareConditions(writes: Both<FileWrite>, digests: Digests): readonly Finding[] {
-  const texts = mapBoth(writes, ({ conditions }) =>
-    conditions.map(({ written }) => showCondition(written)),
-  );
-  const inputs = mapBoth(writes, (write) => write.conditions.map((condition) => condition.inputs));
-  const places = mapBoth(writes, (write) => write.inputs);
-  const differ = (both: Both<Inputs>): boolean =>
-    digests.ofInputs(both.old) !== digests.ofInputs(both.new);
-  const explain = (both: Both<Inputs>): string => explainOnce(both, digests);
-  const [before = 'in any case'] = describeConditions(texts.old);
-  const isSame =
-    digests.ofConditions(writes.old.conditions) === digests.ofConditions(writes.new.conditions);
-  const isReworded = !isSame && texts.old.join('\n') !== texts.new.join('\n');
-  return [
-    ...(isReworded ? [`it was written ${before}`] : []),
-    ...(!isReworded && !isSame ? [`its condition may change, because ${explain(inputs)}`] : []),
-    ...(differ(places) ? [`its destination may change, because ${explain(places)}`] : []),
-  ].map((text) => ({ ...remark(false, text), isOfWriting: true }));
+  const remarks: string[] = [];
+  const conditions = mapBoth(writes, (write) => write.conditions);
+  if (digests.ofConditions(conditions.old) !== digests.ofConditions(conditions.new)) {
+    const texts = mapBoth(conditions, showConditions);
+    const inputs = mapBoth(conditions, (list) => list.map((condition) => condition.inputs));
+    remarks.push(
+      texts.old.join('\n') === texts.new.join('\n')
+        ? `its condition may change, because ${explainOnce(inputs, digests)}`
+        : `it was written ${describeConditions(texts.old)[0] ?? 'in any case'}`,
+    );
+  }
+  const ofDestination = mapBoth(writes, ({ inputs }) => inputs);
+  if (digests.ofInputs(ofDestination.old) !== digests.ofInputs(ofDestination.new))
+    remarks.push(`its destination may change, because ${explainOnce(ofDestination, digests)}`);
+  return remarks.map((text) => ({ ...remark(false, text), isOfWriting: true }));
 }

@@ -1,6 +1,8 @@
-/** Words how the conditions of a call change. */
-import type { Step } from '../../../analysis/traces/steps.js';
-import { mapBoth, otherOf, type Both } from '../../model/both.js';
+/**
+ * Words how the conditions change under which a task runs, as in "when  use_tls → use_tls and is_public", for a task
+ * that a host may run on both sides.
+ */
+import { mapBoth, type Both, keepUnshared } from '../../model/both.js';
 import type { Publicity } from '../publicity.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
@@ -8,7 +10,7 @@ import { publishWhen } from '../publish-conditions.js';
 import type { SideKey } from '../../model/model.js';
 import { listConditions } from '../../tasks/pair/edited-conditions.js';
 
-/** Says how the conditions differ under which both sides may make a call. */
+/** Empty if the conditions that only a run decides are the same. */
 export function compareConditions(
   digests: Digests,
   calls: Both<Call>,
@@ -16,13 +18,14 @@ export function compareConditions(
 ): readonly string[] {
   if (digests.ofConditions(calls.old.conditions) === digests.ofConditions(calls.new.conditions))
     return [];
+  // The tag `never`, the hosts of the play and `run_once` have lines of their own.
   const listOpen = (key: SideKey): readonly string[] =>
     calls[key].conditions.flatMap(({ kind, written }) =>
       kind === 'never' || kind === 'play' || kind === 'once' ? [] : written,
     );
-  // Without the decided conditions, one that replaces an open one would seem to be no condition at all.
-  const edited = listEditedConditions(mapBoth(calls, ({ step }) => step));
-  // An edit of `run_once` has a line of its own.
+  // Edited conditions count even if their result is known. Else one that replaces an undecided condition would seem
+  // to be no condition at all.
+  const edited = keepUnshared(mapBoth(calls, ({ step }) => listConditions(step)));
   const whole = mapBoth(edited, (codes, key) => [...new Set([...listOpen(key), ...codes])]);
   return [publishWhen(whole, publicity) ?? [], compareHostsOfPlay(calls)].flat();
 }
@@ -32,12 +35,4 @@ function compareHostsOfPlay(calls: Both<Call>): readonly string[] {
   const isOpen = mapBoth(calls, ({ conditions }) => conditions.some(({ kind }) => kind === 'play'));
   if (isOpen.old === isOpen.new) return [];
   return [`may ${isOpen.new ? 'no longer' : 'newly'} run here, because the play gets other hosts`];
-}
-
-/** The conditions that only one of two steps has, with those of the blocks, includes and role entries around it. */
-function listEditedConditions(steps: Both<Step>): Both<readonly string[]> {
-  const conditions = mapBoth(steps, (step) => new Set(listConditions(step)));
-  return mapBoth(conditions, (codes, key) =>
-    [...codes].filter((code) => !conditions[otherOf(key)].has(code)),
-  );
 }

@@ -1,4 +1,7 @@
-/** Words a call that only one side makes, so that it may be published. */
+/**
+ * Words a *lone* call: one use of a module on one host that only one side makes. Usually its task is "added" or "no
+ * longer run", and the lines show its arguments, or the edited `when` that starts or stops it.
+ */
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { isPrivate } from '../../../analysis/catalog/make-call.js';
 import type { Call } from '../../../analysis/catalog/model.js';
@@ -10,9 +13,10 @@ import { publishCall } from '../publish-arguments.js';
 import { publishWhen } from '../publish-conditions.js';
 import type { Publicity } from '../publicity.js';
 import { publishParameters } from '../publish-role-inputs.js';
-import { mayChange, type Finding } from '../../model/task-changes.js';
+import { mayChange, type Finding, mayChangeBecause } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
 import { mayBeAnyItem } from '../../tasks/pair/pair-items.js';
+import { isStepEdited } from './call-facts.js';
 
 /** `isInFiles` says that the review shows the files of the call elsewhere. Undefined if nothing else is left to say. */
 export function describeLone(
@@ -23,12 +27,10 @@ export function describeLone(
 ): Finding | undefined {
   const { calls, editedCondition, isOfRole } = difference;
   if (isInFiles && editedCondition === undefined && !call.refusal) return undefined;
+  // A call with a `gap` stands for something unread. Only a whole missing role certainly comes or goes.
   if (call.gap && (call.gap.kind !== 'missing-role' || !isOfRole))
-    return {
-      ...mayChange,
-      lines: [],
-      reason: (calls.new ? '' : 'before the change, ') + call.gap.message,
-    };
+    return mayChangeBecause((calls.new ? '' : 'before the change, ') + call.gap.message);
+  // An idle call stands for a task that failed before Ansible could skip it.
   if (call.isIdle && !call.refusal && !calls.new && !isOfRole) {
     // Too little is known of a host that does not exist yet to say that the new expression works.
     if (difference.host === otherHost && call.fault?.kind === 'expression') return undefined;
@@ -38,11 +40,9 @@ export function describeLone(
     };
   }
   if (difference.hasOtherEntry)
-    return {
-      ...mayChange,
-      lines: [],
-      reason: 'the play has its role several times, and the tags of a run decide which entry runs',
-    };
+    return mayChangeBecause(
+      'the play has its role several times, and the tags of a run decide which entry runs',
+    );
   const finding = describeStartOrStop(difference, call, isInFiles, publicity);
   if (!hasOpenItems(difference, call)) return finding;
   const lines = signLines(difference, finding.lines);
@@ -58,7 +58,10 @@ export function signLines(
   return lines.map((shown) => (shown.key ? shown : { ...shown, sign: calls.new ? '+' : '-' }));
 }
 
-/** Whether an item that only one side has may be the same as one of the other side. */
+/**
+ * Whether an item of a loop that only one side has may equal an item of the other side, because a run decides one of
+ * them. `fellow` is a call of that other side.
+ */
 function hasOpenItems({ fellow }: Difference, call: Call): boolean {
   if (fellow === undefined) return false;
   return mayBeAnyItem(call)
@@ -67,9 +70,9 @@ function hasOpenItems({ fellow }: Difference, call: Call): boolean {
 }
 
 /** Whether the change edits its task, or the entry of its missing role. */
-function isCallEdited({ calls, comparer }: Difference, { gap, step, module }: Call): boolean {
+function isCallEdited(difference: Difference, { gap, step, module }: Call): boolean {
   const node = (gap && entryOf(gap, step)) ?? step.task?.node;
-  return node ? comparer.isEdited({ ...step, node }, calls.new ? 'new' : 'old') : module === 'meta';
+  return node ? isStepEdited(difference, { ...step, node }) : module === 'meta';
 }
 
 function describeStartOrStop(

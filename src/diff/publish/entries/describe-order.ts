@@ -1,4 +1,7 @@
-/** Words a change in the order between hosts. */
+/**
+ * Words a change in the order in which different hosts run their tasks, as in `it now runs before "Migrate"
+ * (site.yml:9) on db1`, or in the order of the batches of `serial`.
+ */
 import { otherHost } from '../../../analysis/traces/steps.js';
 import { lineOf } from '../../../analysis/playbooks/model.js';
 import { counted } from '../../../base/text/counted.js';
@@ -8,13 +11,10 @@ import { mapBoth } from '../../model/both.js';
 import { line, listSome, type ChangeLine } from '../../model/change-line.js';
 import { nameHosts } from '../../model/host-words.js';
 import type { Move } from '../../tasks/differences.js';
+import { nameOfCall } from './call-facts.js';
 
-/** `call` is the task or play that has moved, and `nameOf` gives a name that may be published. */
-export function describeMove(
-  move: Move,
-  call: Call,
-  nameOf: (call: Call) => string | undefined,
-): ChangeLine {
+/** `call` is the task or play that has moved. */
+export function describeMove(move: Move, call: Call): ChangeLine {
   if (move.kind === 'batches') {
     const { old, new: current } = mapBoth(move.hosts, (hosts) =>
       hosts.map((host) => nameHosts([host])),
@@ -22,7 +22,7 @@ export function describeMove(
     return line(' ', ['order of hosts', `${listSome(old, 3)} → ${listSome(current, 3)}`]);
   }
   const { kind, passed, passedHosts, tasks } = move;
-  const name = nameOf(passed);
+  const name = nameOfCall(passed);
   const title =
     name === undefined ? `the ${passed.step.task ? 'task' : 'play'}` : `"${shorten(name, 60)}"`;
   const hosts = nameHosts(passedHosts.map((host) => (host === otherHost ? 'localhost' : host)));

@@ -1,4 +1,8 @@
-/** Words a condition that gives no boolean, and that only one side has. */
+/**
+ * Words a *refused* condition that only one side has. From ansible-core 2.19 on, a condition must give a boolean, so
+ * `when: packages` fails if that is a list. An *idle* call stands only for that failure: an older Ansible would skip
+ * its task.
+ */
 import { needsBoolean } from '../../../analysis/catalog/faults/describe-fault.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { shorten } from '../../../base/text/shorten.js';
@@ -10,7 +14,9 @@ import type { Difference } from '../../tasks/differences.js';
 import { areRefusedAlike } from '../../files/call-parts.js';
 import { wordMissingName } from '../word-reasons.js';
 
-/** Adds to a finding that only one side refuses a condition of the task. Undefined if nothing is left to say. */
+/**
+ * Adds a remark on the refused condition to a finding, and adjusts its status. Undefined if nothing is left to say.
+ */
 export function withRefusal(
   difference: Difference,
   finding: Finding,
@@ -24,7 +30,7 @@ export function withRefusal(
   const code = shorten(publishCondition(written, key, publicity), 80);
   const remark = `the condition \`${code}\` ${key === 'new' ? 'gives' : 'gave'} ${type}, ${needsBoolean}`;
   const lines = call.isIdle ? [] : finding.lines;
-  // The tasks below one edited condition are folded, and then only their lines are shown.
+  // Tasks that only inherit the condition share one entry, which shows their lines but not their reason.
   const isOfRole = lines.length === 0 && !comparer.isEdited(call.step, key);
   const withRemark = { lines: [...lines, line(' ', [remark])], isOfRole };
   if (key === 'new' && call.fault?.kind === 'no boolean' && failure?.isShown === true)

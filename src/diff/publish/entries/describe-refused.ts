@@ -1,13 +1,14 @@
-/** Words the playbooks and includes that Ansible refuses. */
+/**
+ * Makes the entries for the playbooks, roles and files of tasks that Ansible refuses to load on one side, for
+ * example because of an unknown keyword.
+ */
 import { otherHost } from '../../../analysis/traces/steps.js';
 import { describeRefusal } from '../../../analysis/playbooks/refusals/judge.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { showCondition } from '../../../query/render/show-content.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import { toEntry, toUnreadChange, type CallChange } from '../../model/task-changes.js';
 import { judgeRefusal } from '../../failures/judge-call.js';
-import type { OpenCondition } from '../../../analysis/host-files/model.js';
-import { publishGuards } from '../publish-conditions.js';
+import { publishGuards, showConditions } from '../publish-conditions.js';
 import type { RefusedChanges, RefusedLoading } from '../../failures/refused-changes.js';
 
 export function describeRefusedChanges(
@@ -22,7 +23,7 @@ export function describeRefusedChanges(
   ];
 }
 
-/** One entry for each set of conditions. */
+/** A playbook gets one entry. An include gets one for each set of conditions under which hosts reach it. */
 function describeLoading(
   current: PlaySide,
   { side, module, refusal, count, isFurther, playbooks, reached }: RefusedLoading,
@@ -30,14 +31,14 @@ function describeLoading(
   const subject = { playbook: 'the playbook', include_role: 'the role' }[module] ?? 'the file';
   const further = count === 1 ? ' at one more place' : ` at ${count} more places, such as this one`;
   const forWhat = isFurther ? further : '';
-  const byConditions = [
-    ...groupedBy(reached, ({ conditions }) => showAll(conditions).join('\n')).values(),
-  ];
+  const byConditions = groupedBy(reached, ({ conditions }) =>
+    showConditions(conditions).join('\n'),
+  );
   const reason = describeRefusal(
     refusal,
     side === 'new' ? subject + forWhat : `${subject} on the old side`,
   );
-  return (module === 'playbook' ? [reached] : byConditions).map((entries) => {
+  return (module === 'playbook' ? [reached] : [...byConditions.values()]).map((entries) => {
     const conditions = entries.at(0)?.conditions ?? [];
     const outcome = judgeRefusal(refusal, side, conditions);
     const hosts = entries.flatMap(({ host }) => (host === otherHost ? [] : host));
@@ -46,15 +47,11 @@ function describeLoading(
         module === 'playbook'
           ? { kind: 'playbook', ...outcome }
           : { kind: 'task', module, ...outcome },
-        { span: refusal.span, name: undefined, reason, hosts: inHostOrder(current, hosts) },
+        { span: refusal.span, reason, hosts: inHostOrder(current, hosts) },
       ),
       playbooks,
-      conditions: showAll(conditions),
+
       ...publishGuards(conditions),
     };
   });
-}
-
-function showAll(conditions: readonly OpenCondition[]): readonly string[] {
-  return conditions.map(({ written }) => showCondition(written));
 }

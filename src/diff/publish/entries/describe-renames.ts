@@ -1,4 +1,7 @@
-/** A renamed playbook is a change even if its tasks stay, because a command with the old name no longer works. */
+/**
+ * Makes the entries for renamed playbooks. A rename is a change even if the tasks stay, because a command with the
+ * old name no longer works.
+ */
 import type { Play } from '../../../analysis/playbooks/model.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { startOf } from '../../../base/source/source.js';
@@ -23,7 +26,7 @@ export function describeRenames(sides: Both<PlaySide>): readonly CallChange[] {
         { kind: 'playbook', status: 'changed' },
         {
           span: startOf({ path: paths.new, name: names.new, text: '' }),
-          name: undefined,
+
           hosts: inHostOrder(sides.new, hosts),
         },
       ),
@@ -40,7 +43,7 @@ export function describeRenames(sides: Both<PlaySide>): readonly CallChange[] {
 function describeVarsFolders(sides: Both<PlaySide>, paths: Both<string>): readonly string[] {
   const parents = mapBoth(paths, (path, key) => relativePath(sides[key].root, dirname(path)));
   if (parents.old === parents.new) return [];
-  // A folder that has moved with the playbook is on only one side.
+  // Only a folder counts that both sides have, and that the inventory does not load anyway.
   const staysOutsideInventory = (folder: string): boolean =>
     [sides.old, sides.new].every(({ root, plays }) => {
       const { files, inventoryFolders } = plays().project;

@@ -1,4 +1,7 @@
-/** Words the tasks that no host runs. Each gets a notice, or "may change" if a host may run it after all. */
+/**
+ * Words the edited tasks that every host skips. Such a task gets a notice. If its `when` reads a variable that
+ * something unread may set, it is *doubtful*, and gets an entry with "may change" instead.
+ */
 import { callOf } from '../../../analysis/catalog/keywords.js';
 import { findFalseCondition } from '../../../analysis/catalog/skips.js';
 import type { Step } from '../../../analysis/traces/steps.js';
@@ -28,7 +31,8 @@ export function describeSkippedTasks({ sides, skipped }: ComparedCalls): {
   const areHostsKnown = sides.new.inventory.unknownHosts === undefined;
   for (const { steps, doubtful } of skipped) {
     const { step } = steps.at(-1) ?? steps[0];
-    const [name, span] = [showCode(writtenName(step), false) || undefined, step.node];
+    const name = showCode(writtenName(step), false) || undefined;
+    const span = step.node;
     const hosts = inHostOrder(
       sides.new,
       doubtful.flatMap((edited) => edited.hosts),
@@ -62,6 +66,7 @@ function classifyStep({ task }: Step): Subject {
   return task ? { kind: 'task', module: callOf(task).module } : { kind: 'unread' };
 }
 
+/** For a review without the real hosts: names the condition that the inventory would have to make true. */
 function describeGuard(steps: readonly EditedStep[]): string {
   const { step, hosts } = itemAt(steps, -1);
   const guard = findFalseCondition(step, itemAt(hosts, 0));

@@ -1,4 +1,7 @@
-/** Words the warnings of one inventory, without those that an entry of the review has already. */
+/**
+ * Words the warnings of `--fail-on warning` for one inventory, in the order of their places. Those that repeat a
+ * failure or another warning are left out.
+ */
 import { hasWord } from '../../../analysis/playbooks/word-search.js';
 import { byCodeUnit } from '../../../base/data/order.js';
 import { summarizeCode } from '../../../base/diagnostics/catalogue.js';
@@ -36,7 +39,10 @@ export function describeWarnings(
     );
 }
 
-/** Beside a private source, a name of a host or group is shown only if the place of the warning has it. */
+/**
+ * If a source of the inventory is kept out of Git, the names of its hosts and groups are private. A warning then
+ * shows such a name only if the text at its place has it.
+ */
 function createNameHider({ inventory }: PlaySide): (warning: GateWarning) => GateWarning {
   const names = new Set([
     ...inventory.listHosts(),

@@ -1,4 +1,7 @@
-/** Lists one mistake once. A warning yields to a failure, or to a more exact warning, for the same task or name. */
+/**
+ * Drops the warnings that repeat something, so that one mistake is listed once. A warning is dropped if a failure,
+ * or a more exact warning, is about the same line or the same name.
+ */
 import type { Code } from '../../../base/diagnostics/codes.js';
 import { overlapTest } from '../../../base/source/ranges.js';
 import type { Span } from '../../../base/source/source.js';
@@ -11,7 +14,10 @@ import type { WordedComparison } from '../../model/comparison.js';
 
 type Failures = Pick<WordedComparison, 'tasks' | 'files' | 'loadFailures'>;
 
-/** These name only an effect, so each yields to all other codes, and to those before it. */
+/**
+ * These codes name only the effect of a mistake. Each is dropped in favour of any other code, and of those before it
+ * in this list.
+ */
 const ofEffects: readonly Code[] = ['lint/left-undefined', 'lint/conditional-failure'];
 
 export function keepDistinct(
@@ -20,7 +26,7 @@ export function keepDistinct(
   linter: Pick<SideLinter, 'isAboutUnreadableFile'>,
 ): readonly GateWarning[] {
   const isFailure = createFailureTest(failures, linter);
-  // A role with a slip in its name is not in Git either.
+  // A misspelled role is not in Git either, which needs no second warning.
   const misspelled = new Set(
     warnings.flatMap(({ code, subject }) =>
       code === 'lint/misspelled-path' ? (subject ?? []) : [],
@@ -52,7 +58,7 @@ function widenToLines({ source, start, end }: Span): Span {
   };
 }
 
-/** Only a failure that stops the gate takes the place of a warning. */
+/** Returns a test for the warnings that a failure covers. Only the failures that stop the gate count. */
 function createFailureTest(
   { tasks, files, loadFailures }: Failures,
   { isAboutUnreadableFile }: Pick<SideLinter, 'isAboutUnreadableFile'>,
@@ -81,7 +87,10 @@ function createFailureTest(
   };
 }
 
-/** A misspelled definition is the same mistake as the name that it should have set. */
+/**
+ * Returns a test for the warnings about one of these places or names. An unread variable also counts if it is a
+ * misspelling of one of the names.
+ */
 function createListedTest(
   spans: readonly Span[],
   names: readonly (string | undefined)[],

@@ -1,4 +1,8 @@
-/** Turns the differences of single hosts into one entry for each task and result, and into notices. */
+/**
+ * Turns the differences of single hosts into the entries of a review. Each difference is described, those of one
+ * task on one host are joined (the items of a loop, for example), and hosts with the same result share an entry.
+ * This file also makes the notices for tasks of which only the name or the tags change.
+ */
 import { listOpenInputs } from '../../../analysis/catalog/compared-calls.js';
 import { listProducers } from '../../../analysis/host-files/trace-writers.js';
 import { pushAll } from '../../../base/data/arrays.js';
@@ -12,12 +16,7 @@ import { mapBoth, type Both } from '../../model/both.js';
 import { distinctLines } from '../../model/change-line.js';
 import type { Publicity } from '../publicity.js';
 import type { PlaySide } from '../../plays/play-side.js';
-import {
-  describeDifference,
-  describeMoved,
-  describeSwitches,
-  nameOfCall,
-} from './describe-calls.js';
+import { describeDifference, describeSwitches } from './describe-calls.js';
 import {
   findUncertainty,
   nameModule,
@@ -37,7 +36,9 @@ import { isNewFailure } from '../../model/verdict.js';
 import { mayBeAnyItem } from '../../tasks/pair/pair-items.js';
 import { namePlaybook } from '../../tasks/context/name-playbook.js';
 import { orderRecipients } from './name-causes.js';
+import { nameOfCall } from './call-facts.js';
 
+/** What is needed to describe the differences of one inventory. */
 export interface Presentation {
   readonly publicity: Publicity;
   /** Whether the review shows this difference already, as a changed file of its host. */
@@ -66,6 +67,7 @@ export function listCallChanges(
   const playbookOf = oncePerObject((run: PlayRun) => namePlaybook(sides, run));
   const placeOf = ({ calls }: Difference): Node | undefined => (calls.new ?? calls.old)?.step.node;
   const onRealHosts = new Set(differences.filter(({ host }) => host !== otherHost).map(placeOf));
+  // A play without hosts is compared for the made-up `otherHost`, which is needless where a real host has the task.
   const shown = differences.filter(
     (difference) =>
       difference.hiddenBy === undefined &&
@@ -79,49 +81,57 @@ export function listCallChanges(
         .flatMap(describe)
         .filter(({ description }) => !isRemoved || description.status !== 'may change'),
     );
-    // A playbook may lead a host to one task in several ways.
-    for (const ofTask of groupedBy(kept, ({ call }) =>
-      call.step.task ? call.step.node : call,
-    ).values())
-      for (const items of groupedBy(ofTask, ({ call, description: { status, onlyWith, role } }) =>
-        JSON.stringify([playbookOf(call.step.run), status, onlyWith, role]),
-      ).values()) {
-        const { step } = items[0].call;
-        const { span, ...description } = joinDescriptions(items);
-        const change = {
-          ...description,
-          readers: [...new Set(items.flatMap(({ call }) => [...(readers.get(call.step) ?? [])]))],
-          standIn:
-            host === otherHost ? (items[0].difference.standIn ?? patternOf(step.play)) : undefined,
-        };
-        const { hosts, playbooks, causes } = memo(
-          changes,
-          formatLocation(span) +
-            JSON.stringify({
-              ...change,
-              missingName: change.status === 'fails' && keyOfFailure(change),
-            }),
-          () => ({ ...change, span, hosts: [], playbooks: [], causes: [] }),
-        );
-        pushAll(
-          causes,
-          items.flatMap(({ difference }) => presentation.findCauses(difference)),
-        );
-        const playbook = playbookOf(step.run);
-        if (host !== otherHost) hosts.push(host);
-        if (playbook !== '' && !playbooks.includes(playbook)) playbooks.push(playbook);
-      }
+    for (const items of groupByTask(kept, playbookOf)) {
+      const [
+        {
+          call: { step },
+          difference: { standIn },
+        },
+      ] = items;
+      const { span, ...description } = joinDescriptions(items);
+      const change = {
+        ...description,
+        readers: [...new Set(items.flatMap(({ call }) => [...(readers.get(call.step) ?? [])]))],
+        standIn: host === otherHost ? (standIn ?? patternOf(step.play)) : undefined,
+      };
+      const missingName = change.status === 'fails' && keyOfFailure(change);
+      const key = formatLocation(span) + JSON.stringify({ ...change, missingName });
+      const { hosts, playbooks, causes } = memo(changes, key, () => ({
+        ...change,
+        span,
+        hosts: [],
+        playbooks: [],
+        causes: [],
+      }));
+      for (const { difference } of items) pushAll(causes, presentation.findCauses(difference));
+      const playbook = playbookOf(step.run);
+      if (host !== otherHost) hosts.push(host);
+      if (playbook !== '' && !playbooks.includes(playbook)) playbooks.push(playbook);
+    }
   }
   return Array.from(changes.values(), (change) => orderRecipients(sides.new, change));
 }
 
-/** Each item of a loop may have a file of its own that cannot be read. */
+/** Groups the calls of one host that share a task, a playbook and a status. A playbook may reach a task in several ways. */
+function groupByTask(
+  all: readonly Described[],
+  playbookOf: (run: PlayRun) => string,
+): readonly (readonly [Described, ...Described[]])[] {
+  const byTask = groupedBy(all, ({ call }) => (call.step.task ? call.step.node : call));
+  return [...byTask.values()].flatMap((ofTask) => [
+    ...groupedBy(ofTask, ({ call, description: { status, onlyWith, role } }) =>
+      JSON.stringify([playbookOf(call.step.run), status, onlyWith, role]),
+    ).values(),
+  ]);
+}
+
+/** An entry lists at most this many reasons. Each item of a loop may have a file of its own that cannot be read. */
 const maxReasons = 10;
 
 /** One description for all calls that a host makes at a task: for each item of its loop, and on each way to it. */
 function joinDescriptions(items: readonly [Described, ...Described[]]): CallDescription {
   const all = items.map(({ description }) => description);
-  const lines = all.flatMap((description) => description.lines);
+
   const first = all.find(isNewFailure) ?? items[0].description;
   const reasons = all.flatMap(
     (item) => (findUncertainty(item, 'unread part') && item.reason) ?? [],
@@ -129,7 +139,7 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
   return {
     ...first,
     ...(reasons.length > 1 && { reason: [...new Set(reasons)].slice(0, maxReasons).join('; ') }),
-    lines: distinctLines(lines),
+    lines: distinctLines(all.flatMap(({ lines }) => lines)),
 
     conditions: joinConditions(all.map(({ conditions }) => conditions)),
     guards: joinConditions(all.map(({ guards }) => guards)),
@@ -138,6 +148,7 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
   };
 }
 
+/** Returns a function that describes a difference, with a cache. It gives `[]` if there is nothing to say. */
 function createDescriber({
   publicity,
   isInFiles,
@@ -152,10 +163,12 @@ function createDescriber({
     const { calls, hasMoved, suspects, isOfRole, editedCondition } = difference;
     const call = calls.new ?? calls.old;
     if (call === undefined) return [];
-    if (difference.move)
-      return { difference, call, description: describeMoved(difference, difference.move, call) };
+    const describe = (): CallDescription | undefined =>
+      describeDifference(difference, call, isInFiles(difference), publicity);
     // Hosts share a call, so the key has all else that its description depends on.
     const traits = [
+      hasMoved,
+      suspects,
       isOfRole,
       difference.isRepeat,
       isInFiles(difference),
@@ -166,21 +179,23 @@ function createDescriber({
       describeSwitches(difference, call),
       JSON.stringify(difference.failure),
     ];
-    const description = memo(
-      descriptions(call)(calls.old ?? call),
-      [hasMoved, suspects, ...traits].join(),
-      () => describeDifference(difference, isInFiles(difference), publicity),
-    );
+    const description = difference.move
+      ? describe()
+      : memo(descriptions(call)(calls.old ?? call), traits.join(), describe);
     return description === undefined ? [] : { difference, call, description };
   };
 }
 
-/** A task that looks the same, and reads the result of a changed one, is named below that one. */
+/**
+ * Takes out the tasks that may change only because they read the registered result of a changed task. `readers` has
+ * their names, by that task.
+ */
 function foldReaders(all: readonly Described[]): {
   readonly kept: readonly Described[];
   readonly readers: ReadonlyMap<Step, ReadonlySet<string>>;
 } {
-  const [changed, readers] = [new Set<Step>(), new Map<Step, Set<string>>()];
+  const changed = new Set<Step>();
+  const readers = new Map<Step, Set<string>>();
   const kept = all.filter(({ call, description }) => {
     const { status, lines, name } = description;
     const producer =
@@ -204,10 +219,8 @@ export function listTaskNotices({ rewritten, differences }: CatalogDiff): readon
   return [...rewritten.values()].flatMap((calls) => {
     // If it changes for another item or host, its entry has the name.
     const hasEntry = differing.has(calls.old.step.node) || differing.has(calls.new.step.node);
-    const [names, tags] = [
-      mapBoth(calls, nameOfCall),
-      mapBoth(calls, (call) => call.tags.toSorted().join(', ') || 'none'),
-    ];
+    const names = mapBoth(calls, nameOfCall);
+    const tags = mapBoth(calls, (call) => call.tags.toSorted().join(', ') || 'none');
     const reasons = [
       ...(names.old === names.new || hasEntry ? [] : ['only the name changes']),
       ...(tags.old === tags.new ? [] : [`only the tags change: ${tags.old} → ${tags.new}`]),

@@ -1,4 +1,7 @@
-/** Finds the causes of a difference for the reader: the changed variables and files that its calls have read. */
+/**
+ * Finds the *causes* that a review prints beside a task or file, as in "from port". The comparison knows which edits
+ * may reach a task. Of those, this file keeps the changed variables and files that the task has really read.
+ */
 import { resolve } from 'node:path';
 import { listOpenInputs } from '../../../analysis/catalog/compared-calls.js';
 import type { Call } from '../../../analysis/catalog/model.js';
@@ -25,29 +28,33 @@ export function createCauseFinder({
     const call = current ?? old;
     if (call === undefined || reaching.length === 0) return [];
     const read = listDiffering(call)(old ?? call);
-    // An item that a loop gains or loses comes from what it reads.
-    const isLone = (!old || !current) && !(fellow && reaching.some(({ name }) => read.has(name)));
+    // Whether the task starts or stops. An item that a loop gains or loses does not count, if the loop reads one of
+    // the edits.
+    const startsOrStops =
+      (!old || !current) && !(fellow && reaching.some(({ name }) => read.has(name)));
+    // Whether it starts or stops because its task or its host is added or removed.
     const comesWithEdit =
-      isLone && !fellow && reaching.some(({ kind }) => kind === 'task' || kind === 'host');
+      startsOrStops && !fellow && reaching.some(({ kind }) => kind === 'task' || kind === 'host');
     const isCause = ({ kind, name }: Origin): boolean => {
       if (kind !== 'variable')
         return pathsByName.get(name)?.some((path) => read.has(path)) === true;
       // The defaults of a role come and go with its tasks.
       if (comesWithEdit) return read.has(name) && ofInventory.has(name);
       // A variable may start or stop a task through a condition, which leaves no trace in the call.
-      return isLone || read.has(name);
+      return startsOrStops || read.has(name);
     };
     return [...new Set(reaching.filter(isCause).map(({ name }) => name))];
   };
 }
 
-/** The variables and the real paths of the files in which two calls differ. For a call alone, those are all that it reads. */
+/**
+ * The names of the variables, and the real paths of the files, that two calls read differently. Given one call
+ * twice, it lists all that this reads.
+ */
 const listDiffering = oncePerObject((call: Call) =>
   oncePerObject((other: Call): ReadonlySet<string> => {
-    const [ofCall, ofOther] = [
-      indexInputs(call),
-      call === other ? new Map<string, never>() : indexInputs(other),
-    ];
+    const ofCall = indexInputs(call);
+    const ofOther = call === other ? new Map<string, never>() : indexInputs(other);
     const differing = [...ofCall, ...ofOther].filter(
       ([key]) => ofCall.has(key) !== ofOther.has(key),
     );
@@ -58,7 +65,10 @@ const listDiffering = oncePerObject((call: Call) =>
   }),
 );
 
-/** Maps each input with its text to the path of its file, or to the words of its name, such as `hostvars.db1.port`. */
+/**
+ * Has an entry for each value or file that a call reads, whose key includes the text. Its value is the path of the
+ * file, or the words of a name such as `hostvars.db1.port`.
+ */
 function indexInputs(call: Call): ReadonlyMap<string, readonly string[]> {
   const contents = call.files.map(({ content }) => inputsOfContent(content));
   const inputs = listInputs([inputsOfArguments(call), contents, listOpenInputs(call)]);
@@ -75,7 +85,7 @@ function locate({ step }: Call, path: string): string {
   return files.system.realPath(resolve(root, path));
 }
 
-/** An entry that has collected its hosts and causes, with each of them once. */
+/** Puts the collected hosts of an entry in the order of the inventory, and removes repeated hosts and causes. */
 export function orderRecipients<Entry extends Record<'hosts' | 'causes', readonly string[]>>(
   side: PlaySide,
   entry: Entry,

@@ -9,6 +9,7 @@ import { formatLocation } from '../../../base/source/position.js';
 import type { Span } from '../../../base/source/source.js';
 import { isStandInName, nameStandIn, readStandInName } from '../../../base/text/stand-in-names.js';
 import type { Difference } from '../../tasks/differences.js';
+import { listPresent } from '../../model/both.js';
 
 interface Entry {
   readonly status: string;
@@ -42,8 +43,8 @@ function keyOf(host: string, span: Span): string {
 function listGuestNames(differences: readonly Difference[]): ReadonlyMap<string, Set<string>> {
   const names = new Map<string, Set<string>>();
   for (const { host, calls } of differences)
-    for (const call of [calls.old, calls.new]) {
-      if (call === undefined || !isGuest(call.step, host)) continue;
+    for (const call of listPresent(calls)) {
+      if (!isGuest(call.step, host)) continue;
       const guest = isStandInName(host) ? readStandInName(host) : { groups: [], host };
       const borrowed = call.step.run.listBorrowed(host);
       const name =

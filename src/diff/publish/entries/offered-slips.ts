@@ -1,4 +1,8 @@
-/** Keeps a warning from suggesting the very name that the change has misspelled. */
+/**
+ * Keeps a warning from suggesting the very name that the change has misspelled. If a change renames `port` to `prot`
+ * by mistake, the warning that `port` is undefined must not ask "did you mean prot?". Such a typing mistake is a
+ * *slip*.
+ */
 import { isIntroducedSlip } from '../../../analysis/names/slips.js';
 import type { Code } from '../../../base/diagnostics/codes.js';
 import { mapBoth, type Both } from '../../model/both.js';

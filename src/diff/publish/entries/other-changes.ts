@@ -1,41 +1,38 @@
-/** What certainly changes between two calls beside their arguments, keywords and conditions. */
+/**
+ * Words what certainly changes between the two calls of a task beside its arguments, keywords and conditions: its
+ * module, the handlers that it notifies, the tag `never`, and a failure that is gone.
+ */
 import { endsRun } from '../../../analysis/catalog/faults/model.js';
 import { gathersOnlyIfAsked } from '../../../analysis/catalog/implicit-calls.js';
 import type { Call } from '../../../analysis/catalog/model.js';
-import { listNotified } from '../../../analysis/catalog/stops.js';
-import { otherOf, mapBoth, type Both } from '../../model/both.js';
+import { mapBoth, type Both, keepUnshared } from '../../model/both.js';
 import { listSome } from '../../model/change-line.js';
 import { hasNeverTag, haveSameModule, partsOfCall } from '../../files/call-parts.js';
 import type { Difference } from '../../tasks/differences.js';
 import { keyWithoutHandler } from '../../tasks/reach/align-stops.js';
 import { showCode } from '../../../query/render/show-content.js';
+import { listNotifiedBy } from './call-facts.js';
 
 export function listOtherChanges(
   { comparer: { handlersOf } }: Difference,
   calls: Both<Call>,
 ): readonly string[] {
   const { old, new: current } = calls;
-  const notified = mapBoth(
-    calls,
-    (call) => (call.step.task ? listNotified(call.step) : call.notifies).join(', ') || 'nothing',
-  );
   const never = mapBoth(calls, hasNeverTag);
   return [
-    ...(haveSameModule(calls) ? [] : [`module  ${old.module} → ${current.module}`]),
-    ...(handlersOf(old) === handlersOf(current)
-      ? []
-      : [
-          `notify  ${notified.old === notified.new ? describeReached(calls, handlersOf) : `${notified.old} → ${notified.new}`}`,
-        ]),
-    ...(isOfGatheringSetting(calls)
-      ? ['with `gathering = explicit`, a play gathers facts only if it says so']
-      : []),
-    ...(never.old === never.new ? [] : [`it ${never.new ? 'gains' : 'loses'} the tag never`]),
-    ...(worksAgain(calls) ? ['it no longer fails'] : []),
-  ];
+    !haveSameModule(calls) && `module  ${old.module} → ${current.module}`,
+    handlersOf(old) !== handlersOf(current) && `notify  ${describeHandlers(calls, handlersOf)}`,
+    isOfGatheringSetting(calls) &&
+      'with `gathering = explicit`, a play gathers facts only if it says so',
+    never.old !== never.new && `it ${never.new ? 'gains' : 'loses'} the tag never`,
+    worksAgain(calls) && 'it no longer fails',
+  ].filter((text) => text !== false);
 }
 
-/** The entry of a file says so itself, and `refusals.ts` for a condition that gave no boolean. */
+/**
+ * Whether the call failed before, and no longer does. For a file, or a condition that gave no boolean, other lines
+ * say so.
+ */
 function worksAgain({ old, new: current }: Both<Call>): boolean {
   return (
     endsRun(old.fault) &&
@@ -56,8 +53,11 @@ function isOfGatheringSetting(calls: Both<Call>): boolean {
   );
 }
 
-/** For a call whose `notify` stays as it is, while a handler is added, renamed or removed. */
-function describeReached(calls: Both<Call>, handlersOf: (call: Call) => string): string {
+/** For calls that reach different handlers. `handlersOf` gives the names of those handlers, one on each line. */
+function describeHandlers(calls: Both<Call>, handlersOf: (call: Call) => string): string {
+  const notified = mapBoth(calls, (call) => listNotifiedBy(call).join(', ') || 'nothing');
+  if (notified.old !== notified.new) return `${notified.old} → ${notified.new}`;
+  // `notify` stays as it is, so a handler is added, renamed or removed.
   const isUnanswered = (name: string): boolean =>
     handlersOf({ ...calls.new, notifies: [name] }) === keyWithoutHandler(name);
   if (calls.new.notifies.some(isUnanswered)) return 'names a handler that is not found';
@@ -67,17 +67,13 @@ function describeReached(calls: Both<Call>, handlersOf: (call: Call) => string):
       .split('\n')
       .filter((name) => !unanswered.includes(name));
   });
-  const phrases = mapBoth({ old: 'no longer reaches', new: 'now reaches' }, (verb, key) => {
-    const lone = handlers[key].filter((name) => !handlers[otherOf(key)].includes(name));
-    return lone.length === 0
-      ? []
-      : [
-          `${verb} ${listSome(
-            lone.map((name) => `"${showCode(name, false)}"`),
-            4,
-          )}`,
-        ];
-  });
+  const { old, new: current } = mapBoth(keepUnshared(handlers), (names) =>
+    listSome(
+      names.map((name) => `"${showCode(name, false)}"`),
+      4,
+    ),
+  );
+  const phrases = [current && `now reaches ${current}`, old && `no longer reaches ${old}`];
   // A handler may have no name, or a computed one.
-  return [...phrases.new, ...phrases.old].join(', and ') || 'reaches other handlers';
+  return phrases.filter(Boolean).join(', and ') || 'reaches other handlers';
 }

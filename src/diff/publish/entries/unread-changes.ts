@@ -1,4 +1,7 @@
-/** The entries for what was not compared: changed files that cannot be read, unread playbooks, and the limits on the work. */
+/**
+ * Makes the entries that say "may change" for what was not compared: changed files that cannot be read, such as
+ * vaults; playbooks that cannot be read; and the hosts that a limit on the work has left out.
+ */
 import { listUnreadPlaybooks } from '../../../analysis/catalog/catalog.js';
 import { scanReadsOfHosts } from '../../../analysis/catalog/host-words.js';
 import { isPlay } from '../../../analysis/file-users/file-users.js';
@@ -16,7 +19,7 @@ import type { CatalogDiff } from '../../tasks/differences.js';
 import { openHiddenFiles } from '../../tasks/reach/hidden-rows.js';
 import type { Edits } from '../../tasks/reach/edits.js';
 import { createTextTest } from '../../tasks/reach/pair-playbooks.js';
-import type { WorkCounter, WorkLimit } from '../../tasks/reach/work-limit.js';
+import type { WorkLimit } from '../../tasks/reach/work-limit.js';
 import type { UncomparedTasks } from '../../model/comparison.js';
 
 export function listUnreadChanges(
@@ -48,6 +51,10 @@ export function describeUncomparedTasks({ cause, file, hosts }: UncomparedTasks)
   return toUnreadChange({ span: startOf({ ...file, text: '' }), name, reason, hosts });
 }
 
+/**
+ * A file that cannot be read may change each host that loads it, reads it through `hostvars`, or has a task that it
+ * may reach.
+ */
 function listUnreadFiles(
   side: PlaySide,
   edits: Edits,
@@ -100,26 +107,24 @@ const limitReasons: Readonly<Record<WorkLimit | 'unasked', string>> = {
     'too many groups and hosts may be in too many plays to compare; give the real hosts with -i or --run-sources, or split the change',
 };
 
-function explainLimit(limit: WorkLimit, work: WorkCounter): string {
-  return limitReasons[limit === 'calls' && work.limit === 'unasked' ? 'unasked' : limit];
-}
-
+/** For each limit: whether `--fail-on` has still checked the hosts that were left out. */
 const ofGate = { calls: undefined, guests: undefined, shown: 'checked', gate: 'gave up' } as const;
 
 function listLimits({ leftOut, lookupReaders, work }: CatalogDiff): readonly CallChange[] {
   const ofWork = Array.from(leftOut, ([limit, { step, hosts }]) =>
     toEntry(
       { kind: 'unread', status: 'may change', why: { kind: 'over limit', gate: ofGate[limit] } },
-      { span: step.node, name: undefined, reason: explainLimit(limit, work), hosts: [...hosts] },
+      {
+        span: step.node,
+        reason: limitReasons[limit === 'calls' && work.limit === 'unasked' ? 'unasked' : limit],
+        hosts: [...hosts],
+      },
     ),
   );
   const [step] = lookupReaders.values();
   if (step === undefined) return ofWork;
   const hosts = [...lookupReaders.keys()];
-  return [
-    ...ofWork,
-    toUnreadChange({ span: step.node, name: undefined, reason: lookupReason, hosts }),
-  ];
+  return [...ofWork, toUnreadChange({ span: step.node, reason: lookupReason, hosts })];
 }
 
 function isVaultFile(side: PlaySide, path: string): boolean {

@@ -1,4 +1,7 @@
-/** Words the tasks, files and warnings of one inventory, once it is known what must be hidden. */
+/**
+ * Makes all entries of one inventory for its tasks, files and warnings, once `collect-secrets.ts` has found what
+ * must be hidden. The other files in this folder each word one kind of entry.
+ */
 import { createPathPrinter } from '../rendered-secrets.js';
 import { createCauseFinder } from './name-causes.js';
 import { nameGuests } from './name-guests.js';
@@ -23,7 +26,7 @@ import type { CallChange } from '../../model/task-changes.js';
 
 interface WordedCalls extends Entries {
   readonly warnings: readonly DescribedWarning[];
-  /** The hosts of the `tasks`, with the names that stand-ins had in the comparison. */
+  /** The hosts of the `tasks`. Made-up hosts still have the names under which they were compared. */
   readonly namedHosts: ReadonlySet<string>;
 }
 

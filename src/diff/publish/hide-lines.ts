@@ -1,0 +1,200 @@
+/**
+ * Decides what is shown of each changed line of a file or argument. Three things are hidden:
+ *
+ * - A value that reads a secret stays as its code, as in `password = {{ db_password }}`.
+ * - A secret that is recognised in plain text becomes `<redacted>`.
+ * - On a side that lacks a secret of the other one (`redactedSides`), a whole line becomes `<redacted>` if it may
+ * have the plain text of that secret.
+ */
+import type { Input, Segment } from '../../analysis/host-files/model.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
+import { redactRanges, restNote } from '../../base/secrecy/redact-text.js';
+import { redacted } from '../../base/secrecy/secrecy.js';
+import { inputsOf, listInputs } from '../../formats/jinja/template-files.js';
+import { readsSecret, showCode } from '../../query/render/show-content.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import type { SideKey } from '../model/model.js';
+import { splitLines, type ChangedLine, type FileLine, type Piece } from './file-lines.js';
+
+import { losesSecret, splitWords, type Successor } from './lost-words.js';
+import { obstacleOf } from '../../analysis/templates/obstacles.js';
+import type { Publicity } from './publicity.js';
+
+type Value = Extract<Segment, { kind: 'value' }>;
+
+/** The content of one side. */
+interface FileSide {
+  readonly lines: readonly FileLine[];
+  /** The texts of all values and files that it has read. */
+  readonly read: () => ReadonlySet<string>;
+  /** Its lines by `outlineOf`. */
+  readonly outlines: () => ReadonlySet<string>;
+  /** Its lines by `templateOf`. */
+  readonly templates: () => ReadonlySet<string>;
+}
+
+export interface ShownLine {
+  readonly key: SideKey;
+  readonly text: string;
+  /** The values that stay as their code. */
+  readonly hidden: readonly Value[];
+}
+
+/** Whether the text of a value may be shown on a line. */
+type ValueTest = (value: Value, piece: Piece) => boolean;
+
+/** Returns a function that gives the text of a changed line without its secrets. */
+export function createLinePrinter(
+  sides: Both<FileSide>,
+  changed: readonly ChangedLine[],
+  shows: Both<ValueTest>,
+  { redactedSides, hideCopies, noteHidden }: Publicity,
+): (line: ChangedLine) => ShownLine {
+  const successors = mapBoth(sides, ({ lines }, key) =>
+    once(() => {
+      const ofSide = changed.flatMap((line) => (line.key === key ? (lines[line.index] ?? []) : []));
+      return toSuccessor(lines, ofSide, shows[key]);
+    }),
+  );
+  return ({ key, index }) => {
+    const fileLine = sides[key].lines[index] ?? { text: '', pieces: [] };
+    const { text: withCopies, hidden } = hideValues(fileLine, shows[key]);
+    const text = hideCopies[key](withCopies);
+    const mayBeSecret =
+      redactedSides.has(key) &&
+      /\w/.test(fileLine.text) &&
+      !sides[otherOf(key)].outlines().has(outlineOf(fileLine)) &&
+      !onlyLacksValue(fileLine, sides[otherOf(key)]) &&
+      losesSecret(withCopies.replaceAll(redacted, ''), successors[otherOf(key)]());
+    if (mayBeSecret || text !== withCopies) noteHidden(key);
+    if (mayBeSecret) return { key, text: redacted, hidden };
+    const hidesRest = fileLine.pieces.some(({ secrets }) => secrets.some(({ isRest }) => isRest));
+    return { key, text: hidesRest ? text + restNote : text, hidden };
+  };
+}
+
+/** A line without its secrets, and with the code in place of each value that may not be shown. */
+function hideValues({ pieces }: FileLine, shows: ValueTest): Omit<ShownLine, 'key'> {
+  const hidden = pieces.flatMap((piece) =>
+    piece.segment.kind === 'value' && !shows(piece.segment, piece) ? piece.segment : [],
+  );
+  return { text: pieces.map((piece) => textOfPiece(piece, hidden)).join(''), hidden };
+}
+
+export function openSide(segments: readonly Segment[], isCommand: boolean | undefined): FileSide {
+  const lines = splitLines(segments, isCommand);
+  return {
+    lines,
+    read: once(
+      () =>
+        new Set(
+          listInputs(inputsOf(segments))
+            .filter(isWritten)
+            .map(({ text }) => text),
+        ),
+    ),
+    outlines: once(() => new Set(lines.map(outlineOf))),
+    templates: once(() => new Set(lines.map(templateOf))),
+  };
+}
+
+/** Collects the words of a side that may be shown. A line of the other side is harmless if it has no other words. */
+function toSuccessor(
+  lines: readonly FileLine[],
+  changed: readonly FileLine[],
+  shows: ValueTest,
+): Successor {
+  const listWords = (line: FileLine): readonly string[] => splitWords(hideValues(line, shows).text);
+  const labels = changed.flatMap(({ pieces }) => {
+    let label = '';
+    return pieces.flatMap((piece) => {
+      const { segment, text } = piece;
+      const isShown =
+        segment.kind === 'text' || (segment.kind === 'value' && shows(segment, piece));
+      if (isShown) label = splitWords(text).at(-1) ?? label;
+      return isShown ? [] : label;
+    });
+  });
+  return {
+    words: new Set(lines.flatMap(listWords)),
+    changedWords: new Set(changed.flatMap(listWords)),
+    labels: new Set(lines.length === 0 ? [''] : labels),
+  };
+}
+
+/**
+ * A line with the code in place of each value. A hole that only names a variable is left empty, since a name is no
+ * secret.
+ */
+function outlineOf({ pieces }: FileLine): string {
+  return pieces
+    .map(({ text, segment }) => {
+      if (segment.kind === 'hole' && isBarePath(segment.written)) return '⟦⟧';
+      return segment.kind === 'value' ? `{{ ${segment.written} }}` : text;
+    })
+    .join('');
+}
+
+/** Like the outline, but the same whether an expression has a value or is a hole. */
+function templateOf({ pieces }: FileLine): string {
+  return pieces
+    .map(({ text, segment }) => ('written' in segment ? `{{ ${segment.written} }}` : text))
+    .join('');
+}
+
+/** Whether a line reads a name that is not defined, and has no new text that could be the plain text of a secret. */
+function onlyLacksValue(line: FileLine, other: FileSide): boolean {
+  const segments = line.pieces.map(({ segment }) => segment);
+  return (
+    segments.some(isUndefined) &&
+    (segments.every(isUndefinedName) || other.templates().has(templateOf(line)))
+  );
+}
+
+function isUndefined(segment: Segment): boolean {
+  return segment.kind === 'hole' && obstacleOf(segment.unknown).kind === 'undefined';
+}
+
+/** Whether a segment is nothing but a name that is not defined, and so has no value to hide. */
+export function isUndefinedName(segment: Segment): boolean {
+  return segment.kind === 'hole' && isUndefined(segment) && /^\w+$/.test(segment.written);
+}
+
+function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]): string {
+  if (segment.kind === 'hole' || segment.kind === 'open') return showCode(text, secrets.length > 0);
+  if (segment.kind === 'value' && hidden.includes(segment)) {
+    const code = showCode(segment.written, secrets.length > 0 || readsSecret(segment));
+    return segment.isPart === true ? `{{ part of ${code} }}` : `{{ ${code} }}`;
+  }
+  // Without `isRest`, since the note on that is added once, at the end of the line.
+  return redactRanges(
+    text,
+    secrets.map(({ start, end }) => ({ start, end })),
+  );
+}
+
+/**
+ * A value is hidden if it reads a secret. A side that may have the plain text of a secret also hides the values that
+ * the `other` side does not read.
+ */
+export function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): ValueTest {
+  const isHidden = (input: Input): boolean =>
+    publicity.isSecret(input) ||
+    (isWritten(input) &&
+      (publicity.hideCopies[key](input.text) !== input.text ||
+        (publicity.redactedSides.has(key) && !other.read().has(input.text))));
+  const isShown = oncePerObject(
+    (value: Value) => !readsSecret(value) && !listInputs(value.inputs).some(isHidden),
+  );
+  return (value, { secrets }) => secrets.length === 0 && isShown(value);
+}
+
+/** Whether an input is a value or a file that someone has written. */
+export function isWritten({ kind }: Input): boolean {
+  return kind === 'string' || kind === 'scalar' || kind === 'file';
+}
+
+/** Whether some code is only made of names, such as `site.port` or `hostvars[item].port`. */
+function isBarePath(code: string): boolean {
+  return /^[A-Za-z_]\w*(?:\.[A-Za-z_]\w*|\[[A-Za-z_]\w*\])*$/.test(code.trim());
+}

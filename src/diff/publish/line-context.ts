@@ -1,0 +1,76 @@
+/**
+ * Finds what is printed above a changed line of a file, so that a reader can place it: the heading of its INI
+ * section, such as `[Service]`, and the undecided `if` or `for` around it, such as `⟦if tier == "gold"⟧`.
+ */
+import { showCondition } from '../../query/render/show-content.js';
+import type { FileLine } from './file-lines.js';
+import type { Publicity } from './publicity.js';
+import { shorten } from '../../base/text/shorten.js';
+
+/** The longest line that is printed. */
+export const maxWidth = 200;
+
+export interface Context {
+  /** The heading and the branch. It may be empty. */
+  readonly text: string;
+  readonly isInBranch: boolean;
+}
+
+/** Returns a function that gives the context of the line at an index. Call it with rising indexes. */
+export function createContextFinder(
+  lines: readonly FileLine[],
+  { namesBranches, redactedSides }: Publicity,
+): (index: number) => Context {
+  const findHeading = createHeadingFinder(lines);
+  const findBranch = createBranchFinder(lines);
+  return (index) => {
+    // A condition may have the plain text of a secret.
+    const branch =
+      namesBranches && redactedSides.size === 0 ? shorten(findBranch(index), maxWidth) : '';
+    return {
+      text: [findHeading(index), branch].filter(Boolean).join(' '),
+      isInBranch: branch !== '',
+    };
+  };
+}
+
+/**
+ * Returns a function that gives the last heading before a line. A heading with a value or a secret in it is not
+ * shown.
+ */
+function createHeadingFinder(lines: readonly FileLine[]): (index: number) => string {
+  let [next, heading] = [0, ''];
+  return (index) => {
+    for (; next <= index; next++) {
+      const { text = '', pieces = [] } = lines[next] ?? {};
+      const isPlain = pieces.every(
+        ({ segment, secrets }) => segment.kind === 'text' && secrets.length === 0,
+      );
+      if (/^\s*\[[\w .:"-]{1,60}\]\s*$/.test(text)) heading = isPlain && next < index ? text : '';
+    }
+    return heading;
+  };
+}
+
+/**
+ * Returns a function that gives the marker of the innermost undecided branch in which a line starts, or an empty
+ * text.
+ */
+function createBranchFinder(lines: readonly FileLine[]): (index: number) => string {
+  /** For each open statement, the markers of its branches so far. */
+  const statements: { readonly segment: unknown; readonly markers: string[] }[] = [];
+  let next = 0;
+  return (index) => {
+    for (; next < index; next++)
+      for (const { segment, text } of lines[next]?.pieces ?? []) {
+        if (segment.kind !== 'open') continue;
+        const innermost = statements.at(-1);
+        if (innermost?.segment !== segment) statements.push({ segment, markers: [text] });
+        else if (innermost.markers.push(text) > segment.branches.length) statements.pop();
+      }
+    const markers = statements.at(-1)?.markers ?? [];
+    // An `else` says nothing without its `if`.
+    const needed = /^.else.$/.test(markers.at(-1) ?? '') ? markers.slice(-2) : markers.slice(-1);
+    return needed.map((marker) => showCondition(marker)).join(' … ');
+  };
+}
