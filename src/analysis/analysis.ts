@@ -24,8 +24,8 @@ export interface Analysis {
   listEnvironments(folder: string): readonly Environment[];
   /**
    * Reads an environment with the settings of its `ansible.cfg`, and merges its sources as Ansible does.
-   * The diagnostics are those of loading. `loadTyped` replaces `openTyped`, for a caller that must not read
-   * the state files of other inventories.
+   * The diagnostics are those of loading. `loadTyped` replaces `openTyped`, which also reads the state files
+   * of other inventories.
    */
   open(
     environment: Environment,

@@ -6,20 +6,14 @@
  *     src: keys/{{ item }}.pub    a *source*: the key says that it names a file, and in which subfolders
  *     motd_file: motd.txt         a *mere word*: any other value, which a variable may pass on to a task
  */
-import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { memo, oncePerObject, once } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
-import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
 import type { Files } from '../../ansible/files/files.js';
-import {
-  inRole,
-  listNamesInTemplate,
-  listNamesInYaml,
-  searchedFolders,
-  type FileName,
-} from './file-names.js';
-import { fitsPattern, hasFixedText, wildcard } from '../jinja/name-pattern.js';
+import { listNamesInTemplate, listNamesInYaml, type FileName } from './file-names.js';
+import { fitsPattern, wildcard } from '../jinja/name-pattern.js';
 import { openProjectFiles, readSource } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import {
@@ -29,18 +23,17 @@ import {
   type ProjectPlace,
 } from '../../ansible/files/path-kind.js';
 import { listVarsFolders } from '../playbooks/all-files.js';
+import {
+  isSpecific,
+  type WrittenName,
+  type Origins,
+  testForName,
+  testForCopiedFolder,
+} from './path-tests.js';
 
-/** The folders in which the relative names of one file may start. */
-export interface Origins {
-  /** The folder of the role that has the file. */
-  readonly role: string | undefined;
-  /** The roles that depend on that role or call it, also through others. */
-  readonly outerRoles: readonly string[];
-  /** The folders of playbooks and inventories. */
-  readonly folders: readonly string[];
-}
-
+/** One place that may name a path. */
 export interface Namer extends Pick<FileName, 'range'> {
+  /** The file that has the name. */
   readonly file: string;
   /** True if the name can lead to a file that is copied or rendered, whose layout matters too. */
   readonly readsText: boolean;
@@ -61,10 +54,6 @@ type OriginFinder = (file: string) => Origins;
 
 type NamerSearch = (path: string, originsOf: OriginFinder) => readonly Namer[];
 
-interface WrittenName extends FileName {
-  readonly file: string;
-}
-
 /**
  * Returns a function that gives the namers of a path. `listLoaded` gives the files that the inventory and the plays
  * load. They are searched too, since the walk of the project skips hidden files and JSON.
@@ -76,12 +65,12 @@ export function openNamers(
   originsOf: OriginFinder,
 ): (path: string) => readonly Namer[] {
   const searches = once(() => {
-    const readers = listReaders(all, root);
-    const searched = new Set(readers);
+    const searchedFiles = listSearchedFiles(all, root);
+    const searched = new Set(searchedFiles);
     const others = [...new Set(listLoaded())].filter((path) => !searched.has(path));
     // All environments of a project share the first search.
     return [
-      all.keep(openNamers, root, () => indexNamers(all, root, readers)),
+      all.keep(openNamers, root, () => indexNamers(all, root, searchedFiles)),
       indexNamers(all, root, others),
     ];
   });
@@ -106,8 +95,8 @@ function mayNameFiles(place: ProjectPlace, path: string): boolean {
 }
 
 /** The files of a project in which names are searched. */
-export function listReaders(all: Files, root: string): readonly string[] {
-  return all.keep(listReaders, root, () => {
+export function listSearchedFiles(all: Files, root: string): readonly string[] {
+  return all.keep(listSearchedFiles, root, () => {
     const files = openProjectFiles(all, [root]);
     const walk = walkProject(all, root);
     const inVarsFolders = listVarsFolders(files, walk.varsParents).flatMap(files.listFiles);
@@ -120,21 +109,18 @@ export function listReaders(all: Files, root: string): readonly string[] {
 const includesTemplate = /\{%[-+]?\s*(?:include|import|from|extends)\b/;
 
 /**
- * The files at or above a folder that include other templates, and that `listReaders` misses because of their ending. A
+ * The files at or above a folder that include other templates, and that `listSearchedFiles` misses because of their ending. A
  * template can have any name, and finds what it includes below its own folder.
  */
 function listTemplatesAround(all: Files, root: string, folder: string): readonly string[] {
+  const { system } = all;
+  const isMissedTemplate = (path: string): boolean =>
+    !mayNameFiles({ files: all, root }, path) &&
+    system.realPath(path) === path &&
+    system.kindOf(path) === 'file' &&
+    includesTemplate.test(readSource(all, path)?.text ?? '');
   const listIn = (parent: string): readonly string[] =>
-    (all.system.listFolder(parent) ?? [])
-      .map((name) => join(parent, name))
-      .filter((path) => {
-        if (mayNameFiles({ files: all, root }, path) || all.system.realPath(path) !== path)
-          return false;
-        return (
-          all.system.kindOf(path) === 'file' &&
-          includesTemplate.test(readSource(all, path)?.text ?? '')
-        );
-      });
+    (system.listFolder(parent) ?? []).map((name) => join(parent, name)).filter(isMissedTemplate);
   return pathAndParents(folder)
     .filter((parent) => isWithin(root, parent))
     .flatMap((parent) => all.keep(listTemplatesAround, parent, () => listIn(parent)));
@@ -152,21 +138,21 @@ function listNames(place: ProjectPlace, source: Source): readonly FileName[] {
 interface NameIndex {
   /** Maps the last part of a name to the names that have it, if that part is fixed. */
   readonly literal: ReadonlyMap<string, readonly WrittenName[]>;
-  /** The same for last parts with a wildcard. */
+  /** Like `literal`, for last parts with a wildcard. */
   readonly templated: ReadonlyMap<string, readonly WrittenName[]>;
   /** The names that start with `../`. */
   readonly climbing: ReadonlySet<string>;
 }
 
-function indexNames(all: Files, root: string, readers: readonly string[]): NameIndex {
+function indexNames(all: Files, root: string, searchedFiles: readonly string[]): NameIndex {
   const literal = new Map<string, WrittenName[]>();
   const templated = new Map<string, WrittenName[]>();
+  // A cache: most words recur in many files, and a large project has hundreds of thousands.
   const specific = new Map<string, boolean>();
   const climbing = new Set<string>();
-  for (const file of readers) {
+  for (const file of searchedFiles) {
     const source = readSource(all, file);
     if (source === undefined) continue;
-    // Most words recur in many files, and a large project has hundreds of thousands.
     for (const { path, folders, range } of listNames({ files: all, root }, source)) {
       if (path.startsWith('../')) climbing.add(path);
       if (folders === undefined && !memo(specific, path, isSpecific)) continue;
@@ -178,9 +164,10 @@ function indexNames(all: Files, root: string, readers: readonly string[]): NameI
   return { literal, templated, climbing };
 }
 
-/** Returns a search among the names in the files `readers`. `root` is the folder of the project. */
-function indexNamers(all: Files, root: string, readers: readonly string[]): NamerSearch {
-  const { literal, templated, climbing } = indexNames(all, root, readers);
+/** Returns a search among the names in the files `searchedFiles`. `root` is the folder of the project. */
+function indexNamers(all: Files, root: string, searchedFiles: readonly string[]): NamerSearch {
+  const { literal, templated, climbing } = indexNames(all, root, searchedFiles);
+  const project = { files: all, root };
   const candidates = new Map<string, readonly WrittenName[]>();
   const listCandidates = (name: string): readonly WrittenName[] => [
     ...(literal.get(name) ?? []),
@@ -188,54 +175,53 @@ function indexNamers(all: Files, root: string, readers: readonly string[]): Name
       fitsPattern(last.split(wildcard), name) ? names : [],
     ),
   ];
-  const isWord = (place: string): boolean =>
-    literal.get(basename(place))?.some(({ folders }) => folders === undefined) === true;
-  // `{{ folder }}/{{ file }}` can be a path whose folder and file are both the values of variables.
-  const isPutTogether = ({ path, folders }: WrittenName, place: string): boolean =>
+  const isMereWord = (path: string): boolean =>
+    literal.get(basename(path))?.some(({ folders }) => folders === undefined) === true;
+  // The source `{{ folder }}/{{ file }}` may give a path whose folder and file are both mere words somewhere.
+  const mayBeJoined = ({ path, folders }: WrittenName, target: string): boolean =>
     folders !== undefined &&
     path === `${wildcard}/${wildcard}` &&
-    dirname(place) !== root &&
-    !classifyPath({ files: all, root }, place).isInRoles &&
-    findVarsParent({ files: all, root }, place) === undefined &&
-    [place, dirname(place)].every(isWord);
-  const compiled = oncePerObject((originsOf: OriginFinder) =>
+    dirname(target) !== root &&
+    !classifyPath(project, target).isInRoles &&
+    findVarsParent(project, target) === undefined &&
+    [target, dirname(target)].every(isMereWord);
+  const testsByFinder = oncePerObject((originsOf: OriginFinder) =>
     oncePerObject((name: WrittenName) => {
       const origins = originsOf(name.file);
-      const folder = findCopiedFolder(all, name, origins);
-      return folder === undefined ? toPathTests(name, root, origins) : [fitting(folder)];
+      return testForCopiedFolder(all, name, origins) ?? testForName(name, root, origins);
     }),
   );
   return (path, originsOf) => {
-    const testsOf = compiled(originsOf);
+    const testOf = testsByFinder(originsOf);
     const climbingWords = [...climbing].filter((word) => mayClimbTo(word, path));
-    const leadsOut = (name: WrittenName): boolean =>
+    const climbsHere = (name: WrittenName): boolean =>
       fillIn(name, climbingWords).some((filled) =>
-        toPathTests(filled, root, originsOf(name.file)).some((fits) => fits(path)),
+        testForName(filled, root, originsOf(name.file))(path),
       );
-    const places = pathAndParents(path).filter((place) => place.startsWith(root + sep));
-    // `{{ folder }}/{{ name }}` renders no file of tasks, just because some value leads to the folder of its role.
-    const isFarFetched = (name: WrittenName): boolean =>
-      basename(name.path) === wildcard &&
-      liesIn({ files: all, root }, path, 'tasks', 'handlers', 'meta') &&
-      ![name.path, ...climbingWords].some((word) => /\/(?:tasks|handlers|meta)\b/.test(word)) &&
-      !testsOf(name).some((fits) => places.some(fits));
     // A name may lead to the file itself, or to a folder above it.
-    const leadsTo = (name: WrittenName, place: string): boolean => {
-      const fitsPlace = (): boolean => testsOf(name).some((fits) => fits(place));
-      if (place !== path) return mayNameFolder(name) && fitsPlace();
-      return fitsPlace() || isPutTogether(name, place) || leadsOut(name);
-    };
-    return places
-      .flatMap((place) =>
-        memo(candidates, basename(place), listCandidates).filter(
-          (name) => name.file !== path && leadsTo(name, place),
+    const targets = pathAndParents(path).filter((target) => target.startsWith(root + sep));
+    const leadsTo = (name: WrittenName, target: string): boolean =>
+      target === path
+        ? testOf(name)(path) || mayBeJoined(name, path) || climbsHere(name)
+        : mayNameFolder(name) && testOf(name)(target);
+    // `src: "{{ folder }}/{{ name }}"` does not copy a file of tasks just because some word leads to its role.
+    const isFarFetched = (name: WrittenName): boolean =>
+      readsText(name) &&
+      basename(name.path) === wildcard &&
+      liesIn(project, path, 'tasks', 'handlers', 'meta') &&
+      ![name.path, ...climbingWords].some((word) => /\/(?:tasks|handlers|meta)\b/.test(word)) &&
+      !targets.some(testOf(name));
+    return targets
+      .flatMap((target) =>
+        memo(candidates, basename(target), listCandidates).filter(
+          (name) => name.file !== path && leadsTo(name, target) && !isFarFetched(name),
         ),
       )
-      .filter((name) => !(readsText(name) && isFarFetched(name)))
       .map((name) => toNamer(name, path));
   };
 }
 
+/** Whether a name is that of a file to copy or render. */
 function readsText({ folders }: WrittenName): boolean {
   return folders?.includes('templates') === true && !folders.includes('vars');
 }
@@ -277,93 +263,7 @@ function lastPartOf(path: string, folders: FileName['folders']): string {
   return last === '.' && folders?.includes('files') === true ? 'files' : last;
 }
 
-/** Whether a path has fixed text apart from its extension. */
-function isSpecific(path: string): boolean {
-  return hasFixedText(path.replace(/(?:\.\w+)+$/, '').split(wildcard));
-}
-
 /** Words such as `docs` or `{{ home }}/scripts` mostly mean something else than a folder of the project. */
 function mayNameFolder({ path, folders }: FileName): boolean {
   return folders !== undefined || (path.includes('/') && !path.startsWith(wildcard));
-}
-
-type PathTest = (place: string) => boolean;
-
-function fitting(pattern: string): PathTest {
-  const parts = pattern.split(wildcard);
-  return (place) => fitsPattern(parts, place);
-}
-
-/**
- * The folder in `files/` that a source such as `scripts/` names. Ansible looks there first, so it means no other folder
- * of that name.
- */
-function findCopiedFolder(
-  { system }: Files,
-  { path, folders, file }: WrittenName,
-  { role }: Origins,
-): string | undefined {
-  if (folders?.includes('files') !== true || !/^\w[\w./-]*$/.test(path)) return undefined;
-  const folder = resolve(role ?? dirname(file), 'files', path);
-  return system.kindOf(folder) === 'folder' ? folder : undefined;
-}
-
-/** Tests for the paths to which a name can lead. It fits a path that passes any of them. */
-function toPathTests(name: WrittenName, root: string, origins: Origins): readonly PathTest[] {
-  const { file, folders = searchedFolders } = name;
-  const path = name.path.replace(/(?<=.)\/$/, '');
-  if (isAbsolute(path)) return [(place) => path === place || endsAlike(path, root, place)];
-  if (path.startsWith(inRole)) return [fitting(join(origins.role ?? dirname(file), path.slice(1)))];
-  const isOpen = path.startsWith(wildcard) && !isSpecific(path);
-  if (path.startsWith(`${wildcard}/`) && !isOpen) return [belowAnyFolder(path)];
-  const parents = [...new Set([origins.role ?? [], origins.folders, dirname(file)].flat())];
-  const inSubfolders = parents.flatMap((parent) =>
-    folders.map((folder) => fitting(resolve(parent, folder, isOpen ? basename(path) : path))),
-  );
-  // Beside a playbook, `{{ name }}` would be every file and folder of the project.
-  if (!hasFixedText(path.split(wildcard))) return inSubfolders;
-  // A name that starts with a template stays in its folder, or it would fit all that lies below.
-  const staysFlat = path.replace(/^(?:\.\.?\/)+/, '').startsWith(wildcard);
-  const beside = parents.map((parent): PathTest => {
-    const pattern = resolve(parent, path);
-    const [fits, depth] = [fitting(pattern), pattern.split(sep).length];
-    return (place) => fits(place) && (!staysFlat || place.split(sep).length === depth);
-  });
-  const inOuterRoles = origins.outerRoles.map((role) => inOuterRole(name, root, role));
-  return [...inSubfolders, ...beside, ...inOuterRoles];
-}
-
-/**
- * Tests for the paths to which a name leads in a role that calls its own. Folders such as `templates` are left out:
- * their files count for the plays of that role anyway.
- */
-function inOuterRole(name: WrittenName, root: string, role: string): PathTest {
-  const tests = toPathTests(name, root, { role, outerRoles: [], folders: [] });
-  const isInPart = (place: string): boolean =>
-    partOfRole.test(relativePath(role, place).split('/')[0] ?? '');
-  return (place) => tests.some((fits) => fits(place)) && !isInPart(place);
-}
-
-const partOfRole = /^(?:files|templates|vars|defaults|tasks|handlers)$/;
-
-/**
- * Whether an absolute name ends in the path that a file has within the project. The project may lie elsewhere where it
- * runs.
- */
-function endsAlike(path: string, root: string, place: string): boolean {
-  const depth = place.slice(root.length + 1).split(sep).length;
-  const tail = path.split('/').slice(-depth);
-  return depth > 1 && isSpecific(tail[0] ?? '') && fitting(join(root, ...tail))(place);
-}
-
-/**
- * The test for a name that starts in an unknown folder. `{{ settings }}/nginx/{{ name }}` does not mean the role
- * `nginx`, but `{{ roles }}/nginx/files` does.
- */
-function belowAnyFolder(path: string): PathTest {
-  const [, first = '', second = ''] = path.replaceAll('../', '').split('/');
-  const fits = fitting(path.replaceAll('../', '').replaceAll('/', sep));
-  if (partOfRole.test(second)) return fits;
-  return (place) =>
-    fits(place.replace(`${sep}roles${sep}${first}`, `${sep}roles${sep}${wildcard}`));
 }

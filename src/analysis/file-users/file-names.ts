@@ -22,16 +22,18 @@ export interface FileName {
   readonly range?: Pick<Span, 'start' | 'end'> | undefined;
 }
 
+/** Stands for `{{ role_path }}` in a path. */
 export const inRole = '\x01';
 
-const content = ['files', 'templates'];
-export const searchedFolders: readonly string[] = [...content, 'vars', 'tasks'];
+const contentFolders = ['files', 'templates'];
+/** All subfolders in which Ansible looks for some kind of file. */
+export const searchedFolders: readonly string[] = [...contentFolders, 'vars', 'tasks'];
 
 /** Maps each key whose value names a file to the subfolders in which Ansible looks for it. */
 const foldersByKey: ReadonlyMap<string, readonly string[]> = new Map([
   ...'src script template with_file with_fileglob with_filetree with_template with_ini with_csvfile'
     .split(' ')
-    .map((key) => [key, content] as const),
+    .map((key) => [key, contentFolders] as const),
   ...['include', 'include_tasks', 'import_tasks'].map((key) => [key, ['tasks']] as const),
   ['include_vars', ['vars']],
   ['load_vars', ['vars']],
@@ -40,12 +42,13 @@ const foldersByKey: ReadonlyMap<string, readonly string[]> = new Map([
   ['with_first_found', searchedFolders],
 ]);
 
+/** Scans each top-level item of a list, such as a play, on its own and without its comments. */
 export const listNamesInYaml = oncePerObject(({ text }: Source): readonly FileName[] => {
   let end = 0;
   return text.split(/^(?=-\s)/m).flatMap((part) => {
     const range = { start: end, end: (end += part.length) };
     const names = listInYaml(part.replaceAll(/^[ \t]*#.*/gm, ''));
-    // An alias can repeat the text in another item.
+    // An item with an anchor gets no range, since an alias can repeat its text in another item.
     return /\s&[\w-]/.test(part)
       ? names
       : names.map(({ path, folders }) => ({ path, folders, range }));
@@ -54,44 +57,50 @@ export const listNamesInYaml = oncePerObject(({ text }: Source): readonly FileNa
 
 function listInYaml(code: string): readonly FileName[] {
   const names = [...listInLookups(code)];
-  const words = new Set<string>();
-  const hasOnlyWrittenLoops =
-    /\b(?:loop|with_\w+):/.test(code) &&
-    !/\b(?:loop|with_\w+):\s*(?:- *)?["'>|+-]*\s*\{\{/.test(code);
-  const masked = code.replaceAll(expression, (whole) => {
-    for (const [, word = ''] of whole.matchAll(/["']([\w@+-]*[./][\w@+./-]+)["']/g))
-      words.add(word);
-    return /^\{\{ *item[\w.]* *\}\}$/.test(whole) && hasOnlyWrittenLoops ? item : mask(whole);
-  });
-  // Set inside a value of several lines whose words all name files, such as the list of `vars_files`.
-  let block: { readonly column: number; readonly folders: readonly string[] } | undefined;
-  // The keys `file` and `dir` name a file of the project only as arguments of an include.
-  const operand = /\b(?:include_|import_|load_vars)/.test(code) ? ['vars', 'tasks'] : undefined;
-  // In `"a\n{{ b }}"`, no name starts with the `n`.
-  const lines = masked
+  const mereWords = new Set<string>();
+  const lines = maskExpressions(code, mereWords)
     .replaceAll(longMessage, '')
+    // In `"a\n{{ b }}"`, no name starts with the `n`.
     .replaceAll(/\\[nrt]/g, '  ')
     .split(/[\r\n]/);
+  // The keys `file` and `dir` name a file of the project only as arguments of an include.
+  const ofIncludes = /\b(?:include_|import_|load_vars)/.test(code) ? ['vars', 'tasks'] : undefined;
+  // Set inside a value of several lines whose words all name files, such as the list of `vars_files`.
+  let block: { readonly column: number; readonly folders: readonly string[] } | undefined;
   for (const line of lines) {
     const column = line.search(/[^\s-]/);
     if (column < 0) continue;
     if (block !== undefined && column <= block.column) block = undefined;
-    let [key, folders] = ['', block?.folders];
+    let key = '';
+    let folders = block?.folders;
     // `matchAll` would copy the pattern for each line.
     for (let match; (match = wordOrKey.exec(line)) !== null;) {
-      const { 1: word = '', 2: sign, index } = match;
-      if (sign !== undefined) {
+      const { 1: word = '', 2: endOfKey, index } = match;
+      if (endOfKey !== undefined) {
         key = word.slice(word.lastIndexOf('.') + 1);
-        folders = findFolders(key, operand) ?? block?.folders;
+        folders = findFolders(key, ofIncludes) ?? block?.folders;
         if (folders && opensBlock(key, line.slice(index + word.length, index + maxLine)))
           block ??= { column: index, folders };
-      } else if (word === item) continue;
+      } else if (word === loopItem) continue;
       else if (folders !== undefined) names.push({ path: toPath(word), folders });
-      else if (mayBeLocal(key, word, line)) words.add(toPath(word) + (isFolderKey(key) ? '/' : ''));
+      else if (mayBeLocal(key, word, line))
+        mereWords.add(toPath(word) + (isFolderKey(key) ? '/' : ''));
     }
   }
   const phrases = lines.flatMap(listPhrases);
-  return [...names, ...[...words, ...phrases].map((path) => ({ path, folders: undefined }))];
+  return [...names, ...[...mereWords, ...phrases].map((path) => ({ path, folders: undefined }))];
+}
+
+/** Replaces each Jinja tag with one character. The strings in it that have a dot or a slash are added to `mereWords`. */
+function maskExpressions(code: string, mereWords: Set<string>): string {
+  const hasLoop = /\b(?:loop|with_\w+):/.test(code);
+  const hasOnlyWrittenLoops =
+    hasLoop && !/\b(?:loop|with_\w+):\s*(?:- *)?["'>|+-]*\s*\{\{/.test(code);
+  return code.replaceAll(expression, (tag) => {
+    for (const [, word = ''] of tag.matchAll(/["']([\w@+-]*[./][\w@+./-]+)["']/g))
+      mereWords.add(word);
+    return /^\{\{ *item[\w.]* *\}\}$/.test(tag) && hasOnlyWrittenLoops ? loopItem : mask(tag);
+  });
 }
 
 /**
@@ -113,11 +122,11 @@ export const listNamesInTemplate = oncePerObject(({ text }: Source): readonly Fi
 const longMessage = /^( +)\w*msg: *[>|].*(?:\r?\n(?:\1 .*| *$))*/gm;
 const expression = /\{\{[^]{0,1000}?\}\}|\{%[^]{0,1000}?%\}/g;
 /** Stands for the item of a loop whose items are written down, and are therefore words of the file. */
-const item = '\x02';
-const anyWildcard = new RegExp(`[*?${item}]`, 'g');
+const loopItem = '\x02';
+const anyWildcard = new RegExp(`[*?${loopItem}]`, 'g');
 /** Captures a word that may be a path, and the `:` or `=` after it if it is a key. */
 const wordOrKey = new RegExp(
-  String.raw`([\p{L}\w@+./*?${wildcard}${inRole}${item}-]+)(["']? *:(?=\s|$)|=)?`,
+  String.raw`([\p{L}\w@+./*?${wildcard}${inRole}${loopItem}-]+)(["']? *:(?=\s|$)|=)?`,
   'gu',
 );
 
@@ -143,6 +152,7 @@ function mask(code: string): string {
   return /^[{ ]*(?:playbook|inventory)_dir[ }]*$/.test(code) ? '.' : wildcard;
 }
 
+/** Turns the signs of a glob, and the item of a loop, into wildcards. */
 function toPath(word: string): string {
   return word.replace(anyWildcard, wildcard);
 }
@@ -165,11 +175,9 @@ function mayBeLocal(key: string, word: string, line: string): boolean {
   if (/^(?:dest|creates|removes|hosts|tags|when|notify|listen|register|role)$/.test(key))
     return false;
   if (key === 'path') return !word.startsWith(wildcard);
-  return (
-    line.length > maxLine ||
-    !/^(?:name|\w*msg|description)$/.test(key) ||
-    /: *\S+\s*(?:$|[,}])|=/.test(line)
-  );
+  if (line.length > maxLine || !/^(?:name|\w*msg|description)$/.test(key)) return true;
+  // The value is a single word, or the line has arguments as `key=value`.
+  return /: *\S+\s*(?:$|[,}])|=/.test(line);
 }
 
 function isFolderKey(key: string): boolean {
@@ -178,17 +186,21 @@ function isFolderKey(key: string): boolean {
 
 /** Matches the start of `lookup('file', …`, and captures the plugin. */
 const lookup = /\b(?:lookup|query|q) *\(\s*["']((?:\w+\.\w+\.)?\w+)["']\s*,/g;
+/** The arguments of lookups. They are mere words unless the plugin is known to read files. */
 function listInLookups(text: string): readonly FileName[] {
   return [...text.matchAll(lookup)].flatMap(({ 0: start, 1: plugin = '', index }) => {
     const code = text.slice(index + start.length, index + start.length + 1000);
-    const readsContent = plugin.endsWith('first_found') ? searchedFolders : content;
-    const folders = describeLookup(plugin).files === 'named' ? readsContent : undefined;
+    const searched = plugin.endsWith('first_found') ? searchedFolders : contentFolders;
+    const folders = describeLookup(plugin).files === 'named' ? searched : undefined;
     return listArguments(code)
       .flatMap((path) => [path, ...path.split(/[\s=]+/)])
       .map((path) => ({ path, folders }));
   });
 }
 
+/**
+ * The path in a string of Jinja. The placeholders of `'%s.pub' % name` and `'{}.pub'.format(name)` become wildcards.
+ */
 function unquote(literal: string): string {
   return toPath(
     literal
@@ -207,6 +219,7 @@ function listArguments(code: string): readonly string[] {
   const inner: string[] = [];
   let depth = 0;
   let isFilter = false;
+  // A token is a string, the `name=` of an argument, a name, or a sign.
   for (const [token] of code.matchAll(/'[^']*'|"[^"]*"|\w+ *=(?!=)|[\w.]+|[(),:|~+]/g)) {
     if (token === '(') depth++;
     else if (token === ')' && depth-- === 0) break;
@@ -222,6 +235,6 @@ function listArguments(code: string): readonly string[] {
   return [...paths, ...inner].filter((path) => path !== '');
 }
 
-function findFolders(key: string, ofOperand: FileName['folders']): FileName['folders'] {
-  return key === 'file' || key === 'dir' ? ofOperand : foldersByKey.get(key);
+function findFolders(key: string, ofIncludes: FileName['folders']): FileName['folders'] {
+  return key === 'file' || key === 'dir' ? ofIncludes : foldersByKey.get(key);
 }

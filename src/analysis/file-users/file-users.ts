@@ -13,7 +13,7 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { type Play, type Project, listLoadedParents } from '../playbooks/model.js';
 import { isUnreadCode, listFilesOfScope } from '../playbooks/reads.js';
 import { contentsOf } from '../playbooks/scopes.js';
-import { openNamers, type Namer, type Origins } from './file-namers.js';
+import { openNamers, type Namer } from './file-namers.js';
 import { listLinkedPaths } from './linked-paths.js';
 import {
   findDirectUse,
@@ -24,6 +24,7 @@ import {
 } from './loaded-places.js';
 import { listOuterRoles } from './outer-roles.js';
 import { listRoleCallers } from './role-callers.js';
+import type { Origins } from './path-tests.js';
 
 export type { FileUse, FileUser };
 export { isPlay };

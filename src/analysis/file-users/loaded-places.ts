@@ -23,12 +23,12 @@ import {
 } from '../playbooks/model.js';
 import { fitsPattern, toPattern, wildcard } from '../jinja/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
-import { walkProject } from '../playbooks/project-walk.js';
 import { listRequirements, readRequired } from '../playbooks/requirements.js';
 import { listNamesakes } from '../playbooks/tracked-roles.js';
 import { contentsOf, linksOf, listLinkedRoles } from '../playbooks/scopes.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { Namer } from './file-namers.js';
+import { listPluginsBeside, listPluginFolders } from './plugin-folders.js';
 
 /** A play, the hosts that have the variables of a group or host, or all hosts. */
 export type FileUser = Play | { readonly kind: VarsKind; readonly owner: string } | 'all';
@@ -45,6 +45,7 @@ export interface FileUse {
   readonly computedNamers?: readonly Namer[] | undefined;
 }
 
+/** The use of one file, or of a folder with all that is in it. */
 type LoadedPlace = Omit<FileUse, 'users'> & { readonly users: Set<FileUser> };
 
 /** The use of a real path. Undefined if Ansible does not load it by its place. */
@@ -80,7 +81,8 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
  */
 function listUsesAsUnknownRole(project: Project, part: string): readonly LoadedPlace[] {
   const { openRoles } = listPlaces(project);
-  const [kind, role] = [findKindOfPart(basename(part)), dirname(part)];
+  const kind = findKindOfPart(basename(part));
+  const role = dirname(part);
   if (kind === undefined || openRoles.size === 0) return [];
   const isRole = hasRoleFiles(project.files.system, role);
   const plays = pathAndParents(dirname(role)).flatMap((parent) =>
@@ -119,6 +121,7 @@ export function listLoadedPaths(project: Project): readonly string[] {
   });
 }
 
+/** Matches the names of the files that Ansible loads from a folder of variables. */
 const variablesName = /^[^.]+$|\.(?:ya?ml|json)$/;
 
 const unreadPlaybook: FileUse = { users: ['all'], kind: 'playbook', role: undefined };
@@ -129,22 +132,23 @@ function isUnreadPlaybook({ gaps, files }: Project, path: string): boolean {
 }
 
 /** The group or host of a file in a `group_vars` or `host_vars` that Ansible reads. */
-function findVarsOwner(
-  { plays, inventoryFolders, files, root }: Project,
-  path: string,
-): FileUser | undefined {
-  const { kind, home: parent = '', inner } = classifyPath({ files, root }, path);
+function findVarsOwner(project: Project, path: string): FileUser | undefined {
+  const { plays, inventoryFolders, files } = project;
+  const { kind, home, inner } = classifyPath(project, path);
+  if (kind !== 'group_vars' && kind !== 'host_vars') return undefined;
   const [entry = ''] = inner.split(/[/\\]/);
-  const isRead =
-    (kind === 'group_vars' || kind === 'host_vars') &&
-    (basename(path) === entry || variablesName.test(basename(path))) &&
-    (inventoryFolders.some((folder) => files.system.realPath(folder) === parent) ||
-      plays.some(({ folder }) => folder.path === parent));
-  return isRead ? { kind, owner: entry.replace(/\.(?:ya?ml|json)$/, '') } : undefined;
+  const isLoadedName = basename(path) === entry || variablesName.test(basename(path));
+  const isInLoadedFolder =
+    inventoryFolders.some((folder) => files.system.realPath(folder) === home) ||
+    plays.some(({ folder }) => folder.path === home);
+  return isLoadedName && isInLoadedFolder
+    ? { kind, owner: entry.replace(/\.(?:ya?ml|json)$/, '') }
+    : undefined;
 }
 
 const pluginFolder = /^(?:library|module_utils|plugins|\w+_plugins)$/;
 
+/** What the files in this folder of a role are. Undefined if Ansible ignores the folder. */
 function findKindOfPart(name: string): FileUse['kind'] | undefined {
   if (/^(?:tasks|handlers|meta)$/.test(name)) return 'tasks';
   if (/^(?:defaults|vars)$/.test(name)) return 'variables';
@@ -179,6 +183,7 @@ const listPlaces = oncePerObject((project: Project) => {
     if (gaps.some(hidesRoles))
       for (const [parent, hasOnlyRoles] of listRoleParents(project, play.folder))
         memo(openRoles, files.system.realPath(parent), () => []).push({ play, hasOnlyRoles });
+    // A missing role would be used if it appeared on the search path.
     for (const { name } of gaps.filter(({ kind }) => kind === 'missing-role'))
       for (const parent of listRoleFolders(files.system, play.folder))
         add(join(parent, name), 'content', [play], join(parent, name));
@@ -241,6 +246,7 @@ function addSurroundings(project: Project, add: Add): void {
   // A playbook that only imports others has plugins too.
   for (const { path, plays } of project.playbooks)
     for (const plugins of listPluginsBeside(project, dirname(path))) add(plugins, 'content', plays);
+  // The plugins and settings that read the inventory affect all hosts.
   for (const folder of project.inventoryFolders.map(project.openFolder)) {
     for (const path of listPluginFolders(project, folder))
       if (/(?:vars|inventory)(?:_plugins)?$/.test(path)) add(path, 'content', ['all']);
@@ -253,17 +259,16 @@ function mayUseRole(project: Project, play: Play, role: string): boolean {
   return contentsOf(project, play)
     .gaps.filter(hidesRoles)
     .some(({ kind, name }) => {
+      if (kind !== 'templated') return true;
       // A dot may end the name of a collection, or be part of that of the role.
       const last = toPattern(name).join(wildcard).replace(/^.*\//s, '');
-      const names = [last, last.replace(/^.*\./s, '')];
-      return (
-        kind !== 'templated' ||
-        names.some((candidate) => fitsPattern(candidate.split(wildcard), role))
+      return [last, last.replace(/^.*\./s, '')].some((pattern) =>
+        fitsPattern(pattern.split(wildcard), role),
       );
     });
 }
 
-/** Whether the play may use further roles behind this gap. */
+/** Whether further roles may lie behind a gap, which is something that could not be read. */
 function hidesRoles({ kind, isRole }: Gap): boolean {
   return kind === 'limit' || kind === 'encrypted' || (kind === 'templated' && isRole === true);
 }
@@ -272,45 +277,6 @@ function hidesRoles({ kind, isRole }: Gap): boolean {
 function withPlaysOfSameRun(project: Project, plays: ReadonlySet<Play>): readonly Play[] {
   const playbooks = new Set([...plays].flatMap((play) => listPlaybooks(project, play)));
   return [...new Set([...plays, ...[...playbooks].flatMap((playbook) => playbook.plays)])];
-}
-
-const pluginSettings = [
-  'library',
-  'module_utils',
-  ...'action become cache callback cliconf connection filter httpapi inventory lookup netconf shell strategy terminal test vars'
-    .split(' ')
-    .map((kind) => `${kind}_plugins`),
-];
-
-function listPluginsBeside({ files }: Project, folder: string): readonly string[] {
-  return files
-    .listNames(folder)
-    .flatMap((name) => (pluginSettings.includes(name) ? join(folder, name) : []));
-}
-
-/** The folders of plugins: those that the settings name, those beside the playbook, and those of collections. */
-function listPluginFolders(project: Project, folder: PlaybookFolder): readonly string[] {
-  const { files, root } = project;
-  const { path, config } = folder;
-  const configured = pluginSettings.flatMap(
-    (name) => config.get({ type: 'pathspec', env: [], ini: [`defaults.${name}`] })?.value ?? [],
-  );
-  const inSearchPath = listCollections(files.system, folder).map((collection) => collection.path);
-  const ofCollections = files.all.keep(listPluginFolders, root, () =>
-    walkProject(files.all, root).files.flatMap((file) => {
-      const [installed] =
-        /^.*[/\\]ansible_collections(?:[/\\][^/\\]+){2}(?=[/\\])/.exec(file) ?? [];
-      return installed ?? (basename(file) === 'galaxy.yml' ? dirname(file) : []);
-    }),
-  );
-  return [
-    ...configured,
-    ...listPluginsBeside(project, path),
-    ...[...new Set([...ofCollections, ...inSearchPath])].flatMap((home) => [
-      join(home, 'plugins'),
-      join(home, 'meta', 'runtime.yml'),
-    ]),
-  ];
 }
 
 /** The plays that load a playbook, a file of tasks or variables, or the role around a file. */

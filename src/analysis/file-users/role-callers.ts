@@ -6,7 +6,7 @@ import { dirname, basename } from 'node:path';
 import type { Files } from '../../ansible/files/files.js';
 import { mayBe } from '../jinja/name-pattern.js';
 import { readSource } from '../playbooks/project-files.js';
-import { listReaders } from './file-namers.js';
+import { listSearchedFiles } from './file-namers.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 
 /** Captures `web` in `include_role: {name: web}` and `import_role: name=web`. The name may have templates. */
@@ -38,7 +38,7 @@ function listCalls(
   all: Files,
   root: string,
 ): readonly { file: string; names: readonly string[] }[] {
-  return listReaders(all, root).flatMap((file) => {
+  return listSearchedFiles(all, root).flatMap((file) => {
     const source = /\.ya?ml$/.test(file) ? readSource(all, file) : undefined;
     const names = source ? listCalledRoles(file, source.text) : [];
     return names.length === 0 ? [] : { file, names };

@@ -19,7 +19,10 @@ interface Tested {
   readonly ifFalse: readonly string[];
 }
 
-/** The names or paths of one scope, with a link to the scope around it, so that entering a scope copies nothing. */
+/**
+ * A set of names or paths that grows with each nested block of a template. It links to the set around it, so that
+ * entering a block copies nothing.
+ */
 export interface Nested {
   readonly words: ReadonlySet<string>;
   readonly outer: Nested | undefined;
@@ -29,6 +32,7 @@ export function nest(outer: Nested | undefined, words: readonly string[]): Neste
   return words.length === 0 ? outer : { words: new Set(words), outer };
 }
 
+/** Whether the set, or one around it, has the word. */
 export function holds(nested: Nested | undefined, word: string): boolean {
   for (let scope = nested; scope; scope = scope.outer) if (scope.words.has(word)) return true;
   return false;

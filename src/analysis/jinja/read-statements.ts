@@ -1,6 +1,9 @@
 /**
- * Finds the reads in the statements of a template, with Jinja's scopes. A name counts as bound from the first place that
- * may bind it, so `{% if a %}{% set b = 1 %}{% endif %}{{ b }}` does not read `b`, and `{% set b = b + 1 %}` does.
+ * Finds the variables that the statements of a template read, leaving out the local names that it *binds* with `set`,
+ * `for` and the like. A name counts as bound from the first place that may bind it:
+ *
+ *     {% if a %}{% set b = 1 %}{% endif %}{{ b }}    does not read `b`
+ *     {% set b = b + 1 %}                            reads `b`
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { walkStatements, type JinjaStatement } from '../../formats/jinja/template-files.js';
@@ -87,6 +90,7 @@ function visitIf({ branches }: StatementOf<'if'>, outer: BodyScope): void {
 function visitFor(statement: StatementOf<'for'>, scope: BodyScope): void {
   const { targets, iterable, condition, body, otherwise = [] } = statement;
   const ofItem = condition ? findTested(condition).ifTrue : [];
+  // `{% for x in [a, b] if x is defined %}` guards `a` and `b`.
   const isSelected =
     iterable.type === 'list' && targets.names.some((name) => ofItem.includes(name));
   visitExpression(iterable, scope, isSelected ? optionalBy('select') : unguarded);

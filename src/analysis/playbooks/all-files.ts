@@ -1,4 +1,7 @@
-/** All roles and files of a project, for questions about the whole of it. This reads every file. */
+/**
+ * Lists all roles and files of a project, for questions about the whole of it, such as "does anything read this
+ * variable?". Unlike the readers of single plays, this walks the entire tree, and includes roles that no play uses.
+ */
 import { join } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { decodeLeniently } from '../../base/source/decode.js';

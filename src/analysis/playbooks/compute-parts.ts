@@ -3,7 +3,7 @@
  * others known:
  *
  *     set_fact:
- *       db: "{{ {'port': 5432, 'host': probe.stdout} }}"    # `db.port` is known, and `db.host` is not
+ *       db: {port: 5432, host: "{{ probe.stdout }}"}    # `db.port` is known, and `db.host` is not
  *
  * Each part also gets its *origin*: the values that it was computed from, and whether one of them is hidden as a
  * secret.

@@ -1,5 +1,5 @@
 /**
- * The keywords that a connection variable beats, wherever they are written:
+ * Finds the keywords of a play that a connection variable overrides. The variable wins wherever the keyword is written:
  *
  *     - command: psql
  *       become_user: postgres    # has no effect on a host with `ansible_become_user`

@@ -77,7 +77,10 @@ export const readsInPython = oncePerObject((source: Source): Reads =>
   openReads([], listMatches(codeOfFile(source), /(?<=["'])\w+(?=["'])/g)),
 );
 
-/** Not all expressions of an inventory or its plugins are known, so every word counts that is neither a key nor in a comment. */
+/**
+ * We do not know all expressions of an inventory or its plugins, so every word counts as a possible read, unless it is
+ * a key or in a comment.
+ */
 export const readsInInventory = oncePerObject((root: Node): Reads =>
   openReads(
     listCodesOfInventory(root),
@@ -120,7 +123,7 @@ function openReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = []
   const jinjaCodes = new Set(codes);
   const listAllOpen = once(() => codes.flatMap(listOpenInCode));
   const listComputed = once(() => listAllOpen().filter(isSpecific));
-  const list = (name: string): readonly Use[] => {
+  const listUses = (name: string): readonly Use[] => {
     const byStart = new Map<number, Use>();
     // A name such as `app-port`, which only `vars['app-port']` can read, is indexed under `app`.
     const [firstWord = ''] = name.split('-', 1);
@@ -143,7 +146,7 @@ function openReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = []
   const uses = new Map<string, readonly Use[]>();
   return {
     words: () => byWord().keys(),
-    find: (name) => (byWord().has(name) ? memo(uses, name, list) : list(name)),
+    find: (name) => (byWord().has(name) ? memo(uses, name, listUses) : listUses(name)),
     listNamed: once(() => codes.flatMap(listCertain).filter(({ through }) => through === 'name')),
     listOpen: once(() => listAllOpen().filter(({ through }) => through !== 'hostvars')),
   };
@@ -165,22 +168,14 @@ function isSpecific({ pattern, through }: PlacedOpenRead): boolean {
  */
 function listCertain(code: JinjaCode): readonly Pick<NameRead, 'name' | 'span' | 'through'>[] {
   const isParsed = parseCode(code).statements.length > 0;
-  const tokens =
-    isParsed && !code.value.includes('vars')
-      ? []
-      : scanJinja(code.value, code.form === 'expression' ? code.form : 'template');
-  return [
-    ...listReadsOfText(code),
-    ...tokens
-      .filter(
-        ({ kind, text }) => kind === 'variable' && (!isParsed || /^(?:host)?vars$/.test(text)),
-      )
-      .map((token) => ({
-        name: token.text,
-        span: wordSpan(code, token),
-        through: 'name' as const,
-      })),
-  ];
+  const needsTokens = !isParsed || code.value.includes('vars');
+  const tokens = needsTokens
+    ? scanJinja(code.value, code.form === 'expression' ? code.form : 'template')
+    : [];
+  const ofTokens = tokens
+    .filter(({ kind, text }) => kind === 'variable' && (!isParsed || /^(?:host)?vars$/.test(text)))
+    .map((token) => ({ name: token.text, span: wordSpan(code, token), through: 'name' as const }));
+  return [...listReadsOfText(code), ...ofTokens];
 }
 
 /**

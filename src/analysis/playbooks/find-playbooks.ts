@@ -1,8 +1,9 @@
 /**
- * Finds the folder of a project, and the files in it that look like playbooks.
- * A playbook is a `.yml`, `.yaml` or `.yml.sample` file with a list whose items have `hosts` or
- * `import_playbook`. Beside playbooks or `ansible.cfg`, `tasks` or `roles` is enough, unless the list is data.
- * Elsewhere, the item also needs a misspelled `hosts`.
+ * Finds the folder of a project, and the files in it that are playbooks. A `.yml`, `.yaml` or `.yml.sample` file counts
+ * if it is a list whose items have `hosts` or `import_playbook`.
+ * A playbook that lacks `hosts` by mistake is found too, so that `lint` can report it. Beside other playbooks or
+ * `ansible.cfg`, a key such as `tasks` or `roles` is enough for that, unless the list is data. Elsewhere, the item also
+ * needs a misspelled `hosts`.
  */
 import { dirname, join } from 'node:path';
 import { workTreeOf } from '../../base/git/work-tree.js';
@@ -70,9 +71,8 @@ function findRootOfSettings(system: System, config: AnsibleConfig): string {
     config.start === configFolder && configFolder !== here && isWithin(here, configFolder);
   const tree = workTreeOf(system, configFolder);
   if (tree === undefined) return isNested && hasPlaybooks(system, here) ? here : configFolder;
-  return tree === configFolder || isNested || !hasPlaybooks(system, configFolder)
-    ? tree
-    : configFolder;
+  const isPartOfTree = tree === configFolder || isNested || !hasPlaybooks(system, configFolder);
+  return isPartOfTree ? tree : configFolder;
 }
 
 /** Whether a playbook lies in this folder, or in its `playbooks`. */
@@ -138,15 +138,16 @@ function searchFolders(
       !otherFiles.has(path),
   );
   const evident = new Set(candidates.filter((path) => mayBePlaybook(files.all, path)));
-  const folders = new Set([home ?? root, ...[...evident].map((path) => dirname(path))]);
-  const isPlaybookWithSlip = (path: string): boolean => {
+  const playbookFolders = new Set([home ?? root, ...[...evident].map((path) => dirname(path))]);
+  const isPlaybookWithoutHosts = (path: string): boolean => {
     const source = readSource(files.all, path);
     if (source === undefined || !hasPlaySections(source.text)) return false;
-    if (!folders.has(dirname(path))) return isLonePlaybook({ files, openFolder }, root, source);
+    if (!playbookFolders.has(dirname(path)))
+      return isLonePlaybook({ files, openFolder }, root, source);
     const content = files.parseIf(path).root;
     return content === undefined || isEvidentPlaybook({ files, openFolder }, content);
   };
-  const playbooks = candidates.filter((path) => evident.has(path) || isPlaybookWithSlip(path));
+  const playbooks = candidates.filter((path) => evident.has(path) || isPlaybookWithoutHosts(path));
   const ownHome = home && isWithin(root, home) ? home : undefined;
   const isOfOtherProject = createOwnerTest(files.all, ownHome, ownFolders, playbooks);
   return playbooks.filter((path) => !isOfOtherProject(path));
@@ -162,24 +163,14 @@ function isLonePlaybook(
   source: Source,
 ): boolean {
   const { files } = finder;
-  if (
-    liesIn(
-      { files, root },
-      source.path,
-      'vars',
-      'defaults',
-      'group_vars',
-      'host_vars',
-      'files',
-      'templates',
-    )
-  )
-    return false;
+  if (liesIn({ files, root }, source.path, ...dataFolders)) return false;
   const content = parseQuietly(files, source);
   return content !== undefined && hasPlayWithMisspelledHosts(finder, content);
 }
 
-/** A folder whose name is not UTF-8 may hold playbooks. Reading it as one records the gap. */
+const dataFolders = ['vars', 'defaults', 'group_vars', 'host_vars', 'files', 'templates'] as const;
+
+/** The walk does not enter a folder whose name is not UTF-8. It may hold playbooks, so it is read as one, which reports it. */
 function isUnenteredFolder(system: System, path: string): boolean {
   return isUndecodable(path) && system.kindOf(path) === 'folder';
 }

@@ -1,4 +1,7 @@
-/** The names by which the tasks of a play can notify its handlers. It may find too many, but never too few. */
+/**
+ * Lists the names by which the tasks of a play can `notify` its handlers, so that a name without a handler can be
+ * reported. It may find too many names, but never too few.
+ */
 import { pushAll } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -19,7 +22,7 @@ interface Handlers {
   readonly mayHave: (name: string) => boolean;
 }
 
-/** Stands for the handlers in a file that cannot be read. */
+/** A template that fits every name. It stands for the handlers in a file that cannot be read. */
 const anyName = '{{ any }}';
 
 /**

@@ -1,6 +1,9 @@
 /**
- * The roles and collections outside a project that its playbooks can use. Nothing else outside it may
- * be read. The answer depends only on the settings and the disk, not on which roles were looked up.
+ * Decides which paths outside a project may be read: only the installed roles and collections that its playbooks can
+ * use. The answer depends on the settings and the disk, and not on which roles were looked up.
+ * The settings and links of a project can lead anywhere. So a folder in `roles_path` counts only if it has the YAML
+ * files of a role. A collection counts only if it lies below an `ansible_collections` outside the project, or has
+ * `galaxy.yml` or `MANIFEST.json`.
  */
 import { basename, dirname, join, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -21,7 +24,6 @@ export function installedContentTest(
 ): (folder: PlaybookFolder, path: string) => boolean {
   const isOutside = (path: string): boolean =>
     !roots.some((root) => isWithin(root, system.realPath(path)));
-  // A link in the project can lead anywhere, so its target counts only if it looks like a collection.
   const isCollection = (path: string): boolean =>
     [path, dirname(path)].some(
       (folder) =>

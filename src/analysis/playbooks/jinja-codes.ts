@@ -18,18 +18,12 @@ import { parseQuietly } from './read-yaml.js';
  * keys at the top, and a typed inventory under `ansible`.
  */
 export function listInventoryExpressions(root: Node): readonly Node[] {
-  return [root, nodeAt(root, 'ansible')]
-    .flatMap(listExpressions)
-    .filter((node) => node !== undefined);
-}
-
-function listExpressions(section: Node | undefined): readonly (Node | undefined)[] {
-  return [
+  return [root, nodeAt(root, 'ansible')].flatMap((section) => [
     ...['compose', 'groups'].flatMap((key) =>
       entriesOf(nodeAt(section, key)).map(({ value }) => value),
     ),
-    ...itemsOf(nodeAt(section, 'keyed_groups')).map((item) => nodeAt(item, 'key')),
-  ];
+    ...itemsOf(nodeAt(section, 'keyed_groups')).flatMap((item) => nodeAt(item, 'key') ?? []),
+  ]);
 }
 
 /** The keys whose values are expressions without braces. */

@@ -1,6 +1,7 @@
 /** The keys that any supported ansible-core accepts in each part of a playbook, and the versions that reject a key. */
 import { newestCore, oldestCore } from './core-keywords.js';
 
+/** A part of a playbook with keywords of its own, such as `play`, `block` or `task`. */
 export type KeywordList = keyof typeof newestCore.lists;
 
 /** A range of minor versions of ansible-core, such as 14 for 2.14. Both ends belong to it. */
@@ -11,7 +12,10 @@ export interface Cores {
 
 export const allCores: Cores = { first: oldestCore.minor, last: newestCore.minor };
 
-/** Ansible rewrites these keys before it looks at its attributes. It does so with `with_*` too. */
+/**
+ * Keys that the generated lists lack, because Ansible rewrites them before it checks the keywords. It does so with
+ * `with_*` too.
+ */
 const otherForms: Partial<Record<KeywordList, readonly string[]>> = {
   play: ['user'],
   task: ['local_action'],

@@ -1,4 +1,7 @@
-/** The variables files that plays load by name: with `vars_files`, `include_vars` or a lookup. */
+/**
+ * Lists the variables files that plays load by name, with `vars_files`, `include_vars` or a lookup. No template is
+ * evaluated: `include_vars: "{{ os }}.yml"` leads to every file that fits.
+ */
 import { spellName } from '../../formats/jinja/template-files.js';
 
 import type { Span } from '../../base/source/source.js';
@@ -77,6 +80,7 @@ export function listNamedFiles(project: Project): readonly FileReference[] {
       }),
     ),
   );
+  // Many plays use the same role. Its tasks are read once, and count for all these plays.
   const scopes = project.plays.flatMap((play) => listDistinctScopes(project, [play]));
   const included = [...groupedBy(scopes, keyOfFiles).values()].flatMap((alike) =>
     listIncludeTasks(project, alike[0]).flatMap((task) =>

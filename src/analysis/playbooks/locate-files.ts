@@ -45,7 +45,7 @@ export function startOfPlay(project: Project, { folder, node }: Play): SearchSta
   return { project, folder, file: node.source.path };
 }
 
-/** `subfolder` is the folder that Ansible tries first, such as `vars` or `templates`. */
+/** Finds what a name leads to. `subfolder` is the folder that Ansible tries first, such as `vars` or `templates`. */
 export function locate(place: SearchStart, subfolder: string, name: string): Located {
   const { project, folder, role } = place;
   const folders = new Map([
@@ -117,12 +117,10 @@ export function listBases(
  * file may then exist where Ansible runs.
  */
 export function leavesCheckout(place: SearchStart, subfolder: string, name: string): boolean {
-  return (
-    (isAbsolute(name) || name.includes('../')) &&
-    listBases(place, subfolder, name).some(
-      (base) => (explainKeptOut(place.project, resolve(base, name)) ?? 'ignored') !== 'ignored',
-    )
-  );
+  if (!isAbsolute(name) && !name.includes('../')) return false;
+  return listBases(place, subfolder, name)
+    .map((base) => explainKeptOut(place.project, resolve(base, name)))
+    .some((reason) => reason !== undefined && reason !== 'ignored');
 }
 
 /** For the includes and imports of a role, Ansible also tries `tasks/` or `handlers/` of the folder in which it is started. */
@@ -209,7 +207,6 @@ function listBeside(place: SearchStart, subfolder: string, name: string): readon
   if (!lacksFixedName(path)) return [];
   const hasRightContent = (text: string): boolean =>
     subfolder === 'vars' ? !/^- /m.test(text) : /^- /m.test(text) && !looksLikePlaybook(text);
-
   return [...new Set([role?.path ?? [], dirname(file), folder.path].flat())]
     .flatMap((base) => expandPattern(project.files, base, path).paths)
     .filter((candidate) => candidate !== file && mayBeFact(basename(candidate)))
@@ -226,14 +223,14 @@ export function mayBeFact(name: string): boolean {
   );
 }
 
-/** A name without fixed text would match every playbook and task file beside it. */
+/** Whether a path is only wildcards, perhaps with `.yml`. It would fit every playbook and task file beside it. */
 function lacksFixedName(path: string): boolean {
   return /^(?:\.ya?ml)?$/.test(path.replaceAll(wildcard, ''));
 }
 
 /**
- * Records a gap if a name leads to nothing that may be read, or may lead to more than was found. `written` is the name
- * before it was evaluated.
+ * Records a gap (a note that something could not be read) if a name leads to nothing readable, or may lead to more than
+ * was found. `written` is the name before it was evaluated.
  */
 export function noteUnlocated(
   { files }: Project,

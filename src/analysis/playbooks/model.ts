@@ -1,4 +1,7 @@
-/** Projects, playbooks, plays and roles, as far as they can be read without running them. */
+/**
+ * The types of a project, its playbooks, plays and roles, as far as they can be read without running them and without
+ * knowing any host.
+ */
 import { positionAt } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
@@ -120,9 +123,13 @@ export interface RoleUse {
   readonly isOfService?: true;
 }
 
-/** The tasks of a play outside its roles, or those of one use of a role. */
+/**
+ * A *scope* is a set of tasks that see the same roles: those of a play outside its roles, or those of one use of a
+ * role.
+ */
 export interface TaskScope {
   readonly play: Play;
+  /** Undefined for the tasks outside roles. */
   readonly use: RoleUse | undefined;
   /** The uses through which the play reaches `use`, outermost first. */
   readonly parents: readonly RoleUse[];

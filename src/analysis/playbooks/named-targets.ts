@@ -1,4 +1,11 @@
-/** The groups and hosts that plays rely on by name: in their patterns, in `groups[…]` and with `in group_names`. */
+/**
+ * Lists the groups and hosts that plays rely on by a fixed name, so that a name which the inventory lacks can be
+ * noticed. Each of these names `web`:
+ *
+ *     hosts: web:!db
+ *     "{{ groups['web'] }}"
+ *     when: "'web' in group_names"
+ */
 import type { Source, Span, Spanned } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';

@@ -1,4 +1,7 @@
-/** The modules and plugins that a project brings itself, by the folders that they are in. Their code is never run. */
+/**
+ * Lists the names of the modules and plugins that a project brings itself, judging by their folders: `library/probe.py`
+ * is the module `probe`. Their code is never run.
+ */
 import { basename, dirname } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Project } from './model.js';

@@ -17,7 +17,7 @@ import { nameOfRoleEntry } from './roles.js';
 
 type RoleFinder = Pick<Project, 'files' | 'openFolder'>;
 
-/** Data hardly has these keys, or a typo of one. */
+/** Keys that data hardly has, even misspelled. */
 const onlyOfPlays = ['import_playbook', 'pre_tasks', 'post_tasks', 'gather_facts', 'become'];
 /** The keys that suggest a play. Those that are not in `onlyOfPlays` need more evidence. */
 const signs = [...onlyOfPlays, 'tasks', 'handlers', 'roles'];
@@ -110,6 +110,7 @@ function hasMisspelledRoles(finder: RoleFinder, entry: Entry): boolean {
   return others.length < names.length && others.every((name) => qualifiedName.test(name));
 }
 
+/** The names in the value of `roles`. */
 function listNames({ value }: Entry): readonly string[] {
   return itemsOf(value).map((node) => nameOfRoleEntry(node) ?? '');
 }

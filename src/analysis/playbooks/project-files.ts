@@ -289,7 +289,6 @@ function openFolders(
   const lists = new Map<string, readonly string[]>();
   const list = (folder: string): readonly string[] =>
     system.listFolder(folder)?.filter((name) => !name.startsWith('.')) ?? [];
-
   const collect = (start: string): readonly string[] => {
     const files: string[] = [];
     const folders = [start];

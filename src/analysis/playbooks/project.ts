@@ -22,10 +22,11 @@ export interface ProjectRequest {
   readonly inventories: readonly string[];
   /** The values of `--playbook`. Without any, the project is searched. */
   readonly playbooks?: readonly string[] | undefined;
-  /** False to skip the search, so that only the services remain. */
+  /** False to skip the search for playbooks, so that only the plays of services remain. */
   readonly isSearched?: boolean;
-  /** The files of the inventory itself. */
+  /** The files of the inventory itself, which the search does not take for playbooks. */
   readonly inventoryFiles?: readonly string[];
+  /** The plays that stand for the services of a typed inventory. */
   readonly services?: readonly ServicePlay[];
   /** The folder of the project, if it is not to be found by the usual rules. */
   readonly root?: string | undefined;

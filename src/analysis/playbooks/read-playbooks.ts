@@ -1,6 +1,7 @@
 /**
  * Reads the plays of a playbook in the order in which they run, following `import_playbook`. An import that cannot be
- * followed, and a play without `hosts`, are recorded as gaps in `ProjectFiles`.
+ * followed, and a play without `hosts`, are skipped. Each is recorded in `ProjectFiles` as a *gap*: something that
+ * could not be read.
  */
 import { join, resolve } from 'node:path';
 import { memo } from '../../base/data/memo.js';

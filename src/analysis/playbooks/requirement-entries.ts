@@ -1,4 +1,9 @@
-/** Reads the entries of a `requirements.yml`, in the forms that `ansible-galaxy` accepts. */
+/**
+ * Reads the entries of a `requirements.yml`, in the forms that `ansible-galaxy` accepts:
+ *
+ *     - acme.web,1.2.0
+ *     - {src: "https://example.org/acme/web.git", version: v1, name: web}
+ */
 import { posix } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';

@@ -59,7 +59,9 @@ export const listAllRequirements = oncePerObject((project: Project): readonly st
   ...new Set(listPlayFolders(project).flatMap((folder) => listRequirements(project.files, folder))),
 ]);
 
-/** The display name of the first file that names a missing role or its collection. */
+/**
+ * The display name of the first file of requirements that lists the role of a `missing-role` gap, or its collection.
+ */
 export function findRequirements(project: Project, { kind, name, span }: Gap): string | undefined {
   if (kind !== 'missing-role') return undefined;
   const { files } = project;

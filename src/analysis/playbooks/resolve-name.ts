@@ -3,7 +3,7 @@
  * others are evaluated, and `reach` says how far the rest may lead:
  *
  *     vars/{{ stage }}.yml                vars/prod.yml, `known`
- *     vars/{{ ansible_os_family }}.yml    unchanged, `fitting`: only files in `vars/` can be meant
+ *     vars/{{ ansible_os_family }}.yml    unchanged, `fitting`: only the files that fit can be meant
  *     {{ unpacked.dest }}/a.yml           unchanged, `open`: any file may be meant
  */
 import type { Cause } from '../templates/causes.js';

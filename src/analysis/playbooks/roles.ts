@@ -1,7 +1,7 @@
 /**
  * Reads the places that name a role (entries of `roles` and `dependencies`, `import_role` and `include_role`), and
- * lists the files that Ansible loads from a role. A name that leads to no readable role gives a `Gap` in place of a
- * `RoleUse`.
+ * lists the files that Ansible loads from a role. Each place gives a `RoleUse`, or a `Gap` that says why its role
+ * cannot be read.
  */
 import { basename, dirname, extname, join, sep } from 'node:path';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
@@ -68,7 +68,6 @@ export function readRoleTask(
   const given = textOf(nodeAt(args, 'name') ?? nodeAt(args, 'role')) ?? '';
   const written = (how === 'import_role' ? search.resolve?.(given, node) : undefined) ?? given;
   const ofService = mapsOf(nodeAt(node, serviceVarsKey));
-
   const use = (role: Role): RoleUse => ({
     role,
     how,
@@ -87,7 +86,10 @@ export function readRoleTask(
   return ['message' in role ? role : use(role)];
 }
 
-/** Where the tasks of a file look for roles. They inherit the keyword of `import_tasks`, but not that of an include. */
+/**
+ * Where the tasks in the file of an include or import look for roles. They inherit the keyword `collections` of
+ * `import_tasks`, but of `include_tasks` only the one in `apply`.
+ */
 export function searchBelow(outer: RoleSearch, { action, args, blocks, node }: Task): RoleSearch {
   const owners = action === 'include_tasks' ? mapsOf(nodeAt(args, 'apply')) : [node];
   return withCollections(outer, [...blocks, ...owners]);
@@ -118,7 +120,10 @@ function locateRole(
   return files.admits(role.path) ? role : noteUnfound(files, 'outside', subject);
 }
 
-/** Most roles have no dependencies, which their text shows without parsing it. */
+/**
+ * Whether a `meta/main.yml` has dependencies or collections. Most have neither, which their text shows without parsing
+ * it.
+ */
 function namesOthers(text: string): boolean {
   return /dependencies["']?\s*:(?! *\[\s*\])|collections["']?\s*:/.test(text);
 }
@@ -134,7 +139,6 @@ interface RoleMeta {
 export function readMeta(files: ProjectFiles, role: Role): RoleMeta {
   const [path] = findRoleFiles(files, role, 'meta');
   const { root, gap } = path === undefined ? {} : files.parseIf(path, namesOthers);
-
   return {
     dependencies: nodeAt(root, 'dependencies'),
     collections: [
@@ -179,7 +183,7 @@ export function findRoleFiles(
     const below = all.filter((path) => path.startsWith(stem + end + sep));
     if (below.length > 0 && (part === 'defaults' || part === 'vars'))
       return inLoadOrder(below, stem + end);
-    // A link to a folder outside the project is not listed. Reading it records the gap.
+    // A link to a folder outside the project is not listed. It is returned, so that reading it reports the problem.
     if (leadsOutside(files, stem + end)) return [stem + end];
   }
   return [];

@@ -35,7 +35,6 @@ export function listTasks(
   const { play, use } = scope;
   const isInPlay = use === undefined && test(play.node.source.text);
   const paths = listTaskFiles(project, scope).filter((path) => project.files.readIf(path, test));
-
   const inFiles = paths.flatMap((path) => {
     const { root } = /\.(?:j2|md|py|sh|txt)$/.test(path) ? {} : project.files.parseIf(path);
     return root === undefined ? [] : readTasks(root);

@@ -1,6 +1,7 @@
 /**
  * Follows a play to the roles and task files that it may use, without evaluating conditions. The result is a list of
- * *scopes*: the play without its roles, and each use of a role. The *links* of a play or role are what it names itself.
+ * *scopes*: the play without its roles, and each use of a role. The *links* of a play or role are what it names itself,
+ * and a *gap* is a role or file among them that could not be read.
  * A task file is parsed only if its text can lead to another role, or to a file outside its own role.
  */
 import { basename, dirname, join, sep } from 'node:path';
@@ -49,6 +50,7 @@ export interface Links {
   readonly entries: readonly RoleUse[];
   /** In the order in which Ansible loads them. */
   readonly calls: readonly RoleCall[];
+  /** The files of tasks that it includes or imports, except those in its own role. */
   readonly taskFiles: readonly string[];
   readonly gaps: readonly Gap[];
   /** Where its tasks look for roles. */
@@ -85,9 +87,11 @@ export function contentsOf(project: Project, play: Play): PlayContents {
       const files = [values, ...new Set(varsFiles)].join('\n');
       for (const next of listLinkedRoles(links)) {
         const gap = checkChain(project, chain, next);
-        const ways =
-          gap === undefined ? [countByValues(next, values), countByFiles(next, files)] : [];
-        if (gap !== undefined) gaps.add(gap);
+        if (gap !== undefined) {
+          gaps.add(gap);
+          continue;
+        }
+        const ways = [countByValues(next, values), countByFiles(next, files)];
         if (ways.includes('new')) enter(next, chain);
         else if (ways.includes('left out')) untried.add(noteWays(project, next));
       }
@@ -205,7 +209,7 @@ function listUnopened({ files }: Project, role: Role): readonly Gap[] {
     .flatMap((path) => files.parseIf(path, () => false).gap ?? []);
 }
 
-/** Other files lie among those of tasks too, such as scripts and backups. */
+/** Whether a file in `tasks/` or `handlers/` is YAML, and not a script or a backup. */
 export function isTaskFile(path: string): boolean {
   return /\.(?:ya?ml|json)$/.test(path) || basename(path) === 'main';
 }
@@ -219,6 +223,7 @@ export function includesSomething(text: string): boolean {
   return namesRole.test(text) || namesTasks.test(text);
 }
 
+/** Matches the name of a YAML file, which may have templates, such as `setup-{{ os }}.yml`. */
 const fileName = /(?<![\w./-])(?:[\w./-]|\{\{[^{}\n]{0,200}\}\}){1,200}\.ya?ml\b/g;
 
 /**
@@ -254,9 +259,9 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
   const { files } = project;
   const gaps = new Set<Gap>();
   const callsByFile = new Map<string, readonly RoleCall[]>();
-
   const taskFiles = new Set<string>();
   const firstPaths = new Map<string, string>();
+  // The files that are being read, outermost first, each with whether it is imported.
   const open = new Map<string, boolean>();
   const withoutGaps = (items: readonly (RoleUse | Gap)[]): readonly RoleUse[] => {
     for (const item of items) if ('message' in item) gaps.add(item);
@@ -344,11 +349,11 @@ export function locateTasks(
   const name = resolve?.(nameOfFile(task), task.node) ?? nameOfFile(task);
   const part = liesIn(place.project, place.file, 'handlers') ? 'handlers' : 'tasks';
   const located = locateForTask(place, part, name, task);
+  const isGuess = located.isTemplated;
   const existing = located.paths.filter((path) => files.system.kindOf(path) === 'file');
   const paths = existing.filter(
-    (path) => files.admits(path) && (!located.isTemplated || /\.ya?ml$/.test(basename(path))),
+    (path) => files.admits(path) && (!isGuess || /\.ya?ml$/.test(path)),
   );
-  const isGuess = located.isTemplated;
   if (located.isCut === true) return { isGuess, paths, gap: noteCut(files, name, task.node) };
   if (paths.length > 0) return { isGuess, paths };
   const ofPlainName = existing.length > 0 ? 'outside' : 'missing-file';

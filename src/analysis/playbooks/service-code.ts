@@ -64,7 +64,10 @@ export function findServiceCode(
   });
 }
 
-/** The files of a scope that are not part of a role. */
+/**
+ * The files outside roles that a play or a role uses: the files of tasks that it includes, and for a play the sources
+ * of `template` and `copy`.
+ */
 export function listOwnFiles(project: Project, scope: TaskScope): readonly string[] {
   if (scope.use !== undefined) return scope.taskFiles;
   const sources = listTasks(project, scope, (text) => text.includes('src')).flatMap((task) => {

@@ -30,7 +30,7 @@ export interface Task {
   readonly vars: readonly MapNode[];
   /** The blocks around it, outermost first. */
   readonly blocks: readonly MapNode[];
-  /** For each of these blocks, its list that has the task: that of `block`, `rescue` or `always`. */
+  /** For each of these blocks, the list in it that leads to the task: that of `block`, `rescue` or `always`. */
   readonly parts: readonly Node[];
 }
 

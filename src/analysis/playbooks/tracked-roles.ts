@@ -35,9 +35,9 @@ export function guessRole(files: ProjectFiles, name: string, search: RoleSearch)
   // An empty folder on the search path is a submodule that is not checked out.
   if (listRoleFolders(system, folder).some((home) => system.kindOf(join(home, name))))
     return undefined;
-  const [tracked, other] = listTrackedRoles(files, name, search);
+  const [tracked, namesake] = listTrackedRoles(files, name, search);
   const role = tracked ?? guessEnclosingRole(files, name, search);
-  if (role?.needs === undefined || other !== undefined) return undefined;
+  if (role?.needs === undefined || namesake !== undefined) return undefined;
   const { requirements, isComplete } = indexProject(files, folder.root);
   const isRequired = (path: string): boolean => namesRole(path) && !isForeign(files, path, folder);
   if (!isComplete || requirements.some(isRequired)) return undefined;
@@ -64,7 +64,7 @@ function guessEnclosingRole(
   return role;
 }
 
-/** The roles that were guessed so far, each with what was looked for. Some have names that only the interpreter computes. */
+/** The roles that were guessed so far, each with the name and search that led to it. */
 export const guessesOf = oncePerObject(
   (_files: ProjectFiles) => new Map<Role, { readonly name: string; readonly search: RoleSearch }>(),
 );
@@ -174,11 +174,11 @@ function isRole({ system }: ProjectFiles, path: string): boolean {
 /** Whether a folder above `path`, but not above the playbook, holds tests, or has settings or an inventory of its own. */
 function isForeign({ all, system }: ProjectFiles, path: string, folder: PlaybookFolder): boolean {
   const ownFolders = [folder.path, system.realPath(folder.config.start)];
-  const isOther = (parent: string): boolean =>
+  const isOtherProject = (parent: string): boolean =>
     system.kindOf(join(parent, 'ansible.cfg')) === 'file' ||
     (!folder.inventoryFolders.some((inUse) => isWithin(parent, system.realPath(inUse))) &&
       (hasName(parent, /^test$/) || hasOwnInventory(all, parent)));
   return pathAndParents(dirname(path))
     .filter((parent) => !ownFolders.some((inUse) => isWithin(parent, inUse)))
-    .some((parent) => all.keep(folder, parent, () => isOther(parent)));
+    .some((parent) => all.keep(folder, parent, () => isOtherProject(parent)));
 }

@@ -1,10 +1,16 @@
-/** What can be said of a value before a run: it is known, one of several, or unknown for a cause. */
+/**
+ * What can be said of a value before a run: it is known, it is one of several *options*, or it is unknown for a cause,
+ * such as a fact that it needs.
+ */
 import type { Cause } from '../templates/causes.js';
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { keyOfValue } from './nodes.js';
 
-/** In place of a node, `undefined` says that nothing sets the variable. A node carries its own secrecy. */
+/**
+ * In place of a node, `undefined` says that nothing sets the variable. Whether a value is a secret is marked on its
+ * node.
+ */
 export type Value =
   | { readonly kind: 'known'; readonly node: Node | undefined }
   | { readonly kind: 'several'; readonly options: readonly (Node | undefined)[] }

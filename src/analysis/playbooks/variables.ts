@@ -105,8 +105,8 @@ function forVisibleCondition({ node }: Expression): Tolerance {
 }
 
 /**
- * `takesVisible` means that the files of the project are taken to be all there is: a condition on a variable that
- * nothing sets is then decided.
+ * `takesVisible` means that we take the variables that we can see to be all there are, and assume no unknown `-e`. A
+ * condition on a variable that nothing sets is then decided.
  */
 export function createTemplateRunner(
   readController?: () => Controller,

@@ -31,7 +31,7 @@ export type { Definition };
 interface ProjectDefinitions {
   /** In the order of the files. A file with several names counts once. */
   readonly definitions: readonly Definition[];
-  /** What could not be read, and may set the variable. */
+  /** The files and roles that could not be read, and may set the variable. */
   readonly gaps: readonly Gap[];
 }
 
@@ -110,8 +110,10 @@ function searchFile(project: Project, path: string, name: string | undefined): P
   const purpose = memo(purposes(project), path, () => findPurpose(project, path));
   if (purpose === undefined) return nothing;
   const source = files.readIf(path, isPlainText);
-  if (source && name !== undefined && !mayComputeNames(source) && !mayHaveName(source, name))
-    return nothing;
+  const lacksName =
+    source && name !== undefined && !mayComputeNames(source) && !mayHaveName(source, name);
+  if (lacksName) return nothing;
+  // A file of no known purpose may be another inventory.
   const inInventory = source && purpose.kind === 'file' && searchInventory(project, source, name);
   if (inInventory) return { definitions: inInventory, gaps: [] };
   if (purpose.kind === 'file' && !/\.ya?ml(?:\.sample)?$/.test(path)) return nothing;
@@ -146,6 +148,7 @@ function readInventory({ files }: Project, source: Source): Definitions {
   return root === undefined ? () => [] : definitionsInInventory(root);
 }
 
+/** What the top-level keys of a file are, such as the `role_defaults` of `web`. */
 type Purpose = Pick<Definition, 'kind' | 'owner'>;
 
 /**
@@ -181,7 +184,10 @@ const rolesByPath = oncePerObject(
   (project: Project) => new Map(listRoles(project).installed.map(({ path, name }) => [path, name])),
 );
 
-/** The innermost role around a file, and its folder that has the file. A role need not be in use. */
+/**
+ * The name of the innermost role around a file, and its folder that has the file, such as `defaults`. The role need not
+ * be in use.
+ */
 function findRolePart(project: Project, path: string): readonly [string, string] | undefined {
   const { system } = project.files;
   const { role, isInRoles } = classifyPath(project, path);

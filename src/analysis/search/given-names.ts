@@ -1,9 +1,15 @@
-/** The names that a play may read although no file of the project sets them. */
+/**
+ * Recognises the names that a play may read although no file of the project sets them, such as `inventory_hostname` or
+ * `ansible_os_family`.
+ */
 import { builtInVariables } from '../../inventory/expr/built-in-variables.js';
 import { isOwnName } from '../../ansible/layers/own-names.js';
 import { findRunTimeObstacle } from '../templates/run-time-names.js';
 
-/** Ansible's own variables, facts, and the functions of templates. Connection settings have many aliases. */
+/**
+ * Whether Ansible provides the name: as one of its own variables, a fact, or a function of templates. Every `ansible_*`
+ * counts, since connection settings have many aliases.
+ */
 export function isGiven(name: string): boolean {
   return (
     isOwnName(name) ||

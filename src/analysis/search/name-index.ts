@@ -15,8 +15,8 @@ interface NameIndex {
   /** All files that it searches. */
   readonly paths: readonly string[];
   /**
-   * The files that have the name, or whose text passes `test`, or that cannot be searched. It may find
-   * too many, but never too few. Documentation does not count.
+   * The files that have the name, or whose text passes `test`, or that cannot be searched. It may find too many, but
+   * never too few. Documentation is not searched.
    */
   list(name: string, test: TextTest): readonly string[];
   /** Every word of those files. */

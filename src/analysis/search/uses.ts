@@ -36,7 +36,7 @@ export type { Use };
 interface Uses {
   /** In the order of the files. */
   readonly uses: readonly Use[];
-  /** What could not be read, and may use the variable. */
+  /** The files and roles that could not be read, and may use the variable. */
   readonly gaps: readonly Gap[];
 }
 
@@ -49,7 +49,7 @@ export function findUses(project: Project, name: string, inventory: readonly Sou
   };
 }
 
-/** The uses in the files that have the name, which include all certain ones. Parses no other file. */
+/** Like `findUses`, but it parses only the files that contain the name. All certain uses are in these. */
 export function findWrittenUses(
   project: Project,
   name: string,
@@ -58,7 +58,10 @@ export function findWrittenUses(
   return [...searchFiles(project, name, inventory, passesNone)].flatMap(({ uses }) => uses);
 }
 
-/** Whether a use has the name, or a part of it. Files are parsed only up to the first. */
+/**
+ * Whether anything may read the variable, also through a computed name that has a part of it. Files are parsed only up
+ * to the first use.
+ */
 export function isUsed(project: Project, name: string, inventory: readonly Source[] = []): boolean {
   for (const { uses } of searchFiles(project, name, inventory)) if (uses.length > 0) return true;
   return false;

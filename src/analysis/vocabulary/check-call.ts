@@ -80,8 +80,8 @@ function checkArguments(
       const has = (words: Words): boolean => words.arguments(module)?.has(argument) === true;
       // A keyword such as `when` is indented too far, and not misspelled.
       const candidates = isTaskKeyword(argument) ? [] : [...spec.keys()];
-      const slip = explain(argument, `${module} ${argument}`, candidates, has);
-      return [{ ...slip, kind: 'argument', module }];
+      const details = explain(argument, `${module} ${argument}`, candidates, has);
+      return [{ ...details, kind: 'argument', module }];
     }
     const choices = spec.get(argument);
     if (choices === undefined) return [];
@@ -92,8 +92,8 @@ function checkArguments(
         const word = spellChoice(value);
         const has = (words: Words): boolean =>
           isChoice(value, words.arguments(module)?.get(argument) ?? []);
-        const slip = explain(word, `${module} ${argument}=${word}`, choices, has);
-        return { ...slip, kind: 'choice', module, argument, choices };
+        const details = explain(word, `${module} ${argument}=${word}`, choices, has);
+        return { ...details, kind: 'choice', module, argument, choices };
       });
   });
 }

@@ -22,7 +22,7 @@ export interface Vocabulary {
 
 const builtin = 'ansible.builtin';
 
-/** Among shorter names, too many are one slip apart. */
+/** Among shorter names, too many are one typo apart. */
 const minLength = 4;
 
 const otherKinds = { filter: 'test', test: 'filter', module: undefined } as const;
@@ -65,10 +65,10 @@ function judge(core: CoreWords, kind: NameKind, word: string): WrongName | undef
   const isOfOtherKind = otherKind !== undefined && core.names(otherKind).has(name);
   const history = findHistory(kind, name);
   const twin = [...names].find((candidate) => areTwins(name, candidate));
-  const isLikelySlip = isOfOtherKind || history !== undefined || twin !== undefined;
+  const isLikelyMistake = isOfOtherKind || history !== undefined || twin !== undefined;
   if (isShort && name.length < minLength) return undefined;
   // A plugin may provide a short name, and a version outside our tables any name.
-  if (!isLikelySlip && (isShort || core.age !== 'tabled')) return undefined;
+  if (!isLikelyMistake && (isShort || core.age !== 'tabled')) return undefined;
   if (isRedirected(kind, name)) return undefined;
   // `ansible.builtin.builtin.copy` has the right name at its end.
   const last = name.slice(name.lastIndexOf('.') + 1);
@@ -86,7 +86,7 @@ function findHistory(kind: NameKind, name: string): WrongName['history'] {
   return newest.names(kind).has(name) ? 'later' : undefined;
 }
 
-/** Finds a slip in the words `ansible.builtin`. The names of other collections are not checked. */
+/** Finds a typo in the words `ansible.builtin`. The names of other collections are not checked. */
 function checkCollection(core: CoreWords, kind: NameKind, word: string): WrongName | undefined {
   const end = word.lastIndexOf('.');
   const name = word.slice(end + 1);

@@ -3,7 +3,7 @@
 /** What a name stands for. */
 export type NameKind = 'module' | 'filter' | 'test';
 
-interface Slip {
+interface WordBase {
   /** As it is written. */
   readonly word: string;
   /** What was probably meant, or what has replaced a removed word. */
@@ -12,7 +12,7 @@ interface Slip {
   readonly history: 'removed' | 'later' | undefined;
 }
 
-export interface WrongName extends Slip {
+export interface WrongName extends WordBase {
   readonly kind: NameKind;
   /** True for a test that is used as a filter, or the reverse. */
   readonly isOfOtherKind: boolean;
@@ -20,14 +20,14 @@ export interface WrongName extends Slip {
   readonly isShort: boolean;
 }
 
-export interface WrongArgument extends Slip {
+export interface WrongArgument extends WordBase {
   readonly kind: 'argument';
   /** Without `ansible.builtin.`. */
   readonly module: string;
 }
 
 /** Its `word` is the value. */
-export interface WrongChoice extends Slip {
+export interface WrongChoice extends WordBase {
   readonly kind: 'choice';
   readonly module: string;
   /** `_raw_params` for a value without a key. */

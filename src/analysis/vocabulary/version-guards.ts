@@ -1,10 +1,11 @@
 /**
- * Whether a word that the installed core lacks is meant for another version:
+ * Says whether a module, argument or filter that the installed ansible-core lacks is meant for another version, and so
+ * is no mistake:
  *
  *     - include_tasks: modern.yml
  *       when: ansible_version.full is version('2.16', '>=')
  *
- * The condition is not evaluated. Any `when` that mentions `ansible_version` is a guard.
+ * The condition is not evaluated. Any `when` that mentions `ansible_version` counts as a *guard*.
  */
 import { dirname } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -34,8 +35,8 @@ interface Entrance {
  * renders the template which has it.
  */
 export function isForOtherVersion(project: Project, wrong: WrongWord, place: Span): boolean {
-  const isSlip = wrong.history === undefined && wrong.intended !== undefined;
-  if (isSlip || !mentionsVersion(project)) return false;
+  const isTypo = wrong.history === undefined && wrong.intended !== undefined;
+  if (isTypo || !mentionsVersion(project)) return false;
   // Ansible resolves a module when it loads the task, so only the guard of an include spares it.
   return isGuarded(project, place, wrong.kind === 'module');
 }

@@ -1,4 +1,7 @@
-/** The checks that plays, blocks, tasks and roles share: unknown keys, and values of the wrong kind. */
+/**
+ * The checks that plays, blocks, tasks and roles share: for unknown keys, and for values of the wrong kind. Each
+ * finding is a `Refusal`, a reason why Ansible does not load the file, such as "`becom` is no keyword of a task".
+ */
 import { nearest } from '../../../base/text/suggest.js';
 import type { Entry, MapNode, Node } from '../../../formats/yaml/node.js';
 import { itemsOf, mapsOf, textOf } from '../fields.js';

@@ -28,7 +28,7 @@ interface LoadedFile {
 
 interface Loaded {
   readonly refusals: readonly Refusal[];
-  /** The files that are no valid YAML, or no list of tasks. */
+  /** The files that could not be checked, because they are no valid YAML or no list of tasks. */
   readonly gaps: readonly Gap[];
   /** The roles that are not found. They may just not be installed on this machine. */
   readonly missingRoles: readonly MissingRole[];
@@ -157,7 +157,7 @@ function listInRole(project: Project, play: Play, use: RoleUse): readonly Part[]
   return [...entries, ...selectMissing(gaps, dependencies), ...files];
 }
 
-/** The gaps of the roles in a list of `roles` or `dependencies`. */
+/** The missing roles that are named in this list of `roles` or `dependencies`. */
 function selectMissing(gaps: readonly Gap[], list: Node | undefined): readonly Gap[] {
   return gaps.filter(
     ({ kind, span }) =>

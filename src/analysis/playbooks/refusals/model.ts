@@ -15,11 +15,14 @@ export interface Refusal {
   readonly help?: string | undefined;
   /** True if the setting `invalid_task_attribute_failed = false` turns it into a warning. */
   readonly isOptional?: boolean | undefined;
-  /** It only holds if the project has no lookup plugin of this name. */
+  /** Set if the refusal holds only when the project has no lookup plugin of this name. */
   readonly lookup?: string | undefined;
 }
 
-/** What a file is loaded as. `tasks or handlers` allows all that either of them does. `variables` are those of a role. */
+/**
+ * What Ansible loads a file as. `tasks or handlers` accepts all that either of them does. `metadata` is a role's
+ * `meta/main.yml`, and `variables` are its `defaults` or `vars`.
+ */
 export type Form =
   | 'playbook'
   | 'metadata'

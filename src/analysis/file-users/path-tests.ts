@@ -1,0 +1,118 @@
+/**
+ * Turns the name of a file, as a task or variable writes it, into a test for the paths that it may lead to. In the role
+ * `web`, the test for `src: "{{ site }}.conf"` passes `roles/web/templates/shop.conf` and `roles/web/files/blog.conf`.
+ * In a name, `wildcard` stands for a template.
+ */
+import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import type { Files } from '../../ansible/files/files.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import { fitsPattern, hasFixedText, wildcard } from '../jinja/name-pattern.js';
+import { inRole, searchedFolders, type FileName } from './file-names.js';
+
+export interface WrittenName extends FileName {
+  /** The file that has the name. */
+  readonly file: string;
+}
+
+/** The folders in which the relative names of one file may start. */
+export interface Origins {
+  /** The folder of the role that has the file. */
+  readonly role: string | undefined;
+  /** The roles that depend on that role or call it, also through others. */
+  readonly outerRoles: readonly string[];
+  /** The folders of playbooks and inventories. */
+  readonly folders: readonly string[];
+}
+
+type PathTest = (target: string) => boolean;
+
+const partOfRole = /^(?:files|templates|vars|defaults|tasks|handlers)$/;
+
+/** `root` is the folder of the project. */
+export function testForName(name: WrittenName, root: string, origins: Origins): PathTest {
+  const { file, folders = searchedFolders } = name;
+  const path = name.path.replace(/(?<=.)\/$/, '');
+  if (isAbsolute(path)) return (target) => path === target || endsAlike(path, root, target);
+  if (path.startsWith(inRole)) return fitting(join(origins.role ?? dirname(file), path.slice(1)));
+  // As in `{{ folder }}/{{ name }}.conf`, where only the last part says anything.
+  const isVague = path.startsWith(wildcard) && !isSpecific(path);
+  if (path.startsWith(`${wildcard}/`) && !isVague) return belowAnyFolder(path);
+  const parents = [...new Set([origins.role ?? [], origins.folders, dirname(file)].flat())];
+  const inSubfolders = parents.flatMap((parent) =>
+    folders.map((folder) => fitting(resolve(parent, folder, isVague ? basename(path) : path))),
+  );
+  // Directly beside a playbook, `{{ name }}` would be every file and folder of the project.
+  if (!hasFixedText(path.split(wildcard))) return anyOf(inSubfolders);
+  // A name that starts with a template must not cross folders, or it would fit all that lies below.
+  const keepsDepth = path.replace(/^(?:\.\.?\/)+/, '').startsWith(wildcard);
+  const inParents = parents.map((parent): PathTest => {
+    const pattern = resolve(parent, path);
+    const fits = fitting(pattern);
+    const depth = pattern.split(sep).length;
+    return (target) => fits(target) && (!keepsDepth || target.split(sep).length === depth);
+  });
+  const inOuterRoles = origins.outerRoles.map((role) => inOuterRole(name, root, role));
+  return anyOf([...inSubfolders, ...inParents, ...inOuterRoles]);
+}
+
+/**
+ * The test for a source such as `src: scripts/`, if `files/scripts` exists. Ansible looks there first, so the name means
+ * no other folder.
+ */
+export function testForCopiedFolder(
+  { system }: Files,
+  { path, folders, file }: WrittenName,
+  { role }: Origins,
+): PathTest | undefined {
+  if (folders?.includes('files') !== true || !/^\w[\w./-]*$/.test(path)) return undefined;
+  const folder = resolve(role ?? dirname(file), 'files', path);
+  return system.kindOf(folder) === 'folder' ? fitting(folder) : undefined;
+}
+
+/** Whether a path has fixed text apart from its extension. */
+export function isSpecific(path: string): boolean {
+  return hasFixedText(path.replace(/(?:\.\w+)+$/, '').split(wildcard));
+}
+
+function fitting(pattern: string): PathTest {
+  const parts = pattern.split(wildcard);
+  return (target) => fitsPattern(parts, target);
+}
+
+function anyOf(tests: readonly PathTest[]): PathTest {
+  return (target) => tests.some((fits) => fits(target));
+}
+
+/**
+ * Ansible also looks for a name in the roles that call the one which has it. Their folders such as `templates` are left
+ * out here, since those files count for the plays of the calling role anyway.
+ */
+function inOuterRole(name: WrittenName, root: string, role: string): PathTest {
+  const fits = testForName(name, root, { role, outerRoles: [], folders: [] });
+  return (target) =>
+    fits(target) && !partOfRole.test(relativePath(role, target).split('/')[0] ?? '');
+}
+
+/**
+ * Whether an absolute name ends in the path that `target` has within the project. `/srv/ansible/keys/a.pub` may mean
+ * `keys/a.pub`, since the project may lie in another folder on the machine that runs it.
+ */
+function endsAlike(path: string, root: string, target: string): boolean {
+  const depth = target.slice(root.length + 1).split(sep).length;
+  const tail = path.split('/').slice(-depth);
+  return depth > 1 && isSpecific(tail[0] ?? '') && fitting(join(root, ...tail))(target);
+}
+
+/**
+ * The test for a name that starts in an unknown folder. `{{ settings }}/nginx/{{ name }}` does not mean the role
+ * `nginx`, but `{{ roles }}/nginx/files` does.
+ */
+function belowAnyFolder(path: string): PathTest {
+  const downwards = path.replaceAll('../', '');
+  const [, folder = '', subfolder = ''] = downwards.split('/');
+  const fits = fitting(downwards.replaceAll('/', sep));
+  if (partOfRole.test(subfolder)) return fits;
+  // Hide the name of a role in the target, so that it does not count as that folder.
+  return (target) =>
+    fits(target.replace(`${sep}roles${sep}${folder}`, `${sep}roles${sep}${wildcard}`));
+}
