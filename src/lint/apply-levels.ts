@@ -1,16 +1,14 @@
 /**
- * Gives findings their configured levels, and only then leaves out those that another finding
- * explains. What is left out therefore never decides the exit code.
- * A certain failure becomes an error only here, so that comments and levels can still accept it.
+ * Gives findings the levels that the user has configured, and then drops each finding that another one explains
+ * (`explainedBy`). Only a finding that is at least as severe can explain it, so dropping never changes the exit code.
+ * A finding with `isCertainFailure` becomes an error only here, so that ignore comments and levels can still accept it.
  */
-import { minOf } from '../base/data/arrays.js';
-import { groupedBy } from '../base/data/grouped-by.js';
 import { severityRanks, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { identify, type Explainable } from '../base/diagnostics/folding.js';
 import type { RuleFinding } from './finding.js';
 import { withLintLevel, type LintSettings } from './settings.js';
 
-/** `findings` are not silenced. `others` are printed with them, and have their levels already. */
+/** Ignore comments have been applied to `findings`. `others` are printed with them, and have their levels already. */
 export function applyLevels<T extends Explainable & Pick<RuleFinding, 'isCertainFailure'>>(
   findings: readonly T[],
   settings: LintSettings,
@@ -25,14 +23,12 @@ export function applyLevels<T extends Explainable & Pick<RuleFinding, 'isCertain
       settings.levelOf(diagnostic.code) === undefined;
     return { ...finding, diagnostic: isError ? { ...diagnostic, severity: 'error' } : diagnostic };
   });
-  const byPlace = groupedBy([...others, ...levelled.map(({ diagnostic }) => diagnostic)], identify);
-  const mostSevere = new Map(
-    [...byPlace].map(([place, same]) => [
-      place,
-      minOf(same.map(({ severity }) => severityRanks[severity])),
-    ]),
-  );
-  // A silenced cause was meant, so it still explains a hint.
+  const mostSevere = new Map<string, number>();
+  for (const printed of [...others, ...levelled.map(({ diagnostic }) => diagnostic)]) {
+    const id = identify(printed);
+    mostSevere.set(id, Math.min(severityRanks[printed.severity], mostSevere.get(id) ?? Infinity));
+  }
+  // A lower rank is more severe. A cause that a comment has silenced is intended, so it still explains a hint.
   const rankOf = (cause: Diagnostic): number =>
     mostSevere.get(identify(cause)) ??
     (settings.levelOf(cause.code) === 'off' ? Infinity : severityRanks.hint);

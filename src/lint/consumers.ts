@@ -1,31 +1,24 @@
 /**
- * Finds what other inventories use from this one: the exports they refer to, and the types they
- * name.
+ * Finds the exports that nobody uses. A *consumer* is another inventory that has this one as an upstream. It refers to an
+ * export as `${network.subnet}`, and to a type as `network.Subnet`, where `network` is its name for the upstream.
  */
 import { dirname } from 'node:path';
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
-import type { Resolution } from '../inventory/pipeline.js';
 import { commandFor } from '../base/text/own-command.js';
-import { pathFrom } from '../base/source/path-from.js';
-import { mayHoldReferences, parseReferences } from '../inventory/upstream/reference-text.js';
 import { plain, type Finding } from './finding.js';
-import { inventoryOf, type Linted } from './linted.js';
-import { textsIn } from './texts.js';
+import { inventoryOf, type Linted, listUpstreamsAt, mainSourceOf } from './linted.js';
+import { textsIn, listReferences } from './texts.js';
 
 interface ConsumerUsage {
   readonly exports: ReadonlySet<string>;
   readonly types: ReadonlySet<string>;
 }
 
-/**
- * Reports exports that no consumer refers to. Reports nothing if there may be unknown consumers.
- */
 export function findUnusedExports(linted: Linted): Finding[] {
-  const { neighbours, resolution } = linted;
   const { exports } = inventoryOf(linted);
-  if (exports.length === 0 || !neighbours.isComplete || neighbours.broken.length > 0) return [];
-  const command = commandFor(resolution.loaded.workspace.documents[0]?.source.name);
-  const usedExports = new Set(consumersOf(linted).flatMap((consumer) => [...consumer.exports]));
+  if (exports.length === 0 || mayHaveUnknownConsumers(linted)) return [];
+  const command = commandFor(mainSourceOf(linted)?.name);
+  const usedExports = findConsumerUsage(linted).exports;
   return exports
     .filter(({ name }) => !usedExports.has(name))
     .map((exported) =>
@@ -40,42 +33,29 @@ export function findUnusedExports(linted: Linted): Finding[] {
     );
 }
 
-/** Returns the exports and types that each consumer uses, under any upstream name. */
-export function consumersOf({ neighbours, resolution, realPath }: Linted): ConsumerUsage[] {
+export function mayHaveUnknownConsumers({ neighbours }: Linted): boolean {
+  return !neighbours.isComplete || neighbours.broken.length > 0;
+}
+
+/** The name of an upstream and one of its types, such as `network.Subnet`. */
+const qualifiedName = /([A-Za-z0-9][\w-]*)\.([A-Za-z0-9][\w-]*)/g;
+
+/** The names that the known consumers use. Searches every string in their files, so that no reference is missed. */
+export function findConsumerUsage({ neighbours, resolution, realPath }: Linted): ConsumerUsage {
   const inventoryFolder = dirname(realPath(resolution.loaded.inventory.path));
-  return neighbours.resolutions.flatMap((consumer) => {
-    const names = upstreamNames(consumer, (path) => realPath(path) === inventoryFolder);
-    return names.length === 0 ? [] : [usageOf(consumer, new Set(names))];
-  });
-}
-
-function upstreamNames(
-  { loaded }: Resolution,
-  isInventoryFolder: (path: string) => boolean,
-): string[] {
-  return loaded.inventory.upstreams.flatMap(({ name, directory }) =>
-    directory !== undefined && isInventoryFolder(pathFrom(directory.span.source, directory.value))
-      ? [name]
-      : [],
-  );
-}
-
-/** Searches every string in a consumer's files, so that no reference is missed. */
-function usageOf({ loaded }: Resolution, upstreams: ReadonlySet<string>): ConsumerUsage {
-  const texts = loaded.workspace.documents.flatMap(({ root }) =>
-    root === undefined ? [] : textsIn(root),
-  );
   const exports = new Set<string>();
   const types = new Set<string>();
-  for (const text of texts) {
-    if (mayHoldReferences(text))
-      for (const piece of parseReferences(text).pieces)
-        if (piece.kind === 'reference' && upstreams.has(piece.upstream.name))
-          exports.add(piece.export.name);
-    for (const [, upstream = '', name = ''] of text.matchAll(
-      /([A-Za-z0-9][\w-]*)\.([A-Za-z0-9][\w-]*)/g,
-    ))
-      if (upstreams.has(upstream)) types.add(name);
+  for (const neighbour of neighbours.resolutions) {
+    const upstreams = listUpstreamsAt(neighbour, inventoryFolder, realPath);
+    if (upstreams.length === 0) continue;
+    for (const text of textsIn(
+      neighbour.loaded.workspace.documents.flatMap(({ root }) => root ?? []),
+    )) {
+      for (const reference of listReferences(text))
+        if (upstreams.includes(reference.upstream.name)) exports.add(reference.export.name);
+      for (const [, upstream = '', name = ''] of text.matchAll(qualifiedName))
+        if (upstreams.includes(upstream)) types.add(name);
+    }
   }
   return { exports, types };
 }

@@ -1,29 +1,30 @@
 /**
- * What the records of host sources can use. Today's records are only one answer of many, so a
- * definition counts as used if any record could use it.
+ * Decides which definitions of a typed inventory can apply to a host that comes from a host source, such as a row of a
+ * table. The rows change over time, so a tag, service or `vars` map counts as used if any future row could get it.
  */
 import { oncePerObject } from '../base/data/memo.js';
 import type { Resolution } from '../inventory/pipeline.js';
 import type { Span } from '../base/source/source.js';
-import type { Linted } from './linted.js';
+import { type Linted, inAnyInventory } from './linted.js';
 import { listTagEntries } from '../inventory/model/tag-entries.js';
+import { reachableFrom } from '../base/data/reachable.js';
 
-const findReached = /* @__PURE__ */ oncePerObject(
-  ({ resolution, neighbours, locationKey }: Linted): ReadonlySet<string> =>
-    new Set([resolution, ...neighbours.resolutions].flatMap(listReached).map(locationKey)),
+const reachTestOf = /* @__PURE__ */ oncePerObject((linted: Linted) =>
+  inAnyInventory(linted, listReached),
 );
 
-/** Whether a host from a record can get this tag, service or `vars` map, here or in a neighbour. */
+/** Whether a host from a host source can get this tag, service or `vars` map, in this or a neighbouring inventory. */
 export function isReachedByData(linted: Linted, definition: Span): boolean {
-  return findReached(linted).has(linted.locationKey(definition));
+  return reachTestOf(linted)(definition);
 }
 
 function listReached({ loaded: { hostSources, workspace, inventory } }: Resolution): Span[] {
   if (hostSources === undefined) return [];
+  // The entries of `hosts` that take their hosts from a source, with `each` or `amends`.
   const entries = workspace.files
     .flatMap((file) => [...file.hosts, ...file.amendments])
     .filter(({ entry }) => entry !== undefined);
-  const names = new Set([
+  const directTags = [
     ...hostSources.selectableTags.map(({ name }) => name),
     // A source may bring back a listed host that it lacks today, or bring one that a pattern matches.
     ...[...inventory.tags.values()].flatMap(({ name, hosts, patterns }) =>
@@ -32,9 +33,10 @@ function listReached({ loaded: { hostSources, workspace, inventory } }: Resoluti
     ...[...entries, ...workspace.files.flatMap((file) => file.hostDefaults ?? [])].flatMap(
       ({ tags }) => tags.names,
     ),
-  ]);
-  for (const name of names)
-    for (const included of inventory.tags.get(name)?.includes ?? []) names.add(included.name);
+  ];
+  const names = reachableFrom(directTags, (name) =>
+    inventory.tags.get(name)?.includes.map((included) => included.name),
+  );
   const tags = [...names].flatMap((name) => inventory.tags.get(name) ?? []);
   return [
     ...tags,

@@ -8,13 +8,14 @@ import { listRoleVars } from '../inventory/model/role-vars.js';
 import { variableLayers } from '../inventory/model/variable-layers.js';
 import { quoteValue } from '../formats/yaml/advice.js';
 import type { Entry, Node } from '../formats/yaml/node.js';
-import { textAt } from '../base/source/source.js';
+import { textAt, type Span } from '../base/source/source.js';
 import { plain, type Finding } from './finding.js';
 import { filesOf, inventoryOf, type Linted } from './linted.js';
 import { walkNodes } from '../formats/yaml/walk.js';
 import { pluginOptions } from '../inventory/check/variables.js';
 import { pushAll } from '../base/data/arrays.js';
 import { listUnencrypted } from '../base/secrecy/plain-secrets.js';
+import type { Help } from '../base/diagnostics/suggestion.js';
 
 export function* findDoubtfulValues(linted: Linted): Generator<Finding | undefined> {
   const files = filesOf(linted);
@@ -24,11 +25,7 @@ export function* findDoubtfulValues(linted: Linted): Generator<Finding | undefin
     ...pluginOptions(files),
     ...listRoleVars(inventoryOf(linted)),
   ]) {
-    for (const entry of layer.entries) {
-      const option = optionFault(entry);
-      if (option !== undefined) yield plain(option);
-    }
-    for (const hint of checkEntries(layer, visited)) yield plain(hint);
+    yield* [...layer.entries.flatMap(optionFault), ...checkEntries(layer, visited)].map(plain);
     yield undefined;
   }
 }
@@ -37,9 +34,9 @@ export function* findDoubtfulValues(linted: Linted): Generator<Finding | undefin
  * Reports an `ansible_*` value that starts with a dash, because `ssh` and other programs receive it
  * as a separate argument. Variables that are meant to contain options are exempt.
  */
-function optionFault({ key, value }: Entry): Diagnostic | undefined {
-  if (!key.startsWith('ansible_') || /(?:args|flags|options?)$/.test(key)) return undefined;
-  if (value.kind !== 'string' || !value.value.startsWith('-')) return undefined;
+function optionFault({ key, value }: Entry): Diagnostic | [] {
+  if (!key.startsWith('ansible_') || /(?:args|flags|options?)$/.test(key)) return [];
+  if (value.kind !== 'string' || !value.value.startsWith('-')) return [];
   return diagnostic(
     'lint/option-like-value',
     value,
@@ -61,34 +58,34 @@ export function checkEntries(layer: Node, visited: Set<Node>): Diagnostic[] {
   return hints;
 }
 
-export function isVersionName(name: string): boolean {
-  return /(?:^|[_-])(?:versions?|releases?|ver)(?:$|[_-])/i.test(name);
+/** Reports the versions that YAML reads as numbers, including those in lists. */
+export function versionFaults({ key, value }: Entry): Diagnostic[] {
+  return (value.kind === 'list' ? value.items : [value]).flatMap((item) =>
+    item.kind === 'float' ? checkVersion(key, textAt(item), item, quoteValue) : [],
+  );
 }
 
-/**
- * Reports versions such as `1.10`, which YAML reads as the number 1.1, including those in lists.
- */
-export function versionFaults({ key, value }: Entry): Diagnostic[] {
-  if (!isVersionName(key)) return [];
-  return (value.kind === 'list' ? value.items : [value]).flatMap((item) => {
-    const sourceText = textAt(item);
-    if (item.kind !== 'float' || !/^\d+\.\d+0$/.test(sourceText)) return [];
-    return [
-      diagnostic(
-        'lint/version-as-number',
-        item,
-        `\`${key}\` is the number ${item.value}, not the version ${sourceText}`,
-        { help: quoteValue(sourceText) },
-      ),
-    ];
-  });
+/** A name such as `php_version`, `releases` or `app-ver`. */
+const versionName = /(?:^|[_-])(?:versions?|releases?|ver)(?:$|[_-])/i;
+
+/** Reports an unquoted version such as `1.10`, which becomes the number 1.1. `advise` says how to quote it. */
+export function checkVersion(
+  name: string,
+  text: string,
+  span: Span,
+  advise: (text: string) => Help,
+): Diagnostic[] {
+  if (!versionName.test(name) || !/^\d+\.\d+0$/.test(text)) return [];
+  const message = `\`${name}\` is the number ${Number(text)}, not the version ${text}`;
+  return [diagnostic('lint/version-as-number', span, message, { help: advise(text) })];
 }
 
 /** The message does not contain the value, and the source excerpt hides it. */
-function plainSecret({ key, source, start, end }: Entry, secrets: readonly Node[]): Diagnostic {
+function plainSecret(entry: Entry, secrets: readonly Node[]): Diagnostic {
+  const { key } = entry;
   const finding = diagnostic(
     'lint/plain-secret',
-    { source, start, end },
+    entry,
     `\`${key}\` looks like a secret but is not encrypted`,
     {
       help: `run \`ansible-vault encrypt_string --stdin-name ${key}\` and use the \`!vault\` value that it prints`,

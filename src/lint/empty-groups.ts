@@ -6,12 +6,12 @@ import { diagnostic, inFileOrder, type Diagnostic } from '../base/diagnostics/di
 import { constructedGroup } from '../inventory/model/safe-name.js';
 import { groupedBy } from '../base/data/grouped-by.js';
 import type { Span } from '../base/source/source.js';
-import { removable, type Finding, plain } from './finding.js';
+import { removable, type RuleFinding } from './finding.js';
 import { findGroupTarget, hasHosts, inventoryOf, type Linted } from './linted.js';
 import { unknownNamesIn } from './unknown-names.js';
 import { countBefore } from '../base/data/arrays.js';
 
-export function findEmptyGroups(linted: Linted): Finding[] {
+export function findEmptyGroups(linted: Linted): RuleFinding[] {
   const { ansible, upstreams } = inventoryOf(linted);
   if (!hasHosts(linted) || upstreams.length > 0 || linted.resolution.loaded.hostSources) return [];
   const { groups } = linted.resolution.resolved;
@@ -25,12 +25,12 @@ export function findEmptyGroups(linted: Linted): Finding[] {
       const finding = diagnostic('lint/empty-group', group, message, {
         help: 'remove the group, or correct its condition',
       });
-      // A condition that fails or has a misspelt name needs to be corrected, not removed.
       const { expression } = group;
+      // A condition that fails or has a misspelt name needs to be corrected, not removed.
       const explainedBy = [...findSkipped(expression.span), ...unknownNamesIn(expression, linted)];
       const isTargeted = findGroupTarget(linted, constructedGroup(group.name)) !== undefined;
       return explainedBy.length > 0 || isTargeted
-        ? { ...plain(finding), explainedBy }
+        ? { diagnostic: finding, explainedBy }
         : removable(finding, `Remove the group \`${group.name}\``);
     });
 }

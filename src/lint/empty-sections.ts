@@ -1,11 +1,11 @@
-/** Finds empty sections and fields that can be removed without changing the result. */
+/** Finds empty sections and fields of a typed inventory, such as `vars: {}`, that can be removed without changing the result. */
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
-import type { FileKind } from '../inventory/schema/locate.js';
 import type { Entry, Node } from '../formats/yaml/node.js';
 import { endOfLine, skipWhitespace, startOfLine } from '../base/yaml-tokens/characters.js';
 import { columnOf, isCommentLine, lineAt } from '../base/yaml-tokens/lines.js';
 import { plain, removable, type Finding } from './finding.js';
-import { filesOf, type Linted } from './linted.js';
+import { type Linted, listRoots } from './linted.js';
+import { entriesOf } from '../formats/yaml/look-up.js';
 
 /**
  * Describes whether a key can be removed when it is empty, and which keys are nested in it. `*`
@@ -13,17 +13,22 @@ import { filesOf, type Linted } from './linted.js';
  */
 interface SectionShape {
   readonly canBeEmpty?: true;
-  readonly children?: Readonly<Record<string, SectionShape>>;
+  readonly children?: Shapes;
 }
 
+type Shapes = Readonly<Record<string, SectionShape>>;
+
+/** A key that can be removed if it is empty. Its content is not checked. */
 const empty: SectionShape = { canBeEmpty: true };
-const map = (children: Readonly<Record<string, SectionShape>>): SectionShape => ({ children });
-const section = (children: Readonly<Record<string, SectionShape>>): SectionShape => ({
+/** A key that must stay even if it is empty. */
+const map = (children: Shapes): SectionShape => ({ children });
+/** A key that can be removed if it is empty, and has such keys inside. */
+const section = (children: Shapes): SectionShape => ({
   canBeEmpty: true,
   children,
 });
 
-const components: Readonly<Record<string, SectionShape>> = {
+const components: Shapes = {
   roles: empty,
   binaries: empty,
   configs: empty,
@@ -32,20 +37,22 @@ const components: Readonly<Record<string, SectionShape>> = {
   }),
 };
 
-const inventory: Readonly<Record<string, SectionShape>> = {
+const transport = map({ options: empty });
+
+const inventory: Shapes = {
   include: empty,
   vars: empty,
   defaults: empty,
-  hosts: map({ '*': map({ tags: empty, vars: empty, transport: map({ options: empty }) }) }),
+  hosts: map({ '*': map({ tags: empty, vars: empty, transport }) }),
   host_sources: empty,
-  host_defaults: section({ tags: empty, transport: map({ options: empty }) }),
+  host_defaults: section({ tags: empty, transport }),
   tags: section({
     '*': map({
       includes: empty,
       services: empty,
       vars: empty,
       defaults: empty,
-      transport: map({ options: empty }),
+      transport,
     }),
   }),
   services: section({ '*': map(components) }),
@@ -57,37 +64,24 @@ const inventory: Readonly<Record<string, SectionShape>> = {
   ansible: section({ compose: empty, groups: empty, keyed_groups: empty, lint: empty }),
 };
 
-export function findEmptySections({ resolution, ...linted }: Linted): Finding[] {
-  const { documents } = resolution.loaded.workspace;
-  const defining = new Set(filesOf({ resolution, ...linted }).map(({ path }) => path));
-  const findings: Finding[] = [];
-  for (const { root, source } of documents)
-    if (root?.kind === 'map')
-      visit(root, shapeOf(defining.has(source.path) ? 'inventory' : 'service_file'), findings);
-  return findings;
+export function findEmptySections(linted: Linted): Finding[] {
+  return listRoots(linted).flatMap(({ root, isServiceFile }) =>
+    findEmpty(root, isServiceFile ? components : inventory),
+  );
 }
 
-function shapeOf(kind: FileKind): Readonly<Record<string, SectionShape>> {
-  return kind === 'service_file' ? components : inventory;
-}
-
-function visit(
-  node: Node,
-  shapes: Readonly<Record<string, SectionShape>>,
-  findings: Finding[],
-): void {
-  if (node.kind === 'list') {
-    const shape = shapes['*']?.children;
-    if (shape !== undefined) for (const item of node.items) visit(item, shape, findings);
-  } else if (node.kind === 'map') {
-    for (const entry of node.entries) {
-      const shape = Object.hasOwn(shapes, entry.key) ? shapes[entry.key] : shapes['*'];
-      // Content from a merge key is checked where it is written.
-      if (shape === undefined || entry.start < node.start) continue;
-      if (shape.canBeEmpty === true && isEmpty(entry.value)) findings.push(findingOf(entry));
-      else if (shape.children !== undefined) visit(entry.value, shape.children, findings);
-    }
-  }
+function findEmpty(node: Node, shapes: Shapes | undefined): Finding[] {
+  if (shapes === undefined) return [];
+  if (node.kind === 'list')
+    return node.items.flatMap((item) => findEmpty(item, shapes['*']?.children));
+  return entriesOf(node).flatMap((entry) => {
+    const shape = Object.hasOwn(shapes, entry.key) ? shapes[entry.key] : shapes['*'];
+    // Content from a merge key is checked where it is written.
+    if (shape === undefined || entry.start < node.start) return [];
+    return shape.canBeEmpty && isEmpty(entry.value)
+      ? findingOf(entry)
+      : findEmpty(entry.value, shape.children);
+  });
 }
 
 function isEmpty(node: Node): boolean {
@@ -106,11 +100,8 @@ function findingOf(entry: Entry): Finding {
     entry.value.start === entry.value.end &&
     isCommentLine(nextLine) &&
     columnOf(nextLine) > entry.start - startOfLine(text, entry.start);
-  const finding = removable(
-    diagnostic('lint/empty-section', entry, `\`${entry.key}\` is empty`, {
-      help: 'remove it; the result is the same',
-    }),
-    `Remove \`${entry.key}\``,
-  );
-  return isCommentedOut ? plain(finding.diagnostic) : finding;
+  const finding = diagnostic('lint/empty-section', entry, `\`${entry.key}\` is empty`, {
+    help: 'remove it; the result is the same',
+  });
+  return isCommentedOut ? plain(finding) : removable(finding, `Remove \`${entry.key}\``);
 }

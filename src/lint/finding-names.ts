@@ -1,35 +1,37 @@
 /**
- * What a finding is about, for a reader who may see no value. Messages quote values and hosts, so a finding has a
- * subject only if it states one, or if the record of its code says where that is.
+ * Picks the names that the gate (`diff --fail-on`) may print for a finding, such as a misspelled variable and the name
+ * that was meant. The gate prints no message, since that may quote values and hosts. So a finding has a subject only if
+ * it states one in `forGate`, or if the record of its code says where to find it (`Subject` in `records/record.ts`).
  */
 import { secretsOf } from '../base/diagnostics/conceal.js';
 import type { Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { findWrittenSecrets } from '../base/secrecy/written-secrets.js';
 import { oncePerObject } from '../base/data/memo.js';
-import { overlapTest } from '../base/source/ranges.js';
+import { overlapTest, overlappingRanges } from '../base/source/ranges.js';
 import { textAt, type Source, type Span } from '../base/source/source.js';
 import type { RuleFinding } from './finding.js';
 import { recordOf } from './records/all-records.js';
 import type { Subject } from './records/record.js';
 
 interface FindingNames {
-  /** The name that it is about, or else the text at its place, which may be a secret. */
+  /** The name that the finding is about, or else the text that it points at, which may be a secret. */
   readonly text: string;
+  /** Whether `text` is known to be a name. */
   readonly isName: boolean;
-  /** The same as `text` if that may be shown. */
+  /** Equal to `text` if that may be shown. */
   readonly subject: string | undefined;
+  /** The name that was probably meant, if it may be shown. */
   readonly suggestion: string | undefined;
 }
 
-/** Only the name of a handler has spaces. */
+/** Matches `app_port` and `tasks/main.yml`. */
 const nameShape = /^[\p{L}\p{N}_./-]{1,100}$/u;
+/** Also matches `web : restart (soft)`. */
 const handlerShape = /^[\p{L}\p{N}_./ :|()-]{1,100}$/u;
 
-const writtenSecretTest = oncePerObject((source: Source) =>
-  overlapTest(findWrittenSecrets(source.text).map(({ start, end }) => ({ source, start, end }))),
-);
+const listWrittenSecrets = oncePerObject(({ text }: Source) => findWrittenSecrets(text));
 
-/** `isSecret` tells the places that the caller knows to be secret. */
+/** `isSecret` is true for the places that the caller knows to be secret. */
 export function nameFinding(finding: RuleFinding, isSecret: (span: Span) => boolean): FindingNames {
   const { diagnostic, fold } = finding;
   const { code, span, forGate } = diagnostic;
@@ -40,13 +42,15 @@ export function nameFinding(finding: RuleFinding, isSecret: (span: Span) => bool
   const isName = (stated !== undefined || pointsAtName(kind, span)) && shape.test(text);
   const meant = findMeant(finding);
   const hasSuggestion = (isName || kind === 'suggestion') && shape.test(meant ?? '');
-  const hidden = { text, isName, subject: undefined, suggestion: undefined };
-  if (!(isName || hasSuggestion) || isSecret(span)) return hidden;
-  if (stated === undefined && liesInSecret(diagnostic)) return hidden;
+  const mayShow =
+    (isName || hasSuggestion) &&
+    !isSecret(span) &&
+    (stated !== undefined || !liesInSecret(diagnostic));
   return {
-    ...hidden,
-    ...(isName && { subject: text }),
-    ...(hasSuggestion && { suggestion: meant }),
+    text,
+    isName,
+    subject: mayShow && isName ? text : undefined,
+    suggestion: mayShow && hasSuggestion ? meant : undefined,
   };
 }
 
@@ -57,7 +61,10 @@ function findMeant({ diagnostic, pair, meant }: RuleFinding): string | undefined
 
 function liesInSecret(finding: Diagnostic): boolean {
   const { span } = finding;
-  return overlapTest(secretsOf([finding]))(span) || writtenSecretTest(span.source)(span);
+  return (
+    overlapTest(secretsOf([finding]))(span) ||
+    overlappingRanges(listWrittenSecrets(span.source), span).length > 0
+  );
 }
 
 function pointsAtName(kind: Subject, { source, start }: Span): boolean {

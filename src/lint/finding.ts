@@ -18,8 +18,9 @@ export interface Finding extends Explainable {
   readonly fix: Fix | undefined;
 }
 
-/** What a rule returns. Only a finding that is not folded with others keeps its fix. */
-export interface RuleFinding extends Foldable, Partial<Omit<Finding, keyof Explainable>> {
+/** What a rule returns. Findings with the same `fold.key` are later joined into one, which has no fix. */
+export interface RuleFinding extends Foldable {
+  readonly fix?: Fix | undefined;
   /** True if a play fails on it, with every version of Ansible. Its warning is then an error, unless the user sets a level. */
   readonly isCertainFailure?: boolean;
   /** True if it is a mistake only from ansible-core 2.19 on. */
@@ -38,6 +39,7 @@ export function removable(diagnostic: Diagnostic, title: string): Finding {
   };
 }
 
+/** Creates a finding without a fix. */
 export function plain(diagnostic: Diagnostic): Finding {
   return { diagnostic, fix: undefined };
 }

@@ -4,9 +4,8 @@
  * against this inventory and all known inventories that share its files. Their output must stay the
  * same, except for the empty groups of removed tags and services. Removals that change anything
  * else are rejected individually. Does not write files.
- * A tag without hosts stays if a play may read its group, or if hosts could join that: through a play, from another inventory that
- * `ansible.cfg` names or, with `group_variables: true`, from any play. So does text that cannot be removed
- * cleanly, such as an anchor that an alias needs.
+ * The rules offer no fix for a tag whose group a play may read, or which may get hosts from a play or another source.
+ * Text that cannot be removed cleanly stays too, such as an anchor that an alias needs.
  */
 import { emitList } from '../ansible/output/list.js';
 import { editableFiles } from '../inventory/fix/editable-files.js';
@@ -59,7 +58,6 @@ export function fixInventory(
   { run, project }: { readonly run?: FixRun | undefined; readonly project?: ProjectRules } = {},
 ): Fixed {
   let files = run?.edited ?? editedFiles(system);
-  const originalSpanOf = ({ diagnostic }: Finding): Span => files.originalSpan(diagnostic.span);
   const done: Fixed['done'][number][] = [];
   const refused = new Set<string>();
   let before: readonly Resolution[] | undefined;
@@ -73,23 +71,12 @@ export function fixInventory(
       run?.peers,
     );
     const left = findingsWithAdopted(resolution, { ...options, project });
-    const candidates =
-      round === maxRounds || !resolution.valid
-        ? []
-        : left.filter(
-            (leftover): leftover is FixableFinding =>
-              leftover.fix !== undefined &&
-              !refused.has(keyOf(leftover, originalSpanOf(leftover))) &&
-              editsFor(leftover.fix.removals, resolution.loaded.workspace.documents)?.every(
-                ({ source }) => isEditable(source.path),
-              ) === true,
-          );
-    before ??= [resolution, ...options.neighbours.resolutions];
-    const trial = { files, before, resolution };
-    const accepted = safeSubset(candidates, (subset) => changesNothing(subset, trial));
-    const isAccepted = new Set(accepted);
-    for (const candidate of candidates)
-      if (!isAccepted.has(candidate)) refused.add(keyOf(candidate, originalSpanOf(candidate)));
+    const mayTry = (finding: Finding): finding is FixableFinding => {
+      if (finding.fix === undefined || refused.has(keyOf(finding, files))) return false;
+      const edits = editsFor(finding.fix.removals, resolution.loaded.workspace.documents);
+      return edits?.every(({ source }) => isEditable(source.path)) === true;
+    };
+    const candidates = round < maxRounds && resolution.valid ? left.filter(mayTry) : [];
     if (candidates.length === 0)
       return {
         files: files.changed(),
@@ -99,8 +86,16 @@ export function fixInventory(
         left,
         neighbours: options.neighbours,
       };
-    for (const candidate of accepted)
-      done.push({ span: originalSpanOf(candidate), title: candidate.fix.title });
+    const originals = (before ??= [resolution, ...options.neighbours.resolutions]);
+    const accepted = safeSubset(candidates, (subset) => {
+      const edits = editsOf(subset, resolution);
+      return edits !== undefined && changesNothing(originals, files.withEdits(edits).system);
+    });
+    const isAccepted = new Set(accepted);
+    for (const candidate of candidates)
+      if (!isAccepted.has(candidate)) refused.add(keyOf(candidate, files));
+    for (const { diagnostic, fix } of accepted)
+      done.push({ span: files.originalSpan(diagnostic.span), title: fix.title });
     files = files.withEdits(editsOf(accepted, resolution) ?? []);
   }
 }
@@ -113,9 +108,9 @@ function byLocation(
 }
 
 /** Identifies a finding across rounds by its position in the original text. */
-function keyOf(finding: Finding, span: Span): string {
-  const { diagnostic, fix } = finding;
+function keyOf({ diagnostic, fix }: Finding, files: EditedFiles): string {
   const { code, message } = diagnostic;
+  const span = files.originalSpan(diagnostic.span);
   return [code, span.source.path, span.start, message, fix?.title].join(' ');
 }
 
@@ -129,22 +124,8 @@ function editsOf(
   );
 }
 
-/** The baseline against which the fixes of a round are verified. */
-interface Trial {
-  /** The files after the earlier rounds, and the inventory that they resolve to. */
-  readonly files: EditedFiles;
-  readonly resolution: Resolution;
-  /** The inventory and its neighbours before anything was changed. */
-  readonly before: readonly Resolution[];
-}
-
-function changesNothing(
-  findings: readonly FixableFinding[],
-  { files, before, resolution }: Trial,
-): boolean {
-  const edits = editsOf(findings, resolution);
-  if (edits === undefined) return false;
-  const fixedSystem = files.withEdits(edits).system;
+/** Whether the inventories in `before` are still valid, and give the same output, if they are read from `fixedSystem`. */
+function changesNothing(before: readonly Resolution[], fixedSystem: System): boolean {
   return before.every((original) => {
     const after = validatePath(fixedSystem, original.loaded.inventory.path);
     return (
@@ -173,9 +154,8 @@ function isSameList(
   const expected = emitList({ ...before, inventory: reduced }, true);
   const actual = emitList({ inventory, ...after }, true);
   for (;;) {
-    const [expectedChunk, actualChunk] = [expected.next(), actual.next()];
-    if (expectedChunk.done === true || actualChunk.done === true)
-      return expectedChunk.done === actualChunk.done;
-    if (expectedChunk.value !== actualChunk.value) return false;
+    const chunk = expected.next();
+    if (chunk.value !== actual.next().value) return false;
+    if (chunk.done === true) return true;
   }
 }

@@ -2,9 +2,8 @@
 import { looksLikeGo } from '../analysis/templates/syntax-errors.js';
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Template } from '../inventory/model/inventory.js';
-import { serviceFiles } from '../inventory/model/service-files.js';
 import { plain, type Finding } from './finding.js';
-import { inventoryOf, type Linted } from './linted.js';
+import { type Linted, listServiceTemplates } from './linted.js';
 
 const enginesBySuffix: ReadonlyMap<string, string> = new Map([
   ['gotmpl', 'Go'],
@@ -16,10 +15,7 @@ const enginesBySuffix: ReadonlyMap<string, string> = new Map([
 ]);
 
 export function findForeignTemplates(linted: Linted): Finding[] {
-  const templates = [...inventoryOf(linted).services.values()].flatMap(({ components }) =>
-    serviceFiles(components).flatMap(({ config }) => config.template ?? []),
-  );
-  return templates.flatMap((template) => {
+  return listServiceTemplates(linted).flatMap((template) => {
     const engine = findEngine(template);
     if (engine === undefined) return [];
     return plain(

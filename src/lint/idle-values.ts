@@ -1,25 +1,29 @@
 /**
- * Finds values without any effect: those that are overridden on every host, and those that every
- * host would also get from lower layers. If this applies to a whole map, it is reported once. The
- * result is exact: see `needed-values.ts`.
+ * Finds the *idle* values of a typed inventory, which have no effect: those that are overridden on every host, and those
+ * that every host would also get from a lower layer, such as a tag of a lower order. If this applies to a whole map, it
+ * is reported once. `trace-values.ts` works out which values the hosts need.
  */
 import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { groupedBy } from '../base/data/grouped-by.js';
 import type { Span } from '../base/source/source.js';
-import type { MapNode, Entry } from '../formats/yaml/node.js';
+import type { MapNode, Entry, Node } from '../formats/yaml/node.js';
 import { pathText } from '../base/text/path-text.js';
-import { plain, removable, type Finding } from './finding.js';
+import { plain, removable, type RuleFinding } from './finding.js';
 import { inventoryOf, mayBeJoined, type Linted } from './linted.js';
 import { leavesOf } from './needed-values.js';
 import { removerFrom } from './remove-values.js';
 import { sequencesNamed, traceValues, type ValueUse } from './trace-values.js';
 import { isReachedByData } from './data-reach.js';
 import { listTagEntries } from '../inventory/model/tag-entries.js';
+import { entriesOf } from '../formats/yaml/look-up.js';
+import { overlapTest } from '../base/source/ranges.js';
+import { liesWithin } from './removal-edits.js';
 
+/** Some host needs the value, every host overrides it, or it repeats a value that the hosts get anyway. */
 type ValueEffect = 'used' | 'loses' | 'repeats';
 
 /** Yields findings, and `undefined` wherever the caller may pause. */
-export function* findIdleValues(linted: Linted): Generator<Finding | undefined> {
+export function* findIdleValues(linted: Linted): Generator<RuleFinding | undefined> {
   const { resolved } = linted.resolution;
   const trace = yield* traceValues(resolved);
   const neighbourEffects = yield* effectsInNeighbours(linted);
@@ -30,53 +34,44 @@ export function* findIdleValues(linted: Linted): Generator<Finding | undefined> 
     if (neighbourEffect === 'used') return 'used';
     if (value.kind === 'map' && value.entries.length > 0)
       return combineEffects(value.entries.map(effectOf));
+    // An alias may carry the value to a place where it wins.
     if (trace.nodes.has(value) && hasInlineValue(entry)) return 'used';
     return trace.repeats.has(entry) || neighbourEffect === 'repeats' ? 'repeats' : 'loses';
   };
   const idleValues: IdleValue[] = [];
-  for (const { vars, owner, isHostValue = false } of layersOf(linted)) {
+  for (const { vars, ...layer } of layersOf(linted)) {
     if (!trace.reached.has(vars) || isReachedByData(linted, vars)) continue;
-    for (const entry of vars.entries) {
-      if (isWrittenInside(entry, vars))
-        for (const idleEntry of idleIn(entry, [], effectOf))
-          if (!linted.mayBeUsedElsewhere(idleEntry.entry))
-            idleValues.push({ ...idleEntry, owner, isHostValue });
-    }
+    for (const idleEntry of idleIn(vars, [], effectOf))
+      if (!linted.mayBeUsedElsewhere(idleEntry.entry)) idleValues.push({ ...idleEntry, ...layer });
   }
-  const removableEntries = yield* findRemovable(resolved, idleValues);
+  const ordering = yield* findOrderingEntries(resolved, idleValues);
   const isInTag = tagTester(linted);
   for (const idle of idleValues) {
     const warning = diagnosticOf(idle, trace, isInTag);
     for (const lost of listLostParts(idle, effectOf))
       yield {
-        ...plain(diagnosticOf({ ...idle, ...lost }, trace, isInTag)),
+        diagnostic: diagnosticOf({ ...idle, ...lost }, trace, isInTag),
         explainedBy: [warning],
       };
-    if (resolved.inventory.ansible.groupVariables !== undefined && !idle.isHostValue) {
+    if (resolved.inventory.ansible.groupVariables !== undefined && !idle.isHostValue)
       yield plain({
         ...warning,
         help: 'remove it, unless `localhost` or a host that a play adds needs it',
       });
-      continue;
-    }
-    yield removableEntries.has(idle.entry)
-      ? removable(warning, `Remove \`${pathText(idle.keys)}\``)
-      : plain({
-          ...warning,
-          help: 'you can remove it by hand; that changes the order of keys, which matters only if plays loop over them',
-        });
+    else if (ordering.has(idle.entry))
+      yield plain({
+        ...warning,
+        help: 'you can remove it by hand; that changes the order of keys, which matters only if plays loop over them',
+      });
+    else yield removable(warning, `Remove \`${pathText(idle.keys)}\``);
   }
 }
 
-/** Tells values of tags from those of hosts, transports and expressions, which no `order` beats. */
+/** Returns a test for whether a place is in the `vars` of a tag. Only a value from there can be beaten by a higher `order`. */
 function tagTester(linted: Linted): (span: Span) => boolean {
   const tags = [...inventoryOf(linted).tags.values()].flatMap(listTagEntries);
-  const bySource = groupedBy(
-    tags.flatMap(({ vars }) => vars ?? []),
-    ({ source }) => source,
-  );
-  return ({ source, start }) =>
-    bySource.get(source)?.some((vars) => vars.start <= start && start < vars.end) === true;
+  const overlaps = overlapTest(tags.flatMap(({ vars }) => vars ?? []));
+  return ({ source, start }) => overlaps({ source, start, end: start + 1 });
 }
 
 interface IdleEntry {
@@ -88,64 +83,64 @@ interface IdleEntry {
 interface IdleValue extends IdleEntry {
   /** The owner of the value, e.g. "tag `home` (order 20)". */
   readonly owner: string;
-  readonly isHostValue: boolean;
+  readonly isHostValue?: true;
 }
 
-function* idleIn(
-  entry: Entry,
+/** The entries that are written in a map, each with its path and effect. `parentKeys` is the path of the map. */
+function listEntries(
+  map: Node,
   parentKeys: readonly string[],
   effectOf: (entry: Entry) => ValueEffect,
-): Generator<IdleEntry> {
-  const keys = [...parentKeys, entry.key];
-  const effect = effectOf(entry);
-  const { value } = entry;
-  if (effect !== 'used') yield { entry, keys, effect };
-  else if (value.kind === 'map')
-    for (const childEntry of value.entries)
-      if (isWrittenInside(childEntry, value)) yield* idleIn(childEntry, keys, effectOf);
+): IdleEntry[] {
+  return entriesOf(map)
+    .filter((entry) => isWrittenInside(entry, map))
+    .map((entry) => ({ entry, keys: [...parentKeys, entry.key], effect: effectOf(entry) }));
+}
+
+/** The outermost entries of a map that have no effect. */
+function idleIn(
+  map: Node,
+  parentKeys: readonly string[],
+  effectOf: (entry: Entry) => ValueEffect,
+): IdleEntry[] {
+  return listEntries(map, parentKeys, effectOf).flatMap((part) =>
+    part.effect === 'used' ? idleIn(part.entry.value, part.keys, effectOf) : part,
+  );
 }
 
 /** The overridden values in a map that is reported as redundant. */
 function listLostParts(
-  { entry: { value }, keys, effect }: IdleEntry,
+  { entry, keys, effect }: IdleEntry,
   effectOf: (entry: Entry) => ValueEffect,
 ): readonly IdleEntry[] {
-  if (effect !== 'repeats' || value.kind !== 'map') return [];
-  return value.entries
-    .filter((entry) => isWrittenInside(entry, value))
-    .map((entry) => ({ entry, keys: [...keys, entry.key], effect: effectOf(entry) }))
-    .flatMap((part) => (part.effect === 'loses' ? part : listLostParts(part, effectOf)));
+  if (effect !== 'repeats') return [];
+  return listEntries(entry.value, keys, effectOf).flatMap((part) =>
+    part.effect === 'loses' ? part : listLostParts(part, effectOf),
+  );
 }
 
 /**
- * Returns the values that can be removed together. Even an overridden map key can determine the
- * order in which plays see the keys. Top-level variables are sorted, so only maps and their entries
- * need this check.
+ * Returns the idle entries that must stay when all others are removed, because they determine the order in which plays
+ * see the keys of a map. Top-level variables are sorted, so only maps and their entries need this check.
  */
-function* findRemovable(
+function* findOrderingEntries(
   resolved: Linted['resolution']['resolved'],
   idleValues: readonly IdleValue[],
 ): Generator<undefined, ReadonlySet<Entry>> {
-  const isDeep = ({ keys, entry }: IdleValue): boolean =>
+  const isOfMap = ({ keys, entry }: IdleValue): boolean =>
     keys.length > 1 || entry.value.kind === 'map';
-  const deep = idleValues.filter(isDeep);
-  const required = new Set(deep.map(({ entry }) => entry));
-  if (deep.length > 0) {
-    const sequences = yield* sequencesNamed(
-      resolved,
-      new Set(deep.flatMap(({ keys: [name = ''] }) => [name])),
-    );
-    const removed = idleValues.flatMap((value) => (isDeep(value) ? [] : [value.entry]));
-    const remove = yield* removerFrom(sequences, new Set(required), new Set(removed));
-    for (const {
-      entry,
-      keys: [name = ''],
-    } of deep) {
-      if (remove(entry, name)) required.delete(entry);
-      yield undefined;
-    }
+  const variableOf = ({ keys }: IdleValue): string => keys[0] ?? '';
+  const ofMaps = idleValues.filter(isOfMap);
+  const ordering = new Set(ofMaps.map(({ entry }) => entry));
+  if (ofMaps.length === 0) return ordering;
+  const sequences = yield* sequencesNamed(resolved, new Set(ofMaps.map(variableOf)));
+  const removed = idleValues.flatMap((value) => (isOfMap(value) ? [] : value.entry));
+  const remove = yield* removerFrom(sequences, new Set(ordering), new Set(removed));
+  for (const value of ofMaps) {
+    if (remove(value.entry, variableOf(value))) ordering.delete(value.entry);
+    yield undefined;
   }
-  return new Set(idleValues.flatMap(({ entry }) => (required.has(entry) ? [] : [entry])));
+  return ordering;
 }
 
 function diagnosticOf(
@@ -164,7 +159,7 @@ function diagnosticOf(
   }
   const winner = leavesOf(entry)
     .map((leaf) => trace.overriddenBy.get(leaf))
-    .find((candidate) => candidate !== undefined);
+    .find(Boolean);
   return diagnostic(
     'lint/overridden-value',
     entry,
@@ -197,17 +192,12 @@ function* layersOf(linted: Linted): Generator<NamedLayer> {
     const owner = `${tag.amendment ? 'the amendment of ' : ''}tag \`${tag.name}\` (order ${tag.order})`;
     if (tag.vars !== undefined) yield { vars: tag.vars, owner };
   }
-  const visited = new Set<MapNode>();
-  for (const { definition } of hosts) {
-    if (
-      definition.vars === undefined ||
-      definition.record !== undefined ||
-      visited.has(definition.vars)
-    )
-      continue;
-    visited.add(definition.vars);
-    yield { vars: definition.vars, owner: `host \`${definition.name.name}\``, isHostValue: true };
-  }
+  // The hosts of a range share one map. What a host source provides is not written in the inventory.
+  const hostsByVars = groupedBy(hosts, ({ definition }) =>
+    definition.record ? undefined : definition.vars,
+  );
+  for (const [hostVars, [{ definition }]] of hostsByVars)
+    yield { vars: hostVars, owner: `host \`${definition.name.name}\``, isHostValue: true };
 }
 
 function combineEffects(effects: readonly ValueEffect[]): ValueEffect {
@@ -224,9 +214,8 @@ function hasInlineValue({ value, end, source }: Entry): boolean {
  * False for content from a merge key, an alias or a reference, which is reported where it is
  * written.
  */
-function isWrittenInside(entry: Entry, map: MapNode): boolean {
-  if (entry.start === map.start && entry.end === map.end) return false;
-  return entry.source === map.source && entry.start >= map.start && entry.end <= map.end;
+function isWrittenInside(entry: Entry, map: Span): boolean {
+  return liesWithin(entry, map) && !(entry.start === map.start && entry.end === map.end);
 }
 
 /**

@@ -1,4 +1,7 @@
-/** What a lint rule can need. A run has those that its caller has: the editor, for example, only `typed`. */
+/**
+ * The inputs that a lint rule can ask for in its record, such as `rule(['files', 'hosts'], …)`. A run need not have all
+ * of them: a project without an inventory has no `hosts`. The input `typed`, for a typed inventory, is in `linted.ts`.
+ */
 import type { UnreadSource } from '../analysis/names/unseen-setters.js';
 import type { VarsUse } from '../analysis/vars-use/vars-use.js';
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
@@ -21,8 +24,9 @@ export interface ProjectInputs {
 
 /** The files in Ansible's own formats: INI and YAML inventories, `group_vars` and `host_vars`. */
 export interface LintedFiles {
-  /** Covers all playbooks, so that nothing is called unused because another was named. */
+  /** The project with all its playbooks, even under `--playbook`, and the search for what uses a variables file. */
   readonly use: VarsUse;
+  /** The `group_vars` and `host_vars` folders beside the inventory and the playbooks. */
   readonly folders: readonly VarsFolder[];
   /** The value of `--playbook-dir`. */
   readonly playbookDir?: string | undefined;
@@ -30,6 +34,7 @@ export interface LintedFiles {
   readonly shownFolder?: string | undefined;
   /** The texts of the inventory, also of the sources that were not run. They may name variables. */
   readonly sources: readonly Source[];
+  /** The INI and YAML inventories and the variables files as they are written, with repeated keys and comments. */
   readonly scanned: readonly LintedFile[];
   /** Playbooks, files of tasks, and the variables files of plays and roles. Only their ignore comments matter. */
   readonly scanTasks: () => readonly LintedFile[];
@@ -43,7 +48,9 @@ export interface LintedFiles {
 export interface LintedHosts {
   readonly inventory: OpenInventory;
   readonly resolved: ResolvedInventory;
+  /** The layers of each host, which depend on the folder of the playbook. */
   readonly views: PlayViews;
+  /** Which value overrides which, and the values that no host ends up with. */
   readonly listOverrides: () => Overrides;
   /** Names what was not read and may add hosts, groups and values, such as "`aws_ec2.yml`". */
   readonly unread: string | undefined;

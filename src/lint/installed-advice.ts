@@ -1,6 +1,7 @@
 /**
- * Rewords the findings that lie in an installed role or collection. The next install undoes an edit or a comment
- * there, so such a finding names the owner and its version, advises what the user can do, and offers no fix.
+ * Rewords the findings that lie in a role or collection which `ansible-galaxy` has installed. The next install undoes any
+ * edit there. So such a finding offers no fix, and its help says what the user can do instead, as in "this is in the
+ * installed role `nginx`, version 1.2.0: upgrade or replace the role, or report it to its authors".
  */
 import { basename, dirname, join } from 'node:path';
 import { classifyPath } from '../ansible/files/path-kind.js';
@@ -18,39 +19,43 @@ import type { RuleFinding } from './finding.js';
 import { isThirdParty } from './plays/third-party.js';
 import { recordOf } from './records/all-records.js';
 import { configSection } from './settings.js';
+import type { Node } from '../formats/yaml/node.js';
 
 /** A role or collection that `ansible-galaxy` has installed. */
 interface Owner {
   readonly kind: 'role' | 'collection';
-  readonly name: string;
-  readonly version: string | undefined;
+  /** Such as "the installed role `nginx`, version 1.2.0". */
+  readonly label: string;
 }
 
-/** Undefined if the finding lies in the project's own files, or is about something that is not installed. */
-export function adviseOnInstalled(project: Project, finding: RuleFinding): RuleFinding | undefined {
+/** Returns the finding unchanged if no installed role or collection is involved. */
+export function adviseOnInstalled(project: Project, finding: RuleFinding): RuleFinding {
   const { suggestions: _edits, ...diagnostic } = finding.diagnostic;
   const { code, span } = diagnostic;
-  // With a place in a file, this hint is about a missing role that is named there.
-  if (isNowhere(span) || (code === 'lint/not-checked' && span.end > 0)) return undefined;
-  const owner = findOwner(project, span.source.path);
-  if (owner === undefined) return undefined;
+  // If `lint/not-checked` points at text, it is about a missing role that this text names, and not about the file.
+  if (code === 'lint/not-checked' && span.end > 0) return finding;
+  const owner = isNowhere(span) ? undefined : findOwner(project, span.source.path);
+  if (owner === undefined) return adviseOnInstalledWinner(project, finding);
   const { fold } = finding;
   return {
     ...finding,
     diagnostic: { ...diagnostic, help: advise(project, owner, diagnostic) },
     fix: undefined,
-    // The help of the first finding stands for all that are folded.
-    ...(fold && { fold: { ...fold, key: `${fold.key}\n${describe(owner)}` } }),
+    // Joined findings share one help, so only those of the same owner may be joined.
+    ...(fold && { fold: { ...fold, key: `${fold.key}\n${owner.label}` } }),
   };
 }
 
-/** A value of the user's may lose to one in an installed role. The usual help would have the winner moved. */
-export function adviseOnInstalledWinner(project: Project, finding: RuleFinding): RuleFinding {
+/**
+ * Rewords a finding about a value of the user that loses to one in an installed role. The usual help would advise
+ * editing that role. Any other finding is returned unchanged.
+ */
+function adviseOnInstalledWinner(project: Project, finding: RuleFinding): RuleFinding {
   const { diagnostic } = finding;
   const winner = diagnostic.code === 'lint/overridden-by-play' ? diagnostic.related[0] : undefined;
   const owner = winner && findOwner(project, winner.span.source.path);
   if (owner === undefined) return finding;
-  const help = `the winning value is in ${describe(owner)}: pass yours as a parameter of the role, or ask its authors to move theirs to \`defaults/\``;
+  const help = `the winning value is in ${owner.label}: pass yours as a parameter of the role, or ask its authors to move theirs to \`defaults/\``;
   return { ...finding, diagnostic: { ...diagnostic, help } };
 }
 
@@ -68,18 +73,17 @@ function advise(
     ifInstalled === 'keep the help' && help !== undefined
       ? help
       : `${remedies.join(', ')}, or report it to its authors`;
-  const lowering =
+  const howToAccept =
     severity === 'warning' && isAnyLintCode(code)
       ? `; to accept all findings of this kind, set \`${code} = hint\` below \`[${configSection}]\` in ansible.cfg`
       : '';
-  return `this is in ${describe(owner)}: ${advice}${lowering}`;
+  return `this is in ${owner.label}: ${advice}${howToAccept}`;
 }
 
-function describe({ kind, name, version }: Owner): string {
-  return `the installed ${kind} \`${name}\`, ${version === undefined ? 'whose version is not recorded' : `version ${version}`}`;
-}
-
-/** The inventory beats the `defaults` of a role, but its `vars` only lose to a parameter. */
+/**
+ * Says how to override the variable at a place in a role's `defaults` or `vars`. The inventory beats `defaults`, but it
+ * takes a parameter of the role to beat `vars`.
+ */
 function adviseOverride(project: Project, { source, start }: Span): string | undefined {
   const { kind } = classifyPath(project, source.path);
   if (kind !== 'defaults' && kind !== 'vars') return undefined;
@@ -93,7 +97,7 @@ function adviseOverride(project: Project, { source, start }: Span): string | und
 
 const ownersOf = oncePerObject((_project: Project) => new Map<string, Owner | undefined>());
 
-/** A role or collection without the mark of `ansible-galaxy` has no owner, since the user may maintain it. */
+/** The outermost installed role or collection around a file. One without the files of `ansible-galaxy` may be the user's own. */
 function findOwner(project: Project, path: string): Owner | undefined {
   if (!isThirdParty(project, path)) return undefined;
   return pathAndParents(dirname(path))
@@ -104,14 +108,23 @@ function findOwner(project: Project, path: string): Owner | undefined {
 function readOwner(project: Project, folder: string): Owner | undefined {
   const exists = (path: string): boolean => project.files.system.kindOf(path) === 'file';
   const manifest = join(folder, 'MANIFEST.json');
-  if (basename(dirname(dirname(folder))) === 'ansible_collections' && exists(manifest))
-    return {
-      kind: 'collection',
-      name: `${basename(dirname(folder))}.${basename(folder)}`,
-      version: readVersion(nodeAt(readYaml(project, manifest), 'collection_info')),
-    };
+  if (basename(dirname(dirname(folder))) === 'ansible_collections' && exists(manifest)) {
+    const name = `${basename(dirname(folder))}.${basename(folder)}`;
+    return describeOwner(
+      'collection',
+      name,
+      nodeAt(readYaml(project, manifest), 'collection_info'),
+    );
+  }
   const mark = join(folder, 'meta', '.galaxy_install_info');
   return exists(mark)
-    ? { kind: 'role', name: basename(folder), version: readVersion(readYaml(project, mark)) }
+    ? describeOwner('role', basename(folder), readYaml(project, mark))
     : undefined;
+}
+
+/** `info` is what `ansible-galaxy` has recorded about the role or collection. */
+function describeOwner(kind: Owner['kind'], name: string, info: Node | undefined): Owner {
+  const version = readVersion(info);
+  const suffix = version === undefined ? 'whose version is not recorded' : `version ${version}`;
+  return { kind, label: `the installed ${kind} \`${name}\`, ${suffix}` };
 }

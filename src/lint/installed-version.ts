@@ -1,4 +1,4 @@
-/** The version of ansible-core by which the rules judge. */
+/** Finds the version of ansible-core, for the rules that depend on it, such as those about removed modules. */
 import type { Project } from '../analysis/playbooks/model.js';
 import { findCoreVersion } from '../analysis/templates/controller.js';
 import type { LintedHosts } from './inputs.js';

@@ -1,4 +1,4 @@
-/** Lets a costly rule skip the places whose findings the caller would drop. */
+/** Whether the findings at a place will be shown. If only those in one folder are, a costly rule can skip the rest. */
 import { isWithin } from '../base/source/relative-path.js';
 import type { Span } from '../base/source/source.js';
 import type { LintedFiles } from './inputs.js';

@@ -1,5 +1,5 @@
 /**
- * Lints a project whose inventory is ordinary, or that has none.
+ * Runs `lint` on a project whose inventory is in Ansible's own formats, or that has no inventory.
  * Loads late: `lint` of a typed inventory does not need it.
  */
 import type { Files } from '../ansible/files/files.js';
@@ -8,7 +8,7 @@ import { runSteps } from '../base/data/steps.js';
 import { inFileOrder, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { ResolvedInventory } from '../inventory/resolve/resolved-host.js';
 import type { ProjectInputs } from './inputs.js';
-import { openInputs, openInputsWithoutHosts } from './open-inputs.js';
+import { openInputs, openInputsWithoutHosts, type LintedProject } from './open-inputs.js';
 import { openLintedProject, type PlaybookChoice } from './plays/open-project.js';
 import { recordOf } from './records/all-records.js';
 import { runRules } from './run-rules.js';
@@ -20,7 +20,7 @@ import { runFolder } from '../base/source/display-name.js';
 interface ReadInventory {
   readonly inventory: OpenInventory;
   readonly resolved: ResolvedInventory;
-  /** Those of reading and resolving it, with its `unreadSources`. */
+  /** The diagnostics from reading and resolving the inventory, including its `unreadSources`. */
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -44,11 +44,13 @@ export function lintWithoutHosts(
   folder: string,
   choice: PlaybookChoice,
 ): readonly Diagnostic[] {
-  const project = openLintedProject(files, [folder], choice);
-  return inFileOrder(run(files, openInputsWithoutHosts(files, folder, project), []));
+  return runWithoutHosts(files, folder, openLintedProject(files, [folder], choice));
 }
 
-/** The same for these roles, unless the plays of this project reach all of them. The findings may be about any file. */
+/**
+ * Lints roles that no play may use, by adding a play for each. Finds nothing if the plays of the project in the working
+ * directory reach all of them. The findings may be about any file of the project.
+ */
 export function lintLoneRoles(
   files: Files,
   roles: readonly string[],
@@ -61,14 +63,19 @@ export function lintLoneRoles(
   // The roles may belong to another project than the working directory.
   const linted = openLintedProject(files, [folder], choice);
   const project = addPlaysForRoles(linted.use.project, roles);
-  const own = { ...linted, use: { ...linted.use, project }, named: project };
-  return inFileOrder(run(files, openInputsWithoutHosts(files, folder, own), [])).map((finding) =>
+  const withRolePlays = { ...linted, use: { ...linted.use, project }, named: project };
+  return runWithoutHosts(files, folder, withRolePlays).map((finding) =>
     recordOf(finding.code).dependsOnCaller && finding.severity === 'warning'
       ? asHint(finding)
       : finding,
   );
 }
 
+function runWithoutHosts(files: Files, folder: string, project: LintedProject): Diagnostic[] {
+  return inFileOrder(run(files, openInputsWithoutHosts(files, folder, project), []));
+}
+
+/** `earlier` are the warnings from reading the inventory. */
 function run(
   { system }: Files,
   inputs: ProjectInputs,

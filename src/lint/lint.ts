@@ -1,8 +1,9 @@
 /**
- * Lints an inventory resolved by `validate`, taking other known inventories into account. Returns
+ * Lints a typed inventory resolved by `validate`, taking other known inventories into account. Returns
  * findings in reading order, at the levels configured in the inventory. Findings silenced by
  * comments are omitted. An inventory with errors has no findings, because its meaning is unknown.
  * Works in steps, so that an editor can do other work in between.
+ * `lint` also *adopts* some warnings of `validate`: it reports them like its own, with a level and perhaps a fix.
  */
 import { inFileOrder, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { identify } from '../base/diagnostics/folding.js';
@@ -54,11 +55,11 @@ export function findingsWithAdopted(resolution: Resolution, options: LintedOptio
     })),
     ...lint(resolution, options),
   ];
-  const fixes = new Map(findings.map((finding) => [finding.diagnostic, finding]));
+  const byDiagnostic = new Map(findings.map((finding) => [finding.diagnostic, finding]));
   return inFileOrder(
-    [...fixes.keys()],
+    [...byDiagnostic.keys()],
     documents.map(({ source }) => source.path),
-  ).flatMap((diagnostic) => fixes.get(diagnostic) ?? []);
+  ).flatMap((diagnostic) => byDiagnostic.get(diagnostic) ?? []);
 }
 
 /**
@@ -84,6 +85,7 @@ export function withAllWarnings(
 ): Diagnostic[] {
   const settings = readSettings(workspace, levels);
   const reported = findings.map(({ diagnostic }) => diagnostic);
+  // `lint/replaced-by-ansible` says the same as `check/ignored-variable` at the same place.
   const repeated = new Set(
     reported
       .filter(({ code, severity }) => code === 'lint/replaced-by-ansible' && severity !== 'hint')

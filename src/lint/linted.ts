@@ -1,17 +1,26 @@
 /**
- * The input of lint rules: a valid inventory, and the known inventories that read the same files or
- * use its exports. A definition counts as used if any of them uses it.
+ * `Linted` is the input of the rules for typed inventories: a valid inventory with its *neighbours*. These are the other
+ * known inventories that read the same files or use its exports. A definition counts as used if any of them uses it.
  */
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
 import { dirname, join } from 'node:path';
-import type { FileDefinitions, Inventory, Service, Tag } from '../inventory/model/inventory.js';
+import type {
+  FileDefinitions,
+  Inventory,
+  Service,
+  Tag,
+  Template,
+} from '../inventory/model/inventory.js';
 import { listTagGroups } from '../inventory/model/tag-groups.js';
 import type { Resolution } from '../inventory/pipeline.js';
 import { memo } from '../base/data/memo.js';
-import type { Span } from '../base/source/source.js';
+import type { Span, Source } from '../base/source/source.js';
 import type { Decrypter } from '../ansible/files/files.js';
 import type { ProjectInputs } from './inputs.js';
 import type { LintSettings } from './settings.js';
+import { pathFrom } from '../base/source/path-from.js';
+import { serviceFiles } from '../inventory/model/service-files.js';
+import type { MapNode } from '../formats/yaml/node.js';
 
 /** Related inventories, and whether the list is complete. */
 export interface Neighbours {
@@ -26,15 +35,16 @@ export interface Neighbours {
   readonly shared: ReadonlySet<string>;
 }
 
+/** A place where the project relies on a group, such as the `hosts` of a play or `groups['web']` in a task. */
 export interface GroupTarget {
   readonly span: Span;
-  /** False if a computed name may give the group. */
+  /** False if the name there is computed, and only may be that of the group. */
   readonly isCertain: boolean;
-  /** True if only a file in `group_vars` is there for the group. */
+  /** True if the place is a file in `group_vars`, and nothing else uses the group. */
   readonly isFile?: boolean;
 }
 
-/** What the command adds to the rules that the editor runs too. */
+/** What the rules can ask about the Ansible project around the inventory. Without it, they check only the inventory. */
 export interface ProjectRules {
   /** The levels in `ansible.cfg`. */
   readonly levels: LintSettings;
@@ -48,19 +58,12 @@ export interface ProjectRules {
   readonly openInputs: (resolution: Resolution, merged?: OpenInventory) => ProjectInputs;
 }
 
-export interface Linted {
-  readonly project?: ProjectRules | undefined;
+export interface Linted extends LintedOptions {
   readonly resolution: Resolution;
-  readonly neighbours: Neighbours;
+  /** `resolution`, followed by those of the neighbours. */
+  readonly withNeighbours: readonly Resolution[];
   /** Returns a key (real path and offset) that identifies a location across inventories. */
   readonly locationKey: (span: Span) => string;
-  readonly realPath: (path: string) => string;
-  /** The text of a file; undefined if it cannot be read. */
-  readonly read: (path: string) => string | undefined;
-  readonly usesPlugin: LintedOptions['usesPlugin'];
-  readonly findOtherSources: LintedOptions['findOtherSources'];
-  /** The location keys of the tags and services that any known inventory uses. */
-  readonly used: ReadonlySet<string>;
   /** True for definitions in a file that unknown inventories may read. */
   readonly mayBeUsedElsewhere: (span: Span) => boolean;
 }
@@ -69,6 +72,7 @@ export interface LintedOptions {
   readonly project?: ProjectRules | undefined;
   readonly neighbours: Neighbours;
   readonly realPath: (path: string) => string;
+  /** The text of a file; undefined if it cannot be read. */
   readonly read: (path: string) => string | undefined;
   /** Whether Ansible is set up to read the inventory through the inventory plugin. */
   readonly usesPlugin: () => boolean;
@@ -76,33 +80,27 @@ export interface LintedOptions {
   readonly findOtherSources: () => readonly string[];
 }
 
-export function lintedOf(
-  resolution: Resolution,
-  { neighbours, realPath, read, usesPlugin, findOtherSources, project }: LintedOptions,
-): Linted {
-  const pathOf = pathFinder(realPath);
+export function lintedOf(resolution: Resolution, options: LintedOptions): Linted {
+  const pathOf = pathFinder(options.realPath);
   const locationKey = (span: Span): string => `${pathOf(span)}:${span.start}`;
-  const used = new Set<string>();
-  for (const inventory of [resolution, ...neighbours.resolutions])
-    for (const span of usedDefinitions(inventory)) used.add(locationKey(span));
-  return {
-    resolution,
-    neighbours,
-    locationKey,
-    realPath,
-    read,
-    usesPlugin,
-    findOtherSources,
-    project,
-    used,
-    mayBeUsedElsewhere: elsewhereFinder(resolution, { neighbours, realPath }),
-  };
+  const withNeighbours = [resolution, ...options.neighbours.resolutions];
+  const mayBeUsedElsewhere = elsewhereFinder(resolution, options);
+  return { ...options, resolution, withNeighbours, locationKey, mayBeUsedElsewhere };
+}
+
+/** Returns a test for whether `list` gives a definition for this inventory, or for one of its neighbours. */
+export function inAnyInventory(
+  { withNeighbours, locationKey }: Linted,
+  list: (resolution: Resolution) => readonly Span[],
+): (definition: Span) => boolean {
+  const keys = new Set(withNeighbours.flatMap(list).map(locationKey));
+  return (definition) => keys.has(locationKey(definition));
 }
 
 /** Returns a predicate that checks whether unknown inventories may read a definition's file. */
 export function elsewhereFinder(
   { loaded }: Resolution,
-  { neighbours, realPath }: Pick<LintedOptions, 'neighbours' | 'realPath'>,
+  { neighbours, realPath }: LintedOptions,
 ): (span: Span) => boolean {
   const pathOf = pathFinder(realPath);
   const entry = realPath(loaded.inventory.path);
@@ -114,34 +112,29 @@ export function elsewhereFinder(
   };
 }
 
-/** Returns a predicate that checks whether another known inventory reads a definition's file. */
-export function sharedFinder({
-  neighbours,
-  realPath,
-}: Pick<LintedOptions, 'neighbours' | 'realPath'>): (span: Span) => boolean {
-  const pathOf = pathFinder(realPath);
-  const paths = new Set(
-    neighbours.resolutions.flatMap(({ loaded }) =>
-      loaded.workspace.documents.map(({ source }) => realPath(source.path)),
-    ),
+/** The real paths of the files that an inventory consists of. */
+export function listRealPaths(
+  { loaded }: Resolution,
+  realPath: (path: string) => string,
+): string[] {
+  return loaded.workspace.documents.map(({ source }) => realPath(source.path));
+}
+
+/** The names under which an inventory has the one in the real path `folder` as an upstream. */
+export function listUpstreamsAt(
+  { loaded }: Resolution,
+  folder: string,
+  realPath: (path: string) => string,
+): string[] {
+  return loaded.inventory.upstreams.flatMap(({ name, directory }) =>
+    directory && realPath(pathFrom(directory.span.source, directory.value)) === folder ? name : [],
   );
-  return (span) => paths.has(pathOf(span));
 }
 
 /** Returns a memoized function that looks up the real path of a span's file. */
 function pathFinder(realPath: (path: string) => string): (span: Span) => string {
   const real = new Map<string, string>();
-  return ({ source: { path } }) => memo(real, path, () => realPath(path));
-}
-
-/** The tags that hosts have, and the services that hosts get. */
-function* usedDefinitions({ resolved }: Resolution): Generator<Tag | Service> {
-  const visited = new Set<unknown>();
-  for (const { tags, services } of (resolved.withDisabled ?? resolved).hosts) {
-    if (!visited.has(tags)) yield* tags;
-    if (!visited.has(services)) for (const { service } of services) yield service;
-    visited.add(tags).add(services);
-  }
+  return ({ source }) => memo(real, source.path, realPath);
 }
 
 /** Returns the inventory that is being linted. */
@@ -172,8 +165,37 @@ export function mayBeJoined({ project, resolution }: Linted, tag: Tag): boolean 
   );
 }
 
+/** What each file of the inventory defines. The files that define one service are not among them. */
 export function filesOf({ resolution }: Linted): readonly FileDefinitions[] {
   return resolution.loaded.workspace.files;
+}
+
+/** The file that the inventory starts from. */
+export function mainSourceOf({ resolution }: Linted): Source | undefined {
+  return resolution.loaded.workspace.documents[0]?.source;
+}
+
+/** The top-level map of each file. A service file has only the components of one service. */
+export function listRoots(
+  linted: Linted,
+): { readonly root: MapNode; readonly isServiceFile: boolean }[] {
+  const inventoryFiles = new Set(filesOf(linted).map(({ path }) => path));
+  return linted.resolution.loaded.workspace.documents.flatMap(({ root, source }) =>
+    root?.kind === 'map' ? { root, isServiceFile: !inventoryFiles.has(source.path) } : [],
+  );
+}
+
+/** The services that hosts get, including disabled hosts. A service may occur several times. */
+export function listServicesOfHosts({ resolved }: Resolution): Service[] {
+  const lists = new Set((resolved.withDisabled ?? resolved).hosts.map(({ services }) => services));
+  return [...lists].flat().map(({ service }) => service);
+}
+
+/** The templates of all services, whether inline or in a file. */
+export function listServiceTemplates(linted: Linted): Template[] {
+  return [...inventoryOf(linted).services.values()]
+    .flatMap(({ components }) => serviceFiles(components))
+    .flatMap(({ config }) => config.template ?? []);
 }
 
 /** Whether the inventory has hosts. Without any, every definition would look unused. */

@@ -10,18 +10,18 @@ import { once } from '../base/data/memo.js';
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
 import { nodeAt } from '../formats/yaml/look-up.js';
 import type { Node } from '../formats/yaml/node.js';
-import { collectFromNodes } from '../formats/yaml/walk.js';
+import { collectFromNodes, listParts } from '../formats/yaml/walk.js';
 import { builtInVariables } from '../inventory/expr/built-in-variables.js';
 import { safeName } from '../inventory/model/safe-name.js';
 import { plain, type Finding } from './finding.js';
 import type { LintedFiles } from './inputs.js';
-import { filesOf, type Linted } from './linted.js';
+import { type Linted, listRoots } from './linted.js';
 
 const useAlias = 'write the value itself, or share it through a YAML anchor and alias';
 
-/** The parts of a file whose strings are plain text, and what works there. */
+/** Fields whose strings are plain text. `subject` names them in the message, and `help` says what works there. */
 interface LiteralParts {
-  readonly nodes: readonly (Node | undefined)[];
+  readonly nodes: readonly Node[];
   readonly subject: string;
   readonly help: string;
 }
@@ -30,11 +30,11 @@ export function findLiteralJinja(
   linted: Linted,
   { files }: { readonly files?: LintedFiles | undefined },
 ): Finding[] {
-  const roots = linted.resolution.loaded.workspace.documents.flatMap(({ root }) => root ?? []);
-  const defining = new Set(filesOf(linted).map(({ path }) => path));
+  const roots = listRoots(linted);
   const listNames = once(() => {
-    const maps = collectFromNodes(roots, (node, entry) =>
-      /^(?:vars|variables|compose)$/.test(entry?.key ?? '') ? node : undefined,
+    const maps = collectFromNodes(
+      roots.map(({ root }) => root),
+      (node, entry) => (/^(?:vars|variables|compose)$/.test(entry?.key ?? '') ? node : undefined),
     );
     const layers = (files?.listLayers() ?? []).map(({ vars }) => vars);
     return new Set(
@@ -48,19 +48,16 @@ export function findLiteralJinja(
     builtInVariables.has(name) ||
     listNames().has(name);
   return roots
-    .filter(({ source }) => holdsTemplate(source.text))
-    .flatMap((root) =>
-      defining.has(root.source.path) ? listInInventory(root) : listInServices([root]),
+    .filter(({ root }) => holdsTemplate(root.source.text))
+    .flatMap(({ root, isServiceFile }) =>
+      isServiceFile ? listInServices([root]) : listInInventory(root),
     )
     .flatMap(({ nodes, subject, help }) =>
-      collectFromNodes(
-        nodes.flatMap((node) => node ?? []),
-        (node) => {
-          if (node.kind !== 'string' || !namesVariable(node.value, isVariable)) return undefined;
-          const message = `this Jinja is not evaluated, because ${subject} is plain text`;
-          return plain(diagnostic('lint/literal-jinja', node, message, { help }));
-        },
-      ),
+      collectFromNodes(nodes, (node) => {
+        if (node.kind !== 'string' || !namesVariable(node.value, isVariable)) return undefined;
+        const message = `this Jinja is not evaluated, because ${subject} is plain text`;
+        return plain(diagnostic('lint/literal-jinja', node, message, { help }));
+      }),
     );
 }
 
@@ -73,46 +70,45 @@ function namesVariable(text: string, isVariable: (name: string) => boolean): boo
   );
 }
 
-function valuesAt(node: Node | undefined, key: string): readonly Node[] {
-  return mapsOf(nodeAt(node, key)).flatMap(({ entries }) => entries.map(({ value }) => value));
+/** The values of the map at `key` in each of `owners`, such as all processes of some services. */
+function valuesAt(owners: readonly Node[], key: string): readonly Node[] {
+  return pickFields(owners, [key]).flatMap(mapsOf).flatMap(listParts);
 }
 
-function pickFields(owners: readonly Node[], keys: readonly string[]): LiteralParts['nodes'] {
-  return owners.flatMap((owner) => keys.map((key) => nodeAt(owner, key)));
+function pickFields(owners: readonly Node[], keys: readonly string[]): readonly Node[] {
+  return owners.flatMap((owner) => keys.flatMap((key) => nodeAt(owner, key) ?? []));
 }
 
 function listInInventory(root: Node): readonly LiteralParts[] {
   return [
     {
-      nodes: pickFields(valuesAt(root, 'exports'), ['value']),
+      nodes: pickFields(valuesAt([root], 'exports'), ['value']),
       subject: 'the value of an export',
       help: `${useAlias}; if other inventories are meant to get the braces, mark it as \`!unsafe\``,
     },
     {
       nodes: [
-        nodeAt(root, 'state'),
-        ...pickFields(valuesAt(root, 'secret_sources'), ['file']),
-        ...pickFields(valuesAt(root, 'host_sources'), ['file', 'command', 'url', 'filters']),
+        ...pickFields([root], ['state']),
+        ...pickFields(valuesAt([root], 'secret_sources'), ['file']),
+        ...pickFields(valuesAt([root], 'host_sources'), ['file', 'command', 'url', 'filters']),
       ],
       subject: 'this setting',
       help: useAlias,
     },
-    listInServices(valuesAt(root, 'services')),
+    listInServices(valuesAt([root], 'services')),
   ];
 }
 
 function listInServices(services: readonly Node[]): LiteralParts {
-  const listAll = (owners: readonly Node[], key: string): readonly Node[] =>
-    owners.flatMap((owner) => valuesAt(owner, key));
-  const processes = listAll(services, 'processes');
+  const processes = valuesAt(services, 'processes');
   const configs = [
-    ...listAll(services, 'configs'),
-    ...listAll(processes, 'overrides'),
-    ...processes.flatMap((process) => nodeAt(process, 'unit_file') ?? []),
+    ...valuesAt(services, 'configs'),
+    ...valuesAt(processes, 'overrides'),
+    ...pickFields(processes, ['unit_file']),
   ];
   return {
     nodes: [
-      ...pickFields(listAll(services, 'binaries'), ['package', 'version']),
+      ...pickFields(valuesAt(services, 'binaries'), ['package', 'version']),
       ...pickFields(configs, ['path', 'owner', 'group', 'mode', 'selinux', 'validate']),
       ...pickFields(processes, ['unit', 'validate']),
     ],

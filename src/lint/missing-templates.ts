@@ -7,17 +7,16 @@ import { serviceFiles, taskFiles } from '../inventory/model/service-files.js';
 import { pathFrom } from '../base/source/path-from.js';
 import type { RuleFinding } from './finding.js';
 import type { ProjectInputs } from './inputs.js';
-import { inventoryOf, type Linted } from './linted.js';
+import { inventoryOf, type Linted, listServicesOfHosts } from './linted.js';
 import type { Spanned } from '../base/source/source.js';
 
 export function findMissingTemplates(
   linted: Linted,
   { files }: Partial<ProjectInputs>,
 ): RuleFinding[] {
-  const ofHosts = once(() => {
-    const lists = new Set(linted.resolution.resolved.hosts.map(({ services }) => services));
-    return listFiles([...new Set([...lists].flat().map(({ service }) => service))]);
-  });
+  const listUsedByHosts = once(() =>
+    listFiles([...new Set(listServicesOfHosts(linted.resolution))]),
+  );
   const project = files?.use.project;
   return [...listFiles([...inventoryOf(linted).services.values()])].flatMap(([file, noun]) => {
     const { span, value } = file;
@@ -32,21 +31,20 @@ export function findMissingTemplates(
       explainKeptOut(project, path) === undefined;
     return {
       diagnostic: diagnostic('lint/missing-template', span, message, { help }),
-      isCertainFailure: isAbsent && ofHosts().has(file),
+      isCertainFailure: isAbsent && listUsedByHosts().has(file),
     };
   });
 }
 
 /** Maps each file that the services name to the word for its kind. */
 function listFiles(services: readonly Service[]): ReadonlyMap<Spanned<string>, string> {
-  const tasks = services.flatMap(({ components }) =>
-    [...taskFiles(components).values()].map((file) => [file, 'task file'] as const),
-  );
-  const files = services
-    .flatMap(({ components }) => serviceFiles(components))
-    .flatMap(({ config: { template, copy } }) => [
-      ...(template?.file ? [[template.file, 'template'] as const] : []),
-      ...(copy ? [[copy, 'file'] as const] : []),
-    ]);
-  return new Map<Spanned<string>, string>([...files, ...tasks]);
+  const nouns = new Map<Spanned<string>, string>();
+  for (const { components } of services) {
+    for (const { config } of serviceFiles(components)) {
+      if (config.template?.file) nouns.set(config.template.file, 'template');
+      if (config.copy) nouns.set(config.copy, 'file');
+    }
+    for (const file of taskFiles(components).values()) nouns.set(file, 'task file');
+  }
+  return nouns;
 }

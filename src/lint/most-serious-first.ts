@@ -3,13 +3,12 @@
  * Loads late: it reads the records of the codes, which bring all rules with them.
  */
 import { severityRanks, type Diagnostic } from '../base/diagnostics/diagnostic.js';
-import { rankedCodes } from './records/all-records.js';
+import { rankOf } from './records/all-records.js';
 
 /** Sorts by severity, and then by the rank of the code. The findings without a rank keep their order. */
 export function mostSeriousFirst<T extends Diagnostic>(findings: readonly T[]): readonly T[] {
-  const rank = ({ code }: Diagnostic): number =>
-    rankedCodes.includes(code) ? rankedCodes.indexOf(code) : rankedCodes.length;
   return findings.toSorted(
-    (a, b) => severityRanks[a.severity] - severityRanks[b.severity] || rank(a) - rank(b),
+    (a, b) =>
+      severityRanks[a.severity] - severityRanks[b.severity] || rankOf(a.code) - rankOf(b.code),
   );
 }

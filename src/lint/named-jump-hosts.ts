@@ -8,20 +8,19 @@ import { publicText } from '../inventory/resolve/connection-settings.js';
 import { writeText } from '../formats/yaml/advice.js';
 import { plain, type Finding } from './finding.js';
 import { filesOf, inventoryOf, type Linted } from './linted.js';
+import { once } from '../base/data/memo.js';
 
 export function findNamedJumpHosts(linted: Linted): Finding[] {
-  let names: ReadonlySet<string> | undefined;
+  const hostNames = once(() => new Set(inventoryOf(linted).hosts.map((host) => host.name)));
   const owners = filesOf(linted).flatMap((file) => [
     ...file.hosts.map((host) => host.written ?? host),
     ...file.amendments,
     ...file.tags.flatMap((tag) => tag.transportLayer ?? []),
-    ...(file.hostDefaults === undefined ? [] : [file.hostDefaults]),
+    ...(file.hostDefaults ? [file.hostDefaults] : []),
   ]);
   return [...new Set(owners.map((owner) => ownJump(owner)?.value))].flatMap((value) => {
     const name = publicText(value);
-    if (value === undefined || name === undefined) return [];
-    names ??= new Set(inventoryOf(linted).hosts.map((host) => host.name));
-    if (!names.has(name)) return [];
+    if (value === undefined || name === undefined || !hostNames().has(name)) return [];
     return plain(
       diagnostic(
         'lint/jump-host-name',

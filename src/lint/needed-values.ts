@@ -1,8 +1,16 @@
 /**
- * Uses a variable's trace to decide which source values are needed. A value is needed if removing it would change what a host gets: it is part of the result, or hides another value that would
- * otherwise appear. It is also needed if it is not known yet, or if a YAML alias copies it to a place where it wins.
- * Of several equal
- * values, one that is needed for another reason is kept, or else the lowest.
+ * Decides which of the entries that set one variable on one host are needed. It replays the merge of these entries, from
+ * the lowest order to the highest, and keeps track of the ones that still matter:
+ *
+ *     vars: {port: 80}                   # overridden
+ *     tags:
+ *       web: {vars: {port: 8080}}        # needed
+ *     hosts:
+ *       web1: {tags: [web], vars: {port: 8080}}   # repeats the value of the tag
+ *
+ * A value is needed if removing it would change what the host gets: it is part of the result, or hides another value that
+ * would otherwise appear. It is also needed if it is not known yet, or if a YAML alias copies it to a place where it wins.
+ * Of several equal values, one that is needed for another reason is kept, or else the lowest.
  */
 import {
   fold,
@@ -15,6 +23,7 @@ import { identical } from '../inventory/resolve/unify.js';
 import type { Entry, Node } from '../formats/yaml/node.js';
 import { pushAll } from '../base/data/arrays.js';
 import type { Span } from '../base/source/source.js';
+import { entriesOf } from '../formats/yaml/look-up.js';
 
 /** The effect of each source value on the hosts. A non-empty map is classified by its entries. */
 export interface Marks {
@@ -35,10 +44,11 @@ interface Choice {
   readonly node: Node;
   /** The entries with the lowest order. */
   readonly writers: readonly Entry[];
+  /** The entries that set the same value again at higher orders. */
   readonly repeaters: Entry[];
 }
 
-/** The entries that still matter at one path. */
+/** The entries that still matter at one path of the variable, after the orders that have been merged so far. */
 interface Survivors {
   readonly needed: Entry[];
   /** Entries that add nothing to the lower layers. */
@@ -51,6 +61,7 @@ interface Survivors {
    * Whether removing these entries would expose a lower value that a higher one could merge with.
    */
   blocksLowerMerge: boolean;
+  /** False before the first value, and after `!unset`. */
   isSet: boolean;
 }
 
@@ -63,15 +74,16 @@ type MarkValues = (orders: readonly (readonly Entry[])[], host: string) => void;
 export function valueMarker(marks: Marks): MarkValues {
   let host = '';
   const markOverridden = (losers: Survivors, span: Span): void => {
-    for (const entry of entriesOf(losers))
+    for (const entry of listSurvivors(losers))
       if (!marks.overriddenBy.has(entry)) marks.overriddenBy.set(entry, { span, host });
   };
+  // `write` applies a value at this path. `cover` applies a value at a parent path that hides this one.
   const algebra: Algebra<undefined, Survivors> = {
     initial: noSurvivors,
     drop: (lower) => lower,
     write(lower, step) {
       if (lower.choice !== undefined && isLeaf(step) && identical(lower.choice.node, step.node)) {
-        pushAll(lower.choice.repeaters, ownEntries(step));
+        pushAll(lower.choice.repeaters, listWritten(step));
         return lower;
       }
       if (step.keepsLower) return extended(lower, step);
@@ -80,7 +92,7 @@ export function valueMarker(marks: Marks): MarkValues {
     },
     cover(lower, { writer, isCertain }) {
       if (isCertain) markOverridden(lower, writer.entry);
-      else markNeeded(entriesOf(lower), marks);
+      else markNeeded(listSurvivors(lower), marks);
       return { ...noSurvivors(), blocksLowerMerge: !isCertain };
     },
   };
@@ -94,16 +106,13 @@ function noSurvivors(): Survivors {
   return { needed: [], redundant: [], choice: undefined, blocksLowerMerge: false, isSet: false };
 }
 
-function entriesOf({ needed, redundant, choice }: Survivors): Entry[] {
-  return choice === undefined
-    ? [...needed, ...redundant]
-    : [...needed, ...redundant, ...choice.writers, ...choice.repeaters];
+function listSurvivors({ needed, redundant, choice }: Survivors): Entry[] {
+  return [...needed, ...redundant, ...(choice?.writers ?? []), ...(choice?.repeaters ?? [])];
 }
 
-function ownEntries({ writers, duplicates }: Write<undefined>): Entry[] {
-  return (duplicates.length === 0 ? writers : [...writers, ...duplicates]).map(
-    ({ entry }) => entry,
-  );
+/** The entries that set the value in this step of the merge. */
+function listWritten({ writers, duplicates }: Write<undefined>): Entry[] {
+  return [...writers, ...duplicates].map(({ entry }) => entry);
 }
 
 /** Whether repeating this value in a higher layer would change nothing. */
@@ -112,13 +121,13 @@ function isLeaf({ effect, node, writers }: Write<undefined>): boolean {
 }
 
 function hasKeys({ value }: Entry): boolean {
-  return value.kind === 'map' && value.entries.length > 0;
+  return entriesOf(value).length > 0;
 }
 
 /** Updates the survivors for a value that adds to the lower one. */
 function extended(lower: Survivors, step: Write<undefined>): Survivors {
   const { node, lowerKind } = step;
-  const entries = ownEntries(step).filter((entry) => !hasKeys(entry));
+  const entries = listWritten(step).filter((entry) => !hasKeys(entry));
   const addsNothing = node.kind === 'map' || (node.kind === 'list' && node.items.length === 0);
   if (addsNothing && lowerKind !== 'unknown') {
     pushAll(lower.redundant, entries);
@@ -132,16 +141,13 @@ function extended(lower: Survivors, step: Write<undefined>): Survivors {
   return lower;
 }
 
-const mergingKinds: ReadonlySet<Node['kind'] | undefined> = new Set([
-  'map',
-  'list',
-  'unknown',
-] as const);
+/** The kinds of value that a higher one can be merged with. */
+const mergingKinds: readonly (Node['kind'] | undefined)[] = ['map', 'list', 'unknown'];
 
 /** Updates the survivors for a value that replaces the lower one. */
 function replaced(lower: Survivors, step: Write<undefined>): Survivors {
   const { node, effect, lowerKind, duplicates } = step;
-  const entries = ownEntries(step);
+  const entries = listWritten(step);
   const hasLower = lowerKind !== undefined || lower.blocksLowerMerge;
   const couldMerge =
     node.kind === 'unknown' ? node.mayBeMap : effect !== 'replace' && effect !== 'unset';
@@ -151,20 +157,20 @@ function replaced(lower: Survivors, step: Write<undefined>): Survivors {
     redundant: [],
     choice: isLeaf(step) ? { node, writers: entries, repeaters: [] } : undefined,
     blocksLowerMerge:
-      effect === 'unset' ? hasLower : lower.blocksLowerMerge || mergingKinds.has(lowerKind),
+      effect === 'unset' ? hasLower : lower.blocksLowerMerge || mergingKinds.includes(lowerKind),
     isSet: effect !== 'unset',
   };
   if (survivors.choice !== undefined) return survivors;
-  if (!entries.some(hasKeys) || (effect === 'replace' && (hasLower || node.kind !== 'map')))
-    pushAll(survivors.needed, entries);
+  // A map with keys is judged by its entries, unless it is needed to replace something.
+  const isReplacing = effect === 'replace' && (hasLower || node.kind !== 'map');
+  if (isReplacing || !entries.some(hasKeys)) pushAll(survivors.needed, entries);
   else
     pushAll(
       survivors.redundant,
       entries.filter((entry) => !hasKeys(entry)),
     );
   // Identical values of the same order must stay identical, or they would conflict.
-  for (const duplicate of duplicates)
-    for (const leaf of leavesOf(duplicate.entry)) survivors.needed.push(leaf);
+  for (const { entry } of duplicates) pushAll(survivors.needed, leavesOf(entry));
   return survivors;
 }
 
@@ -210,8 +216,5 @@ export function choose(marks: Marks): void {
 
 /** The leaf entries below an entry; the entry itself if it does not contain keys. */
 export function leavesOf(entry: Entry): Entry[] {
-  const { value } = entry;
-  return value.kind === 'map' && value.entries.length > 0
-    ? value.entries.flatMap(leavesOf)
-    : [entry];
+  return hasKeys(entry) ? entriesOf(entry.value).flatMap(leavesOf) : [entry];
 }

@@ -1,7 +1,7 @@
 /**
- * Finds other inventories that share files with this one or use its exports. Searches the folders
- * given with `--consumers`. If this inventory includes other files, also searches its own folder
- * and subfolders. Reads through the `System`.
+ * Finds the *neighbours* of a typed inventory: other inventories that share files with it or use its exports. `lint` must
+ * not call a definition unused that one of them needs. Searches the folders given with `--consumers`. If this inventory
+ * includes other files, also searches its own folder and subfolders.
  */
 import { dirname } from 'node:path';
 import { searchFolders } from '../ansible/environments/search-folders.js';
@@ -12,10 +12,9 @@ import { decodeLeniently } from '../base/source/decode.js';
 import type { ParseText } from '../formats/yaml/read/parse.js';
 import { mayUsePlugin } from '../ansible/environments/plugin-use.js';
 import type { System } from '../base/platform/system.js';
-import { pathFrom } from '../base/source/path-from.js';
 import { isWithin } from '../base/source/relative-path.js';
 import { runSteps } from '../base/data/steps.js';
-import type { Neighbours, LintedOptions } from './linted.js';
+import { type Neighbours, type LintedOptions, listRealPaths, listUpstreamsAt } from './linted.js';
 import { findOtherSources } from '../ansible/environments/configured-sources.js';
 import { openFiles } from '../ansible/files/files.js';
 import { createParsedTexts } from '../ansible/files/parsed-texts.js';
@@ -46,13 +45,13 @@ export interface RelatedInventories {
 /** Finds and resolves the neighbours. Yields after each inventory, so that the caller can pause. */
 function* findNeighbours(
   system: System,
-  { loaded }: Resolution,
+  linted: Resolution,
   { consumers, parse, peers }: NeighbourOptions,
 ): Generator<undefined, Neighbours> {
-  const ownPaths = new Set(
-    loaded.workspace.documents.map(({ source }) => system.realPath(source.path)),
-  );
-  const entry = system.realPath(loaded.inventory.path);
+  const { loaded } = linted;
+  const realPath = (path: string): string => system.realPath(path);
+  const ownPaths = new Set(listRealPaths(linted, realPath));
+  const entry = realPath(loaded.inventory.path);
   const inventoryFolder = dirname(entry);
   const included = new Set([...ownPaths].filter((path) => path !== entry));
   const hasParts = loaded.workspace.documents.length > 1;
@@ -61,28 +60,26 @@ function* findNeighbours(
     [...(hasParts ? [inventoryFolder] : []), ...consumers],
     { followsLinks: true, maxEntries: maxSearchedEntries },
   );
-  const paths = new Set(search.paths);
   const localFiles = new Set([...included].filter((path) => isWithin(inventoryFolder, path)));
-  for (const path of peersReading(localFiles, peers)) paths.add(path);
+  const paths = new Set([...search.paths, ...peersReading(localFiles, peers)]);
   const resolutions: Resolution[] = [];
   const broken: string[] = [];
   const shared = new Set(search.isComplete ? [] : included);
   for (const path of paths) {
-    if (ownPaths.has(system.realPath(path)) || !mayNameFiles(system, path)) continue;
+    if (ownPaths.has(realPath(path)) || !mayNameFiles(system, path)) continue;
     const resolution =
       peers?.system === system
         ? peers.resolve(path)
         : resolvePath(system, path, everything, { parse });
     yield undefined;
-    const common = resolution.loaded.workspace.documents
-      .map(({ source }) => system.realPath(source.path))
-      .filter((realPath) => included.has(realPath));
+    const common = listRealPaths(resolution, realPath).filter((file) => included.has(file));
     // The files that an unreadable inventory names are unknown.
     const isUnreadable = resolution.loaded.workspace.files.length === 0;
-    if (common.length === 0 && !isUnreadable && !hasUpstreamAt(system, resolution, inventoryFolder))
-      continue;
+    const isConsumer = listUpstreamsAt(resolution, inventoryFolder, realPath).length > 0;
+    if (common.length === 0 && !isUnreadable && !isConsumer) continue;
     if (resolution.valid) resolutions.push(resolution);
     else {
+      // An inventory that was not loaded completely may read any included file.
       broken.push(path);
       for (const sharedPath of resolution.loaded.workspace.complete ? common : included)
         shared.add(sharedPath);
@@ -104,11 +101,9 @@ function peersReading(
 ): readonly string[] {
   if (peers === undefined || files.size === 0) return [];
   return peers.paths.filter((path) =>
-    peers
-      .resolve(path)
-      .loaded.workspace.documents.some(({ source }) =>
-        files.has(peers.system.realPath(source.path)),
-      ),
+    listRealPaths(peers.resolve(path), (file) => peers.system.realPath(file)).some((file) =>
+      files.has(file),
+    ),
   );
 }
 
@@ -128,29 +123,22 @@ export function* lintOptionSteps(
   resolution: Resolution,
   options: NeighbourOptions,
 ): Generator<undefined, LintedOptions> {
-  const read = (path: string): string | undefined => {
-    const file = readBytes(system, path);
-    return file.ok ? decodeLeniently(file.value) : undefined;
-  };
   return {
     neighbours: yield* findNeighbours(system, resolution, options),
     realPath: (path) => system.realPath(path),
-    read,
+    read: (path) => readText(system, path),
     findOtherSources: () => findOtherSources(system, resolution.loaded.inventory.path),
     usesPlugin: () => mayUsePlugin(system, resolution.loaded.inventory.path),
   };
 }
 
-function hasUpstreamAt(system: System, { loaded }: Resolution, folder: string): boolean {
-  return loaded.inventory.upstreams.some(
-    ({ directory }) =>
-      directory !== undefined &&
-      system.realPath(pathFrom(directory.span.source, directory.value)) === folder,
-  );
+function readText(system: System, path: string): string | undefined {
+  const file = readBytes(system, path);
+  return file.ok ? decodeLeniently(file.value) : undefined;
 }
 
 /** False for an inventory that is known to read no other file, and so need not be resolved. */
 function mayNameFiles(system: System, path: string): boolean {
-  const read = readBytes(system, path);
-  return !read.ok || /\b(?:include|upstreams|file)\b/.test(decodeLeniently(read.value));
+  const text = readText(system, path);
+  return text === undefined || /\b(?:include|upstreams|file)\b/.test(text);
 }

@@ -1,19 +1,16 @@
-/** Finds an inventory that Ansible would run through its shebang, but cannot. */
+/** Finds a typed inventory that starts with `#!… inventory-script`, so that Ansible would run it, but is not executable. */
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
 import { shellWord } from '../base/text/shell-word.js';
 import { plain, type Finding } from './finding.js';
 import type { LintedFiles } from './inputs.js';
-import type { Linted } from './linted.js';
+import { type Linted, mainSourceOf } from './linted.js';
 
-export function findNotExecutable(
-  { resolution, usesPlugin }: Linted,
-  { use }: LintedFiles,
-): Finding[] {
-  const source = resolution.loaded.workspace.documents[0]?.source;
+export function findNotExecutable(linted: Linted, { use }: LintedFiles): Finding[] {
+  const source = mainSourceOf(linted);
   const shebang = source && /^#!.*inventory-script.*/.exec(source.text)?.[0];
   if (source === undefined || shebang === undefined) return [];
   const mode = use.project.files.system.modeOf(source.path);
-  if (mode === undefined || (mode & 0o111) !== 0 || usesPlugin()) return [];
+  if (mode === undefined || (mode & 0o111) !== 0 || linted.usesPlugin()) return [];
   return [
     plain(
       diagnostic(

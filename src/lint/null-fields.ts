@@ -1,4 +1,4 @@
-/** Reports the fields of host sources that are null in every record. They are found while the records are read. */
+/** Reports the fields of a host source that are null in every record. Reading the records has found them already. */
 import { plain, type Finding } from './finding.js';
 import type { Linted } from './linted.js';
 

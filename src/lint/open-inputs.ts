@@ -1,4 +1,7 @@
-/** Gives the rules the files and hosts of a project, in the same way for both kinds of inventory. */
+/**
+ * Builds the inputs of the lint rules (`inputs.ts`) from an inventory and the project around it: the variables files, the
+ * hosts with their layers, and the playbooks. It works for typed inventories and for those in Ansible's formats.
+ */
 import type { VarsUse } from '../analysis/vars-use/vars-use.js';
 import { isNotForAnsible } from '../analysis/vars-use/project-text.js';
 import type { Files } from '../ansible/files/files.js';
@@ -8,7 +11,6 @@ import { readPlaySettings, type PlaySettings } from '../ansible/vars-files/play-
 import { openPlayFolders } from '../ansible/vars-files/precedence.js';
 import { readVarsFile } from '../inventory/vars-files/read-vars-file.js';
 import type { VarsFolder } from '../inventory/vars-files/vars-folder.js';
-import { groupedBy } from '../base/data/grouped-by.js';
 import { once } from '../base/data/memo.js';
 import { isWithin } from '../base/source/relative-path.js';
 import type { Source } from '../base/source/source.js';
@@ -20,7 +22,7 @@ import { listAcceptingFiles } from './plays/unloaded-vars.js';
 import { listUnloadableFiles } from './plays/unloadable-files.js';
 import { collectOverrides } from './precedence/overrides.js';
 import { isOwnLayer, rankTypedLayers } from './precedence/typed-layers.js';
-import { findReadVariables } from './trace-values.js';
+import { createReadTest } from './trace-values.js';
 import { describeUnread, listSourceTexts } from './unread-sources.js';
 import {
   scanInventories,
@@ -28,10 +30,13 @@ import {
   scanVarsFiles,
   type LintedFile,
 } from './written/scanned-file.js';
+import { addIfNew } from '../base/data/arrays.js';
+import { firstOfEach } from './first-of-each.js';
+import type { Code } from '../base/diagnostics/codes.js';
 
 /** The project around an inventory. */
 export interface LintedProject {
-  /** Covers all playbooks, so that nothing is called unused because another was named. */
+  /** The project with all its playbooks, even under `--playbook`, and the search for what uses a variables file. */
   readonly use: VarsUse;
   /** The playbooks of `--playbook`, or else all. */
   readonly named: Project;
@@ -39,56 +44,56 @@ export interface LintedProject {
   readonly shownFolder: string | undefined;
 }
 
+/** For a typed inventory, only these warnings from reading the variables files are passed on. */
+const ofUnreadFiles: readonly Code[] = ['ansible/unread-vars-file', 'syntax/too-large'];
+
 export function openInputs(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
-  { use, named, playbookDir, shownFolder }: LintedProject,
+  { named, ...project }: LintedProject,
 ): ProjectInputs {
+  const { use, playbookDir } = project;
   const { files } = inventory;
   const isTyped = inventory.format === 'typed';
   const views = openPlayViews(inventory, resolved, use.project.plays, playbookDir);
   const playFolders = [undefined, ...views.all.map(({ folder }) => folder)];
-  const folders = listVarsFolders(
-    files,
-    playFolders.map((folder) => inventory.readSettings(folder)),
-  );
-  // A large typed inventory would cost much here, and has nothing for these rules.
-  const ownViews = isTyped && folders.length === 0 && !inventory.merged ? [] : views.all;
-  const listHosts = once(() => ownViews.flatMap((view) => view.listHosts()));
+  const settings = playFolders.map((folder) => inventory.readSettings(folder));
+  const folders = listVarsFolders(files, settings);
+  // A typed inventory without variables files or other sources has nothing for these rules, and its hosts cost time.
+  const checkedViews = isTyped && folders.length === 0 && !inventory.merged ? [] : views.all;
+  const listHosts = once(() => checkedViews.flatMap((view) => view.listHosts()));
   const ofHosts = new Set(listHosts().flatMap(({ layers }) => layers));
   const layers = [...ofHosts].filter((layer) => !isTyped || !isOwnLayer(layer));
   const paths = new Set(layers.map(({ vars }) => vars.source.path));
-  const { unread, findUnread, gaps } = describeUnread(inventory);
-  const others = once(() => (unread === undefined ? [] : readVarsFiles(files, folders, paths)));
-  const isReadInside = createInsideTest(inventory, resolved);
+  const unreadSources = describeUnread(inventory);
+  // An unread source may add hosts that get the variables files which no known host gets.
+  const listUnloadedFiles = once(() =>
+    unreadSources.unread === undefined ? [] : readVarsFiles(files, folders, paths),
+  );
+  const isReadByExpression = createReadTest(resolved.inventory);
+  const isReadInside = (name: string): boolean =>
+    inventory.loaded?.exports.length !== 0 || isReadByExpression(name);
   const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, paths)];
   return {
     files: {
-      use,
+      ...project,
       folders,
-      playbookDir,
-      shownFolder,
       sources: listSourceTexts(inventory),
       scanned,
       scanTasks: () => scanPlayFiles(use, folders, scanned),
-      listLayers: () => [...layers, ...others()],
+      listLayers: () => [...layers, ...listUnloadedFiles()],
       listUnread: () => [
-        ...ownViews
+        ...checkedViews
           .flatMap((view) => view.listUnread())
-          .filter(
-            ({ code }) =>
-              !isTyped || code === 'ansible/unread-vars-file' || code === 'syntax/too-large',
-          ),
-        ...others().flatMap((file) => file.unread ?? []),
+          .filter(({ code }) => !isTyped || ofUnreadFiles.includes(code)),
+        ...listUnloadedFiles().flatMap((file) => file.unread ?? []),
       ],
     },
     hosts: {
       inventory,
       resolved,
       views,
-      unread,
-      findUnread,
-      gaps,
+      ...unreadSources,
       listOverrides: once(() =>
         collectOverrides(
           isTyped ? rankTypedLayers(inventory, listHosts()) : listHosts(),
@@ -104,13 +109,14 @@ export function openInputs(
 export function openInputsWithoutHosts(
   files: Files,
   folder: string,
-  { use, named, playbookDir, shownFolder }: LintedProject,
+  { named, ...project }: LintedProject,
 ): ProjectInputs {
+  const { use, playbookDir } = project;
   const { plays } = use.project;
   const settings = readPlaySettings(files.system, [folder], playbookDir, files.config());
   const folders = listVarsFolders(files, [
     settings,
-    ...[...new Set(plays.map((play) => play.folder.path))].map((playbookFolder) => ({
+    ...Array.from(new Set(plays.map((play) => play.folder.path)), (playbookFolder) => ({
       ...settings,
       playbookFolder,
     })),
@@ -119,9 +125,8 @@ export function openInputsWithoutHosts(
   const scanned = scanVarsFiles(files, folders, new Set());
   return {
     files: {
-      use,
+      ...project,
       folders,
-      shownFolder,
       sources: [],
       scanned,
       scanTasks: () => scanTaskFiles(use.project, listBrokenSources(use, scanned)),
@@ -132,16 +137,7 @@ export function openInputsWithoutHosts(
   };
 }
 
-/** Returns a test for the variables that the expressions or exports of a typed inventory may read. */
-function createInsideTest(
-  { loaded }: OpenInventory,
-  { inventory }: ResolvedInventory,
-): (name: string) => boolean {
-  const listRead = once(() => findReadVariables(inventory));
-  return (name) =>
-    loaded?.exports.length !== 0 || [name, 'vars', 'hostvars'].some((word) => listRead().has(word));
-}
-
+/** The files outside `folders` whose ignore comments count. */
 function scanPlayFiles(
   use: VarsUse,
   folders: readonly VarsFolder[],
@@ -161,14 +157,13 @@ function listBrokenSources(use: VarsUse, scanned: readonly LintedFile[]): readon
     .filter(({ path }) => !paths().has(path));
 }
 
+/** The `group_vars` and `host_vars` folders for any of the settings. Links to one folder count once. */
 function listVarsFolders(
   { system }: Files,
   settings: readonly PlaySettings[],
 ): readonly VarsFolder[] {
   const folders = settings.flatMap((play) => openPlayFolders(system, play).all);
-  return [...groupedBy(folders, ({ path }) => system.realPath(path)).values()].map(
-    ([first]) => first,
-  );
+  return firstOfEach(folders, ({ path }) => system.realPath(path));
 }
 
 /** The files that Ansible would read for some group or host, each once, except those in `used`. */
@@ -180,11 +175,11 @@ function readVarsFiles(
   const seen = new Set([...used].map((path) => files.system.realPath(path)));
   return folders.flatMap((folder) =>
     folder.entries.flatMap((entry) => {
-      const [{ kind }, owner] = [folder, folder.findOwner(entry)];
+      const { kind } = folder;
+      const owner = folder.findOwner(entry);
       return folder.findFiles(entry).flatMap((path) => {
         const target = files.system.realPath(path);
-        if (seen.has(target) || isNotForAnsible(path)) return [];
-        seen.add(target);
+        if (isNotForAnsible(path) || !addIfNew(seen, target)) return [];
         const name = kind === 'group_vars' ? owner : undefined;
         return { ...readVarsFile(files, { kind, owner, path }), name, order: undefined };
       });

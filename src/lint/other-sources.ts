@@ -20,15 +20,18 @@ import { readConfiguredLevels, withLintLevel } from './settings.js';
 import { withDisabledHosts } from './with-disabled.js';
 
 export interface OtherSources {
-  /** Undefined if Ansible has read none of them. */
+  /** The typed inventory together with the other sources. Undefined if Ansible has read none of those. */
   readonly merged: OpenInventory | undefined;
-  /** The sources that were not read, at the levels of `ansible.cfg`. No comment silences these. */
+  /** The findings about the sources that were not read, at the levels of `ansible.cfg`. No comment silences these. */
   readonly gaps: readonly Diagnostic[];
   /** The other warnings from reading. */
   readonly warnings: readonly Diagnostic[];
 }
 
-/** Unlike `Analysis.open`, this reads no state. */
+/**
+ * Has Ansible read the other sources of the environment, and also warns of disabled hosts that one of them still lists.
+ * Unlike `Analysis.open`, this does not read the states of upstreams.
+ */
 export async function mergeOtherSources(
   files: Files,
   resolution: Resolution,
@@ -64,21 +67,21 @@ function reportStillListed(host: Host): Diagnostic {
   );
 }
 
-/** The diagnostics are those of merging. */
+/** Sorts the diagnostics from merging the sources into those about unread sources, and other warnings. */
 export function describeOtherSources(
   { value, diagnostics }: Outcome<OpenInventory>,
   { sources, typed }: Environment,
 ): OtherSources {
   const { system } = value.files;
   const levels = readConfiguredLevels(system);
-  const isLeftOut = ({ code }: Diagnostic): boolean => code === 'ansible/uncertain-value';
+  const isSourceLeftOut = ({ code }: Diagnostic): boolean => code === 'ansible/uncertain-value';
   const lacksAnsible = value.merged === undefined && findAnsible(system) === undefined;
   const findings = [...value.warnings, ...diagnostics]
     // Each typed inventory is checked on its own.
     .filter(({ span }) => !typed.includes(span.source.path))
-    .map((finding) => (lacksAnsible && isLeftOut(finding) ? asHint(finding) : finding));
+    .map((finding) => (lacksAnsible && isSourceLeftOut(finding) ? asHint(finding) : finding));
   const isGap = (finding: Diagnostic): boolean =>
-    isLeftOut(finding) ||
+    isSourceLeftOut(finding) ||
     (['import/ansible-failed', 'import/needs-running'].includes(finding.code) &&
       sources.some((source) => isWithin(source, finding.span.source.path)));
   return {

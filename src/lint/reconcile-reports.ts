@@ -1,5 +1,8 @@
-/** Several inventories can read one variables folder, each for its own groups and hosts. */
-import { basename, dirname, join } from 'node:path';
+/**
+ * Reconciles the findings of several inventories, such as staging and production, that share variables files and
+ * playbooks. Each was linted alone, so one may call a file unused that another needs, and two may report the same mistake
+ * in different words. Findings with the same words are later printed only once.
+ */
 import { groupedBy } from '../base/data/grouped-by.js';
 import { once } from '../base/data/memo.js';
 import type { Code } from '../base/diagnostics/codes.js';
@@ -9,6 +12,7 @@ import { pathAndParents } from '../base/source/path-and-parents.js';
 import { someNames } from '../base/text/some-names.js';
 import { recordOf } from './records/all-records.js';
 import { readCount } from './retired/counted-hint.js';
+import { withRealFolder } from '../analysis/vars-use/vars-paths.js';
 
 /** What `lint` has found in one inventory. */
 export interface EnvironmentFindings {
@@ -24,56 +28,51 @@ export function reconcileReports<Report extends EnvironmentFindings>(
   reports: readonly Report[],
 ): readonly Report[] {
   if (reports.length < 2) return reports;
-  const needed = spareNeededFiles(system, dropRepeatedFaults(system, reports));
-  return keepHighestCounts(wordAlike(system, needed));
+  const isRepeatedFault = createRepeatTest(system, reports);
+  const isNeededFile = createNeedTest(system, reports);
+  const replacements = new Map([...wordAlike(system, reports), ...raiseCounts(reports)]);
+  return reports.map((report) => ({
+    ...report,
+    diagnostics: report.diagnostics
+      .filter((finding) => !isRepeatedFault(finding) && !isNeededFile(finding))
+      .map((finding) => replacements.get(finding) ?? finding),
+  }));
 }
+
+type Reports = readonly EnvironmentFindings[];
+
+/** Findings, each with the one that takes its place. */
+type Replacements = readonly (readonly [Diagnostic, Diagnostic])[];
 
 /** An inventory whose hosts get a broken variables file reports it with one of these codes. */
 const ofUnreadFiles: readonly Code[] = ['import/ansible-failed', 'ansible/unread-vars-file'];
 
-/** Drops the warnings about a broken file that another inventory has failed to read. */
-function dropRepeatedFaults<Report extends EnvironmentFindings>(
-  system: System,
-  reports: readonly Report[],
-): readonly Report[] {
+/** Returns a test for the warnings about a broken file that an inventory has also reported as unreadable. */
+function createRepeatTest(system: System, reports: Reports): (finding: Diagnostic) => boolean {
   const locate = ({ span }: Diagnostic): string => system.realPath(span.source.path);
   const all = reports.flatMap(({ diagnostics }) => diagnostics);
   const unread = new Set(all.filter(({ code }) => ofUnreadFiles.includes(code)).map(locate));
-  const isRepeated = (finding: Diagnostic): boolean =>
-    finding.code === 'lint/broken-file' && unread.has(locate(finding));
-  return reports.map((report) => ({
-    ...report,
-    diagnostics: report.diagnostics.filter((finding) => !isRepeated(finding)),
-  }));
+  return (finding) => finding.code === 'lint/broken-file' && unread.has(locate(finding));
 }
 
 /**
- * Drops the findings that call a file unused although another inventory reads it. The rule knows
- * only the words in the files of the others, and not the hosts of their sources or scripts.
+ * Returns a test for the findings that call a file unused although another inventory reads it. The rule that reports
+ * them only searches the text of the other inventories, so it misses the hosts of their host sources and scripts.
  */
-function spareNeededFiles<Report extends EnvironmentFindings>(
-  system: System,
-  reports: readonly Report[],
-): readonly Report[] {
-  // A link to a file has a name, and so an owner, of its own.
-  const locate = (path: string): string => join(system.realPath(dirname(path)), basename(path));
+function createNeedTest(system: System, reports: Reports): (finding: Diagnostic) => boolean {
   const needed = once(() => {
     const paths = new Set(reports.flatMap(({ varsFiles = [] }) => varsFiles));
-    return new Set([...paths].flatMap(pathAndParents).map(locate));
+    return new Set([...paths].flatMap(pathAndParents).map((path) => withRealFolder(system, path)));
   });
-  const isRefuted = ({ code, span }: Diagnostic): boolean =>
-    code === 'import/unused-vars-file' && needed().has(locate(span.source.path));
-  return reports.map((report) => ({
-    ...report,
-    diagnostics: report.diagnostics.filter((finding) => !isRefuted(finding)),
-  }));
+  return ({ code, span }) =>
+    code === 'import/unused-vars-file' && needed().has(withRealFolder(system, span.source.path));
 }
 
-/** Gives the findings about the same lines the words of the first, so that they are printed once. */
-function wordAlike<Report extends EnvironmentFindings>(
-  system: System,
-  reports: readonly Report[],
-): readonly Report[] {
+/**
+ * Gives the findings about the same lines, whose messages list different hosts, the message of the first inventory,
+ * followed by "likewise in" and the other inventories.
+ */
+function wordAlike(system: System, reports: Reports): Replacements {
   const identify = ({ code, span, related }: Diagnostic): string =>
     [span, ...related.map((place) => place.span)]
       .map(({ source, start }) => `${code} ${start} ${system.realPath(source.path)}`)
@@ -83,43 +82,32 @@ function wordAlike<Report extends EnvironmentFindings>(
       .filter(({ code }) => recordOf(code).namesHosts)
       .map((finding) => ({ file, finding })),
   );
-  const messages = new Map<Diagnostic, string>();
-  for (const same of groupedBy(all, ({ finding }) => identify(finding)).values()) {
+  return [...groupedBy(all, ({ finding }) => identify(finding)).values()].flatMap((same) => {
     const [{ file: firstFile, finding: first }] = same;
-    const others = same.filter(
+    const differing = same.filter(
       ({ file, finding }) => file !== firstFile && finding.message !== first.message,
     );
-    if (others.length === 0) continue;
-    const message = `${first.message}; likewise in ${someNames(others.map(({ file }) => file))}`;
-    for (const { file, finding } of same)
-      if (file !== firstFile || finding === first) messages.set(finding, message);
-  }
-  return reports.map((report) => ({
-    ...report,
-    diagnostics: report.diagnostics.map((finding) => ({
-      ...finding,
-      message: messages.get(finding) ?? finding.message,
-    })),
-  }));
+    if (differing.length === 0) return [];
+    const message = `${first.message}; likewise in ${someNames(differing.map(({ file }) => file))}`;
+    return same
+      .filter(({ file, finding }) => file !== firstFile || finding === first)
+      .map(({ finding }) => [finding, { ...finding, message }] as const);
+  });
 }
 
-/** Each inventory counts its own variables too. Of the hints that count one thing, all get the highest, so that it is printed once. */
-function keepHighestCounts<Report extends EnvironmentFindings>(
-  reports: readonly Report[],
-): readonly Report[] {
+/**
+ * Some hints count the uses of a deprecated word. The count differs between inventories, since it includes their own
+ * variables. Replaces all hints about one word with the one that has the highest count.
+ */
+function raiseCounts(reports: Reports): Replacements {
   const hints = reports.flatMap(({ diagnostics }) =>
     diagnostics.flatMap((finding) => {
       const counted = readCount(finding);
       return counted ? { ...counted, finding } : [];
     }),
   );
-  const highest = new Map<Diagnostic, Diagnostic>();
-  for (const same of groupedBy(hints, ({ kind }) => kind).values()) {
-    const top = same.reduce((best, hint) => (hint.count > best.count ? hint : best));
-    for (const { finding } of same) highest.set(finding, top.finding);
-  }
-  return reports.map((report) => ({
-    ...report,
-    diagnostics: report.diagnostics.map((finding) => highest.get(finding) ?? finding),
-  }));
+  return [...groupedBy(hints, ({ kind }) => kind).values()].flatMap((same) => {
+    const highest = same.reduce((best, hint) => (hint.count > best.count ? hint : best));
+    return same.map(({ finding }) => [finding, highest.finding] as const);
+  });
 }

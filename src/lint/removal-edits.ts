@@ -26,19 +26,22 @@ import {
   type BlockRange,
   type RangeEdit,
 } from './removal-lines.js';
+import { memo, oncePerObject } from '../base/data/memo.js';
+import { groupedBy } from '../base/data/grouped-by.js';
 
 /** The edits for all `removals`, sorted and without overlaps; undefined if one is not possible. */
 export function editsFor(
   removals: readonly Removal[],
   documents: readonly Document[],
 ): readonly TextEdit[] | undefined {
+  const byPath = groupedBy(
+    removals,
+    (removal) => (removal.kind === 'key' ? removal.key : removal.span).source.path,
+  );
   const edits: TextEdit[] = [];
   for (const { source, root } of documents) {
-    const fileRemovals = removals.filter(
-      (removal) =>
-        (removal.kind === 'key' ? removal.key : removal.span).source.path === source.path,
-    );
-    if (fileRemovals.length === 0) continue;
+    const fileRemovals = byPath.get(source.path);
+    if (fileRemovals === undefined) continue;
     if (root?.kind !== 'map') return undefined;
     const ranges = rangesIn(source, root, fileRemovals);
     if (ranges === undefined) return undefined;
@@ -47,6 +50,7 @@ export function editsFor(
   return edits;
 }
 
+/** The edits for the removals in one file. */
 function rangesIn(
   source: Source,
   root: MapNode,
@@ -65,17 +69,15 @@ function rangesIn(
   for (const start of keys) {
     const steps = pathAt(root, start);
     const entry = steps.at(-1)?.entry;
-    if (entry?.start !== start) return undefined;
-    if (holdsAnchor(entry)) return undefined;
-    if (steps.slice(0, -1).some((step) => step.entry !== undefined && keys.has(step.entry.start)))
-      continue;
+    if (entry?.start !== start || holdsAnchor(entry)) return undefined;
+    const isInRemovedKey = steps
+      .slice(0, -1)
+      .some((step) => step.entry && keys.has(step.entry.start));
+    if (isInRemovedKey) continue;
     const parent = steps.at(-2);
-    const map = parent === undefined ? root : parent.node;
+    const map = parent?.node ?? root;
     if (map.kind !== 'map') return undefined;
-    const mapRemoval = maps.get(map);
-    if (mapRemoval === undefined)
-      maps.set(map, { owner: parent?.entry, removed: new Set([entry]) });
-    else mapRemoval.removed.add(entry);
+    memo(maps, map, () => ({ owner: parent?.entry, removed: new Set<Entry>() })).removed.add(entry);
   }
   for (const [map, { owner, removed }] of maps) {
     const mapRanges = rangesOfMap(source, map, owner, removed);
@@ -91,9 +93,9 @@ export function holdsAnchor(entry: Entry): boolean {
   const { text } = source;
   const end = endOf(entry);
   return findTokens({ source, start, end }, '&').some((anchor) => {
-    const name = anchor.slice(1);
-    const first = text.indexOf(`*${name}`);
-    return first >= 0 && (first < entry.start || text.includes(`*${name}`, end));
+    const alias = `*${anchor.slice(1)}`;
+    const firstUse = text.indexOf(alias);
+    return firstUse >= 0 && (firstUse < start || text.includes(alias, end));
   });
 }
 
@@ -117,6 +119,7 @@ function textRange({ text }: Source, { start, end }: Span): RangeEdit {
   return { start: from, end: from === lineStart ? startOfNextLine(text, end) : end, text: '' };
 }
 
+/** The edits that remove some entries of one map. `owner` is the entry whose value the map is. */
 function rangesOfMap(
   source: Source,
   map: MapNode,
@@ -132,33 +135,31 @@ function rangesOfMap(
   if (text[map.start] === '{') return flowRanges(map, shape, positions, isEmptied);
   const ranges = blockRanges(text, shape.entries, positions);
   if (!isEmptied) return ranges;
-  return owner === undefined || ranges === undefined
-    ? undefined
-    : emptied(text, map, owner, ranges);
+  return owner && ranges && emptied(text, map, owner, ranges);
 }
 
 /** The entries of a map in source order, without those from merge keys. */
 interface MapShape {
   readonly entries: readonly Entry[];
   readonly positions: ReadonlyMap<Entry, number>;
+  /** Whether the text of the map has a merge key, `<<`. */
   readonly hasMerge: boolean;
 }
 
-const shapes = new WeakMap<MapNode, MapShape>();
+const shapeOf = oncePerObject((map: MapNode): MapShape => {
+  const entries = map.entries
+    .filter((entry) => liesWithin(entry, map))
+    .sort((a, b) => a.start - b.start);
+  return {
+    entries,
+    positions: new Map(entries.map((entry, position) => [entry, position])),
+    hasMerge: findTokens(map, '<<').includes('<<'),
+  };
+});
 
-function shapeOf(map: MapNode): MapShape {
-  let shape = shapes.get(map);
-  if (shape === undefined) {
-    const entries = map.entries
-      .filter(
-        (entry) => entry.source === map.source && entry.start >= map.start && entry.end <= map.end,
-      )
-      .sort((a, b) => a.start - b.start);
-    const hasMerge = findTokens(map, '<<').includes('<<');
-    const positions = new Map(entries.map((entry, position) => [entry, position]));
-    shapes.set(map, (shape = { entries, positions, hasMerge }));
-  }
-  return shape;
+/** False for an entry that a map has from a merge key, since that is written elsewhere. */
+export function liesWithin(entry: Entry, map: Span): boolean {
+  return entry.source === map.source && entry.start >= map.start && entry.end <= map.end;
 }
 
 /** Inserts `{}` after a key whose entries are all removed, so that its value stays a map. */
@@ -176,7 +177,7 @@ function emptied(
 
 /**
  * Computes the ranges to delete from a block map. Works backwards, because a comment is removed
- * only if all keys directly below it are removed.
+ * only if all keys directly below it are removed. `removed` has the positions in `entries`, ascending.
  */
 function blockRanges(
   text: string,
@@ -184,20 +185,19 @@ function blockRanges(
   removed: readonly number[],
 ): RangeEdit[] | undefined {
   const ranges: (RangeEdit & { readonly isFirst: boolean })[] = [];
-  let isNextRemoved = false;
-  let nextPosition = -1;
-  for (const position of [...removed].reverse()) {
+  // The last position that was removed together with all keys directly below it.
+  let removedFrom: number | undefined;
+  for (const position of removed.toReversed()) {
     const key = entries[position];
     if (key === undefined) return undefined;
     const range: BlockRange | undefined = blockRange(text, {
       key,
       valueEnd: endOf(key),
       nextKey: entries[position + 1],
-      isNextRemoved: isNextRemoved && nextPosition === position + 1,
+      isNextRemoved: removedFrom === position + 1,
     });
     if (range === undefined) return undefined;
-    isNextRemoved = !range.isFollowed;
-    nextPosition = position;
+    removedFrom = range.isFollowed ? undefined : position;
     const lowerRange = ranges.at(-1);
     const isFirst = position === 0 && ![...linesBefore(text, range.start, 1)].some(isCommentLine);
     if (lowerRange?.start === range.end)
@@ -213,6 +213,7 @@ function blockRanges(
     );
 }
 
+/** Computes the ranges to delete from a map in braces. An entry takes the comma after it along, or else the one before it. */
 function flowRanges(
   map: MapNode,
   { entries, hasMerge }: MapShape,
@@ -232,12 +233,8 @@ function flowRanges(
     if (nextEntry !== undefined)
       ranges.push({ start: entry.start, end: nextEntry.start, text: '' });
     else {
-      const lastRemaining = entries.findLast((_, index) => !isRemoved.has(index));
-      ranges.push({
-        start: lastRemaining === undefined ? entry.start : endOf(lastRemaining),
-        end: endOf(entry),
-        text: '',
-      });
+      const lastRemaining = entries.findLast((_, index) => !isRemoved.has(index)) ?? entry;
+      ranges.push({ start: endOf(lastRemaining), end: endOf(entry), text: '' });
     }
   }
   return withoutComments(source, ranges);
@@ -273,7 +270,7 @@ function endOfHead({ source, end }: Entry): number {
 
 /** Sorts ranges and merges those that touch or overlap. */
 function merged(ranges: readonly RangeEdit[]): RangeEdit[] {
-  const sorted = [...ranges].sort((a, b) => a.start - b.start || a.end - b.end);
+  const sorted = ranges.toSorted((a, b) => a.start - b.start || a.end - b.end);
   const mergedRanges: RangeEdit[] = [];
   for (const range of sorted) {
     const last = mergedRanges.at(-1);

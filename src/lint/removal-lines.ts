@@ -1,6 +1,6 @@
 /**
- * Finds the lines of one key in a block map: the key, its value and the comments that belong to it.
- * Uses only the text.
+ * Finds the lines to delete when `--fix` removes one key of a YAML block map: the key, its value and the comments that
+ * belong to it. Uses only the text.
  */
 import {
   isLineBreak,
@@ -47,7 +47,7 @@ export function blockRange(
   const column = key.start - line.start;
   if (line.key?.column !== column) return undefined;
   if (line.dashes.length > 0) {
-    // The next key moves up to the dash, provided that only white space precedes it.
+    // The key starts a list item, as in `- name: x`. The next key moves up to the dash, provided that only white space precedes it.
     return skipWhitespace(text, valueEnd) === nextKey?.start
       ? { start: key.start, end: nextKey.start, text: '', isFollowed: true }
       : undefined;
@@ -73,7 +73,7 @@ export function blockRange(
 
 /**
  * Extends a removal so that it leaves no stray blank lines: two in a row, at the end of the file,
- * or at the start of a map.
+ * or at the start of a map. `isFirst` is true if the removed lines are the first of their map.
  */
 export function withoutDoubleBlanks(
   text: string,

@@ -1,21 +1,28 @@
 /**
- * Removes source values one by one, as long as every host keeps the same values in the same key
- * order. Each path of a merged map records the values that layers set there, so the cost of a
- * removal does not depend on the number of layers. Only paths that involve markers or unknown
- * values are merged again.
+ * Decides which values `--fix` can remove from the maps of a typed inventory. It removes them one by one, as long as every
+ * host keeps the same values in the same key order. Even an overridden key can matter for that order:
+ *
+ *     limits: {cpu: 1, memory: 2}    # a tag; without its `cpu`, the host would get `memory` first
+ *     limits: {cpu: 4}               # a host with this tag
+ *
+ * Each path of a merged variable, such as `limits.cpu`, is a *merge point*. It records its *parts*, which are the values
+ * that the layers set there, so the cost of a removal does not depend on the number of layers. Only the paths with
+ * markers such as `!replace`, or with unknown values, are merged again.
  */
 import { effectOf } from '../inventory/resolve/overlay.js';
 import type { Entry, Node } from '../formats/yaml/node.js';
 import { groupedBy } from '../base/data/grouped-by.js';
-import { memo } from '../base/data/memo.js';
-import { isSameWithout, mergedOf, pruned } from './merge-without.js';
+import { memo, oncePerObject } from '../base/data/memo.js';
+import { isSameWithout, mergedOf, pruned, containsAny } from './merge-without.js';
 import type { Rank } from './trace-values.js';
 import { isSameInOrder } from '../inventory/resolve/key-order.js';
+import { entriesOf } from '../formats/yaml/look-up.js';
+import { withInnerEntries } from '../inventory/resolve/overlapping-entries.js';
 
 /** Removes a value of the variable `name`, or returns false if that would affect a host. */
 type Remover = (entry: Entry, name: string) => boolean;
 
-/** The value that one layer sets at a merge point. */
+/** A part: the value that one layer sets at a merge point. */
 interface RankedEntry {
   readonly entry: Entry;
   /** Values of the same rank are unified; higher ranks override lower ones. */
@@ -46,6 +53,7 @@ interface MergePoint {
   next: MergePoint | undefined;
 }
 
+/** The values that some hosts merge for the variable `name`, lowest first. */
 interface RankSequence {
   readonly name: string;
   readonly ranks: readonly Rank[];
@@ -60,6 +68,7 @@ interface Occurrence {
 interface RemovalSearch {
   readonly candidates: ReadonlySet<Entry>;
   readonly removed: ReadonlySet<Entry>;
+  /** Called for each candidate, with the part that is or contains it. */
   readonly onEntry: (entry: Entry, part: RankedEntry) => void;
 }
 
@@ -77,9 +86,9 @@ export function* removerFrom(
   /** Sequences that changed when another variable's value was removed. Aliases can cause this. */
   const changed = new Map<string, Set<readonly Rank[]>>();
   const setChanged = ({ name, ranks }: RankSequence): void => {
-    changed.set(name, (changed.get(name) ?? new Set()).add(ranks));
+    memo(changed, name, () => new Set()).add(ranks);
   };
-  const containsCandidate = candidateTester(candidates);
+  const containsCandidate = oncePerObject((entry: Entry) => containsAny(entry, candidates));
   for (const [name, rankLists] of sequences) {
     for (const ranks of rankLists) {
       const sequence = { name, ranks };
@@ -115,14 +124,6 @@ export function* removerFrom(
   };
 }
 
-/** Returns a memoized function that checks whether an entry is or contains a candidate. */
-function candidateTester(candidates: ReadonlySet<Entry>): (entry: Entry) => boolean {
-  const answers = new Map<Entry, boolean>();
-  const contains = (entry: Entry): boolean =>
-    candidates.has(entry) || (entry.value.kind === 'map' && entry.value.entries.some(contains));
-  return (entry) => memo(answers, entry, () => contains(entry));
-}
-
 function partsOf(
   ranks: readonly Rank[],
   candidates: ReadonlySet<Entry>,
@@ -140,12 +141,11 @@ function partOf(entry: Entry, rank: number, position: number, isRemovable: boole
   return { entry, rank, position, isRemovable, children: [], point: undefined, isRemoved: false };
 }
 
-function createMergePoint(parts: RankedEntry[], search: RemovalSearch): MergePoint {
-  const start = lastReplacement(parts);
-  const visible = start === 0 ? parts : parts.slice(start);
+function createMergePoint(parts: readonly RankedEntry[], search: RemovalSearch): MergePoint {
+  const visible = listVisible(parts);
   const kind = kindOf(visible);
   const point: MergePoint = {
-    parts,
+    parts: [...parts],
     first: 0,
     base: visible[0]?.position ?? 0,
     kind,
@@ -157,7 +157,11 @@ function createMergePoint(parts: RankedEntry[], search: RemovalSearch): MergePoi
     if (search.candidates.has(part.entry)) search.onEntry(part.entry, part);
   }
   if (kind === 'map') addChildren(visible, search);
-  else if (kind === 'mixed') for (const part of visible) findInside(part.entry, part, search);
+  // Such a value is merged as a whole, so the candidates inside it have no parts of their own.
+  if (kind === 'mixed')
+    for (const part of visible)
+      for (const entry of withInnerEntries(part.entry).slice(1))
+        if (search.candidates.has(entry)) search.onEntry(entry, part);
   return point;
 }
 
@@ -165,8 +169,7 @@ function createMergePoint(parts: RankedEntry[], search: RemovalSearch): MergePoi
 function addChildren(parts: readonly RankedEntry[], search: RemovalSearch): void {
   let position = 0;
   for (const { entry, rank, children, isRemovable } of parts) {
-    if (entry.value.kind !== 'map') continue;
-    for (const child of entry.value.entries)
+    for (const child of entriesOf(entry.value))
       if (!search.removed.has(child))
         children.push(partOf(child, rank, position++, isRemovable || search.candidates.has(child)));
   }
@@ -176,40 +179,21 @@ function addChildren(parts: readonly RankedEntry[], search: RemovalSearch): void
   );
   let previous: MergePoint | undefined;
   for (const children of byKey.values()) {
-    const point = createMergePoint([...children], search);
+    const point = createMergePoint(children, search);
     if (!hasValue(point)) continue;
     if (previous !== undefined) previous.next = point;
     previous = point;
   }
 }
 
-/** Reports the candidates inside the maps of a value that is merged as a whole. */
-function findInside({ value }: Entry, part: RankedEntry, search: RemovalSearch): void {
-  if (value.kind !== 'map') return;
-  for (const entry of value.entries) {
-    if (search.candidates.has(entry)) search.onEntry(entry, part);
-    findInside(entry, part, search);
-  }
-}
-
-/**
- * Finds the highest rank that both replaces everything below it and cannot be removed entirely.
- * Returns its start index, or 0 if there is no such rank.
- */
-function lastReplacement(parts: readonly RankedEntry[]): number {
-  for (let end = parts.length; end > 0;) {
-    const rank = parts[end - 1]?.rank;
-    let start = end - 1;
-    while (start > 0 && parts[start - 1]?.rank === rank) start--;
-    const sameRank = parts.slice(start, end);
-    if (
+/** Drops the parts below the highest rank that both replaces everything below it and cannot be removed entirely. */
+function listVisible(parts: readonly RankedEntry[]): readonly RankedEntry[] {
+  const base = [...groupedBy(parts, ({ rank }) => rank).values()].findLast(
+    (sameRank) =>
       sameRank.every(({ entry }) => replaces(entry.value)) &&
-      sameRank.some(({ isRemovable }) => !isRemovable)
-    )
-      return start;
-    end = start;
-  }
-  return 0;
+      sameRank.some(({ isRemovable }) => !isRemovable),
+  );
+  return base ? parts.slice(parts.indexOf(base[0])) : parts;
 }
 
 function replaces(value: Node): boolean {
@@ -223,6 +207,7 @@ function isLeaf(value: Node): boolean {
 
 function kindOf(parts: readonly RankedEntry[]): MergePoint['kind'] {
   if (parts.every(({ entry }) => isLeaf(entry.value))) return 'leaf';
+  // The lowest map may have a marker, if it is alone in its rank: there is nothing for it to replace.
   const isMap = ({ entry: { value }, rank }: RankedEntry, index: number): boolean =>
     value.kind === 'map' &&
     (effectOf(value) === 'merge' || (index === 0 && parts[1]?.rank !== rank));
@@ -246,10 +231,12 @@ function highest(parts: readonly RankedEntry[]): RankedEntry | undefined {
   return parts.findLast(({ isRemoved }) => !isRemoved);
 }
 
+/** False if the key is missing from the merged map, as after `!unset`. */
 function hasValue({ kind, value }: MergePoint): boolean {
   return kind === 'map' || value !== undefined;
 }
 
+/** Marks a part and all below it as removed, and lists them in `removedParts`, so that this can be undone. */
 function remove(part: RankedEntry, removedParts: RankedEntry[]): void {
   if (part.isRemoved) return;
   part.isRemoved = true;
@@ -273,6 +260,7 @@ function keepsValue(
       if (!isSameInOrder(value, mergedValue(kind, visible, removed))) return false;
     }
   }
+  // The key must still come before the next one.
   return !hasValue(point) || point.next === undefined || startOf(point) < startOf(point.next);
 }
 

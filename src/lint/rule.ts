@@ -1,6 +1,6 @@
 /** A lint rule: a function that returns findings, with the inputs that it needs. The files in `records/` list all rules. */
 import type { RuleFinding } from './finding.js';
-import type { ProjectInputs } from './inputs.js';
+import type { ProjectInputs, LintedFiles } from './inputs.js';
 import type { Linted } from './linted.js';
 
 export type LintInputs = Partial<ProjectInputs> & { readonly typed?: Linted | undefined };
@@ -42,7 +42,9 @@ export function rule<const Needs extends readonly Input[]>(
   };
 }
 
-/** Marks a rule that reads only playbooks and roles. It runs once for all inventories. */
-export function ofPlaybooks(lintRule: LintRule): LintRule {
-  return { ...lintRule, isOfPlaybooks: true };
+/** Makes a rule that reads only playbooks and roles. It runs once for all inventories that have the same playbooks. */
+export function playbookRule(
+  search: (files: LintedFiles, inputs: LintInputs) => Findings,
+): LintRule {
+  return { ...rule(['files'], search), isOfPlaybooks: true };
 }

@@ -1,9 +1,10 @@
 /**
- * Runs the rules that `records/` lists, and treats all findings alike: comments silence them, then the
- * settings give them their levels, and then those with one cause are folded.
- * If one mistake breaks two rules, only the finding that names the cause is reported. The other stays if it is
- * an error, if its level is higher, or if the first is turned off. A comment that silences the first hides the
- * other only if that is a hint. A finding in an installed role gets other advice (`installed-advice.ts`).
+ * Runs the rules that `records/` lists, and takes all their findings through the same steps:
+ *
+ * 1. Ignore comments silence findings (`silencer.ts`).
+ * 2. A finding in an installed role gets other advice (`installed-advice.ts`).
+ * 3. Findings get their configured levels, and one that another explains is dropped (`apply-levels.ts`).
+ * 4. Findings with one cause are joined into one, which is called folding.
  */
 import type { Steps } from '../base/data/steps.js';
 import { secretsOf } from '../base/diagnostics/conceal.js';
@@ -13,7 +14,7 @@ import { mistakeCodes } from '../base/diagnostics/lint-codes.js';
 import type { Span } from '../base/source/source.js';
 import { applyLevels } from './apply-levels.js';
 import { plain, type Finding, type RuleFinding } from './finding.js';
-import { adviseOnInstalled, adviseOnInstalledWinner } from './installed-advice.js';
+import { adviseOnInstalled } from './installed-advice.js';
 import type { LintInputs, LintRule } from './rule.js';
 import { asHint } from './seriousness.js';
 import { levelUnreadSource, type LintSettings } from './settings.js';
@@ -23,13 +24,14 @@ import { createElsewhereTest } from './unchecked-comments.js';
 import { isKeptOut } from './unread-sources.js';
 import { reviseAnsibleWarnings } from './written/ansible-warnings.js';
 import { withoutSecretHosts } from './written/assigned-secrets.js';
+import type { Silencing } from '../inventory/resolve/add-warnings.js';
 
 interface RunOptions {
   readonly settings: LintSettings;
   readonly realPath: (path: string) => string;
   /** The warnings from reading the inventory. They count as findings. */
   readonly earlier?: readonly Diagnostic[];
-  /** What the caller prints together with the findings. It has its levels already. */
+  /** The diagnostics that the caller prints together with the findings. They have their levels already. */
   readonly printed?: readonly Diagnostic[];
 }
 
@@ -62,42 +64,32 @@ export function* collectFindings(
   const ofTyped: RuleFinding[] = [];
   const ofProject: RuleFinding[] = earlier.map(plain);
   for (const { needs, find } of rules) {
+    const findings = needs.includes('typed') ? ofTyped : ofProject;
     for (const finding of find(inputs)) {
       if (finding === undefined) yield undefined;
-      else (needs.includes('typed') ? ofTyped : ofProject).push(finding);
+      else findings.push(finding);
     }
     yield undefined;
   }
-  const resolution = inputs.typed?.resolution;
+  const silencing: Partial<Silencing> = inputs.typed?.resolution.silencing ?? {};
   const { files } = inputs;
   const commented = files === undefined ? [] : [...files.scanned, ...files.scanTasks()];
-  const silencer = createSilencer(realPath, commented, resolution?.silencing ?? {});
-  // The inventory has judged the variables files beside it. Its findings use their comments, and no rule repeats one.
-  const ofInventory = resolution?.silencing?.unfiltered ?? [];
+  const silencer = createSilencer(realPath, commented, silencing);
+  // Loading a typed inventory has checked the variables files beside it. Filtering its findings marks their ignore
+  // comments as used, and no rule may repeat one of them.
+  const ofInventory = silencing.unfiltered ?? [];
   silencer.filter(ofInventory.map(plain));
   const judged = new Set(ofInventory.filter(({ code }) => mistakeCodes.has(code)).map(identify));
   const isNew = ({ diagnostic }: RuleFinding): boolean => !judged.has(identify(diagnostic));
-  const asInstalled = (finding: RuleFinding): RuleFinding | undefined =>
-    files && adviseOnInstalled(files.use.project, finding);
+  const adviseIfInstalled = (finding: RuleFinding): RuleFinding =>
+    files ? adviseOnInstalled(files.use.project, finding) : finding;
+  // The second filter lets a comment silence the findings that replace one of Ansible's warnings.
+  const revised = reviseAnsibleWarnings(silencer.filter(ofProject.filter(isNew)), inputs);
   const reported = [
-    // For these, the editor offers to add the comment.
-    ...silencer.filter(ofTyped).map((finding) => asInstalled(finding) ?? finding),
-    // A comment for one of Ansible's warnings also silences the findings that stand for it.
-    ...silencer
-      .filter(reviseAnsibleWarnings(silencer.filter(ofProject.filter(isNew)), inputs))
-      .map(
-        (finding) =>
-          asInstalled(finding) ??
-          (files ? adviseOnInstalledWinner(files.use.project, finding) : finding),
-      ),
-  ];
-  const ofSettings = [
-    ...silencer
-      .checkComments(createElsewhereTest(inputs))
-      .map((finding) => asInstalled(finding) ?? finding),
-    ...settings.diagnostics.map(plain),
-  ];
-  // A script or plugin that is not run, or a source that is kept out of Git, is a limit of this check, and no fault of the project.
+    ...silencer.filter([...ofTyped, ...revised]),
+    ...silencer.checkComments(createElsewhereTest(inputs)),
+  ].map(adviseIfInstalled);
+  // It is no fault of the project if a script or plugin was not run, or if a source is missing that Git ignores.
   const unreadSources = (inputs.hosts?.inventory.unreadSources ?? []).map((error) =>
     error.code === 'import/needs-running' ||
     (files && isKeptOut(files.use.project.files.all, error.span.source.path))
@@ -106,7 +98,11 @@ export function* collectFindings(
   );
   const levelled = [
     ...unreadSources.flatMap((error) => levelUnreadSource(error, settings)).map(plain),
-    ...applyLevels<RuleFinding>([...reported, ...ofSettings], settings, printed),
+    ...applyLevels<RuleFinding>(
+      [...reported, ...settings.diagnostics.map(plain)],
+      settings,
+      printed,
+    ),
   ];
   return { findings: levelled, secrets: secretsOf(ofProject.map(({ diagnostic }) => diagnostic)) };
 }

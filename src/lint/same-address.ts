@@ -16,29 +16,32 @@ import { groupedBy } from '../base/data/grouped-by.js';
 import { textOf } from '../inventory/model/read.js';
 import { plain, type Finding } from './finding.js';
 import type { Linted } from './linted.js';
+import type { Host } from '../inventory/model/inventory.js';
 
 export function findSameAddresses({ resolution }: Linted): Finding[] {
   // A replacement may take the address of a disabled host.
   const enabled = resolution.resolved.hosts.filter(({ host }) => !isDisabled(host));
   const candidates = groupedBy(enabled, ownAddress);
   const viewOf = once(() => resolution.loaded.openBeside()?.view(resolution.resolved));
-  const findings: Finding[] = [];
-  for (const [address, hosts] of candidates) {
-    if (hosts.length < 2) continue;
-    for (const [, duplicates] of groupedBy(hosts, (host) => connectionKey(host, viewOf()?.(host))))
-      if (duplicates.length > 1) findings.push(findingOf(address, duplicates));
-  }
-  return findings;
+  return [...candidates]
+    .filter(([, hosts]) => hosts.length > 1)
+    .flatMap(([address, hosts]) => {
+      const byConnection = groupedBy(hosts, (host) => connectionKey(host, viewOf()?.(host)));
+      return [...byConnection.values()].flatMap((same) =>
+        findingOf(
+          address,
+          same.map(({ host }) => host),
+        ),
+      );
+    });
 }
 
-function findingOf(address: string, hosts: readonly ResolvedHost[]): Finding {
-  const [first, second, ...rest] = hosts.map(({ host }) => host);
-  if (first === undefined || second === undefined) throw new Error('expected at least two hosts');
-  const names = hosts.slice(0, 3).map(({ host }) => `\`${host.name}\``);
-  const hostList =
-    rest.length === 0
-      ? names.join(' and ')
-      : `${names.join(', ')}${rest.length > 1 ? ` and ${rest.length - 1} more` : ''}`;
+/** Reports the second of the hosts that are reached in the same way, if there is one. */
+function findingOf(address: string, [first, second, ...rest]: readonly Host[]): Finding | [] {
+  if (first === undefined || second === undefined) return [];
+  const quoted = [first, second, ...rest].map(({ name }) => `\`${name}\``);
+  const more = rest.length > 1 ? ` and ${rest.length - 1} more` : '';
+  const hostList = quoted.slice(0, 3).join(rest.length === 0 ? ' and ' : ', ') + more;
   const related = [first, ...rest]
     .filter(({ definition }) => definition !== second.definition)
     .map((host) => ({ span: host.definition.name, message: `\`${host.name}\` is defined here` }));
@@ -64,6 +67,7 @@ function ownAddress(resolvedHost: ResolvedHost): string | undefined {
   return isOwn ? comparable(publicText(address)) : undefined;
 }
 
+/** Normalises an address. Undefined for the local machine. */
 function comparable(address: string | undefined): string | undefined {
   if (address === undefined) return undefined;
   const plainAddress = canonicalAddress(address.toLowerCase().replace(/\.$/, ''));
@@ -83,19 +87,19 @@ function canonicalAddress(address: string): string {
  * Returns undefined for other connection types, whose addresses are not comparable.
  */
 function connectionKey(host: ResolvedHost, beside: HostBeside | undefined): string | undefined {
-  const own = receivedValues(host);
+  const inInventory = receivedValues(host);
   const connection = findConnection((name) => {
-    const value = beside?.findWinner(name)?.value ?? own.get(name);
+    const value = beside?.findWinner(name)?.value ?? inInventory.get(name);
     return value?.kind === 'null' ? undefined : value;
   }, fixedText);
   const { plugin, chosenBy } = connection;
   if (plugin === 'local' || plugin === 'other') return undefined;
   const port = connection.get('port');
-  const number = port === undefined ? '22' : publicText(port);
-  if (number === undefined || (chosenBy !== undefined && publicText(chosenBy) === undefined))
+  const portText = port === undefined ? '22' : publicText(port);
+  if (portText === undefined || (chosenBy !== undefined && publicText(chosenBy) === undefined))
     return undefined;
   const sshArguments = (['sshArgs', 'commonArgs', 'extraArgs'] as const).map((setting) =>
     textOf(connection.get(setting)),
   );
-  return [usesSsh(plugin) ? 'ssh' : plugin, number, ...sshArguments].join(' ');
+  return [usesSsh(plugin) ? 'ssh' : plugin, portText, ...sshArguments].join(' ');
 }

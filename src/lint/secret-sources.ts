@@ -4,29 +4,28 @@
  * template cannot be read, all sources count as used. Plays are not checked.
  */
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
-import type { Service, Template } from '../inventory/model/inventory.js';
 import { listRoleVars } from '../inventory/model/role-vars.js';
-import { serviceFiles } from '../inventory/model/service-files.js';
 import { variableLayers } from '../inventory/model/variable-layers.js';
 import { pathFrom } from '../base/source/path-from.js';
 import { plain, type Finding } from './finding.js';
-import { filesOf, inventoryOf, type Linted } from './linted.js';
+import { filesOf, inventoryOf, type Linted, listServiceTemplates } from './linted.js';
 import { textsIn } from './texts.js';
 
 export function findUnusedSecretSources(linted: Linted): Finding[] {
-  const { secretSources, services } = inventoryOf(linted);
+  const { secretSources } = inventoryOf(linted);
   const sources = [...secretSources.values()].filter(
     (source) => !linted.mayBeUsedElsewhere(source),
   );
   if (sources.length === 0) return [];
-  const templates = [...services.values()].flatMap(templatesOf);
+  const templates = listServiceTemplates(linted);
   const texts = templates.flatMap(
-    (template) => template.inline?.value ?? readTemplate(linted, template) ?? [],
+    ({ inline, file }) =>
+      inline?.value ?? (file && linted.read(pathFrom(file.span.source, file.value))) ?? [],
   );
   if (texts.length < templates.length) return [];
   const layers = [...variableLayers(filesOf(linted)), ...listRoleVars(inventoryOf(linted))];
-  const variables = layers.flatMap((layer) => textsIn(layer));
-  const searchedText = [...texts, ...variables].join('\n');
+  const searchedText = [...texts, ...textsIn(layers)].join('\n');
+  // This variable lists all sources, so whoever reads it may use any of them.
   if (searchedText.includes('inventory_secret_sources')) return [];
   const usesDefault = templates.length > 0 || searchedText.includes('inventory_script.core.secret');
   return sources
@@ -45,12 +44,4 @@ export function findUnusedSecretSources(linted: Linted): Finding[] {
         ),
       ),
     );
-}
-
-function templatesOf({ components }: Service): readonly Template[] {
-  return serviceFiles(components).flatMap(({ config }) => config.template ?? []);
-}
-
-function readTemplate({ read }: Linted, { file }: Template): string | undefined {
-  return file === undefined ? undefined : read(pathFrom(file.span.source, file.value));
 }

@@ -9,7 +9,10 @@ export function asHint(finding: Diagnostic): Diagnostic {
   return { ...finding, severity: 'hint' };
 }
 
-/** Makes a hint of a finding that an unread source could refute. `unread` names it, if there is one. */
+/**
+ * Turns a finding into a hint if a source of the inventory that was not read could prove it wrong. `unread` names that
+ * source, if there is one. The message then starts like "unless `aws_ec2.yml` adds hosts or groups, …".
+ */
 export function unlessRefuted(finding: Foldable, unread: string | undefined): Foldable {
   if (unread === undefined) return finding;
   const { diagnostic, fold } = finding;

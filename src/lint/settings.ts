@@ -22,7 +22,7 @@ export interface LintSettings {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** The inventory's levels win over those in `configured`. */
+/** Reads the levels of a typed inventory. They win over those in `configured`, which come from `ansible.cfg`. */
 export function readSettings(
   { documents: [entry] }: Workspace,
   configured?: LintSettings,
@@ -49,10 +49,10 @@ export function readConfiguredLevels(system: System): LintSettings {
   const diagnostics: Diagnostic[] = [];
   for (const key of file?.listKeys(configSection) ?? []) {
     const text = file?.lookUp(configSection, key)?.replace(/\s+#.*/s, '') ?? '';
-    const [code, level] = [findCode(key), parseLevel(text)];
+    const code = findCode(key);
+    const level = parseLevel(text);
     const report = (message: string, help: Help | undefined): void => {
-      const span = locateKey(system, file?.path ?? '', key);
-      diagnostics.push(diagnostic('lint/unknown-code', span, message, { help }));
+      diagnostics.push(reportUnknownCode(locateKey(system, file?.path ?? '', key), message, help));
     };
     if (code === undefined || !isAnyLintCode(code))
       report(`\`${key}\` is not a code of \`lint\``, suggestedCode(key, isAnyLintCode));
@@ -69,7 +69,7 @@ function locateKey(system: System, path: string, key: string): Span {
   return start < 0 ? startOf(source) : { source, start, end: start + key.length };
 }
 
-/** The diagnostic with the severity set in the inventory; undefined if it is off. */
+/** The diagnostic with its configured level; undefined if that is `off`. An error keeps its level. */
 export function withLintLevel(
   original: Diagnostic,
   settings: LintSettings,
@@ -79,7 +79,10 @@ export function withLintLevel(
   return level === undefined ? original : { ...original, severity: level };
 }
 
-/** The only error whose level can be lowered. No comment hides it, so that nobody misses the decision. */
+/**
+ * Applies the configured level to the error about a source of the inventory that was not read. This is the only error
+ * whose level can be lowered. If it stays an error, its help says how to lower it.
+ */
 export function levelUnreadSource(error: Diagnostic, { levelOf }: LintSettings): Diagnostic | [] {
   const severity = levelOf(error.code) ?? error.severity;
   if (severity !== 'error') return severity === 'off' ? [] : { ...error, severity };
@@ -88,24 +91,26 @@ export function levelUnreadSource(error: Diagnostic, { levelOf }: LintSettings):
   return { ...error, severity, help };
 }
 
+/** Reports a key of `ansible.lint` that is not a code of `lint`. `code` is set if it is a code of another command. */
 function unknownCode(entry: Entry, code: Code | undefined): Diagnostic {
   const { key } = entry;
-  if (code !== undefined) {
-    const isError = codes[code].severity === 'error';
-    return diagnostic(
-      'lint/unknown-code',
-      entry,
-      `\`${key}\` is ${isError ? 'an error' : 'a warning from `validate`'}, not a lint rule`,
-      {
-        help: isError
-          ? 'remove it; the severity of errors cannot be changed'
-          : `silence it where it is reported: \`# inventory-script: ignore ${key}\``,
-      },
-    );
-  }
-  return diagnostic('lint/unknown-code', entry, `unknown code \`${key}\``, {
-    help: suggestedCode(key, isLintCode),
-  });
+  if (code === undefined)
+    return reportUnknownCode(entry, `unknown code \`${key}\``, suggestedCode(key, isLintCode));
+  return codes[code].severity === 'error'
+    ? reportUnknownCode(
+        entry,
+        `\`${key}\` is an error, not a lint rule`,
+        'remove it; the severity of errors cannot be changed',
+      )
+    : reportUnknownCode(
+        entry,
+        `\`${key}\` is a warning from \`validate\`, not a lint rule`,
+        `silence it where it is reported: \`# inventory-script: ignore ${key}\``,
+      );
+}
+
+export function reportUnknownCode(span: Span, message: string, help: Help | undefined): Diagnostic {
+  return diagnostic('lint/unknown-code', span, message, { help });
 }
 
 /**

@@ -5,7 +5,7 @@ import type { LintedFiles } from './inputs.js';
 import { lintRules } from './records/all-records.js';
 import type { LintRule } from './rule.js';
 
-/** All rules. Those marked with `ofPlaybooks` run once for the inventories that have the same settings and playbooks. */
+/** All rules. Those made by `playbookRule` run once for the inventories that have the same settings and playbooks. */
 export const sharedRules: readonly LintRule[] = lintRules.map(shareRule);
 
 function shareRule(rule: LintRule): LintRule {
@@ -22,7 +22,10 @@ function shareRule(rule: LintRule): LintRule {
   };
 }
 
-/** The files of tasks count, because a play may include others for each inventory through `inventory_dir`. */
+/**
+ * The key under which findings are shared. It includes the files of tasks, because a play may include different ones for
+ * each inventory through `inventory_dir`.
+ */
 const identify = oncePerObject(({ use: { project }, shownFolder }: LintedFiles): string =>
   JSON.stringify([
     project.root,

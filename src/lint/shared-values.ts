@@ -7,7 +7,7 @@ import { emitListChunks, type ListChunk } from '../ansible/output/list.js';
 import { emitForPlugin } from '../ansible/output/plugin-output.js';
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
 import { findEntry } from '../formats/yaml/node.js';
-import { startOf, type Span } from '../base/source/source.js';
+import type { Span } from '../base/source/source.js';
 import { plain, type Finding } from './finding.js';
 import type { Linted } from './linted.js';
 import type { ResolvedInventory } from '../inventory/resolve/resolved-host.js';
@@ -19,7 +19,7 @@ const bytesPerStep = 250_000;
 
 export function* findSharedValues(linted: Linted): Generator<Finding | undefined> {
   const span = settingSpan(linted);
-  const waste = yield* describeWaste(linted.resolution.resolved, () => linted.usesPlugin());
+  const waste = yield* describeWaste(linted.resolution.resolved, linted.usesPlugin);
   if (span === undefined || waste === undefined) return;
   yield plain(
     diagnostic('lint/shared-values', span, waste, {
@@ -57,10 +57,10 @@ function* measure(chunks: Iterable<ListChunk>): Generator<undefined, number> {
 
 /** The section with the settings for Ansible, or else that of the hosts. */
 function settingSpan({ resolution }: Linted): Span | undefined {
-  const { inventory, workspace } = resolution.loaded;
-  const document = workspace.documents.find(({ source }) => source.path === inventory.path);
-  if (document?.root?.kind !== 'map') return document && startOf(document.source);
-  return findEntry(document.root, 'ansible') ?? findEntry(document.root, 'hosts');
+  const root = resolution.loaded.workspace.documents[0]?.root;
+  return root?.kind === 'map'
+    ? (findEntry(root, 'ansible') ?? findEntry(root, 'hosts'))
+    : undefined;
 }
 
 function megabytes(bytes: number): string {

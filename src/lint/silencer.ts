@@ -1,9 +1,10 @@
 /**
- * Applies the ignore comments of inventories and variables files. A finding about a whole file or folder is
- * silenced by a comment anywhere in it. So is a syntax error, whose place may be inside a value.
+ * Applies comments such as `# inventory-script: ignore lint/duplicate-key` to findings, and remembers which of them were
+ * used. A finding about a whole file or folder is silenced by a comment anywhere in it. So is a syntax error, which may
+ * lie inside a value, where no comment can stand.
  */
 import type { Diagnostic } from '../base/diagnostics/diagnostic.js';
-import { overlapTest } from '../base/source/ranges.js';
+import { overlappingRanges } from '../base/source/ranges.js';
 import { type Span, type Source, isNowhere } from '../base/source/source.js';
 import {
   readIgnoreComments,
@@ -25,7 +26,10 @@ interface Silencer {
   checkComments(mayBeUsedElsewhere: (code: Span) => boolean): readonly RuleFinding[];
 }
 
-/** Findings and files may reach one file through different links. `typed` has the comments of a typed inventory. */
+/**
+ * `files` are the files in Ansible's formats, and `typed` has the comments of a typed inventory. `findTarget` resolves
+ * links, because a finding and its comment may reach one file by different paths.
+ */
 export function createSilencer(
   findTarget: (path: string) => string,
   files: readonly LintedFile[],
@@ -36,14 +40,15 @@ export function createSilencer(
 
   const inFiles = files.flatMap(listIgnoreComments);
   const comments = [...(typed.comments ?? []), ...inFiles];
-  const named = new Map<string, Span[]>();
+  // Maps a code and a path to the mentions of that code in the file, or anywhere below the folder.
+  const codesByPath = new Map<string, Span[]>();
   for (const ignored of inFiles.flatMap((comment) => comment.named))
     for (const path of pathAndParents(realPath(ignored.source)))
-      memo(named, `${ignored.name} ${path}`, () => []).push(ignored);
+      memo(codesByPath, `${ignored.name} ${path}`, () => []).push(ignored);
   const used = new Set<Span>(typed.used);
   const isSilencedWhole = ({ code, span, severity }: Diagnostic): boolean => {
     if (!isAboutFile(code, span) || isNowhere(span) || severity === 'error') return false;
-    const matches = named.get(`${code} ${realPath(span.source)}`) ?? [];
+    const matches = codesByPath.get(`${code} ${realPath(span.source)}`) ?? [];
     for (const match of matches) used.add(match);
     return matches.length > 0;
   };
@@ -62,7 +67,7 @@ export function createSilencer(
     checkComments: (mayBeUsedElsewhere) =>
       filter([
         ...checkIgnoreComments(typed.comments ?? [], used, mayBeUsedElsewhere),
-        // `--fix` edits only typed inventories.
+        // These findings lose their fix, because `--fix` edits only typed inventories.
         ...checkIgnoreComments(inFiles, used, mayBeUsedElsewhere).map(({ diagnostic }) => ({
           diagnostic,
         })),
@@ -74,10 +79,12 @@ function isAboutFile(code: Diagnostic['code'], span: Span): boolean {
   return span.end === 0 || code === 'lint/broken-file';
 }
 
+/** Text that only looks like a comment, such as a line of a block scalar, does not count. */
 function listIgnoreComments({ root: { source }, comments }: LintedFile): readonly IgnoreComment[] {
   if (!source.text.includes('inventory-script:')) return [];
-  const overlaps = overlapTest(
-    comments.map(({ offset, text }) => ({ source, start: offset, end: offset + text.length })),
+  const ranges = comments.map(({ offset, text }) => ({ start: offset, end: offset + text.length }));
+  return readIgnoreComments(
+    source,
+    (start) => overlappingRanges(ranges, { start, end: start + 1 }).length > 0,
   );
-  return readIgnoreComments(source, (start) => overlaps({ source, start, end: start + 1 }));
 }

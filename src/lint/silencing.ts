@@ -1,10 +1,13 @@
-/** Finds ignore comments that have no effect or contain an unknown code. */
+/**
+ * Checks the comments that silence findings, such as `# inventory-script: ignore lint/unused-tag`. Reports those that name
+ * no code or an unknown one, and those that have silenced nothing.
+ */
 import { codes, findCode } from '../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { mayBeSilenced, type IgnoreComment } from '../formats/yaml/ignore-comments.js';
 import { spanOf, type Span } from '../base/source/source.js';
 import { plain, type Finding } from './finding.js';
-import { suggestedCode } from './settings.js';
+import { suggestedCode, reportUnknownCode } from './settings.js';
 
 /** Checks ignore comments. `used` contains the spans of the codes that silenced a diagnostic. */
 export function checkIgnoreComments(
@@ -13,43 +16,37 @@ export function checkIgnoreComments(
   mayBeUsedElsewhere: (span: Span) => boolean,
 ): Finding[] {
   return comments.flatMap((comment) => {
-    if (comment.named.length === 0)
-      return [
-        plain(
-          diagnostic(
-            'lint/unknown-code',
-            comment.span,
-            'this comment does not name a code to ignore',
-            {
-              help: 'add a code: `# inventory-script: ignore lint/unused-tag`',
-            },
-          ),
-        ),
-      ];
-    const idle = comment.named.filter(
-      // `--playbook-dir` can name variables files that this run has not checked for their types.
+    if (comment.named.length === 0) {
+      const help = 'add a code: `# inventory-script: ignore lint/unused-tag`';
+      return plain(
+        reportUnknownCode(comment.span, 'this comment does not name a code to ignore', help),
+      );
+    }
+    const invalid = comment.named.filter((code) => !mayBeSilenced(code.name));
+    const unused = comment.named.filter(
       (code) =>
         mayBeSilenced(code.name) &&
+        // `--playbook-dir` can name variables files that this run has not checked for their types.
         code.name !== 'ansible/vars-file-type' &&
         !used.has(code) &&
         !mayBeUsedElsewhere(code),
     );
-    const isAllIdle = idle.length === comment.named.length;
+    const areAllUnused = unused.length === comment.named.length;
     return [
-      ...comment.named
-        .filter((code) => !mayBeSilenced(code.name))
-        .map((code) => plain(unknown(code))),
-      ...idle.map((ignoredCode) => ({
-        diagnostic: unused(ignoredCode),
+      ...invalid.map(reportInvalid).map(plain),
+      ...unused.map((code): Finding => ({
+        diagnostic: diagnostic(
+          'lint/unused-ignore',
+          code,
+          `\`${code.name}\` is not reported here`,
+          {
+            help: 'remove it from the comment',
+          },
+        ),
         fix: {
-          title: isAllIdle
-            ? 'Remove the comment'
-            : `Remove \`${ignoredCode.name}\` from the comment`,
+          title: areAllUnused ? 'Remove the comment' : `Remove \`${code.name}\` from the comment`,
           removals: [
-            {
-              kind: 'text' as const,
-              span: isAllIdle ? comment.span : withSeparator(comment, ignoredCode),
-            },
+            { kind: 'text', span: areAllUnused ? comment.span : withSeparator(comment, code) },
           ],
         },
       })),
@@ -69,30 +66,14 @@ function withSeparator({ named }: IgnoreComment, ignoredCode: Span): Span {
     : { ...spanOf(ignoredCode), start: before.end };
 }
 
-function unused(ignoredCode: Span & { readonly name: string }): Diagnostic {
-  return diagnostic(
-    'lint/unused-ignore',
-    ignoredCode,
-    `\`${ignoredCode.name}\` is not reported here`,
-    {
-      help: 'remove it from the comment',
-    },
-  );
-}
-
-function unknown(ignoredCode: Span & { readonly name: string }): Diagnostic {
-  const { name } = ignoredCode;
+function reportInvalid(word: Span & { readonly name: string }): Diagnostic {
+  const { name } = word;
   const code = findCode(name);
-  if (code !== undefined) {
-    const message =
-      codes[code].severity === 'error'
-        ? `\`${name}\` is an error, and errors cannot be silenced`
-        : `\`${name}\` is not reported by \`validate\` or \`lint\``;
-    return diagnostic('lint/unknown-code', ignoredCode, message, {
-      help: 'remove it from the comment',
-    });
-  }
-  return diagnostic('lint/unknown-code', ignoredCode, `unknown code \`${name}\``, {
-    help: suggestedCode(name, mayBeSilenced),
-  });
+  if (code === undefined)
+    return reportUnknownCode(word, `unknown code \`${name}\``, suggestedCode(name, mayBeSilenced));
+  const message =
+    codes[code].severity === 'error'
+      ? `\`${name}\` is an error, and errors cannot be silenced`
+      : `\`${name}\` is not reported by \`validate\` or \`lint\``;
+  return reportUnknownCode(word, message, 'remove it from the comment');
 }

@@ -1,7 +1,6 @@
 /**
- * Finds keys that differ by one letter from a key in another layer, except where `validate` already
- * warns.
- * Only words of seven or more letters are compared.
+ * Finds keys of a typed inventory that differ by one letter from a key in another layer, except where `validate` already
+ * warns. Only words of seven or more letters are compared.
  */
 import { findMistypedVariables } from '../inventory/check/similar-variables.js';
 import { plain, type Finding } from './finding.js';

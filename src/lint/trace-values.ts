@@ -1,7 +1,8 @@
 /**
- * Classifies source values: used by some host, merely repeating a lower layer, or overridden
- * everywhere. Collects the layers of each variable and passes them to `needed-values.ts`. Hosts
- * with equal layers are checked once. Values that are not known yet count as used.
+ * Classifies the values that are written in a typed inventory: needed by some host, merely repeating a lower layer, or
+ * overridden everywhere. For each variable, it collects the *sequence* of values that a host merges, from the inventory's
+ * `vars` through its tags to its own, and passes that to `needed-values.ts`. Hosts with equal sequences are checked
+ * once. Values that are not known yet count as needed.
  */
 import type { Inventory, HostDefinition, Tag } from '../inventory/model/inventory.js';
 import { isWrittenBy } from '../inventory/model/host-owner.js';
@@ -10,7 +11,7 @@ import type { ResolvedHost, ResolvedInventory } from '../inventory/resolve/resol
 import { findEntry, type Entry, type MapNode } from '../formats/yaml/node.js';
 import { groupedBy } from '../base/data/grouped-by.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import { memo } from '../base/data/memo.js';
+import { memo, once } from '../base/data/memo.js';
 import { choose, valueMarker, type Marks } from './needed-values.js';
 import { collectFromNodes } from '../formats/yaml/walk.js';
 import { conditionAt, expressionAt } from '../formats/jinja/expressions.js';
@@ -29,7 +30,7 @@ import { listAllDefaults } from '../inventory/resolve/defaults.js';
 /** Records how the values of an inventory are used. */
 export interface ValueUse extends Marks {
   /** The `vars` that reach at least one host. */
-  readonly reached: ReadonlySet<MapNode>;
+  readonly reached: Set<MapNode>;
 }
 
 /** The entries of one variable at one order. There are several if tags of the same order set it. */
@@ -40,43 +41,43 @@ export function* traceValues({
   inventory,
   hosts,
 }: ResolvedInventory): Generator<undefined, ValueUse> {
-  const marks: Marks = {
+  const marks: ValueUse = {
     wins: new Set(),
     nodes: new Set(),
     repeats: new Set(),
     choices: [],
     overriddenBy: new Map(),
+    reached: new Set(),
   };
   const markValues = valueMarker(marks);
   const keep = (entries: readonly Entry[]): void => {
     for (const entry of entries) marks.wins.add(entry);
   };
   for (const tag of inventory.tags.values()) keep(listAmendedDefaults(tag));
-  const reached = new Set<MapNode>();
   const isOverridden = overrideTester(inventory, hosts);
   const done = new Set<string>();
   const ids = new Map<MapNode, number>();
-  for (const [tags, members] of byTags(hosts)) {
+  // Hosts with equal tags share one array of them.
+  for (const [tags, members] of groupedBy(hosts, (host) => host.tags)) {
     const layers = listSharedLayers(inventory, tags);
-    for (const { vars } of layers) reached.add(vars);
+    for (const { vars } of layers) marks.reached.add(vars);
     const sequences = sequencesOf(layers, ids);
     for (const { merged } of sequences.values()) keep(merged.flatMap(withInnerEntries));
-    const owners = ownersIn(members);
     for (const [name, { ranks, key }] of sequences) {
       if (done.has(key)) continue;
       const receiver = members.find(
         (host) => !isOverridden(host, name) && !setsVariable(host.host.definition, name),
       );
-      if (receiver === undefined) recordOverride(members, name, ranks, marks);
+      if (receiver === undefined) recordOverride(members[0], name, ranks, marks);
       else {
         done.add(key);
         markValues(ranks, receiver.host.name);
       }
     }
-    for (const [definition, definedHosts] of owners) {
-      if (definition.vars === undefined) continue;
-      reached.add(definition.vars);
-      for (const entry of definition.vars.entries) {
+    for (const [{ vars }, definedHosts] of byDefinition(members)) {
+      if (vars === undefined) continue;
+      marks.reached.add(vars);
+      for (const entry of vars.entries) {
         const receiver = definedHosts.find((host) => !isOverridden(host, entry.key));
         if (receiver !== undefined)
           markValues([...(sequences.get(entry.key)?.ranks ?? []), [entry]], receiver.host.name);
@@ -86,7 +87,7 @@ export function* traceValues({
     yield undefined;
   }
   choose(marks);
-  return { ...marks, reached };
+  return marks;
 }
 
 /** Collects, for each of `names`, the distinct sequences of values that hosts merge. */
@@ -97,7 +98,7 @@ export function* sequencesNamed(
   const ranksByName = new Map<string, (readonly Rank[])[]>([...names].map((name) => [name, []]));
   const done = new Set<string>();
   const ids = new Map<MapNode, number>();
-  for (const [tags, members] of byTags(hosts)) {
+  for (const [tags, members] of groupedBy(hosts, (host) => host.tags)) {
     const sequences = sequencesOf(listSharedLayers(inventory, tags), ids, names);
     for (const [name, { ranks, key }] of sequences) {
       if (done.has(key) || members.every(({ host }) => setsVariable(host.definition, name)))
@@ -105,8 +106,8 @@ export function* sequencesNamed(
       done.add(key);
       ranksByName.get(name)?.push(ranks);
     }
-    for (const definition of ownersIn(members).keys()) {
-      for (const entry of definition.vars?.entries ?? [])
+    for (const { vars } of byDefinition(members).keys()) {
+      for (const entry of vars?.entries ?? [])
         ranksByName.get(entry.key)?.push([...(sequences.get(entry.key)?.ranks ?? []), [entry]]);
     }
     yield undefined;
@@ -114,23 +115,14 @@ export function* sequencesNamed(
   return ranksByName;
 }
 
-/** Groups hosts by their tags. Hosts with equal tags share the same array. */
-function byTags(
-  hosts: readonly ResolvedHost[],
-): ReadonlyMap<readonly Tag[], readonly ResolvedHost[]> {
-  return groupedBy(hosts, ({ tags }) => tags);
-}
-
-/** Groups hosts by their definition, skipping definitions without `vars`. */
-function ownersIn(
+/** Groups the hosts that have `vars` by their definition, which the hosts of a range share. */
+function byDefinition(
   members: readonly ResolvedHost[],
 ): ReadonlyMap<HostDefinition, readonly ResolvedHost[]> {
-  return groupedBy(members, ({ host: { definition } }) =>
-    definition.vars === undefined ? undefined : definition,
-  );
+  return groupedBy(members, ({ host: { definition } }) => definition.vars && definition);
 }
 
-/** What an amendment overrides is still the value of the tag for any inventory without that amendment. */
+/** The entries of a tag that an amendment sets too. They are needed by any inventory that lacks this amendment. */
 function listAmendedDefaults(tag: Tag): readonly Entry[] {
   const original = tag.amended?.original.vars;
   if (original === undefined) return [];
@@ -144,11 +136,11 @@ interface Sequence {
   readonly ranks: readonly Rank[];
   /** Identifies the variable and the layers that set it. */
   readonly key: string;
-  /** The entries of an amended tag that meet other tags of its order as one merged entry. They cannot be judged singly. */
+  /** The entries of a tag and its amendments that were merged into one entry of `ranks`. They all count as needed. */
   readonly merged: readonly Entry[];
 }
 
-/** Collects the values that the layers set for each variable, lowest first. */
+/** Collects the values that the layers set for each variable, lowest first. `ids` numbers the layers for `key`. */
 function sequencesOf(
   layers: readonly Layer[],
   ids: Map<MapNode, number>,
@@ -184,22 +176,25 @@ function overrideTester(
   resolved: readonly ResolvedHost[],
 ): (host: ResolvedHost, name: string) => boolean {
   const composed = new Set(resolved.flatMap((host) => host.composed.map(({ name }) => name)));
-  let readNames: ReadonlySet<string> | undefined;
-  const isRead = (name: string): boolean => {
-    const names = (readNames ??= findReadVariables(inventory));
-    return names.has(name) || names.has('vars') || names.has('hostvars');
-  };
-  return (resolvedHost, name) => {
-    const { composed: composedVariables } = resolvedHost;
-    if (name.startsWith('ansible_') && isMeantToLose(resolvedHost, name)) return true;
-    if (!composed.has(name) || !composedVariables.some((variable) => variable.name === name))
-      return false;
-    return !isRead(name);
+  const isRead = createReadTest(inventory);
+  return (host, name) => {
+    if (name.startsWith('ansible_') && isMeantToLose(host, name)) return true;
+    return (
+      composed.has(name) &&
+      host.composed.some((variable) => variable.name === name) &&
+      !isRead(name)
+    );
   };
 }
 
+/** Returns a test for whether an expression of the inventory may read a variable, also through `vars` or `hostvars`. */
+export function createReadTest(inventory: Inventory): (name: string) => boolean {
+  const readNames = once(() => findReadVariables(inventory));
+  return (name) => [name, 'vars', 'hostvars'].some((word) => readNames().has(word));
+}
+
 /** The variables that expressions read, and those in the templates that they could evaluate. */
-export function findReadVariables(inventory: Inventory): ReadonlySet<string> {
+function findReadVariables(inventory: Inventory): ReadonlySet<string> {
   const { ansible, vars, tags, hosts } = inventory;
   const owners = [...tags.values(), ...hosts.map((host) => host.definition)];
   const defaults = listAllDefaults(inventory).map((each) => each.vars);
@@ -224,8 +219,8 @@ export function findReadVariables(inventory: Inventory): ReadonlySet<string> {
 }
 
 /**
- * Whether a host's transport overrides a variable on purpose. What a tag loses to an inherited transport, and
- * arguments that a jump replaces, are mistakes that `validate` reports: removing them is no fix.
+ * Whether a host's transport overrides a variable on purpose. It is a mistake if a transport that the host only inherits
+ * overrides a tag, or if a jump replaces `ansible_ssh_common_args`. `validate` reports those, and removing the value is no fix.
  */
 function isMeantToLose({ host: { definition }, tags }: ResolvedHost, name: string): boolean {
   const span = definition.transport && transportNames(definition.transport).get(name);
@@ -241,13 +236,11 @@ function isMeantToLose({ host: { definition }, tags }: ResolvedHost, name: strin
  * host's `vars`. Records the override on the first host.
  */
 function recordOverride(
-  members: readonly ResolvedHost[],
+  first: ResolvedHost,
   name: string,
   ranks: readonly Rank[],
   { overriddenBy }: Marks,
 ): void {
-  const [first] = members;
-  if (first === undefined) return;
   const { definition } = first.host;
   const ownEntry = definition.vars && findEntry(definition.vars, name);
   const span =

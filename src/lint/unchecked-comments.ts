@@ -1,35 +1,46 @@
-/** Decides which ignore comments a run must not call unused, because another run may need them. */
+/**
+ * Decides which ignore comments must not be reported as unused, although they have silenced nothing in this run of `lint`.
+ * Another run may need them: one that reads more of the project, or one for another inventory that shares the file.
+ */
 import { join } from 'node:path';
 import { once } from '../base/data/memo.js';
 import { findCode, type Code } from '../base/diagnostics/codes.js';
 import { isWithin } from '../base/source/relative-path.js';
 import { textAt, type Span } from '../base/source/source.js';
 import { listTaskSources } from './conditions/written-conditions.js';
-import { sharedFinder } from './linted.js';
+import { listRealPaths, type Linted } from './linted.js';
 import { recordOf } from './records/all-records.js';
 import type { Need } from './records/record.js';
 import type { LintInputs } from './rule.js';
 
-/**
- * Returns a function that takes a code in an ignore comment, and says whether another run may report it: one that reads
- * more, or reads another inventory.
- */
+/** Returns a function that takes a code in an ignore comment, and says whether another run may report that code there. */
 export function createElsewhereTest(inputs: LintInputs): (word: Span) => boolean {
   const { typed, files } = inputs;
-  const isShared = typed && sharedFinder(typed);
+  const isShared = typed && createSharedTest(typed);
   const taskSources = once(() => new Set(files && listTaskSources(files.use.project)));
   return (word) => {
     const code = findCode(textAt(word));
     if (code !== undefined && !canFindAll(inputs, code)) return true;
+    // Every inventory has the group `all`, so `findInOthers` finds any other inventory that reads the folder.
     if (files !== undefined && taskSources().has(word.source))
       return (
         files.use.findInOthers(join(files.use.project.root, 'group_vars'), 'all') !== undefined
       );
     const folder = files?.folders.find(({ path }) => isWithin(path, word.source.path));
     return folder === undefined
-      ? typed?.mayBeUsedElsewhere(word) === true || isShared?.(word) === true
+      ? isShared?.(word) === true
       : files?.use.findInOthers(folder.path, 'all') !== undefined;
   };
+}
+
+/** Returns a test for whether another typed inventory reads the file of a span, or may read it. */
+function createSharedTest({
+  neighbours,
+  realPath,
+  mayBeUsedElsewhere,
+}: Linted): (span: Span) => boolean {
+  const paths = new Set(neighbours.resolutions.flatMap((other) => listRealPaths(other, realPath)));
+  return (span) => mayBeUsedElsewhere(span) || paths.has(realPath(span.source.path));
 }
 
 /** Whether this run has all the inputs that it takes to find every finding of a code. */

@@ -1,7 +1,7 @@
 /**
  * Finds unknown names in expressions. These are variables that no layer sets, and strings that can
  * never match in a comparison. Checks comparisons with a host's tags, services, groups or name, and
- * with variables whose type lists the allowed values.
+ * with variables whose type lists the allowed values. An example is `'wbe' in group_names`.
  */
 import { expectsUnset } from '../analysis/jinja/read-model.js';
 import { listReadsOfText } from '../analysis/jinja/read-text.js';
@@ -13,14 +13,14 @@ import { constructedGroup, serviceGroup, variableName } from '../inventory/model
 import { indexTagsByGroup } from '../inventory/model/tag-groups.js';
 import { asWord, nearestName, unknownNameHelp } from '../formats/yaml/advice.js';
 import { groupedBy } from '../base/data/grouped-by.js';
-import { memo } from '../base/data/memo.js';
+import { oncePerObject } from '../base/data/memo.js';
 import type { Spanned } from '../base/source/source.js';
 import { declaredTypeAt, listedStrings } from '../inventory/types/type-at.js';
-import { plain, type Finding } from './finding.js';
+import type { RuleFinding } from './finding.js';
 import { hasHosts, inventoryOf, type Linted } from './linted.js';
 import { variableLayers } from '../inventory/model/variable-layers.js';
 
-export function findUnknownNames(linted: Linted): Finding[] {
+export function findUnknownNames(linted: Linted): RuleFinding[] {
   const { ansible } = inventoryOf(linted);
   const { loaded, diagnostics, silencing } = linted.resolution;
   if (!loaded.workspace.complete) return [];
@@ -35,7 +35,7 @@ export function findUnknownNames(linted: Linted): Finding[] {
   return expressions
     .flatMap((expression) => unknownNamesIn(expression, linted))
     .map((finding) => ({
-      ...plain(finding),
+      diagnostic: finding,
       explainedBy: reported.get(linted.locationKey(finding.span)) ?? [],
     }));
 }
@@ -91,13 +91,9 @@ function namesFor({ kind, keys }: ComparedName, linted: Linted): ReadonlySet<str
 type NamesByKind = Readonly<
   Record<'tag' | 'service' | 'host' | 'group' | 'variable', ReadonlySet<string>>
 >;
-const namesByInventory = new WeakMap<Linted, NamesByKind>();
 
-function namesOf(linted: Linted): NamesByKind {
-  return memo(namesByInventory, linted, collectNames);
-}
-
-function collectNames({ resolution: { loaded } }: Linted): NamesByKind {
+/** The names that the inventory defines. */
+const namesOf = oncePerObject(({ resolution: { loaded } }: Linted): NamesByKind => {
   const { tags, services, hosts, vars, ansible } = loaded.inventory;
   const layers = new Set([
     ...vars,
@@ -128,4 +124,4 @@ function collectNames({ resolution: { loaded } }: Linted): NamesByKind {
       ...builtInVariables.keys(),
     ]),
   };
-}
+});

@@ -1,47 +1,47 @@
 /**
- * Finds text that looks like an upstream reference but is printed unchanged, because the inventory
- * does not declare `upstreams`. `${HOME}` and `$${…}` do not count. Reports one finding per
+ * Finds text that looks like a reference to an upstream, such as `${network.subnet}`, but reaches Ansible unchanged
+ * because the inventory does not declare `upstreams`. `${HOME}` and `$${…}` do not count. Reports one finding per
  * upstream name and file.
  */
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Node, StringNode } from '../formats/yaml/node.js';
 import { spanInScalar } from '../inventory/upstream/span-in-scalar.js';
-import {
-  mayHoldReferences,
-  parseReferences,
-  referenceName,
-  type Reference,
-} from '../inventory/upstream/reference-text.js';
+import { referenceName, type Reference } from '../inventory/upstream/reference-text.js';
 import {
   scannedInInventory,
   scannedInService,
   type Scanned,
 } from '../inventory/schema/reference-fields.js';
 import { plain, type Finding } from './finding.js';
-import { filesOf, type Linted } from './linted.js';
+import { filesOf, type Linted, listRealPaths, listRoots } from './linted.js';
+import { groupedBy } from '../base/data/grouped-by.js';
+import { listReferences } from './texts.js';
+import { entriesOf, itemsOf } from '../formats/yaml/look-up.js';
+import { counted } from '../base/text/counted.js';
 
 interface UnreadReference {
   readonly node: StringNode;
   readonly reference: Reference;
-  count: number;
 }
 
 export function findUnreadReferences(linted: Linted): Finding[] {
-  const { workspace } = linted.resolution.loaded;
-  if (workspace.upstreams !== undefined) return [];
-  const defining = new Set(filesOf(linted).map(({ path }) => path));
+  if (linted.resolution.loaded.workspace.upstreams !== undefined) return [];
   const sourceNames = new Set(
     filesOf(linted).flatMap((file) => file.hostSources.map(({ key }) => key)),
   );
   const readElsewhere = pathsWithUpstreams(linted);
-  return workspace.documents.flatMap(({ source, root }) => {
-    if (root?.kind !== 'map' || !source.text.includes('${')) return [];
+  return listRoots(linted).flatMap(({ root, isServiceFile }) => {
+    const { source } = root;
+    if (!source.text.includes('${')) return [];
     if (readElsewhere.has(linted.realPath(source.path))) return [];
-    const unread = new Map<string, UnreadReference>();
-    visit(root, defining.has(source.path) ? scannedInInventory : scannedInService, unread);
-    return [...unread.values()]
-      .filter(({ reference }) => !sourceNames.has(reference.upstream.name))
-      .map(report);
+    const references: UnreadReference[] = [];
+    visit(root, isServiceFile ? scannedInService : scannedInInventory, references);
+    // The fields of a host source's records are written in the same way, and do get replaced.
+    const unread = references.filter(({ reference }) => !sourceNames.has(reference.upstream.name));
+    return Array.from(
+      groupedBy(unread, ({ reference }) => reference.upstream.name).values(),
+      report,
+    );
   });
 }
 
@@ -52,48 +52,39 @@ export function findUnreadReferences(linted: Linted): Finding[] {
 function pathsWithUpstreams({ neighbours, realPath }: Linted): ReadonlySet<string> {
   return new Set(
     neighbours.resolutions
-      .map(({ loaded }) => loaded.workspace)
-      .filter(({ upstreams }) => upstreams !== undefined)
-      .flatMap(({ documents }) => documents.map(({ source }) => realPath(source.path))),
+      .filter(({ loaded }) => loaded.workspace.upstreams !== undefined)
+      .flatMap((neighbour) => listRealPaths(neighbour, realPath)),
   );
 }
 
-function visit(node: Node, scanned: Scanned, unread: Map<string, UnreadReference>): void {
+/**
+ * Adds the references below `node` to `references`. `scanned` says where references work: in all strings below (`deep`),
+ * only in `node` itself (`field`), or below the keys of a map, in which `*` stands for any key or item.
+ */
+function visit(node: Node, scanned: Scanned | undefined, references: UnreadReference[]): void {
+  if (scanned === undefined) return;
   const scannedAt = (key: string): Scanned | undefined => {
     if (scanned === 'deep') return 'deep';
     return scanned === 'field' ? undefined : (scanned.get(key) ?? scanned.get('*'));
   };
-  if (node.kind === 'string' && (scanned === 'deep' || scanned === 'field')) add(node, unread);
-  if (node.kind === 'list') {
-    const childScan = scannedAt('*');
-    if (childScan === undefined) return;
-    for (const item of node.items) visit(item, childScan, unread);
-  }
-  if (node.kind !== 'map') return;
-  for (const entry of node.entries) {
-    const childScan = scannedAt(entry.key);
+  if (node.kind === 'string' && (scanned === 'deep' || scanned === 'field'))
+    for (const reference of listReferences(node.value)) references.push({ node, reference });
+  for (const item of itemsOf(node)) visit(item, scannedAt('*'), references);
+  for (const entry of entriesOf(node))
     // Content from a merge key or an alias is checked where it is written.
-    if (childScan !== undefined && entry.start >= node.start) visit(entry.value, childScan, unread);
-  }
+    if (entry.start >= node.start) visit(entry.value, scannedAt(entry.key), references);
 }
 
-function add(node: StringNode, unread: Map<string, UnreadReference>): void {
-  if (!mayHoldReferences(node.value)) return;
-  for (const piece of parseReferences(node.value).pieces) {
-    if (piece.kind !== 'reference') continue;
-    const recorded = unread.get(piece.upstream.name);
-    if (recorded === undefined)
-      unread.set(piece.upstream.name, { node, reference: piece, count: 1 });
-    else recorded.count++;
-  }
-}
-
-function report({ node, reference, count }: UnreadReference): Finding {
+/** Reports the first of the references to one upstream, and counts the rest. */
+function report([{ node, reference }, ...rest]: readonly [
+  UnreadReference,
+  ...UnreadReference[],
+]): Finding {
   const { start, end, upstream } = reference;
   const suffix =
-    count === 1
+    rest.length === 0
       ? ''
-      : ` (along with ${count - 1} more ${count === 2 ? 'reference' : 'references'} to \`${upstream.name}\`)`;
+      : ` (along with ${counted(rest.length, 'more reference')} to \`${upstream.name}\`)`;
   return plain(
     diagnostic(
       'lint/literal-reference',

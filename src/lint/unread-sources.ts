@@ -1,10 +1,10 @@
 /**
- * What Ansible would read together with an inventory, and `lint` has not. It may refute a finding.
- * That applies to a file for an unknown group or host, a winner that depends on the order of groups, a value
- * that a play overrides, and a default that all known hosts override. A host source without a snapshot counts as
- * unread too. A source weakens only what it can affect: `constructed` adds no hosts, and fills only the groups
- * that its file names or gives a prefix. It weakens a winner by the alphabet only if its file names the
- * variable, one of its groups sets it, or its `parent_group` can change the order.
+ * Describes the sources of an inventory that `lint` has not read, such as a script that it does not run, a host source
+ * without a snapshot, or the state of an upstream. Their hosts and groups could prove a finding wrong: a variables file
+ * that seems unused may be for one of their groups. The rules make hints of such findings.
+ *
+ * Each source is described by what it can change, judged from its text, so that it weakens as few findings as possible.
+ * The plugin `constructed`, for example, adds no hosts, and fills only the groups that its file names or has a prefix for.
  */
 import { resolve, dirname } from 'node:path';
 import { findOtherSources } from '../ansible/environments/configured-sources.js';
@@ -60,9 +60,10 @@ function describeSource(files: Files, name: string): UnreadSource {
   };
 }
 
+/** The data of a typed inventory that is missing here: snapshots of host sources, and the states of upstreams. */
 function listUnreadData({ hostSources, inventory, workspace }: LoadedInventory): UnreadSource[] {
   const { groups, keyedGroups } = inventory.ansible;
-  const ofSnapshot = (): UnreadSource => ({
+  const describeSnapshot = (): UnreadSource => ({
     label: 'a host source without a snapshot',
     mayProvide: () => true,
     mayName: () => true,
@@ -84,7 +85,7 @@ function listUnreadData({ hostSources, inventory, workspace }: LoadedInventory):
     mayChangeKnownHosts: true,
   };
   return [
-    ...(hostSources?.isComplete === false ? [ofSnapshot()] : []),
+    ...(hostSources?.isComplete === false ? [describeSnapshot()] : []),
     ...(inventory.upstreams.length > 0 && groups.length + keyedGroups.length > 0 ? [ofState] : []),
   ];
 }
@@ -95,6 +96,7 @@ export function isKeptOut(files: Files, path: string): boolean {
   return top !== undefined && isIgnoredByGit(files, top, path);
 }
 
+/** The texts of all sources, including the scripts and the files of plugins that were not run. */
 export function listSourceTexts({
   files,
   sourceFiles,

@@ -14,7 +14,7 @@ import { hasHosts, type Linted } from './linted.js';
 export function findUnsetVariables(linted: Linted, { files }: Partial<ProjectInputs>): Finding[] {
   const declared = linted.resolution.loaded.declarations?.variables.variables ?? [];
   if (declared.length === 0 || !hasHosts(linted)) return [];
-  const setters = [linted.resolution, ...linted.neighbours.resolutions].map(setterOf);
+  const setters = linted.withNeighbours.map(setterOf);
   const inFiles = once(() => files?.listLayers() ?? []);
   setters.push(({ keys }) =>
     inFiles().some(({ vars, isUnread }) => isUnread === true || sets(vars, keys)),
@@ -34,15 +34,16 @@ export function findUnsetVariables(linted: Linted, { files }: Partial<ProjectInp
     );
 }
 
+/** Returns a test for whether an inventory sets a declared variable anywhere. */
 function setterOf({ loaded }: Resolution): (variable: DeclaredVariable) => boolean {
   const { workspace, inventory } = loaded;
   const layers = variableLayers(workspace.files);
-  const composedNames = new Set(inventory.ansible.compose.map(({ name }) => name));
+  const generatedNames = new Set(inventory.ansible.compose.map(({ name }) => name));
   const written = workspace.files.flatMap((file) => [...file.hosts, ...file.amendments]);
   for (const { transport } of [...written, ...inventory.hosts.map((host) => host.definition)])
     if (transport !== undefined)
-      for (const name of transportNames(transport).keys()) composedNames.add(name);
-  return ({ keys }) => composedNames.has(keys[0]) || layers.some((layer) => sets(layer, keys));
+      for (const name of transportNames(transport).keys()) generatedNames.add(name);
+  return ({ keys }) => generatedNames.has(keys[0]) || layers.some((layer) => sets(layer, keys));
 }
 
 /** Whether a layer sets a path, or might set it because a parent is a template or is unknown. */

@@ -3,7 +3,7 @@
  * A service that is assigned with `state: absent` counts as used.
  */
 import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
-import type { Tag, TagService } from '../inventory/model/inventory.js';
+import type { Tag } from '../inventory/model/inventory.js';
 import { readWrittenTerms } from '../inventory/patterns/written-terms.js';
 import type { Resolution } from '../inventory/pipeline.js';
 import { tagGroup, serviceGroup } from '../inventory/model/safe-name.js';
@@ -21,39 +21,37 @@ import {
   mayBeJoined,
   type GroupTarget,
   type Linted,
+  inAnyInventory,
+  listServicesOfHosts,
 } from './linted.js';
 import { holdsAnchor } from './removal-edits.js';
 import { isReachedByData } from './data-reach.js';
+import { groupedBy } from '../base/data/grouped-by.js';
 
 export function findUnusedTags(linted: Linted): RuleFinding[] {
   if (!hasHosts(linted)) return [];
   const { tags, ansible } = inventoryOf(linted);
   const { groups } = linted.resolution.resolved;
-  const inPatterns = new Set(
-    [linted.resolution, ...linted.neighbours.resolutions]
-      .flatMap(listTagsInPatterns)
-      .map(linted.locationKey),
-  );
+  const isUnused = createUnusedTest(linted, listTagsOfHosts);
+  const isInPattern = inAnyInventory(linted, listTagsInPatterns);
   const unused = [...tags.values()].filter(
     (tag) =>
-      isUnused(linted, tag) &&
-      !inPatterns.has(linted.locationKey(tag)) &&
+      isUnused(tag) &&
+      !isInPattern(tag) &&
       !groups.has(tagGroup(tag.name, ansible)) &&
       !isUsedByJoins(linted, tag),
   );
-  const amendedTags = listAmendedTags(linted);
+  const isAmended = inAnyInventory(linted, listAmendedTags);
   const includersOf = includersByName(unused);
   const [otherSource] = unused.length === 0 ? [] : linted.findOtherSources();
   return unused.map((tag) => {
-    const includers = includersOf.get(tag.name) ?? [];
+    const includers = [...(includersOf.get(tag.name) ?? [])];
     const suffix =
       includers.length === 0
         ? ''
-        : `, and it is only included by unused tags: ${includers.map(({ name }) => `\`${name}\``).join(', ')}`;
+        : `, and it is only included by unused tags: ${quoteNames(includers)}`;
     const target = findTagTarget(linted, tag);
-    if (target?.isCertain === true && tag.vars !== undefined && mayBeJoined(linted, tag))
-      return plain(reportJoinedInVain(tag, target));
-    if (target !== undefined) return foldByTarget(plain(reportTargeted(tag, target)), tag, target);
+    if (target !== undefined) return reportTargeted(linted, tag, target);
     const message = `tag \`${tag.name}\` is unused: no host has it${suffix}`;
     const report = (help: string): Diagnostic =>
       diagnostic('lint/unused-tag', tag, message, { help });
@@ -63,12 +61,13 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
           `remove it, unless another source such as \`${otherSource}\` adds hosts to its group`,
         ),
       );
-    if (amendedTags.has(linted.locationKey(tag)))
+    if (isAmended(tag))
       return plain(report('add it to a host, or remove it together with its amendments'));
+    // A host that a play adds to the group gets the `defaults`, and under `group_variables` the `vars` too.
+    const mayPassVars = tag.vars !== undefined || tag.includes.length + includers.length > 0;
     if (
-      [tag, ...includers].some((each) => passesDefaults(linted, each)) ||
-      (ansible.groupVariables !== undefined &&
-        (tag.vars !== undefined || tag.includes.length + includers.length > 0))
+      (ansible.groupVariables !== undefined && mayPassVars) ||
+      [tag, ...includers].some((related) => passesDefaults(linted, related))
     )
       return plain(report('remove it, unless a play adds hosts to its group'));
     return removable(report('remove it, or add it to a host'), `Remove the tag \`${tag.name}\``);
@@ -84,21 +83,27 @@ function listTagsInPatterns({ loaded: { inventory } }: Resolution): readonly Tag
     .flatMap(({ value }) => inventory.tags.get(value) ?? []);
 }
 
-/** The location keys of the tags that any known inventory amends. Without its tag, an amendment is an error. */
-function listAmendedTags({ resolution, neighbours, locationKey }: Linted): ReadonlySet<string> {
-  const tags = [resolution, ...neighbours.resolutions].flatMap(({ loaded }) => [
-    ...loaded.inventory.tags.values(),
-  ]);
-  return new Set(tags.filter(({ amended }) => amended).map(locationKey));
+/** An amended tag cannot be removed alone, since an amendment without its tag is an error. */
+function listAmendedTags({ loaded }: Resolution): readonly Tag[] {
+  return [...loaded.inventory.tags.values()].filter(({ amended }) => amended);
 }
 
-/** Under `group_variables`, a host that a task puts into the group of a tag gets its values, and those of its files. */
+/** Disabled hosts count. Hosts with equal tags share one list, which is read only once. */
+function listTagsOfHosts({ resolved }: Resolution): readonly Tag[] {
+  const { hosts } = resolved.withDisabled ?? resolved;
+  return [...new Set(hosts.map(({ tags }) => tags))].flat();
+}
+
+/**
+ * Whether the tag matters to a host that `group_by` or `add_host` puts into its group. Such a host gets the `defaults`
+ * of the tag. Under `group_variables`, it also gets the `vars` and the variables files.
+ */
 function isUsedByJoins(linted: Linted, tag: Tag): boolean {
   const inventory = inventoryOf(linted);
-  if (passesDefaults(linted, tag) && mayBeJoined(linted, tag)) return true;
+  if (passesDefaults(linted, tag)) return mayBeJoined(linted, tag);
   if (inventory.ansible.groupVariables === undefined || !mayBeJoined(linted, tag)) return false;
   return (
-    listWithIncluded(inventory, tag).some(({ vars }) => vars !== undefined) ||
+    listWithIncluded(inventory, tag).some(({ vars }) => vars) ||
     findTagTarget(linted, tag) !== undefined
   );
 }
@@ -108,99 +113,104 @@ function passesDefaults(linted: Linted, tag: Tag): boolean {
   return listWithIncluded(inventoryOf(linted), tag).some(({ defaults }) => defaults !== undefined);
 }
 
-function reportJoinedInVain(tag: Tag, { span }: GroupTarget): Diagnostic {
-  return diagnostic('lint/unused-tag', tag, `no host has the tag \`${tag.name}\``, {
-    related: [{ span: spanOf(span), message: 'its group is used here' }],
-    help: 'set `ansible: {group_variables: true}`, so that the hosts which a play puts into its group get its values',
-  });
-}
-
-/** A converted project may have many empty groups, which one computed name may read, or which have only a file. */
-function foldByTarget(finding: Finding, { name }: Tag, target: GroupTarget): RuleFinding {
-  const { span, isCertain, isFile } = target;
-  if (isCertain) return finding;
-  const key = isFile === true ? 'file' : `${span.start} ${span.source.path}`;
-  const describe = (names: readonly string[]): string => `no host has the tags ${someNames(names)}`;
-  return { ...finding, fold: { key, name, describe } };
-}
-
-function reportTargeted(tag: Tag, { span, isCertain, isFile }: GroupTarget): Diagnostic {
-  if (isFile === true)
-    return diagnostic('lint/unused-tag', tag, `no host has the tag \`${tag.name}\``, {
-      related: [{ span, message: 'its group has this file' }],
-      help: 'add it to a host, or keep it for later ones',
+/** Reports a tag without hosts whose group the project uses, or may use. It cannot simply be removed. */
+function reportTargeted(
+  linted: Linted,
+  tag: Tag,
+  { span, isCertain, isFile }: GroupTarget,
+): RuleFinding {
+  const report = (note: string, help: string): Diagnostic =>
+    diagnostic('lint/unused-tag', tag, `no host has the tag \`${tag.name}\``, {
+      related: [{ span: spanOf(span), message: note }],
+      help,
     });
-  const message = isCertain ? 'its group is used here' : 'its group may be used here';
-  return diagnostic('lint/unused-tag', tag, `no host has the tag \`${tag.name}\``, {
-    related: [{ span: spanOf(span), message }],
-    help: isCertain
-      ? 'add it to a host, or remove it together with that use'
-      : 'add it to a host, or remove it unless a play reads its group by a computed name',
-  });
+  if (isCertain) {
+    const isJoinedInVain = tag.vars !== undefined && mayBeJoined(linted, tag);
+    const help = isJoinedInVain
+      ? 'set `ansible: {group_variables: true}`, so that the hosts which a play puts into its group get its values'
+      : 'add it to a host, or remove it together with that use';
+    return plain(report('its group is used here', help));
+  }
+  // A converted project may have many empty groups, which one computed name may read, or which have only a file.
+  const describe = (names: readonly string[]): string => `no host has the tags ${someNames(names)}`;
+  return {
+    diagnostic: isFile
+      ? report('its group has this file', 'add it to a host, or keep it for later ones')
+      : report(
+          'its group may be used here',
+          'add it to a host, or remove it unless a play reads its group by a computed name',
+        ),
+    fold: { key: isFile ? 'file' : `${span.start} ${span.source.path}`, name: tag.name, describe },
+  };
 }
 
 export function findUnusedServices(linted: Linted): Finding[] {
   if (!hasHosts(linted)) return [];
   const { tags, services } = inventoryOf(linted);
-  const assignmentsByService = new Map<
-    string,
-    { readonly tag: Tag; readonly tagService: TagService }[]
-  >();
-  for (const tag of tags.values())
-    for (const tagService of tag.services)
-      append(assignmentsByService, tagService.name, { tag, tagService });
+  const assignmentsByService = groupedBy(
+    [...tags.values()].flatMap((tag) => tag.services.map((tagService) => ({ tag, tagService }))),
+    ({ tagService }) => tagService.name,
+  );
   return [...services.values()]
-    .filter((service) => isUnused(linted, service))
+    .filter(createUnusedTest(linted, listServicesOfHosts))
     .map((service) => {
       const assignments = assignmentsByService.get(service.name) ?? [];
-      const message =
-        assignments.length === 0
-          ? `service \`${service.name}\` is unused: no tag assigns it`
-          : `service \`${service.name}\` is unused: no host has ${nameTags(assignments.map(({ tag }) => tag))}`;
-      const warning = diagnostic('lint/unused-service', service, message, {
-        related: assignments.map(({ tag, tagService }) => ({
-          span: tagService,
-          message: `assigned by tag \`${tag.name}\``,
-        })),
-        help:
-          assignments.length === 0
-            ? 'remove it, or assign it in a tag'
-            : 'remove it together with its assignments',
-      });
-      const finding = removable(warning, `Remove the service \`${service.name}\``);
-      // If unused tags assign the service, they must be removed first, or they would refer to a
-      // missing service.
-      const isTargeted = findGroupTarget(linted, serviceGroup(service.name)) !== undefined;
-      return assignments.length === 0 && !isTargeted ? finding : { ...finding, fix: undefined };
+      const report = (reason: string, help: string): Diagnostic =>
+        diagnostic(
+          'lint/unused-service',
+          service,
+          `service \`${service.name}\` is unused: ${reason}`,
+          {
+            related: assignments.map(({ tag, tagService }) => ({
+              span: tagService,
+              message: `assigned by tag \`${tag.name}\``,
+            })),
+            help,
+          },
+        );
+      // There is no fix while unused tags assign the service, because they would then refer to a missing one.
+      if (assignments.length > 0) {
+        const noun = assignments.length === 1 ? 'tag' : 'any of the tags';
+        const names = quoteNames(assignments.map(({ tag }) => tag));
+        return plain(
+          report(`no host has ${noun} ${names}`, 'remove it together with its assignments'),
+        );
+      }
+      const warning = report('no tag assigns it', 'remove it, or assign it in a tag');
+      return findGroupTarget(linted, serviceGroup(service.name))
+        ? plain(warning)
+        : removable(warning, `Remove the service \`${service.name}\``);
     });
 }
 
 /** Maps each tag name to the tags that include it. */
-function includersByName(tags: readonly Tag[]): ReadonlyMap<string, readonly Tag[]> {
-  const includers = new Map<string, Tag[]>();
+function includersByName(tags: readonly Tag[]): ReadonlyMap<string, ReadonlySet<Tag>> {
+  const includers = new Map<string, Set<Tag>>();
   for (const tag of tags)
-    for (const name of new Set(tag.includes.map((included) => included.name)))
-      append(includers, name, tag);
+    for (const { name } of tag.includes) memo(includers, name, () => new Set()).add(tag);
   return includers;
 }
 
-function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
-  memo(lists, key, () => []).push(item);
+/** Returns a test for a tag or service. Besides those of `listUsed`, one is in use if an alias refers to a value inside it. */
+function createUnusedTest(
+  linted: Linted,
+  listUsed: (resolution: Resolution) => readonly Span[],
+): (definition: Span) => boolean {
+  const isUsed = inAnyInventory(linted, listUsed);
+  const { documents } = linted.resolution.loaded.workspace;
+  return (definition) => {
+    if (
+      isUsed(definition) ||
+      isReachedByData(linted, definition) ||
+      linted.mayBeUsedElsewhere(definition)
+    )
+      return false;
+    const root = documents.find(({ source }) => source.path === definition.source.path)?.root;
+    const entry = root && pathAt(root, definition.start).at(-1)?.entry;
+    return entry === undefined || !holdsAnchor(entry);
+  };
 }
 
-/** A definition also counts as used if an alias refers to a value inside it. */
-function isUnused(linted: Linted, definition: Span): boolean {
-  const { used, locationKey, mayBeUsedElsewhere, resolution } = linted;
-  if (isReachedByData(linted, definition)) return false;
-  if (used.has(locationKey(definition)) || mayBeUsedElsewhere(definition)) return false;
-  const root = resolution.loaded.workspace.documents.find(
-    ({ source }) => source.path === definition.source.path,
-  )?.root;
-  const entry = root && pathAt(root, definition.start).at(-1)?.entry;
-  return entry === undefined || !holdsAnchor(entry);
-}
-
-function nameTags(tags: readonly Tag[]): string {
-  const names = tags.map(({ name }) => `\`${name}\``);
-  return names.length === 1 ? `tag ${names.join('')}` : `any of the tags ${names.join(', ')}`;
+function quoteNames(tags: readonly Tag[]): string {
+  return tags.map(({ name }) => `\`${name}\``).join(', ');
 }

@@ -6,6 +6,7 @@ import { oncePerObject } from '../base/data/memo.js';
 import { withDisabled } from '../inventory/model/disabled-hosts.js';
 import type { Resolution } from '../inventory/pipeline.js';
 
+/** The same inventory with its disabled hosts put back. */
 export const withDisabledHosts = oncePerObject((resolution: Resolution): Resolution => {
   const { loaded, resolved } = resolution;
   if (resolved.withDisabled === undefined) return resolution;

@@ -1,12 +1,12 @@
 /** Finds the values in the `group_vars` and `host_vars` beside playbooks that do not fit the declared types of a typed inventory. */
 import { findWrongTypes } from '../ansible/layers/check-types.js';
-import { groupedBy } from '../base/data/grouped-by.js';
 import { identify } from '../base/diagnostics/folding.js';
 import type { RuleFinding } from './finding.js';
 import type { LintedFiles, LintedHosts } from './inputs.js';
 import type { Linted } from './linted.js';
+import { firstOfEach } from './first-of-each.js';
 
-/** Each is an error, as it would be beside the inventory. */
+/** Each finding is an error, as it would be for a file beside the inventory. */
 export function findWrongTypesInFiles(
   { resolution }: Linted,
   { inventory, views }: LintedHosts,
@@ -17,7 +17,7 @@ export function findWrongTypesInFiles(
   const violations = [...folders].flatMap(
     (folder) => findWrongTypes(inventory, resolution, folder).violations,
   );
-  return Array.from(groupedBy(violations, identify).values(), ([diagnostic]) => ({
+  return firstOfEach(violations, identify).map((diagnostic) => ({
     diagnostic,
     isCertainFailure: true,
   }));

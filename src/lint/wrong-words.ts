@@ -1,4 +1,7 @@
-/** The finding for a word that ansible-core does not have. */
+/**
+ * Words the finding for a module, argument, choice, filter or test that the installed ansible-core does not have, such as
+ * `stat: present` for `state: present`. `analysis/vocabulary/` decides which words are wrong.
+ */
 import { adviseOnWord, stateWrongWord } from '../analysis/vocabulary/describe-word.js';
 import type { WrongWord } from '../analysis/vocabulary/model.js';
 import type { Code } from '../base/diagnostics/codes.js';
@@ -17,8 +20,8 @@ const outcomes: Readonly<Record<WrongWord['kind'], readonly [Code, effect: strin
 export function reportWrongWord(wrong: WrongWord, span: Span): Diagnostic {
   const { word, intended } = wrong;
   const [code, effect] = outcomes[wrong.kind];
-  const isLate = wrong.kind === 'argument' && /^(?:copy|template)$/.test(wrong.module);
-  const message = `${stateWrongWord(wrong, { showsValue: true })}, so ${effect}${isLate ? ' whenever it has to write the file' : ''}`;
+  const failsOnlyOnChange = wrong.kind === 'argument' && /^(?:copy|template)$/.test(wrong.module);
+  const message = `${stateWrongWord(wrong, { showsValue: true })}, so ${effect}${failsOnlyOnChange ? ' whenever it has to write the file' : ''}`;
   const text = adviseOnWord(wrong);
   const help = intended ? { ...suggestName(word, intended, { style: asWord }), text } : text;
   const cause = explainKnownWord(wrong);
@@ -28,12 +31,15 @@ export function reportWrongWord(wrong: WrongWord, span: Span): Diagnostic {
   });
 }
 
-/** Early versions took every test as a filter too. */
+/** Whether no version of ansible-core accepts the word. A test that is used as a filter worked in early versions. */
 export function isWrongInAllVersions(wrong: WrongWord): boolean {
   return wrong.history === undefined && !(wrong.kind === 'filter' && wrong.isOfOtherKind);
 }
 
-/** The catalogue says that the word does not exist. That is untrue if Ansible has it in another version, or as another kind. */
+/**
+ * The cause that `diff --fail-on` prints if Ansible has the word in another version, or as another kind. Otherwise it
+ * prints the description of the code, which says that the word does not exist.
+ */
 function explainKnownWord(wrong: WrongWord): string | undefined {
   const { kind, history } = wrong;
   if ('isOfOtherKind' in wrong && wrong.isOfOtherKind)

@@ -1,11 +1,14 @@
-/** Finds the environments that changed files can affect. Nothing runs, not even Ansible. */
+/**
+ * Finds the environments that changed files can affect, for `affected` and `--changed`. An environment is a list of sources
+ * that Ansible merges, such as those of staging. This lists the paths that each one depends on, such as its inventory
+ * files, variables folders and `ansible.cfg`, and compares them with the changed paths. Nothing runs, not even Ansible.
+ */
 import { listExtraFiles } from '../../ansible/vars-files/extra-vars.js';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { openFiles, type Files } from '../../ansible/files/files.js';
 import { listParentFolders, readPlaySettings } from '../../ansible/vars-files/play-settings.js';
-import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
@@ -16,6 +19,8 @@ import type { Dependencies, Role } from './dependencies.js';
 import { playDependencyLister, type PlayDependencyLister } from './play-dependencies.js';
 import { listTypedDependencies } from './typed-dependencies.js';
 import { isNeverInventory } from '../../ansible/files/file-kind.js';
+import { environmentOf } from './member.js';
+import { varsFoldersIn } from '../vars-use/vars-paths.js';
 
 /** A changed file, by its display name. */
 export interface AffectingFile {
@@ -23,17 +28,18 @@ export interface AffectingFile {
   readonly role: Role;
 }
 
+/** How much of the playbooks counts as a dependency. */
 interface PlayScope {
   /** All variables of these playbooks count, and not only those in `group_vars` and `host_vars`. */
   readonly playbooks?: readonly string[];
   /** True if any playbook, role or template of the project counts, as it does for `lint`. */
   readonly readsPlays?: boolean | undefined;
-  /** This machine, if the files are those of a revision. */
+  /** The real file system, if the files are those of a Git revision. */
   readonly machine?: System;
 }
 
 interface AffectedSearch {
-  /** Has the removed files too. */
+  /** Lists the removed files as if they still existed. */
   readonly files: Files;
   readonly store: FileStore;
   readonly isRemoved: (path: string) => boolean;
@@ -68,23 +74,21 @@ export function affectedEnvironments(
   };
   const changes = environments.map((environment) => {
     const roles = new Map<string, Role>();
-    for (const [role, dependencies] of listDependencies(search, environment))
-      for (const dependency of dependencies)
-        for (const path of [dependency, ...followBrokenLinks(system, dependency)].flatMap(
-          changesAt,
-        ))
-          if (!roles.has(path)) roles.set(path, role);
+    for (const [role, dependencies] of listDependencies(search, environment)) {
+      const paths = dependencies.flatMap((path) => [path, ...followBrokenLinks(system, path)]);
+      for (const path of paths.flatMap(changesAt)) if (!roles.has(path)) roles.set(path, role);
+    }
     return { environment, roles };
   });
-  // The own files of one environment are not those of another one's plays.
+  // A file that belongs to one environment, such as its inventory, does not count as a file of another one's plays.
   const isOwned = (path: string): boolean =>
     changes.some(({ roles }) => (roles.get(path) ?? 'play') !== 'play');
-  const listOfPlays = search.plays.among(
+  const listChangedPlayFiles = search.plays.among(
     readsPlays ? changed.filter((path) => !isOwned(path)) : [],
   );
   return new Map(
     changes.flatMap(({ environment, roles }) => {
-      for (const path of listOfPlays(environment)) roles.set(path, 'play');
+      for (const path of listChangedPlayFiles(environment)) roles.set(path, 'play');
       const causes = [...roles]
         .map(([path, role]) => ({ file: displayName(system, path), role }))
         .sort((a, b) => byCodePoint(a.file, b.file));
@@ -93,15 +97,11 @@ export function affectedEnvironments(
   );
 }
 
-function standAlone(inventory: string): Environment {
-  return { sources: [inventory], typed: [inventory], origin: 'named', config: undefined };
-}
-
 function listDependencies(search: AffectedSearch, environment: Environment): Dependencies {
   const { files, store, plays } = search;
   const typed = environment.typed.map((path) => ({ path, ...listTypedDependencies(store, path) }));
   // Some commands read a typed inventory alone, with the settings of the working directory.
-  const readings = [environment, ...environment.typed.map(standAlone)];
+  const readings = [environment, ...environment.typed.map(environmentOf)];
   const ofPlays = [...new Set(readings.map((reading) => plays.ofPlaybooks(reading)))];
   const varsFolders = [...new Set(readings.flatMap((reading) => listVarsFolders(files, reading)))];
   return [
@@ -119,7 +119,7 @@ function listDependencies(search: AffectedSearch, environment: Environment): Dep
   ];
 }
 
-/** A list of hosts has none. */
+/** The files of the sources. A source that is a list of hosts, such as `web1,web2`, has none. */
 function listInventoryFiles(
   { files, hasRemovals }: AffectedSearch,
   { sources, config }: Environment,
@@ -131,7 +131,7 @@ function listInventoryFiles(
   );
 }
 
-/** The search has no way to know that a removed file was one of the sources in its folder. */
+/** The removed files beside an environment that a search has found. Each may have been one of its sources. */
 function listRemovedSiblings(
   { files: { system }, hasRemovals, isRemoved }: AffectedSearch,
   { sources: [source], typed, origin }: Environment,
@@ -145,7 +145,7 @@ function listRemovedSiblings(
   );
 }
 
-/** A link among them can lead elsewhere. One that leads nowhere may have led to a removed file. */
+/** The files in a variables folder, since a link among them can lead out of it. A dangling link may have led to a removed file. */
 function listFilesIn({ files, hasRemovals }: AffectedSearch, folder: string): readonly string[] {
   const paths = files.keep(listFilesIn, folder, () => files.walk([folder], { followsLinks: true }));
   return paths.files.filter((path) => hasRemovals || files.system.kindOf(path) !== undefined);
@@ -157,9 +157,7 @@ function listVarsFolders(files: Files, { sources, typed, config }: Environment):
   // Without settings, `ansible-inventory` takes the working directory for that of the playbooks.
   const playbookFolder =
     play.playbookFolder ?? (typed.length === 0 ? runFolder(files.system) : undefined);
-  return listParentFolders({ ...play, playbookFolder }).flatMap((parent) =>
-    varsKinds.map((kind) => join(parent, kind)),
-  );
+  return listParentFolders({ ...play, playbookFolder }).flatMap(varsFoldersIn);
 }
 
 /** The `ansible.cfg` that applies, and those that may have applied until they were removed. */

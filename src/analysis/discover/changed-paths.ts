@@ -1,4 +1,7 @@
-/** Relates changed paths to the paths that something depends on, through links, folders and removals. */
+/**
+ * Decides whether the changed paths of a commit touch a path that an inventory depends on. Comparing the two as text is not
+ * enough: either may be a folder or lead through a link, and a changed file may have been removed.
+ */
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { maxLinks } from '../../base/platform/max-links.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

@@ -15,11 +15,11 @@ export interface Inventories {
   readonly allMembers: readonly Member[];
   /** The absolute paths of the typed inventories among `members`. */
   readonly paths: readonly string[];
-  /** Those among `allMembers`. */
+  /** The absolute paths of the typed inventories among `allMembers`. */
   readonly allPaths: readonly string[];
   /** Why each member is affected; undefined unless the choice is limited to a change. */
   readonly causes: ReadonlyMap<Member, readonly AffectingFile[]> | undefined;
-  /** Computes what `causes` would be with `readsPlays`. */
+  /** Computes what `causes` would be if every playbook, role and template counted, as with `Choice.readsPlays`. */
   readonly findCausesWithPlays: () => ReadonlyMap<Member, readonly AffectingFile[]>;
   /** One error for each operand that does not lead to an inventory. */
   readonly errors: readonly Diagnostic[];
@@ -40,25 +40,22 @@ export interface Choice extends Operands {
 export function chooseInventories(analysis: Analysis, choice: Choice): Inventories {
   const { files } = analysis;
   const { value: repeated, diagnostics: errors } = expandOperands(analysis, choice);
-  const alike = [...groupedBy(repeated, ({ name }) => name).values()];
-  const allMembers = alike.map(([first]) => first);
-  const causes = choice.changedPaths && findCauses(files, alike, choice.changedPaths, choice);
+  // A typed inventory can be part of several environments, and then has a member for each. The first stands for all.
+  const byName = [...groupedBy(repeated, ({ name }) => name).values()];
+  const allMembers = byName.map(([first]) => first);
+  const causes = choice.changedPaths && findCauses(files, byName, choice);
   const members = causes ? [...causes.keys()] : allMembers;
-  const [paths, allPaths] = [listPaths(members), listPaths(allMembers)];
-  const store = files.store();
-  const findCausesWithPlays: Inventories['findCausesWithPlays'] = () =>
-    findCauses(files, alike, choice.changedPaths ?? [], { ...choice, readsPlays: true });
   return {
     members,
     allMembers,
-    paths,
-    allPaths,
+    paths: listPaths(members),
+    allPaths: listPaths(allMembers),
     causes,
-    findCausesWithPlays,
+    findCausesWithPlays: () => findCauses(files, byName, { ...choice, readsPlays: true }),
     errors,
     analysis,
     files,
-    store,
+    store: files.store(),
   };
 }
 
@@ -66,19 +63,18 @@ function listPaths(members: readonly Member[]): readonly string[] {
   return members.flatMap(({ path }) => path ?? []);
 }
 
-/** A typed inventory can be part of several environments. The first member stands for those that are `alike`. */
+/** Maps the first member of each name to the changed files that affect any member of that name. */
 function findCauses(
   files: Files,
-  alike: readonly (readonly [Member, ...Member[]])[],
-  changed: readonly string[],
-  { playbooks = [], readsPlays }: Choice,
+  byName: readonly (readonly [Member, ...Member[]])[],
+  { changedPaths = [], playbooks = [], readsPlays }: Choice,
 ): ReadonlyMap<Member, readonly AffectingFile[]> {
-  const parts = alike.map((same) => ({
+  const parts = byName.map((same) => ({
     member: same[0],
     environments: same.map(narrowEnvironment),
   }));
   const all = parts.flatMap(({ environments }) => environments);
-  const affected = affectedEnvironments(files, all, changed, { playbooks, readsPlays });
+  const affected = affectedEnvironments(files, all, changedPaths, { playbooks, readsPlays });
   return new Map(
     parts.flatMap(({ member, environments }) => {
       const causes = environments.flatMap((environment) => affected.get(environment) ?? []);

@@ -1,4 +1,6 @@
-/** How an environment depends on a file or folder. */
+/** The files and folders that an environment depends on. `--changed` compares them with the files of a change. */
+
+/** Why an environment depends on a path. This is not a role of Ansible. */
 export type Role =
   | 'inventory'
   | 'include'
@@ -12,5 +14,5 @@ export type Role =
   | 'settings'
   | 'play';
 
-/** Absolute paths by their role. If a path has several roles, the most specific comes first. */
+/** Absolute paths by their role. If a path is listed under several roles, the first one counts. */
 export type Dependencies = readonly (readonly [Role, readonly string[]])[];

@@ -1,7 +1,9 @@
-/** Finds the inventories that the files and folders of a command line stand for. */
+/**
+ * Finds the inventories that the *operands* of a command stand for: the files and folders on its command line, and the values
+ * of `-i`. With `--recursive`, a folder stands for all inventories below it. Each inventory becomes a `Member`.
+ */
 import { resolve } from 'node:path';
 import type { Analysis } from '../analysis.js';
-import type { Environment } from '../../ansible/environments/environment.js';
 import { listUnignored } from '../../ansible/environments/search-folders.js';
 import type { Files } from '../../ansible/files/files.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -12,7 +14,7 @@ import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
 import { holdsPlaybook } from '../../ansible/environments/find-environments.js';
-import { isNamed, typedMember, ordinaryMember, type Member } from './member.js';
+import { isNamed, typedMember, ordinaryMember, type Member, environmentOf } from './member.js';
 import { mergeNamed, type Expansion } from './merge-named.js';
 import type { Targets } from './targets.js';
 import { findEnvironment, isLocked } from '../../ansible/environments/find-environment.js';
@@ -29,15 +31,14 @@ export interface Operands extends Pick<Targets, 'operands' | 'flagCount' | 'isRe
 /** The result may have repeats. There is one error for each operand that leads to no inventory. */
 export function expandOperands(analysis: Analysis, request: Operands): Outcome<readonly Member[]> {
   const { system } = analysis.files;
-  const expansions: Expansion[] = [];
-  for (const [index, operand] of request.operands.entries()) {
+  const expansions = request.operands.map((operand, index): Expansion => {
     const path = resolve(system.cwd, operand);
     const outcome =
       request.isRecursive && system.kindOf(path) === 'folder'
         ? expandFolder(analysis, path, request)
         : expandName(system, operand, request);
-    expansions.push({ ...outcome, path, isFlag: index < (request.flagCount ?? 0) });
-  }
+    return { ...outcome, path, isFlag: index < (request.flagCount ?? 0) };
+  });
   const merged = mergeNamed(system, expansions);
   const members = markRequired(analysis.files, merged);
   return {
@@ -46,7 +47,10 @@ export function expandOperands(analysis: Analysis, request: Operands): Outcome<r
   };
 }
 
-/** A folder on the command line names an environment if it has only one. */
+/**
+ * Marks the members that a command must not skip: those that the command line or the settings in use name. A folder other
+ * than the working directory names an inventory if it has only that one.
+ */
 function markRequired(files: Files, expansions: readonly Expansion[]): readonly Member[] {
   const isInUse = ({ environment: { origin, config } }: Member): boolean =>
     origin === 'named' ||
@@ -60,11 +64,14 @@ function markRequired(files: Files, expansions: readonly Expansion[]): readonly 
     .map((member) => (names.has(member.name) ? { ...member, isRequired: true } : member));
 }
 
-/** Beside a named environment, an encrypted `inventory.yaml` is like any other encrypted source. */
+/**
+ * An encrypted `inventory.yaml` is assumed to be typed. If the user or an `ansible.cfg` names other inventories, it is
+ * treated like any other encrypted source instead, which a command may skip.
+ */
 function leaveLockedToAnsible(system: System, members: readonly Member[]): readonly Member[] {
   if (!members.some(isNamed)) return members;
   const locked = new Set(
-    members.filter((each) => each.path && !isNamed(each) && isLocked(system, [each.path])),
+    members.filter((member) => member.path && !isNamed(member) && isLocked(system, [member.path])),
   );
   const hasTyped = members.some((member) => member.path && !locked.has(member));
   return members.map((member) =>
@@ -77,21 +84,22 @@ function leaveLockedToAnsible(system: System, members: readonly Member[]): reado
 type Contents = Pick<Expansion, 'members' | 'diagnostics'>;
 
 /**
- * A folder in which the search finds nothing may be a source itself, such as one with only a plugin's
- * file and no playbook. In the working directory, the inventory of a command without `--recursive` always counts.
+ * Searches a folder for inventories. If the search finds none, the folder may be a source itself, such as one with only the
+ * file of a plugin and no playbook. In the working directory, the inventory that a command would take without `--recursive`
+ * counts too, unless the search has found a typed one.
  */
 function expandFolder(analysis: Analysis, folder: string, request: Operands): Contents {
   const { system } = analysis.files;
   const all = search(analysis, folder, request);
-  const members = all.filter(({ environment }) => environment.isOnlyDynamic !== true);
+  const withHosts = all.filter(({ environment }) => environment.isOnlyDynamic !== true);
   const isHere = folder === runFolder(system);
   const isProject = !isHere && all.length > 0 && holdsPlaybook(system, folder);
-  const single =
-    !isProject && members.every(({ path }) => isHere && path === undefined)
-      ? findOrdinary(system, isHere ? [] : [folder], request)
-      : undefined;
-  const main = single && isNew(single, members) ? [single] : [];
-  const isOptional = members.length + main.length > 0;
+  const mayHaveDefault = isHere
+    ? withHosts.every(({ path }) => path === undefined)
+    : !isProject && withHosts.length === 0;
+  const single = mayHaveDefault ? findOrdinary(system, isHere ? [] : [folder], request) : undefined;
+  const main = single && isNew(single, withHosts) ? [single] : [];
+  const isOptional = withHosts.length + main.length > 0;
   const searched = all.flatMap((member) => {
     if (member.environment.isOnlyDynamic !== true) return member;
     return isNew(member, main) ? { ...member, isOptional } : [];
@@ -100,6 +108,7 @@ function expandFolder(analysis: Analysis, folder: string, request: Operands): Co
   return { members: chosen, diagnostics: chosen.length > 0 ? [] : [reportEmpty(system, folder)] };
 }
 
+/** Whether a member has a source that overlaps with none of the sources of `others`. */
 function isNew({ environment }: Member, others: readonly Member[]): boolean {
   const sources = others.flatMap((other) => other.environment.sources);
   return environment.sources.some(
@@ -107,7 +116,7 @@ function isNew({ environment }: Member, others: readonly Member[]): boolean {
   );
 }
 
-/** A typed inventory that `ansible.cfg` names outside the search counts only if the search has none. */
+/** The inventories below a folder. A typed one that an `ansible.cfg` names elsewhere counts only if the folder has no typed one. */
 function search(
   analysis: Analysis,
   folder: string,
@@ -130,7 +139,7 @@ function search(
   );
 }
 
-/** What a command for a single inventory would give to Ansible. */
+/** The sources in Ansible's formats that a command for a single inventory would take, with `files` as the values of `-i`. */
 function findOrdinary(
   system: System,
   files: readonly string[],
@@ -148,9 +157,10 @@ function expandName(system: System, operand: string, request: Operands): Content
   if (ordinary !== undefined) return { members: [ordinary], diagnostics: [] };
   const located = request.locate(operand);
   if (!located.ok) return { members: [], diagnostics: [located.error] };
-  const typed = [located.value];
-  const environment: Environment = { sources: typed, typed, origin: 'named', config: undefined };
-  return { members: [typedMember(system, located.value, environment)], diagnostics: [] };
+  return {
+    members: [typedMember(system, located.value, environmentOf(located.value))],
+    diagnostics: [],
+  };
 }
 
 function reportEmpty(system: System, folder: string): Diagnostic {

@@ -1,7 +1,7 @@
 /**
  * Says which formats the inventories of a project have, so that a CI job knows whether it needs Ansible, and what
  * it may publish.
- * Loads late: only the action asks.
+ * Loads late: only the GitHub action and the GitLab job need it.
  */
 import { isAbsolute } from 'node:path';
 import { openAnalysis } from '../analysis.js';
@@ -20,7 +20,7 @@ import type { Member } from './member.js';
 interface InventoryFormats {
   /** True if an inventory is typed. */
   readonly hasTyped: boolean;
-  /** True if a source is ordinary. */
+  /** True if a source is in one of Ansible's formats, which only Ansible can read. */
   readonly needsAnsible: boolean;
   /** True if a source exists, but Git ignores it or it lies outside the repository or in a clone within it. */
   readonly hasPrivate: boolean;

@@ -1,13 +1,19 @@
 /**
- * Decides which of the sources on a command line are one environment. Those in Ansible's formats are
- * merged, as `ansible-playbook -i a -i b` merges them, except FILE operands in different folders.
+ * Decides which of the sources on a command line form one environment. Sources in Ansible's formats are merged, as
+ * `ansible-playbook -i a -i b` merges them. Files that are given without `-i` are merged only within one folder:
+ *
+ *     lint -i staging/hosts -i common/hosts     one environment
+ *     lint staging/hosts staging/cloud.yml      one environment
+ *     lint staging/hosts production/hosts       two environments
+ *
+ * A list of hosts such as `web1,`, or a folder with only `group_vars` and `host_vars`, is added to each environment.
  */
-import { dirname, isAbsolute, join } from 'node:path';
-import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
+import { dirname, isAbsolute } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { ordinaryMember, type Member } from './member.js';
+import { varsFoldersIn } from '../vars-use/vars-paths.js';
 
 /** What one operand stands for on its own. */
 export interface Expansion {
@@ -24,30 +30,35 @@ export function mergeNamed(system: System, expansions: readonly Expansion[]): re
   const isOrdinary = ({ members }: Expansion): boolean =>
     members.some(({ path }) => path === undefined);
   if (!expansions.some(isOrdinary)) return expansions;
-  const withHosts = expansions.filter((each) => isOrdinary(each) && !isHostList(each));
+  const hasFiles = expansions.some((operand) => isOrdinary(operand) && !isHostList(operand));
   const shared = new Set(
     expansions.filter(
-      (each) => (isHostList(each) && withHosts.length > 0) || holdsOnlyVariables(system, each),
+      (operand) => (hasFiles && isHostList(operand)) || holdsOnlyVariables(system, operand),
     ),
   );
-  const named = expansions.filter((each) => isNamedSource(each) && !shared.has(each));
+  const named = expansions.filter((operand) => isNamedSource(operand) && !shared.has(operand));
+  // The operands of each merged environment, by the first of them.
   const groups = new Map(groupByFolder(system, named).map((group) => [group[0], new Set(group)]));
-  const complete = (member: Member, own: ReadonlySet<Expansion>): Member => {
-    const sources = expansions.flatMap((each) => {
-      if (own.has(each) && !isNamedSource(each)) return member.environment.sources;
-      return own.has(each) || shared.has(each) ? sourceOf(each) : [];
+  // Gives a member the sources of its group and the shared ones, in the order of the command line.
+  const complete = (member: Member, group: ReadonlySet<Expansion>): Member => {
+    const sources = expansions.flatMap((operand) => {
+      if (group.has(operand) && !isNamedSource(operand)) return member.environment.sources;
+      return group.has(operand) || shared.has(operand) ? sourceOf(operand) : [];
     });
     const environment = { ...member.environment, sources };
     return { ...member, ...ordinaryMember(system, environment, member.isBesideTyped) };
   };
-  return expansions.flatMap((each) => {
-    const own = groups.get(each) ?? (isNamedSource(each) ? undefined : new Set([each]));
-    if (own === undefined || shared.has(each)) return [];
-    const members = each.members.map((member) => (member.path ? member : complete(member, own)));
-    return { ...each, members };
+  return expansions.flatMap((operand) => {
+    const group = groups.get(operand) ?? (isNamedSource(operand) ? undefined : new Set([operand]));
+    if (group === undefined || shared.has(operand)) return [];
+    const members = operand.members.map((member) =>
+      member.path ? member : complete(member, group),
+    );
+    return { ...operand, members };
   });
 }
 
+/** Whether the operand is itself a source in Ansible's formats, and not a typed inventory or a folder that was searched. */
 function isNamedSource({ members: [member, ...others] }: Expansion): boolean {
   return others.length === 0 && !member?.path && member?.environment.origin === 'named';
 }
@@ -60,22 +71,25 @@ function isHostList(expansion: Expansion): boolean {
   return !isAbsolute(sourceOf(expansion));
 }
 
-/** Such a folder, like a list of hosts, adds to each of the other environments. */
 function holdsOnlyVariables(system: System, { path, members }: Expansion): boolean {
   return (
-    members.length === 0 && varsKinds.some((kind) => system.kindOf(join(path, kind)) === 'folder')
+    members.length === 0 && varsFoldersIn(path).some((folder) => system.kindOf(folder) === 'folder')
   );
 }
 
-/** The values of `-i` are one group, together with the FILE operands in their folders. */
+/** Groups operands by their folders. All values of `-i` are one group, together with the other operands in their folders. */
 function groupByFolder(
   system: System,
   named: readonly Expansion[],
 ): readonly (readonly [Expansion, ...Expansion[]])[] {
-  const folderOf = (each: Expansion): string =>
-    system.realPath(system.kindOf(each.path) === 'folder' ? each.path : dirname(each.path));
+  const folderOf = (operand: Expansion): string =>
+    system.realPath(
+      system.kindOf(operand.path) === 'folder' ? operand.path : dirname(operand.path),
+    );
   const ofFlags = new Set(named.filter(({ isFlag }) => isFlag).map(folderOf));
   return [
-    ...groupedBy(named, (each) => (ofFlags.has(folderOf(each)) ? '' : folderOf(each))).values(),
+    ...groupedBy(named, (operand) =>
+      ofFlags.has(folderOf(operand)) ? '' : folderOf(operand),
+    ).values(),
   ];
 }

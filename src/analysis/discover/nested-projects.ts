@@ -1,6 +1,7 @@
 /**
  * Finds the *nested projects* that a search for inventories leaves unread. Such a project is a subfolder with an
- * `ansible.cfg` and playbooks, but without an inventory of its own. It borrows those around it.
+ * `ansible.cfg` and playbooks, but without an inventory of its own. It *borrows* inventories of the project
+ * around it, its *lenders*: its playbooks are checked with their hosts, but with its own settings.
  */
 import { dirname } from 'node:path';
 import { pickNestedConfigs } from '../../ansible/environments/find-environments.js';
@@ -63,7 +64,7 @@ function readsPlaybooksIn(files: Files, { environment }: Member, folder: string)
   return project.playbooks.some(({ path }) => isWithin(folder, path));
 }
 
-/** The member as the project of `config` uses it. Its lender answers for whether it can be read. */
+/** A copy of the lender with the settings of `config`. It is never required, because the lender reports whether it can be read. */
 function lendTo({ system }: Files, config: string, lender: Member): Member {
   const borrower = dirname(config);
   return {

@@ -1,5 +1,8 @@
-/** The files and folders through which the playbooks of a project change what its hosts get. */
-import { basename, dirname, join } from 'node:path';
+/**
+ * Lists the files and folders through which the playbooks of a project can change what its hosts get, such as the
+ * `group_vars` beside a playbook, or the roles that it uses. `affected-environments.ts` compares them with a change.
+ */
+import { dirname } from 'node:path';
 import { isPlaybook, mayBeReached } from '../file-users/may-be-reached.js';
 import { findRoot } from '../playbooks/find-playbooks.js';
 import { isSkippedFolder, walkOutsideRoles } from '../playbooks/project-walk.js';
@@ -8,12 +11,11 @@ import type { Project } from '../playbooks/model.js';
 import { openProject } from '../playbooks/project.js';
 import { contentsOf } from '../playbooks/scopes.js';
 import { describeServices } from '../playbooks/service-plays.js';
-import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { memo } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { openProjectFiles } from '../playbooks/project-files.js';
 import { listOwnFiles } from '../playbooks/service-code.js';
@@ -21,11 +23,12 @@ import type { Files } from '../../ansible/files/files.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
+import { varsFoldersIn, withRealFolder } from '../vars-use/vars-paths.js';
 
 interface PlayDependencies {
   /** The variables folders beside the playbooks, and the files of such folders that plays load by name. */
   readonly variables: readonly string[];
-  /** The playbooks, roles and other files of the named playbooks. */
+  /** The playbooks that `--playbook` names, with their roles and other files. Empty without that flag. */
   readonly others: readonly string[];
 }
 
@@ -53,20 +56,17 @@ export function playDependencyLister(
   const hasChangedVars = (root: string): boolean => {
     const files = openProjectFiles(all, [root]);
     return walkOutsideRoles(all, root)
-      .varsParents.flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
+      .varsParents.flatMap(varsFoldersIn)
       .some((folder) => isChanged(folder) || files.listFiles(folder).some(isChanged));
   };
-  const locate = ({ sources, config }: Environment): { folder: string; root: string } => {
-    const folder = machine.realPath(findSourceFolders(system, sources)[0] ?? system.cwd);
-    const settings = config === undefined ? machineConfig : all.withConfig(config).config();
-    return { folder, root: findRoot(machine, folder, settings) };
-  };
+  const locate = (environment: Environment): ProjectLocation =>
+    locateProject(all, environment, machine, machineConfig);
   return {
     among(paths) {
       const byRoot = new Map<string, readonly string[]>();
       const listIn = (root: string): readonly string[] =>
         paths.filter((path) => {
-          const file = join(system.realPath(dirname(path)), basename(path));
+          const file = withRealFolder(system, path);
           return isWithin(root, file) && mayBeReached(all, root, [], file);
         });
       return (environment) =>
@@ -75,6 +75,7 @@ export function playDependencyLister(
     ofPlaybooks(environment) {
       const { sources, config } = environment;
       const { folder, root } = locate(environment);
+      // An inventory in a folder that the search for playbooks skips may see other playbooks than the rest.
       const skipped = pathAndParents(folder).find((parent) => isSkippedFolder(system, parent));
       return memo(results, [root, skipped, config].join('\n'), () => {
         if (playbooks.length === 0 && !hasChangedVars(root)) return { variables: [], others: [] };
@@ -96,27 +97,43 @@ export function playDependencyLister(
   };
 }
 
+/** The folder of an environment's first source, and the root of the project around it. */
+interface ProjectLocation {
+  readonly folder: string;
+  readonly root: string;
+}
+
+/** `defaultConfig` applies if the environment has no `ansible.cfg` of its own. */
+function locateProject(
+  all: Files,
+  { sources, config }: Environment,
+  machine: System,
+  defaultConfig: AnsibleConfig,
+): ProjectLocation {
+  const folder = machine.realPath(findSourceFolders(all.system, sources)[0] ?? all.system.cwd);
+  const settings = config === undefined ? defaultConfig : all.withConfig(config).config();
+  return { folder, root: findRoot(machine, folder, settings) };
+}
+
 /** Whether the project of any of the environments has a playbook. */
 export function hasPlaybooks(all: Files, environments: readonly Environment[]): boolean {
-  const { system } = all;
-  const roots = environments.map(({ sources, config }) => {
-    const folder = system.realPath(findSourceFolders(system, sources)[0] ?? system.cwd);
-    return findRoot(system, folder, all.withConfig(config).config());
-  });
+  const roots = environments.map(
+    (environment) => locateProject(all, environment, all.system, all.config()).root,
+  );
   return [...new Set(roots)].some((root) =>
     walkOutsideRoles(all, root).files.some((path) => isPlaybook(all, path)),
   );
 }
 
-/** The files are listed beside their folders, because a link among them can lead elsewhere. */
+/** Lists the variables folders and also their files, because a link among these can lead out of the folder. */
 function listVariables(project: Project): readonly string[] {
   const { files, plays, gaps } = project;
-  const unread = gaps
+  const besideBroken = gaps
     .filter(({ kind }) => kind === 'invalid')
     .map(({ span }) => dirname(span.source.path));
-  const folders = [...new Set([...plays.map(({ folder }) => folder.path), ...unread])].flatMap(
-    (parent) => varsKinds.map((kind) => join(parent, kind)),
-  );
+  const folders = [
+    ...new Set([...plays.map(({ folder }) => folder.path), ...besideBroken]),
+  ].flatMap(varsFoldersIn);
   const loaded = listLoadedFiles(project).flatMap(({ paths }) => paths);
   return [
     ...folders,

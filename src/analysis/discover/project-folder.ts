@@ -1,5 +1,6 @@
 /**
- * Tells the projects among the folders of a command line from the folders that are an inventory.
+ * Decides whether a folder on the command line is a whole Ansible project, in which a command has to search for inventories.
+ * Any other folder is itself an inventory, as in `-i inventories/staging`.
  * Loads late: most runs name no folder.
  */
 import { join, resolve } from 'node:path';
@@ -10,8 +11,8 @@ import { findKindOfSource, type FileKind } from '../../ansible/files/file-kind.j
 import type { System } from '../../base/platform/system.js';
 
 /**
- * Whether a word names a folder with playbooks or an `ansible.cfg` that cannot be read as one inventory. It can if it
- * has a typed `inventory.yaml`, or if all that Ansible reads in it are sources.
+ * Whether a word names a folder with playbooks or an `ansible.cfg` that cannot be read as one inventory. A folder can be
+ * read as one if it has a typed `inventory.yaml`, or if all files that Ansible would read in it are sources.
  */
 export function isProjectFolder(system: System, word: string): boolean {
   const folder = resolve(system.cwd, word);

@@ -1,12 +1,13 @@
 /**
- * Decides whether a command on several environments may skip one that is merely encrypted or dynamic.
- * It may beside a typed inventory, or if `-i` or an `ansible.cfg` names another that can be read, so it never passes without having read any.
+ * Decides whether a command on several environments may skip one that cannot be read without a vault password or
+ * `--run-sources`. It may skip it if the project has a typed inventory, or if another environment that `-i` or an
+ * `ansible.cfg` names can be read. So a command never passes without having read any inventory.
  */
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isNamed, type Member } from './member.js';
 
-/** Why the environment was not read, or not all of it. Undefined if that has another cause too. */
+/** The reason to print for skipping an environment. Undefined if it is required, was read whole, or has other errors too. */
 export function findSkipReason(
   { isRequired }: Member,
   diagnostics: readonly Diagnostic[],
@@ -19,12 +20,12 @@ export function findSkipReason(
   return [...new Set(errors.map(({ message }) => message))].join('; ');
 }
 
-/** The check of a typed inventory needs no password and no `--run-sources` for files that nobody has named. */
+/** True for an environment that nobody has named, and that a search has found beside a typed inventory. */
 export function isAlwaysSkippable(member: Member): boolean {
   return member.isBesideTyped && !isNamed(member);
 }
 
-/** `open` is asked also for an environment that no change affects. */
+/** Whether one of the named environments can be read. It may call `open` even for one that no change affects. */
 export function canReadNamed<Item extends { readonly member: Member }>(
   all: readonly Item[],
   open: (item: Item) => Promise<OpenInventory | undefined>,
@@ -46,7 +47,7 @@ export async function canReadAny<Item>(
   return false;
 }
 
-/** Whether all its sources were read, or at least one with hosts. */
+/** Whether all sources of an inventory were read, or at least one that has hosts. */
 export function wasRead(inventory: OpenInventory): boolean {
   const { isSound, unreadSources } = inventory;
   return isSound && (unreadSources.length === 0 || inventory.listHosts().length > 0);

@@ -1,4 +1,4 @@
-/** Which inventories a command works on. */
+/** The arguments of a command line that say which inventories the command works on. */
 export interface Targets {
   /** Files and folders from the command line; at least one. */
   readonly operands: readonly string[];

@@ -1,10 +1,12 @@
-/** The advice on how to run a script or plugin of one of several environments. */
+/**
+ * Adapts the advice to pass `--run-sources`. That flag alone runs only the scripts and plugins of the default environment.
+ * For any other environment, the advice has to name its sources, as in `-i staging/aws.py --run-sources`.
+ */
 import { trustHelp } from '../../ansible/ordinary/confine.js';
 import { displayName, type Viewpoint } from '../../base/source/display-name.js';
 import { fileWord } from '../../base/text/shell-word.js';
 import type { Member } from './member.js';
 
-/** `--run-sources` alone runs only the default environment, so the `help` for a source of another has to name that. */
 export function adaptTrustHelp(
   from: Viewpoint,
   { isUnasked, environment }: Member,

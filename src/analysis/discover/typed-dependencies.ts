@@ -12,7 +12,7 @@ import { startOf, type Spanned } from '../../base/source/source.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
 import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
-import { loadWorkspace, type Workspace } from '../../inventory/load/load.js';
+import { loadWorkspace } from '../../inventory/load/load.js';
 import { readDeclarations } from '../../inventory/load/read-declarations.js';
 import type { FileDefinitions, Service } from '../../inventory/model/inventory.js';
 import { serviceFiles } from '../../inventory/model/service-files.js';
@@ -21,19 +21,36 @@ import { stateDeclarationOf } from '../../inventory/state/declaration.js';
 import type { Dependencies } from './dependencies.js';
 
 interface TypedDependencies {
+  /** The files that the inventory itself names. */
   readonly own: Dependencies;
+  /** Every file that loading has read, which includes those of its upstreams, and the states of these. */
   readonly ofUpstreams: Dependencies;
   readonly services: readonly Service[];
 }
 
 export function listTypedDependencies(store: FileStore, inventory: string): TypedDependencies {
-  const { workspace, readPaths, missingFolders } = loadAndRecord(store, inventory);
+  // These include missing files, and both possible file names of each upstream.
+  const readPaths = new Set<string>();
+  // The folders that a glob could not search.
+  const missingFolders: string[] = [];
+  const system = recordReads(store.system, ({ question, path, answer }) => {
+    if (question === 'kind' && (answer === null || hasInventoryName(path))) readPaths.add(path);
+    if (question === 'names' && answer === null) missingFolders.push(path);
+  });
+  const open: FileStore['open'] = (path) => {
+    readPaths.add(path);
+    return store.open(path);
+  };
+  const workspace = loadWorkspace(system, inventory, {
+    store: { ...createFileStore(system), open },
+  }).value;
+
   const services = workspace.files.flatMap((file) => file.services);
   const secretSources = workspace.files.flatMap((file) => file.secretSources);
   const upstreamFolders = workspace.files
     .flatMap((file) => file.upstreams)
     .flatMap(({ directory }) => pathOf(directory));
-  const upstreams = readPaths.filter((path) => path !== inventory && hasInventoryName(path));
+  const upstreams = [...readPaths].filter((path) => path !== inventory && hasInventoryName(path));
   return {
     services,
     own: [
@@ -47,40 +64,11 @@ export function listTypedDependencies(store: FileStore, inventory: string): Type
       ['state', stateOf(workspace.files[0])],
     ],
     ofUpstreams: [
-      ['upstream', readPaths],
+      ['upstream', [...readPaths]],
       ['upstream', upstreamFolders.filter((folder) => store.system.kindOf(folder) !== 'folder')],
       ['upstream', upstreams.flatMap((path) => stateOf(readDeclarations(store, path).value[0]))],
     ],
   };
-}
-
-/**
- * Loads an inventory and records the paths that the loader accesses. `readPaths` includes missing
- * files, and both possible file names of each upstream. `missingFolders` are the folders that a
- * glob could not search.
- */
-function loadAndRecord(
-  store: FileStore,
-  inventory: string,
-): {
-  readonly workspace: Workspace;
-  readonly readPaths: readonly string[];
-  readonly missingFolders: readonly string[];
-} {
-  const paths = new Set<string>();
-  const missingFolders: string[] = [];
-  const system = recordReads(store.system, ({ question, path, answer }) => {
-    if (question === 'kind' && (answer === null || hasInventoryName(path))) paths.add(path);
-    if (question === 'names' && answer === null) missingFolders.push(path);
-  });
-  const open: FileStore['open'] = (path) => {
-    paths.add(path);
-    return store.open(path);
-  };
-  const workspace = loadWorkspace(system, inventory, {
-    store: { ...createFileStore(system), open },
-  }).value;
-  return { workspace, readPaths: [...paths], missingFolders };
 }
 
 function hasInventoryName(path: string): boolean {
@@ -104,6 +92,7 @@ function listTemplates(
     ]);
 }
 
+/** The path of the state that the main file of an inventory declares. A state in S3 has none. */
 function stateOf(entry: FileDefinitions | undefined): readonly string[] {
   const declaration =
     entry && stateDeclarationOf(entry, startOf({ path: entry.path, name: '', text: '' }));

@@ -1,4 +1,7 @@
-/** Gives a command the environment that a search has found, as if the user had named it. */
+/**
+ * If a command is given no inventory, a search may find the environment that the user must mean. This changes the request
+ * of the command as if the user had named it, and prints a notice such as "using `staging/hosts`, the only inventory here".
+ */
 import { dirname } from 'node:path';
 import { hasInventorySetting } from '../../ansible/environments/configured-sources.js';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
@@ -10,6 +13,7 @@ import { displayName, runFolder } from '../../base/source/display-name.js';
 import { counted } from '../../base/text/counted.js';
 import { startWithConfig } from '../../formats/ansible-config/read-config.js';
 
+/** The parts of a request that name the inventory. `files` are the values of `-i`. */
 interface Naming {
   readonly system: System;
   readonly files: readonly string[];
@@ -31,21 +35,21 @@ export function useMeant<Request extends Naming>(
   return named;
 }
 
-/** `reason` ends the notice. Undefined if Ansible would not use the settings of the environment. */
+/** Makes the request use an environment, with its `ansible.cfg`. `reason` ends the notice. Undefined if Ansible would not use the settings of the environment. */
 export function useEnvironment<Request extends Naming>(
   request: Request,
   { sources, origin, config }: Environment,
   reason: string,
 ): Request | undefined {
   const { system } = request;
-  const isOwn = config === undefined || dirname(config) === runFolder(system);
-  if (!isOwn && system.env.ANSIBLE_CONFIG !== undefined) return undefined;
-  const own = isOwn ? system : startWithConfig(system, config);
+  const isConfigHere = config === undefined || dirname(config) === runFolder(system);
+  if (!isConfigHere && system.env.ANSIBLE_CONFIG !== undefined) return undefined;
+  const configured = isConfigHere ? system : startWithConfig(system, config);
   // Other settings may be in use, or Ansible may distrust the folder of these.
-  if (origin === 'configured' && !hasInventorySetting(own)) return undefined;
+  if (origin === 'configured' && !hasInventorySetting(configured)) return undefined;
   const name = describeEnvironment(system, { sources: sources.slice(0, 1) });
   const more = sources.length > 1 ? ` with ${counted(sources.length - 1, 'more source')}` : '';
   notify(system, `using \`${name}\`${more}${reason}`);
   const files = origin === 'configured' ? [] : sources.map((path) => displayName(system, path));
-  return { ...request, system: own, files, file: files[0] };
+  return { ...request, system: configured, files, file: files[0] };
 }

@@ -1,10 +1,10 @@
 /**
- * Finds what reads a variables file by its path, and not as the file of its group or host: a play
- * that loads it, a link, or a path in a task, a variable or a script.
- * A path with a template counts if `group_vars/` or `host_vars/` is written out in it. Each template can stand
- * for text within one name, but not for a `/`.
+ * Finds what reads a variables file by its path, and not as the file of its group or host. Such a file is in use even if
+ * that group or host does not exist. The reader may be a play with `vars_files: [group_vars/common.yml]`, a link, or a path
+ * in a task, a variable or a script.
+ * A path with a template counts if `group_vars/` or `host_vars/` is written out in it. Each template can stand for text
+ * within one name, but not for a `/`.
  */
-import { basename, dirname, join } from 'node:path';
 import { memo, once } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { textAt, type Span } from '../../base/source/source.js';
@@ -12,11 +12,12 @@ import { listLoadedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
 import { fitsPattern, replaceTemplates, wildcard } from '../jinja/name-pattern.js';
 import type { ProjectText } from './project-text.js';
+import { withRealFolder } from './vars-paths.js';
 
 export interface FileReader {
   /** False if only a template or a wildcard matches the file. */
   readonly isCertain: boolean;
-  /** Undefined for a link. */
+  /** Where the path is written. Undefined for a link. */
   readonly span: Span | undefined;
 }
 
@@ -38,22 +39,22 @@ export function findFileReaders(
   const readers = new Map<string, FileReader | undefined>();
   return (path) =>
     memo(readers, path, () => {
-      const [own, target] = [
-        join(system.realPath(dirname(path)), basename(path)),
-        system.realPath(path),
-      ];
+      const place = withRealFolder(system, path);
+      const target = system.realPath(path);
+      // The end of the path, from `group_vars` or `host_vars` on.
       const segments = path.split('/');
       const inFolder = segments.slice(
         segments.findLastIndex((name) => varsFolder.test(`${name}/`)),
       );
+      // The other links that lead to the file, or to one of its folders below the variables folder.
       const linked = pathAndParents(target)
         .slice(0, inFolder.length - 1)
         .flatMap((part) => text.listLinks().get(part) ?? [])
-        .filter((link) => link !== own && !path.startsWith(`${link}/`));
+        .filter((link) => link !== place && !path.startsWith(`${link}/`));
       const candidates: readonly FileReader[] = [
         ...(loads().get(target) ?? []),
-        // Another link to the same file may lead through this one.
-        ...linked.map(() => ({ isCertain: own === target, span: undefined })),
+        // If the file is a link itself, it is uncertain whether another link to its target leads through it.
+        ...linked.map(() => ({ isCertain: place === target, span: undefined })),
         ...mentions().filter(({ parts }) =>
           parts.every((part, index) => fitsPattern(part, inFolder[index] ?? '')),
         ),
@@ -68,11 +69,13 @@ const varsFolder = /(?<![\w-])(?:group|host)_vars\//;
 const wholePath =
   /(?:^\s*-\s+|:\s+|["'=]|(@))(?:[^\s"'@=]{0,200}\/)?((?:group|host)_vars\/[^\s"']+)(?=(["']|\s*(?:$|#))|)/g;
 
+/** The paths into a variables folder in one line. `parts` has, for each name in the path, the texts between its wildcards. */
 function listMentionedPaths(
   line: Span,
 ): readonly (FileReader & { readonly parts: readonly (readonly string[])[] })[] {
   const written = textAt(line);
   if (/^[\s-]*(?:dest|msg|name):/.test(written)) return [];
+  // Templates, globs and variables of the shell or of Make all become wildcards.
   const text = replaceTemplates(written, () => wildcard).replace(
     /\*+|\$\{\w+\}|\$\(\w+\)|\$\w+/g,
     wildcard,

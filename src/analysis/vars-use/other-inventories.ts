@@ -26,6 +26,7 @@ export interface OtherInventory extends SourceNames {
   readonly folders: readonly string[];
 }
 
+/** The other inventories that read one variables folder. */
 interface Sharing {
   readonly others: readonly OtherInventory[];
   /** The name of the file or folder that seems to be the source of an import. It is not among `others`. */
@@ -34,7 +35,7 @@ interface Sharing {
 
 /**
  * Returns a function that lists the inventories that read a variables folder, except `sources`. Every
- * inventory reads the folders beside a playbook.
+ * inventory reads the folders beside a playbook. `VarsUseOptions` explains `importedHosts` and `includedFiles`.
  */
 export function findOtherInventories(
   project: Project,
@@ -43,8 +44,8 @@ export function findOtherInventories(
   includedFiles: readonly string[] = [],
 ): (folder: string) => Sharing {
   const { system } = project.files;
-  const own = sources.map((source) => system.realPath(source));
-  const listAll = once(() => listInventories(project, own));
+  const ownPaths = sources.map((source) => system.realPath(source));
+  const listAll = once(() => listInventories(project, ownPaths));
   const playFolders = once(() => [...new Set(project.plays.map(({ folder }) => folder.path))]);
   const sharing = new Map<string, Sharing>();
   return (folder) =>
@@ -54,7 +55,7 @@ export function findOtherInventories(
       const readers = playFolders().some(hasFolder)
         ? listAll()
         : listAll().filter(({ folders }) => folders.some(hasFolder));
-      const others = withoutIncluded(system, readers, own[0] ?? '', includedFiles);
+      const others = withoutIncluded(system, readers, ownPaths[0] ?? '', includedFiles);
       const replaced = findImportSource(project.root, others, importedHosts);
       if (replaced === undefined) return { others };
       return {
@@ -87,12 +88,13 @@ export function withoutIncluded(
   return inventories.filter((other) => !isIncluded(other) || mayBeShared(other));
 }
 
-function listInventories(project: Project, own: readonly string[]): readonly OtherInventory[] {
+function listInventories(project: Project, ownPaths: readonly string[]): readonly OtherInventory[] {
   const { root, files } = project;
   const paths = listProjectFiles(project);
-  const isOther = (path: string): boolean => !own.some((ours) => isWithin(ours, path));
-  const lookalikes = paths.filter(lookalikeTester(project, own)).filter(isOther);
+  const isOther = (path: string): boolean => !ownPaths.some((ownPath) => isWithin(ownPath, path));
+  const lookalikes = paths.filter(lookalikeTester(project, ownPaths)).filter(isOther);
   const configs = paths.filter((path) => basename(path) === 'ansible.cfg');
+  // Maps each source of an environment to the folders of all sources that it is merged with.
   const merged = new Map<string, string[]>();
   for (const { sources } of findEnvironments(files.all, root, [...configs, ...lookalikes])) {
     const folders = findSourceFolders(files.system, sources);
@@ -111,21 +113,13 @@ function listInventories(project: Project, own: readonly string[]): readonly Oth
   });
 }
 
-function lookalikeTester(
-  { root, files }: Project,
-  own: readonly string[],
-): (path: string) => boolean {
-  const besideOwn = new Set(own.map((path) => dirname(path)));
+/** Returns a test for whether a file has the form of an inventory, and lies where one could be. */
+function lookalikeTester(project: Project, ownPaths: readonly string[]): (path: string) => boolean {
+  const { files } = project;
+  const besideOwn = new Set(ownPaths.map((path) => dirname(path)));
   return (path) => {
-    const { isInRoles, isInCollections } = classifyPath({ root, files }, path);
-    const isContent = liesIn(
-      { root, files },
-      path,
-      'templates',
-      'files',
-      'group_vars',
-      'host_vars',
-    );
+    const { isInRoles, isInCollections } = classifyPath(project, path);
+    const isContent = liesIn(project, path, 'templates', 'files', 'group_vars', 'host_vars');
     const isForeign = (isContent || isInRoles || isInCollections) && !besideOwn.has(dirname(path));
     const source = isForeign || isNeverInventory(path) ? undefined : files.readIf(path, () => true);
     const kind = source === undefined || isPasswordFile(source) ? 'other' : findKind(source);
@@ -145,7 +139,8 @@ function isPasswordFile({ path, text }: Source): boolean {
 
 /** Nothing else shows whether an encrypted file is an inventory. Passwords and keys have no extension either. */
 function isNamedLikeInventory(path: string, inventoryFolders: ReadonlySet<string>): boolean {
-  const [folder, name] = [dirname(path), basename(path)];
+  const folder = dirname(path);
+  const name = basename(path);
   const isAmongInventories =
     inventoryFolders.has(folder) || /^(?:inventor|environments$)/.test(basename(folder));
   return /hosts|inventory|\.ini$/.test(name) || (isAmongInventories && !name.includes('.'));
@@ -155,7 +150,10 @@ function isOrdinary({ source }: OtherInventory): boolean {
   return findKind(source) !== 'typed';
 }
 
-/** The file, or else the innermost folder below `root`, that has all these hosts. Undefined if there are several. */
+/**
+ * Guesses what a typed inventory with these hosts was imported from: the file, or else the innermost folder below `root`,
+ * that has all of them in Ansible's formats. Undefined if there is none, or several.
+ */
 function findImportSource(
   root: string,
   inventories: readonly OtherInventory[],

@@ -1,4 +1,7 @@
-/** Whether the values of a file matter to more hosts than those that the inventory lists for it. */
+/**
+ * Helps to decide whether the values of a variables file matter to more hosts than the inventory lists for it: a task may
+ * add hosts to its group, or it may be a link to the file of another group.
+ */
 import { memo } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
@@ -16,25 +19,25 @@ export interface GroupRelations {
 
 export function relateGroups(groups: readonly GroupLinks[], use: VarsUse): GroupRelations {
   const children = new Map(groups.map((group) => [group.name, group.children]));
+  // The group of a tag can have several names.
   const mainNames = new Map(groups.map(({ name, sameAs = name }) => [name, sameAs]));
   const toMain = (group: string): string => mainNames.get(group) ?? group;
-  const [descendants, growing] = [
-    new Map<string, ReadonlySet<string>>(),
-    new Map<string, boolean>(),
-  ];
-  const collect = (outer: string): ReadonlySet<string> =>
-    reachableFrom([outer], (name) => children.get(name));
+  const descendants = new Map<string, ReadonlySet<string>>();
+  const listDescendants = (group: string): ReadonlySet<string> =>
+    memo(descendants, group, () => reachableFrom([group], (name) => children.get(name)));
+  const growing = new Map<string, boolean>();
   const mayGrow = (group: string): boolean =>
     group === 'all' || group === 'ungrouped'
       ? listCreated(use.project).some(({ kind }) => kind === 'host')
-      : [...memo(descendants, group, collect)].some((name) => use.findCreator('group_vars', name));
+      : [...listDescendants(group)].some((name) => use.findCreator('group_vars', name));
   return {
     contains: (outer, inner) =>
-      outer === 'all' || memo(descendants, toMain(outer), collect).has(toMain(inner)),
+      outer === 'all' || listDescendants(toMain(outer)).has(toMain(inner)),
     mayGrow: (group) => memo(growing, group, mayGrow),
   };
 }
 
+/** Whether a layer of variables comes from a file in `group_vars` or `host_vars`. */
 export function isFileLayer(layer: Layer): layer is FileLayer {
   return 'owner' in layer;
 }
@@ -46,6 +49,7 @@ export function findVarsFolder({ kind, vars: { source } }: FileLayer): string {
 
 /** Whether the file is a link, or is in a linked folder, so that an edit changes the file of another group or host. */
 export function isLink(file: FileLayer, { project: { files } }: VarsUse): boolean {
-  const [folder, { path }] = [findVarsFolder(file), file.vars.source];
+  const folder = findVarsFolder(file);
+  const { path } = file.vars.source;
   return files.system.realPath(path) !== files.system.realPath(folder) + path.slice(folder.length);
 }

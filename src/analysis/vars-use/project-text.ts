@@ -45,13 +45,16 @@ export function openProjectText(project: Project): ProjectText {
     });
   const listLinks = once(() => {
     const paths = new Set(listProjectFiles(project));
+    // The folder of a group or host may be a link too.
     for (const path of paths)
       if (findVarsParent(project, dirname(path)) !== undefined) paths.add(dirname(path));
-    const [links, folders] = [new Map<string, string[]>(), new Map<string, string>()];
+    const links = new Map<string, string[]>();
+    const folders = new Map<string, string>();
     for (const path of paths) {
       const folder = memo(folders, dirname(path), (name) => system.realPath(name));
-      const [own, target] = [join(folder, basename(path)), system.realPath(path)];
-      if (own !== target) memo(links, target, () => []).push(own);
+      const place = join(folder, basename(path));
+      const target = system.realPath(path);
+      if (place !== target) memo(links, target, () => []).push(place);
     }
     return links;
   });

@@ -20,8 +20,9 @@ export interface SourceNames {
 
 export function readSourceNames(files: Files, source: Source): SourceNames {
   const kind = findKind(source);
-  const parsed = kind === 'dynamic' && source.text.includes('constructed') && files.parse(source);
-  const root = parsed && parsed.ok ? parsed.value : undefined;
+  const mayBeConstructed = kind === 'dynamic' && source.text.includes('constructed');
+  const parsed = mayBeConstructed ? files.parse(source) : undefined;
+  const root = parsed?.ok ? parsed.value : undefined;
   if (shortPluginName(textOf(nodeAt(root, 'plugin')) ?? '') === 'constructed')
     return readConstructed(root);
   const words = once(() => listWords(source));
@@ -30,9 +31,10 @@ export function readSourceNames(files: Files, source: Source): SourceNames {
   return { mentions, mayProvide: isWrittenOut ? mentions : () => true };
 }
 
-/** `constructed` adds no host. Its groups are written out, or start with a prefix. */
+/** The plugin `constructed` adds no host. Its groups are written out, or start with a prefix. */
 function readConstructed(root: Node | undefined): SourceNames {
   const names = new Set(entriesOf(nodeAt(root, 'groups')).map(({ key }) => toGroupName(key)));
+  // An empty prefix allows any name.
   const prefixes: string[] = [];
   for (const item of itemsOf(nodeAt(root, 'keyed_groups'))) {
     const [prefix = '', separator = '_', parent] = ['prefix', 'separator', 'parent_group'].map(
@@ -57,6 +59,7 @@ function toGroupName(name: string): string {
   return name.replace(/^\d|\W/g, '_');
 }
 
+/** The words of a file outside comments, with the hosts of ranges such as `web[01:20]`. */
 function listWords({ path, text }: Source): ReadonlySet<string> {
   const code = text.replace(/^[ \t]*;.*|(?<=^|\s)#.*/gm, '');
   const words = new Set(code.match(/[\p{L}\w.-]+/gu));
@@ -67,8 +70,9 @@ function listWords({ path, text }: Source): ReadonlySet<string> {
   for (const token of new Set(code.match(/[\w.[\]:-]+/g))) {
     if (!/\[\w{1,8}:\w{1,8}[:\]]/.test(token) || expanded > maxWords) continue;
     const hosts = expandRange(token.replace(/:\d*$/, ''));
-    for (const host of hosts.ok ? hosts.value : []) words.add(host);
-    expanded += hosts.ok ? hosts.value.length : 0;
+    if (!hosts.ok) continue;
+    for (const host of hosts.value) words.add(host);
+    expanded += hosts.value.length;
   }
   return words;
 }

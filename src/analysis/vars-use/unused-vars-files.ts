@@ -1,10 +1,12 @@
 /**
- * Reports the files in `group_vars` and `host_vars` that nothing reads. A warning is certain, or is
- * about a misspelled name; a file that may be in use gets a hint at most.
- * It may be in use if a task creates names that cannot be read, if a dynamic inventory shares the folder, if a
- * vars plugin may read it, or if a file of Vagrant, Packer, Terraform or Molecule, or a comparison with
- * `inventory_hostname`, mentions the name. A misspelled name stays a warning unless a path with a template
- * matches it.
+ * Reports the files in `group_vars` and `host_vars` that nothing reads. There are two cases:
+ *
+ * - The file has no *owner*: there is no group or host of its name, as for `group_vars/wbe.yml`.
+ * - Ansible skips the file of an existing owner, such as `group_vars/web.ini`.
+ *
+ * A file without an owner gets only a hint if the owner may yet exist: if a task creates names that cannot be read, if a
+ * dynamic inventory shares the folder, or if a file of Vagrant, Packer, Terraform or Molecule, or a comparison with
+ * `inventory_hostname`, mentions the name. A skipped file gets only a hint if a vars plugin may read it.
  * Loads late: only `lint`, `doctor` and `import` need it.
  */
 import { basename, extname, join, dirname } from 'node:path';
@@ -20,6 +22,7 @@ import { isNotForAnsible } from './project-text.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 
+/** The groups and the hosts of the inventory. */
 interface OwnerNames {
   readonly group_vars: ReadonlySet<string>;
   readonly host_vars: ReadonlySet<string>;
@@ -30,9 +33,7 @@ interface OwnerNames {
 }
 
 interface UnusedFile extends Diagnostic {
-  /** The group or host that the file is for, if it is certain that there is none. */
-  readonly missingOwner?: string;
-  /** The same, also if it is not certain. */
+  /** The group or host that the file is for, if the inventory lacks it. */
   readonly owner?: string;
 }
 
@@ -56,20 +57,23 @@ export function findUnusedVarsFiles(
   );
 }
 
+/** Checks one file or folder directly in `group_vars` or `host_vars`. */
 function checkEntry(search: UnusedSearch, entry: string): readonly UnusedFile[] {
   const { use, folder, owners } = search;
   const { files } = use.project;
   const path = join(folder.path, entry);
   const paths = files.system.kindOf(path) === 'folder' ? files.listFiles(path) : [path];
-  const plain = entry.replace(sopsEnding, '').replace(wrongEnding, '');
+  const withoutEndings = entry.replace(sopsEnding, '').replace(wrongEnding, '');
   // The last label of a host's name looks like an extension.
-  const stem = folder.kind === 'group_vars' ? plain.replace(/\.[^.]*$/, '') : plain;
-  const names = [entry, folder.findOwner(entry), plain, stem];
+  const stem =
+    folder.kind === 'group_vars' ? withoutEndings.replace(/\.[^.]*$/, '') : withoutEndings;
+  const names = [entry, folder.findOwner(entry), withoutEndings, stem];
   const exists = (name: string): boolean =>
     owners[folder.kind].has(name) || (folder.kind === 'host_vars' && controllerNames.has(name));
   const owner = names.find(exists);
   if (owner === undefined) return checkOwnerless(search, entry, paths);
   const read = new Set(names.filter(exists).flatMap((name) => folder.findFiles(name)));
+  // Of `web/` and `web.yml`, Ansible reads only one.
   const isShadowed =
     [entry, folder.findOwner(entry)].includes(owner) && folder.findEntry(owner) !== entry;
   return paths
@@ -90,22 +94,25 @@ function checkOwnerless(
     findMisspelled(name, use.listCreatedNames(folder.kind));
   const isForAnsible = (path: string): boolean =>
     !isNotForAnsible(path) &&
-    (folder.findOwner(basename(path)) !== basename(path) ||
+    (hasVarsExtension(folder, basename(path)) ||
       use.project.files.readIf(path, (text) => holdsVariables(text, true)) !== undefined);
   if (paths.length === 0) return [];
   if (similar === undefined && (isNotForAnsible(entry) || !paths.some(isForAnsible))) return [];
-  const readers = paths.map((path) => use.findReader(path));
-  const uses = [use.findCreator(folder.kind, name), use.findInOthers(folder.path, name)];
-  if ([...readers, ...uses].some((one) => one?.isCertain === true)) return [];
-  const reader = readers.find((one) => one !== undefined);
+  const readers = paths.flatMap((path) => use.findReader(path) ?? []);
+  const providers = [use.findCreator(folder.kind, name), use.findInOthers(folder.path, name)];
+  if ([...readers, ...providers].some((user) => user?.isCertain)) return [];
+  const [reader] = readers;
   if (reader !== undefined && similar === undefined) return [];
-  const loads = reader && (reader.span ? `${lineOf(reader.span)} loads it` : 'a link leads to it');
+  // A misspelled name, or a host in `group_vars`, is a mistake even if that name may be created.
   const isMistake =
     similar !== undefined || owners.group_vars.has(name) || owners.host_vars.has(name);
-  const findDoubt = (): string | undefined =>
-    isMistake ? loads : (uses.find(Boolean) ?? use.findExpectation(name))?.reason;
-  const unread = owners.findUnread?.(folder.kind, name);
-  const doubt = unread === undefined ? findDoubt() : `${unread} provides it`;
+  const findDoubt = (): string | undefined => {
+    const unread = owners.findUnread?.(folder.kind, name);
+    if (unread !== undefined) return `${unread} provides it`;
+    if (!isMistake) return (providers.find(Boolean) ?? use.findExpectation(name))?.reason;
+    return reader && (reader.span ? `${lineOf(reader.span)} loads it` : 'a link leads to it');
+  };
+  const doubt = findDoubt();
   const span = fileStart(use.project.files.system, join(folder.path, entry));
   const kind = folder.kind === 'group_vars' ? 'group' : 'host';
   const message =
@@ -120,9 +127,7 @@ function checkOwnerless(
     ...diagnostic('import/unused-vars-file', span, message, { help, forGate }),
     owner: name,
   };
-  return [
-    doubt === undefined ? { ...finding, missingOwner: name } : { ...finding, severity: 'hint' },
-  ];
+  return [doubt === undefined ? finding : { ...finding, severity: 'hint' }];
 }
 
 function adviseOwner(
@@ -131,10 +136,9 @@ function adviseOwner(
   similar: string | undefined,
   owners: OwnerNames,
 ): string {
-  const [other, otherKind] =
-    kind === 'group' ? (['host_vars', 'host'] as const) : (['group_vars', 'group'] as const);
-  if (owners[other].has(name))
-    return `\`${name}\` is a ${otherKind}, whose variables belong in \`${other}\``;
+  const otherKind = kind === 'group' ? 'host' : 'group';
+  if (owners[`${otherKind}_vars`].has(name))
+    return `\`${name}\` is a ${otherKind}, whose variables belong in \`${otherKind}_vars\``;
   if (similar !== undefined) return didYouMean(similar);
   return owners.isTyped === true
     ? `add the ${kind}, or rename the file`
@@ -169,6 +173,11 @@ function checkSkipped(
   return [{ ...finding, severity: 'hint', message: `unless a vars plugin reads it, ${message}` }];
 }
 
+/** Whether a name ends in an extension that Ansible reads, such as `.yml`. */
+function hasVarsExtension(folder: VarsFolder, name: string): boolean {
+  return folder.findOwner(name) !== name;
+}
+
 /** Why Ansible skips a file. */
 interface Skip {
   readonly reason: string;
@@ -187,16 +196,17 @@ function explainRival(system: System, rival: string): Skip {
   };
 }
 
+/** Why Ansible skips a file such as `web.prod.yml`, `web/old.d/main.yml` or `web.ini`. */
 function explainName(path: string, folder: VarsFolder): Skip {
   const name = basename(path);
   const [owner = ''] = name.split('.');
-  if (dirname(path) === folder.path && folder.findOwner(name) !== name)
+  if (dirname(path) === folder.path && hasVarsExtension(folder, name))
     return {
       reason: `there is no group or host \`${folder.findOwner(name)}\``,
       anonymousReason: 'no group or host has its whole name',
       help: `move all files of \`${owner}\` into a folder \`${basename(folder.path)}/${owner}/\``,
     };
-  return extname(name) === '' || folder.findOwner(name) !== name
+  return extname(name) === '' || hasVarsExtension(folder, name)
     ? { reason: 'the name of a folder above it has a dot', help: 'rename that folder' }
     : {
         reason: `it does not read \`${extname(name)}\` files`,
@@ -204,7 +214,7 @@ function explainName(path: string, folder: VarsFolder): Skip {
       };
 }
 
-/** Keys, certificates and templates are kept in these folders too. */
+/** Whether the first line with content looks like variables. Keys, certificates and templates are kept in these folders too. */
 function holdsVariables(text: string, isNamedLikeVariables: boolean): boolean {
   const first = /^(?!---|#)\S.*/m.exec(text)?.[0] ?? '';
   return (

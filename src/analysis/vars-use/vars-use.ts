@@ -1,17 +1,16 @@
 /**
- * Decides whether a variables file is in use although the inventory has no group or host for it.
- * `lint`, `doctor` and `import` share this decision. Nothing is read before it is needed.
- * A task can create a name that fits its template, or that occurs in its loop or `vars`. All inventories share
- * the folders beside a playbook, and the sources that an `ansible.cfg` merges share theirs.
- * Loads late: only these commands need it.
+ * Searches a project for reasons why a variables file may be in use, although the inventory has no group or host for it.
+ * `group_vars/os_debian.yml`, for example, is used by a task `group_by: key=os_{{ … }}`, by a play that loads it by its path,
+ * or by another inventory that shares the folder. All inventories share the folders beside a playbook, and the sources that
+ * an `ansible.cfg` merges share theirs. Nothing is read before it is needed.
+ * Loads late: only `lint`, `doctor` and `import` need it.
  */
-import { join } from 'node:path';
 import { once, memo } from '../../base/data/memo.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { lineOf, type Play, type Project } from '../playbooks/model.js';
-import { canCreate, listCreated, runsBefore } from '../playbooks/run-time.js';
-import { type VarsFolder, varsKinds } from '../../inventory/vars-files/vars-folder.js';
+import { canCreate, listCreated, runsBefore, type Created } from '../playbooks/run-time.js';
+import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { findFileReaders, type FileReader } from './file-readers.js';
 import { findOtherInventories, withoutIncluded, type OtherInventory } from './other-inventories.js';
 import { openProjectText, type ProjectText } from './project-text.js';
@@ -19,6 +18,7 @@ import { nameIdlePlugins } from '../../ansible/ordinary/confine.js';
 import { openProject, type ProjectRequest } from '../playbooks/project.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import type { Files } from '../../ansible/files/files.js';
+import { varsFoldersIn } from './vars-paths.js';
 
 /** Why a file may be in use. */
 interface UseReason {
@@ -34,8 +34,10 @@ export interface VarsUse {
   hasVarsPlugins(): boolean;
   /** What reads a file by its path. */
   findReader(path: string): FileReader | undefined;
-  /** Whether a play can create this group or host, or add hosts to the group. With `users`, a task whose
-   * names cannot be read counts only if it can run before one of these plays. */
+  /**
+   * Whether a play can create this group or host, or add hosts to the group. With `users`, a task whose names cannot be
+   * read counts only if it can run before one of these plays.
+   */
   findCreator(
     kind: VarsFolder['kind'],
     name: string,
@@ -51,7 +53,7 @@ export interface VarsUse {
   findInOthers(folder: string, name: string): UseReason | undefined;
   /** The inventory that reads the folder, but is taken for the source of an import; see `importedHosts`. */
   findReplaced(folder: string): string | undefined;
-  /** For one of several separate inventories that share the project. The rest then count as others. */
+  /** The same search for one of several separate inventories in `sources`. The rest of them then count as other inventories. */
   narrowTo(source: string, includedFiles?: readonly string[]): VarsUse;
 }
 
@@ -84,7 +86,8 @@ export function openVarsUse(
     ...text.findLines(/\binventory_hostname\w* *[=!]=|\bin +group_names\b/),
   ]);
   const findProvisioner = nameFinder(() => text.findLines(/\w/, provisioning));
-  const created = once(() => listCreated(project));
+  const listCreators = (kind: VarsFolder['kind']): readonly Created[] =>
+    listCreated(project).filter((task) => `${task.kind}_vars` === kind);
   const listAll = findOtherInventories(project, [], []);
   const use: VarsUse = {
     project,
@@ -98,7 +101,7 @@ export function openVarsUse(
     }),
     findReader: findFileReaders(project, text),
     findCreator(kind, name, users) {
-      const tasks = created().filter((task) => `${task.kind}_vars` === kind);
+      const tasks = listCreators(kind);
       const certain = tasks.find((task) => canCreate(task, name));
       const isEarlier = (play: Play): boolean =>
         users?.some((user) => runsBefore(project, play, user)) ?? true;
@@ -111,8 +114,8 @@ export function openVarsUse(
       );
     },
     listCreatedNames: (kind) =>
-      created()
-        .flatMap((task) => (`${task.kind}_vars` === kind ? task.patterns : []))
+      listCreators(kind)
+        .flatMap(({ patterns }) => patterns)
         .flatMap((parts) => (parts.length === 1 ? parts : [])),
     findExpectation: (name) => findInPlays(name) ?? findProvisioner(name),
     findProvisioner,
@@ -121,9 +124,9 @@ export function openVarsUse(
     narrowTo: (source, included = []) => ({
       ...use,
       findInOthers(folder, name) {
-        const own = system.realPath(source);
-        const others = listAll(folder).others.filter((other) => other.source.path !== own);
-        return findProvider(withoutIncluded(system, others, own, included), folder, name);
+        const ownPath = system.realPath(source);
+        const others = listAll(folder).others.filter((other) => other.source.path !== ownPath);
+        return findProvider(withoutIncluded(system, others, ownPath, included), folder, name);
       },
     }),
   };
@@ -137,11 +140,14 @@ function findProvider(
 ): UseReason | undefined {
   const kind = folder.endsWith('host_vars') ? 'host_vars' : 'group_vars';
   const certain = others.find((other) => other.mentions(kind, name));
-  const other = certain ?? others.find((one) => one.mayProvide(kind, name));
+  const other = certain ?? others.find((inventory) => inventory.mayProvide(kind, name));
   return other && { isCertain: other === certain, reason: `\`${other.source.name}\` provides it` };
 }
 
-/** An inventory outside the project brings what lies beside its variables folders. */
+/**
+ * Opens the project with all its playbooks, and those in `named`. An inventory that lies outside the project and has
+ * variables folders brings the files and playbooks of its own folder along.
+ */
 function openWholeProject(
   files: Files,
   inventories: readonly string[],
@@ -154,8 +160,7 @@ function openWholeProject(
     .map((folder) => system.realPath(folder))
     .filter(
       (folder) =>
-        !searched.files.admits(folder) &&
-        varsKinds.some((kind) => system.kindOf(join(folder, kind))),
+        !searched.files.admits(folder) && varsFoldersIn(folder).some((path) => system.kindOf(path)),
     );
   const others = outside.map((root) => openProject(files, { inventories, root }));
   const listPaths = ({ playbooks }: Project): readonly string[] =>
@@ -166,7 +171,7 @@ function openWholeProject(
   return openProject(files, { ...opened, inventories, playbooks, otherRoots: outside });
 }
 
-/** These tools generate an inventory. */
+/** The files of Vagrant, Molecule, Packer and Terraform, which generate inventories. */
 const provisioning = /(?:Vagrantfile|molecule\.yml|\.(?:hcl|tf))$/;
 
 /** Returns a function that finds a name among the words of some lines. */

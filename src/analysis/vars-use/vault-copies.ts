@@ -1,6 +1,7 @@
 /**
- * Recognises the strings of a decrypted variables file that a typed inventory has as inline vault text, as it does
- * after an import. Each becomes that vault text, so that the two compare as equal without a password.
+ * After `import`, a secret can exist twice: in the old encrypted variables file, and as a `!vault` value in the typed
+ * inventory. `lint` has decrypted the file, so the two would look different. This replaces each string of such a file with
+ * the `!vault` value of the inventory that has the same plain text at the same path, so that they compare as equal.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once } from '../../base/data/memo.js';
@@ -12,7 +13,7 @@ import { withValue } from '../../inventory/resolve/overlay.js';
 import type { Decrypter } from '../../ansible/files/files.js';
 import { mapLeaves } from '../../ansible/ask/leaves.js';
 
-/** Returns a function that does this for one file. Only the variables that a file sets are decrypted, each once. */
+/** Returns a function that replaces the strings of one file. Only the variables that a file sets are decrypted, each once. */
 export function openVaultCopies(
   { vars, tags, hosts, ansible }: Inventory,
   keyring: Decrypter,

@@ -1,4 +1,7 @@
-/** How Ansible connects to each host of either kind of inventory, with the place of every value. Evaluates no template. */
+/**
+ * Works out how Ansible connects to a host: the connection plugin, and settings such as the address and the user, each with
+ * the entry that sets it. It works for every kind of inventory, and evaluates no template.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Entry, MapNode } from '../../formats/yaml/node.js';
 import {
@@ -33,9 +36,9 @@ export function readConnection({ layers }: HostLayers): HostConnection {
     for (const entry of listConnectionEntries(layer.vars))
       if (entry.value.kind === 'null' || entry.value.kind === 'unset') values.delete(entry.key);
       else values.set(entry.key, { entry, layer, precedence });
-  const { plugin, chosenBy, variables, get } = findConnection(
+  const connection = findConnection(
     (name) => values.get(name),
     ({ entry }) => fixedText(entry.value),
   );
-  return { plugin, chosenBy, variables, get, values };
+  return { ...connection, values };
 }

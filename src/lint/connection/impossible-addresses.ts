@@ -2,10 +2,8 @@
  * Finds hosts whose address looks like an IP address but is none, such as `192.0.2.333`. The address is the one that
  * the host's connection plugin takes, or else the name of the host. Templates and secrets are not checked.
  */
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import { spanOf } from '../../base/source/source.js';
 import { isIPv4, isIPv6 } from '../../base/text/address.js';
 import { someNames } from '../../base/text/some-names.js';
 import type { PluginName } from '../../inventory/model/connection.js';
@@ -13,6 +11,7 @@ import { publicText } from '../../inventory/resolve/connection-settings.js';
 import type { LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { readConnection } from './host-connections.js';
+import { firstOfEach } from '../first-of-each.js';
 
 interface Fault {
   readonly reason: string;
@@ -20,10 +19,11 @@ interface Fault {
 }
 
 export function findImpossibleAddresses({ views }: LintedHosts): readonly Foldable[] {
-  const findings = views.all.flatMap((view) => view.listHosts()).flatMap(checkHost);
   // Each folder of playbooks has the host again.
-  const byHost = groupedBy(findings, ({ fold }) => `${fold?.key ?? ''} ${fold?.name ?? ''}`);
-  return [...byHost.values()].map(([first]) => first);
+  return firstOfEach(
+    views.listHosts().flatMap(checkHost),
+    ({ fold }) => `${fold?.key ?? ''} ${fold?.name ?? ''}`,
+  );
 }
 
 function checkHost(host: HostLayers): Foldable | [] {
@@ -31,9 +31,10 @@ function checkHost(host: HostLayers): Foldable | [] {
   const { get, plugin } = readConnection(host);
   const written = get('address')?.entry.value;
   const address = written === undefined ? name : publicText(written);
-  const fault = address === undefined ? undefined : findFault(address, plugin);
-  if (address === undefined || fault === undefined) return [];
-  const span = spanOf(written ?? host.host.host.definition.name);
+  if (address === undefined) return [];
+  const fault = findFault(address, plugin);
+  if (fault === undefined) return [];
+  const span = written ?? host.host.host.definition.name;
   const describe = (hosts: readonly string[]): string =>
     `\`${address}\` is not an IP address, so Ansible does not reach ${someNames(hosts)}: ${fault.reason}`;
   const help = fault.help ?? 'correct the address';

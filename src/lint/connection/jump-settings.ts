@@ -1,15 +1,18 @@
-/** Finds a setting of a jump host in `group_vars`, `host_vars` or `ansible.cfg`, such as its user, that a jump through it ignores. */
+/**
+ * Finds the settings of a jump host that ssh does not use when it jumps through that host. If `web1` has
+ * `proxy_jump: {host: bastion}` in a typed inventory, the ssh arguments for the jump are built from that inventory alone.
+ * So they ignore an `ansible_user` in `host_vars/bastion.yml`, or a login in `ansible.cfg`.
+ */
 import { findConfiguredLogins } from '../../ansible/layers/configured-logins.js';
 import {
   describeIgnoredByJump,
   findIgnoredByJumps,
 } from '../../ansible/layers/connection-changes.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import { spanOf } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import type { LintedHosts } from '../inputs.js';
+import { firstOfEach } from '../first-of-each.js';
 
 export function findIgnoredJumpSettings({
   inventory,
@@ -20,22 +23,20 @@ export function findIgnoredJumpSettings({
     findIgnoredByJumps(resolved, () => view.listHosts().map(({ host }) => host)),
   );
   // The folders of several playbooks may see the same file.
-  const distinct = groupedBy(
+  const distinct = firstOfEach(
     changes,
     ({ host, file, inFile }) => `${host} ${inFile.name} ${file.vars.source.path}`,
   );
-  const ofFiles = [...distinct.values()].map(([change]) => {
+  const inFiles = distinct.map((change) => {
     const { file, inFile } = change;
     const { effect, remedy } = describeIgnoredByJump(change);
-    const span = spanOf(findEntry(file.vars, inFile.name) ?? inFile.value);
-    const message = `\`${inFile.name}\` ${effect}`;
-    return { diagnostic: diagnostic('lint/ignored-by-jump', span, message, { help: remedy }) };
+    const span = findEntry(file.vars, inFile.name) ?? inFile.value;
+    return { span, message: `\`${inFile.name}\` ${effect}`, remedy };
   });
-  const listInPlay = () => views.all.flatMap((view) => view.listHosts().map(({ host }) => host));
-  const ofSettings = findConfiguredLogins(inventory.files, resolved, listInPlay).map(
-    ({ span, message, remedy }) => ({
-      diagnostic: diagnostic('lint/ignored-by-jump', spanOf(span), message, { help: remedy }),
-    }),
+  const inConfig = findConfiguredLogins(inventory.files, resolved, () =>
+    views.listHosts().map(({ host }) => host),
   );
-  return [...ofFiles, ...ofSettings];
+  return [...inFiles, ...inConfig].map(({ span, message, remedy }) => ({
+    diagnostic: diagnostic('lint/ignored-by-jump', span, message, { help: remedy }),
+  }));
 }

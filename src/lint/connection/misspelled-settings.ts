@@ -1,6 +1,6 @@
 /**
- * Finds variables that are one slip away from a setting of Ansible, such as `ansible_hots`. Ansible ignores them.
- * A name is not reported if a plugin knows it, if the project reads it, or if the setting stands beside it.
+ * Finds variables that differ by one typo from a setting of Ansible, such as `ansible_hots`. Ansible ignores them.
+ * A name is not reported if a plugin knows it, if the project reads it, or if the same map sets the real setting too.
  */
 import { indexNames } from '../../analysis/search/name-index.js';
 import { findWrittenUses } from '../../analysis/search/uses.js';
@@ -8,20 +8,19 @@ import { transportKinds } from '../../ansible/layers/transport-layers.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import { spanOf } from '../../base/source/source.js';
 import { areTwins, differInLetters } from '../../base/text/twins.js';
 import { suggestName } from '../../formats/yaml/advice.js';
 import { findEntry } from '../../formats/yaml/node.js';
-import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
-import type { Linted } from '../linted.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { identifyEntry, listVariables, type Variable } from '../plays/inventory-variables.js';
 import { hideSecret } from '../plays/misspelled-variables.js';
 import { holdsAnchor } from '../removal-edits.js';
 import { settingNames } from '../../analysis/templates/setting-names.js';
+import type { LintInputs } from '../rule.js';
 
 export function findMisspelledSettings(
   files: LintedFiles,
-  { hosts, typed }: Partial<ProjectInputs> & { readonly typed?: Linted | undefined },
+  { hosts, typed }: LintInputs,
 ): readonly Foldable[] {
   const variables = [...listVariables(files, hosts), ...listTransportOptions(hosts)];
   const validated = typed?.resolution.silencing?.unfiltered ?? typed?.resolution.diagnostics ?? [];
@@ -41,7 +40,7 @@ export function findMisspelledSettings(
   });
 }
 
-/** Lists each place once, however many hosts it applies to. */
+/** The variables that the transports of a typed inventory set. Lists each place once, however many hosts it applies to. */
 function listTransportOptions(hosts: LintedHosts | undefined): readonly Variable[] {
   const options = new Map<string, Variable>();
   for (const { layers } of hosts?.views.all[0]?.listHosts() ?? [])
@@ -86,10 +85,10 @@ function checkVariable(
   if (meant === undefined) return [];
   const message = `\`${name}\` has no effect: Ansible has no such setting, and nothing reads it`;
   const help = suggestName(name, meant, { rivals });
-  const finding = diagnostic('lint/misspelled-setting', spanOf(entry), message, { help });
+  const finding = diagnostic('lint/misspelled-setting', entry, message, { help });
   return {
     diagnostic: hideSecret(finding, entry, meant),
-    // That rule skips the names that start with `ansible_`, but may report `anisble_host`.
+    // `lint/unread-variable` skips the names that start with `ansible_`, but may report `anisble_host`.
     explainedBy: name.startsWith('ansible_') ? [] : [{ ...finding, code: 'lint/unread-variable' }],
     fold: { key: name, name, describe: () => message },
   };

@@ -1,9 +1,10 @@
 /**
- * Reports the shared ssh sockets (`resolve/endpoints.ts`) that `--list` cannot see or prevent: those of an ordinary
- * inventory, and those whose route is in the variables files of a playbook.
+ * Finds hosts that share an ssh socket by mistake. Ansible names the socket after the address, port and user. So two
+ * machines with the same private address behind different jump hosts get one socket, and tasks may run on the wrong one.
+ * `inventory/resolve/endpoints.ts` has the comparison, which `--list` applies to a typed inventory. This rule covers the
+ * rest: inventories in Ansible's formats, and ssh arguments from the variables files beside a playbook.
  */
-import { dirname, join } from 'node:path';
-import { groupedBy } from '../../base/data/grouped-by.js';
+import { dirname } from 'node:path';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -20,13 +21,16 @@ import {
   type Endpoint,
   type SharedSocket,
 } from '../../inventory/resolve/endpoints.js';
-import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { isOwnLayer } from '../precedence/typed-layers.js';
 import { listTemplated } from '../templates/templated-values.js';
 import { readConnection } from './host-connections.js';
+import type { Entry } from '../../formats/yaml/node.js';
+import { firstOfEach } from '../first-of-each.js';
+import { varsFoldersIn } from '../../analysis/vars-use/vars-paths.js';
 
+/** Where ssh connects for a host, with the layers of that host. */
 type Sharer = Endpoint & { readonly layers: HostLayers };
 
 export function findSharedSockets(
@@ -38,30 +42,25 @@ export function findSharedSockets(
   const settings = readSshSettings(files.system, files.config());
   const readEndpoint = (layers: HostLayers): Sharer | [] => {
     const { values } = readConnection(layers);
-    const endpoint = findEndpoint(
-      layers.host.host,
-      (name) =>
-        (isConnectionVariable(name)
-          ? values.get(name)?.entry
-          : listTemplated(linted).findWinner(layers, name)
-        )?.value,
-      settings,
-    );
+    const lookUp = (name: string): Entry | undefined =>
+      isConnectionVariable(name)
+        ? values.get(name)?.entry
+        : listTemplated(linted).findWinner(layers, name);
+    const endpoint = findEndpoint(layers.host.host, (name) => lookUp(name)?.value, settings);
     return endpoint ? { ...endpoint, layers } : [];
   };
-  const isBeside = ({ source }: Span): boolean =>
-    varsKinds.some((kind) => isWithin(join(dirname(path), kind), source.path));
+  const isBesideInventory = ({ source }: Span): boolean =>
+    varsFoldersIn(dirname(path)).some((folder) => isWithin(folder, source.path));
   const isUnseenByList = ({ layers }: Sharer): boolean =>
     argumentSettings
       .flatMap((setting) => readConnection(layers).get(setting) ?? [])
-      .some(({ entry, layer }) => !isOwnLayer(layer) && !isBeside(entry));
+      .some(({ entry, layer }) => !isOwnLayer(layer) && !isBesideInventory(entry));
   const findings = linted.views.all
     .flatMap((view) => listSharedSockets(view.listHosts().flatMap(readEndpoint)))
     .filter(({ sharers }) => loaded === undefined || sharers.some(isUnseenByList))
     .map(report);
   // Each folder of playbooks has the hosts again.
-  const byMessage = groupedBy(findings, ({ diagnostic: { message } }) => message);
-  return [...byMessage.values()].map(([first]) => first);
+  return firstOfEach(findings, (finding) => finding.diagnostic.message);
 }
 
 function report({ sharers, first, second }: SharedSocket<Sharer>): Foldable {

@@ -7,7 +7,7 @@
  *     ansible_ssh_user=root
  *
  * An alias with a higher precedence overrides a default on purpose, and is not reported. Neither is a value that
- * is made of the other. If a template or a vault hides whether the two differ, the finding is a hint.
+ * is computed from the other. If a template or a vault hides whether the two differ, the finding is a hint.
  * The messages quote no value, since it may be a password.
  */
 import { isUsed } from '../../analysis/search/uses.js';
@@ -26,12 +26,16 @@ import type { HostLayers } from '../play-views.js';
 import { identifyEntry } from '../plays/inventory-variables.js';
 import { asHint } from '../seriousness.js';
 import { readConnection, type ConnectionValue } from './host-connections.js';
+import { firstOfEach } from '../first-of-each.js';
 
 /** Two names of one setting with different values on a host. */
 interface Clash {
   readonly host: string;
+  /** The variable that the plugin takes. */
   readonly alias: ConnectionValue;
+  /** The variable that it ignores, although its precedence is at least as high. */
   readonly beaten: ConnectionValue;
+  /** False if a template or a vault hides one of the values. */
   readonly isCertain: boolean;
 }
 
@@ -39,10 +43,10 @@ export function findWinningAliases(files: LintedFiles, hosts: LintedHosts): read
   const readNames = new Map<string, boolean>();
   const isRead = (name: string): boolean =>
     memo(readNames, name, () => isUsed(files.use.project, name, files.sources));
-  const clashes = hosts.views.all
-    .flatMap((view) => view.listHosts())
+  const clashes = hosts.views
+    .listHosts()
     .flatMap(listClashes)
-    // Who sets both names in one place may keep the weaker one for templates.
+    // If one map sets both names, the ignored one may be there for a template that reads it.
     .filter(({ alias, beaten }) => alias.layer !== beaten.layer || !isRead(beaten.entry.key));
   const byAlias = groupedBy(
     clashes,
@@ -57,6 +61,7 @@ function listClashes(host: HostLayers): readonly Clash[] {
   const isPluginKnown = chosenBy === undefined || fixedText(chosenBy.entry.value) !== undefined;
   if (values.size < 2 || !isPluginKnown) return [];
   return Object.values(variables).flatMap((names): Clash | [] => {
+    // Of the names of one setting, the plugin prefers the last.
     const weaker = names.flatMap((name) => values.get(name) ?? []);
     const alias = weaker.pop();
     const beaten = weaker.toSorted((a, b) => a.precedence - b.precedence).at(-1);
@@ -94,10 +99,13 @@ function report(clashes: readonly [Clash, ...Clash[]]): Foldable {
   const describe = (_names: readonly string[], hosts: readonly string[]): string =>
     `Ansible connects to ${someNames(hosts)} with this \`${aliasName}\`, and ignores \`${beatenName}\`, which ${isCertain ? 'has' : 'may have'} another value`;
   const hosts = clashes.map(({ host }) => host);
-  const related = [...groupedBy(clashes, (clash) => identifyEntry(clash.beaten.entry)).values()]
+  const related = firstOfEach(
+    clashes.map((clash) => clash.beaten.entry),
+    identifyEntry,
+  )
     .slice(0, maxRelated)
-    .map(([clash]) => ({ span: spanOf(clash.beaten.entry), message: 'the ignored value' }));
-  const finding = diagnostic('lint/alias-wins', spanOf(alias.entry), describe([], hosts), {
+    .map((entry) => ({ span: spanOf(entry), message: 'the ignored value' }));
+  const finding = diagnostic('lint/alias-wins', alias.entry, describe([], hosts), {
     related,
     help: advise(alias, beaten),
   });

@@ -1,4 +1,7 @@
-/** Reports values that win only because of the alphabet. */
+/**
+ * Reports a value that wins only because of the names of two groups. If `db` and `web` have the same depth and priority,
+ * and both set `port`, a host in both gets the value of `web`, because that name comes later in the alphabet.
+ */
 import { findAnsibleRule } from '../../ansible/layers/loss-rules.js';
 import { isSameData } from '../../ansible/ordinary/host-layers.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -20,26 +23,23 @@ export function checkAlphabet(
   if (isTypedLayer(high.layer) || isTypedLayer(low.layer)) return [];
   if (findAnsibleRule(high.layer, low.layer).rule !== 'alphabet') return [];
   if (isSameData(winner.node, loser.node)) return [];
-  const [first, second] = [low.layer.name ?? '', high.layer.name ?? ''];
-  const isOneTag = groups.contains(first, second) && groups.contains(second, first);
+  const losingGroup = low.layer.name ?? '';
+  const winningGroup = high.layer.name ?? '';
+  const isOneTag =
+    groups.contains(losingGroup, winningGroup) && groups.contains(winningGroup, losingGroup);
   const name = isSensitive(high.entry.value) ? high.entry.key : pathText(keys);
-  const describe = (names: readonly string[], on: readonly string[]): string =>
-    `${someNames(names)} of group \`${second}\` ${agreeing(names, 'overrides the value', 'override the values')} from \`${first}\` on ${someNames(on)} only because of alphabetical order`;
-  const finding = diagnostic(
-    'import/alphabetical-order',
-    spanOf(high.entry),
-    describe([name], hosts),
-    {
-      related: [{ span: spanOf(low.entry), message: `\`${first}\` sets it here` }],
-      help: isOneTag
-        ? 'both are names of one tag, so keep its values in one file'
-        : adviseRank(isTyped, high.layer.isDefaults),
-    },
-  );
-  // Two encrypted values may be equal.
+  const describe = (names: readonly string[], hostNames: readonly string[]): string =>
+    `${someNames(names)} of group \`${winningGroup}\` ${agreeing(names, 'overrides the value', 'override the values')} from \`${losingGroup}\` on ${someNames(hostNames)} only because of alphabetical order`;
+  const finding = diagnostic('import/alphabetical-order', high.entry, describe([name], hosts), {
+    related: [{ span: spanOf(low.entry), message: `\`${losingGroup}\` sets it here` }],
+    help: isOneTag
+      ? 'both are names of one tag, so keep its values in one file'
+      : adviseRank(isTyped, high.layer.isDefaults),
+  });
+  // Two encrypted values may be equal, and a play that loads one of the files decides the winner itself.
   const isCertain =
-    ![winner.node, loser.node].some(({ kind }) => kind === 'vault') && !isLoaded(override, use);
-  const key = [high.entry.source.path, low.entry.source.path, first, second].join('\n');
+    winner.node.kind !== 'vault' && loser.node.kind !== 'vault' && !isLoaded(override, use);
+  const key = [high.entry.source.path, low.entry.source.path, losingGroup, winningGroup].join('\n');
   return [
     unlessRefuted(
       { diagnostic: isCertain ? finding : asHint(finding), fold: { key, name, hosts, describe } },

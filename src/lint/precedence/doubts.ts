@@ -1,4 +1,8 @@
-/** Which unread source could refute a finding about a value. One that cannot touch its groups, hosts or variable does not. */
+/**
+ * Finds a source of the inventory that `lint` has not read, such as `aws_ec2.yml`, and that could prove a finding about
+ * precedence wrong. Such a finding becomes a hint. A source that cannot affect the groups, hosts or variable of the finding
+ * does not count.
+ */
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import type { GroupRelations } from '../../analysis/vars-use/other-uses.js';
 import { listAllGroupLayers } from '../../ansible/layers/open-inventory.js';
@@ -11,11 +15,11 @@ import type { UnreadSource } from '../../analysis/names/unseen-setters.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { Override } from './overrides.js';
 
-/** Each answer names the source, or is undefined if there is none. */
+/** Each method returns the name of such a source for a message, or undefined if there is none. */
 interface Doubts {
-  /** What may provide this host, or add hosts to this group. */
+  /** A source that may provide this host, or add hosts to this group. */
   ofMembers(kind: VarsKind, name: string): string | undefined;
-  /** What may change the order of the two groups, or give the hosts a third value. */
+  /** A source that may change the order of the two groups, or give the hosts a third value. */
   ofWinner(override: Override): string | undefined;
 }
 
@@ -32,9 +36,10 @@ export function openDoubts(files: LintedFiles, { inventory, gaps }: LintedHosts)
     () => new Map(inventory.listGroups().map((group) => [group.name, group.children])),
   );
   const parents = once(() => findParents(inventory.listGroups()));
-  const above = new Map<string, readonly string[]>();
-  const listAbove = (group: string): readonly string[] =>
-    memo(above, group, () => [...reachableFrom([group], (name) => parents().get(name))]);
+  const above = new Map<string, ReadonlySet<string>>();
+  const listAbove = (group: string): ReadonlySet<string> =>
+    memo(above, group, () => reachableFrom([group], (name) => parents().get(name)));
+  // Maps each variable to the groups that set it.
   const setters = once(() =>
     groupedBy(
       [...files.listLayers(), ...listAllGroupLayers(inventory)]
@@ -43,6 +48,7 @@ export function openDoubts(files: LintedFiles, { inventory, gaps }: LintedHosts)
       ({ key }) => key,
     ),
   );
+  // Whether a source may add hosts to a group, or to one below it.
   const growing = oncePerObject((_source: UnreadSource) => new Map<string, boolean>());
   const mayFill = (source: UnreadSource, group: string): boolean =>
     memo(growing(source), group, () =>
@@ -56,17 +62,23 @@ export function openDoubts(files: LintedFiles, { inventory, gaps }: LintedHosts)
         kind === 'group_vars' ? mayFill(source, name) : source.mayProvide(kind, name),
       )?.label,
     ofWinner({ high, low, hosts }) {
-      const listOwn = once(() =>
-        [high, low].flatMap(({ layer }) => listAbove(layer.name ?? 'all')),
+      const variable = high.entry.key;
+      // The two groups, and all that contain them.
+      const listInvolved = once(() =>
+        [high, low].flatMap(({ layer }) => [...listAbove(layer.name ?? 'all')]),
       );
-      const mayRefute = (source: UnreadSource): boolean =>
-        source.mayName(high.entry.key) ||
-        hosts.some((host) => source.mayProvide('host_vars', host)) ||
-        (source.mayNest &&
-          listOwn().some((name) => name !== 'all' && source.mayProvide('group_vars', name))) ||
-        (setters().get(high.entry.key) ?? []).some(
-          ({ name }) => !listOwn().includes(name) && mayFill(source, name),
+      const mayChangeDepths = (source: UnreadSource): boolean =>
+        source.mayNest &&
+        listInvolved().some((name) => name !== 'all' && source.mayProvide('group_vars', name));
+      const mayAddToThirdGroup = (source: UnreadSource): boolean =>
+        (setters().get(variable) ?? []).some(
+          ({ name }) => !listInvolved().includes(name) && mayFill(source, name),
         );
+      const mayRefute = (source: UnreadSource): boolean =>
+        source.mayName(variable) ||
+        hosts.some((host) => source.mayProvide('host_vars', host)) ||
+        mayChangeDepths(source) ||
+        mayAddToThirdGroup(source);
       return gaps.find((source) => source.mayChangeKnownHosts && mayRefute(source))?.label;
     },
   };

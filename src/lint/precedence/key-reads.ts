@@ -1,12 +1,16 @@
-/** Finds where a project needs a key of a map, as in `limits.memory` and `limits['memory']`, and for which hosts. */
-import { isPlay, openFileUses } from '../../analysis/file-users/file-users.js';
+/**
+ * Finds where a project needs a key of a map, as in `limits.memory` and `limits['memory']`, and for which hosts.
+ * `replaced-maps.ts` asks this about the keys that a host loses when one map replaces another.
+ */
+import { isPlay, type FileUser } from '../../analysis/file-users/file-users.js';
 import { expectsUnset, findReads, type NameRead } from '../../analysis/names/reads.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
 import { openPlays } from '../../analysis/traces/open-plays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
-import type { Source, Span } from '../../base/source/source.js';
+import { memo, once } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { listUsers } from '../../analysis/names/scope.js';
 
 type Keys = readonly string[];
 
@@ -16,13 +20,13 @@ export interface KeyRead {
   readonly hosts: readonly string[];
 }
 
-/** Returns a function that finds the first read of one of `paths` for some of `hosts`. */
+/** Returns a function that finds the first read of one of `paths` in `variable` that applies to some of `hosts`. */
 export function keyReadFinder(
   files: LintedFiles,
   linted: LintedHosts,
 ): (variable: string, paths: readonly Keys[], hosts: readonly string[]) => KeyRead | undefined {
   const { nameInAnsible } = findSpellings(linted.resolved.inventory);
-  const reaches = reachTester(files, linted);
+  const listReached = reachFinder(files, linted);
   const reads = new Map<string, ReadonlyMap<string, readonly NameRead[]>>();
   const index = (variable: string): ReadonlyMap<string, readonly NameRead[]> =>
     groupedBy(listNeeded(files, nameInAnsible(variable)), ({ keys }) => keys[0]?.key);
@@ -30,9 +34,7 @@ export function keyReadFinder(
     for (const keys of paths)
       for (const read of memo(reads, variable, index).get(keys[0] ?? '') ?? []) {
         if (!needsPath(read, keys)) continue;
-        const hosts = candidates.filter(
-          (host) => read.through === 'hostvars' || reaches(read.span, host),
-        );
+        const hosts = read.through === 'hostvars' ? candidates : listReached(read.span, candidates);
         if (hosts.length > 0) return { span: read.span, keys, hosts };
       }
     return undefined;
@@ -46,7 +48,7 @@ function needsPath({ keys }: NameRead, path: Keys): boolean {
   return hasPath && last !== undefined && !expectsUnset(last.guard);
 }
 
-/** A file that has a default for a key, or tests whether it is defined, does not need it anywhere. */
+/** The reads of a variable, without those of a key for which the same file has a default or an `is defined` anywhere. */
 function listNeeded({ use, sources }: LintedFiles, name: string): readonly NameRead[] {
   const reads = findReads(use.project, name, sources);
   const identify = ({ span, keys }: NameRead, length: number): string =>
@@ -62,26 +64,20 @@ function listNeeded({ use, sources }: LintedFiles, name: string): readonly NameR
   );
 }
 
-/** Returns a function that tells whether a host gets the values of a file, or may be in a play that uses it. */
-function reachTester(
+/** Returns a function that picks the hosts which get the values of a file, or may be in a play that uses it. */
+function reachFinder(
   { use: { project }, sources }: LintedFiles,
   { inventory, resolved }: LintedHosts,
-): (place: Span, host: string) => boolean {
-  const findUse = once(() =>
-    openFileUses(
-      project,
-      sources.map(({ path }) => path),
-    ),
-  );
-  const listUsers = oncePerObject(
-    ({ path }: Source) => findUse()(project.files.system.realPath(path))?.users ?? [],
-  );
+): (place: Span, hosts: readonly string[]) => readonly string[] {
   const plays = once(() => openPlays(project, inventory, resolved));
-  return ({ source }, host) =>
-    listUsers(source).some((user) => {
-      if (user === 'all') return true;
-      if (isPlay(user)) return plays().appliesTo(user, host) !== 'no';
-      const owners = user.kind === 'host_vars' ? [host] : ['all', ...plays().listGroups(host)];
-      return owners.includes(user.owner);
-    });
+  const reaches = (user: FileUser, host: string): boolean => {
+    if (user === 'all') return true;
+    if (isPlay(user)) return plays().appliesTo(user, host) !== 'no';
+    const owners = user.kind === 'host_vars' ? [host] : ['all', ...plays().listGroups(host)];
+    return owners.includes(user.owner);
+  };
+  return (place, hosts) => {
+    const users = listUsers({ project, sources }, place);
+    return hosts.filter((host) => users.some((user) => reaches(user, host)));
+  };
 }

@@ -1,4 +1,7 @@
-/** Finds the values that lose to others: always, or for a reason that surprises. */
+/**
+ * The rule for values that lose to others by Ansible's precedence. It takes the overrides that `overrides.ts` has collected,
+ * and reports values that win only by the alphabet, maps that lose keys, and values that no host ends up with.
+ */
 import { relateGroups } from '../../analysis/vars-use/other-uses.js';
 import { memo } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -12,23 +15,24 @@ import { typedOverrideChecker } from './overridden-by-typed.js';
 import { identify, type Setting, type Override } from './overrides.js';
 import { findReplacedMaps } from './replaced-maps.js';
 import { checkAlphabet } from './alphabetical-order.js';
-import { unusedValueChecker } from './unused-values.js';
+import { checkUnusedValue } from './unused-values.js';
 
 export function findLosingValues(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   const { overrides, unused } = hosts.listOverrides();
   if (overrides.length === 0) return [];
-  const [{ use, scanned }, { inventory }] = [files, hosts];
+  const { use, scanned } = files;
+  const { inventory } = hosts;
   const groups = relateGroups(inventory.listGroups(), use);
   const doubts = openDoubts(files, hosts);
   const context = { use, groups, doubts, isTyped: inventory.format === 'typed' };
+  // A value that loses by the alphabet is not also reported as unused.
   const alphabetical = new Map<string, Diagnostic[]>();
-  const surprises = overrides.flatMap((override) => {
+  const winsByAlphabet = overrides.flatMap((override) => {
     const byAlphabet = checkAlphabet(override, context);
     for (const { diagnostic } of byAlphabet)
       memo(alphabetical, identify(override.low), () => []).push(diagnostic);
     return byAlphabet;
   });
-  const checkUnused = unusedValueChecker(context);
   const checkTyped = typedOverrideChecker(context, inventory.listHosts());
   // Other inventories may need the `defaults` of a file that this one includes.
   const mayBeShared = ({ layer, entry }: Setting): boolean =>
@@ -36,7 +40,7 @@ export function findLosingValues(files: LintedFiles, hosts: LintedHosts): readon
   const losses = unused
     .filter((value) => !mayBeShared(value))
     .flatMap((value) =>
-      (checkTyped(value) ?? checkUnused(value)).map((finding) => ({
+      (checkTyped(value) ?? checkUnusedValue(value, context)).map((finding) => ({
         ...finding,
         explainedBy: [
           ...(alphabetical.get(identify(value)) ?? []),
@@ -45,10 +49,13 @@ export function findLosingValues(files: LintedFiles, hosts: LintedHosts): readon
       })),
     );
   const ofShared = overrides.filter(({ low }) => mayBeShared(low)).flatMap(checkSharedDefault);
-  return [...surprises, ...findReplacedMaps(files, hosts, context), ...losses, ...ofShared];
+  return [...winsByAlphabet, ...findReplacedMaps(files, hosts, context), ...losses, ...ofShared];
 }
 
-/** As a file of its group, the shared value would have won over `group_vars/all`. */
+/**
+ * Reports a value in `group_vars/all` that overrides the `defaults` of a tag from an included file. That surprises,
+ * because the tag's value would have won if it were in the `group_vars` of the tag's group.
+ */
 function checkSharedDefault({ high, low }: Override): readonly Foldable[] {
   const { entry, layer } = low;
   const isOfAll = high.layer.kind === 'group_vars' && high.layer.name === 'all';

@@ -3,20 +3,23 @@
  * when someone edits a file that an import has copied. Either value may be a secret, so excerpts show neither.
  * It is a hint if only narrower groups or single hosts override it, because it may be a default for new hosts.
  */
-import { findVarsFolder, isFileLayer, isLink } from '../../analysis/vars-use/other-uses.js';
-import { describeLayer } from '../../ansible/layers/host-layers.js';
+import { isFileLayer } from '../../analysis/vars-use/other-uses.js';
 import { isSameData } from '../../ansible/ordinary/host-layers.js';
-import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
-import { agreeing, someNames } from '../../base/text/some-names.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
-import { asHint } from '../seriousness.js';
 import type { OverrideContext } from './doubts.js';
 import type { Setting, UnusedValue } from './overrides.js';
 import { isTypedLayer } from './typed-layers.js';
-import { isAliased, judge } from './unused-values.js';
+import {
+  isAliased,
+  judge,
+  isReadByOthers,
+  isReadByPath,
+  reportUnused,
+  type Verdict,
+} from './unused-values.js';
 
 /** Returns a function that checks one value. Its result is undefined if this rule does not apply. */
 export function typedOverrideChecker(
@@ -24,7 +27,7 @@ export function typedOverrideChecker(
   hosts: readonly string[],
 ): (value: UnusedValue) => readonly Foldable[] | undefined {
   const listsLocalhost = hosts.some((host) => controllerNames.has(host));
-  // All findings share the list, because folding keeps only that of the first.
+  // The values that excerpts must hide. All findings share one list, because a joined finding keeps only that of the first.
   const hidden: Span[] = [];
   return (value) => {
     const { layer, entry, replacements } = value;
@@ -32,6 +35,7 @@ export function typedOverrideChecker(
     const winners = replacements.flatMap(
       (list) => list.findLast((high) => isTypedLayer(high.layer)) ?? [],
     );
+    // Whether the winner applies to every host that the file can apply to.
     const isAsWide = ({ layer: { name } }: Setting): boolean =>
       name !== undefined && context.groups.contains(name, layer.owner);
     const winner = winners.find(isAsWide) ?? winners[0];
@@ -39,33 +43,25 @@ export function typedOverrideChecker(
     if (winners.some((high) => isSameData(high.entry.value, entry.value))) return undefined;
     const isLost = isAsWide(winner) || replacements.every((list) => list.some(isAsWide));
     const user = isAliased(value) ? 'an alias' : findOtherUser(layer, context, listsLocalhost);
-    const [verdict, help] =
-      user === undefined
-        ? judge(entry.key, layer, isLost ? 'lost' : 'default')
-        : judgeShared(winner, user);
-    const describe = (names: readonly string[]): string =>
-      `${someNames(names)} in ${describeLayer(layer)} ${agreeing(names, ...verdict)}`;
-    const message = 'this value wins: the values of this inventory win over `group_vars`';
-    const related = [{ span: spanOf(winner.entry), message }];
+    const verdict =
+      user === undefined ? judge(value, isLost ? 'lost' : 'default') : judgeShared(winner, user);
+    const finding = reportUnused(value, winner, {
+      ...verdict,
+      isWarning: isLost,
+      kind: verdict.help,
+    });
     hidden.push(spanOf(entry.value), spanOf(winner.entry.value));
-    const finding = {
-      ...diagnostic('import/unused-value', entry, describe([entry.key]), { related, help }),
-      secrets: [hidden],
-    };
-    const key = [entry.source.path, winner.entry.source.path, layer.name, help].join('\n');
-    return [
-      { diagnostic: isLost ? finding : asHint(finding), fold: { key, name: entry.key, describe } },
-    ];
+    return [{ ...finding, diagnostic: { ...finding.diagnostic, secrets: [hidden] } }];
   };
 }
 
-/** The words for a value that must stay, because `user` may need it. */
-function judgeShared({ entry }: Setting, user: string): ReturnType<typeof judge> {
+/** The verdict on a value that must stay, because `user` may need it. */
+function judgeShared({ entry }: Setting, user: string): Verdict {
   const overridden = 'overridden by the inventory on every listed host';
-  return [
-    [`is ${overridden}`, `are ${overridden}`],
-    `change it in \`${entry.source.name}\` for these hosts; ${user} may still use the value here`,
-  ];
+  return {
+    words: [`is ${overridden}`, `are ${overridden}`],
+    help: `change it in \`${entry.source.name}\` for these hosts; ${user} may still use the value here`,
+  };
 }
 
 /** Names what would notice if a value were removed from the file. */
@@ -74,11 +70,10 @@ function findOtherUser(
   { use, groups, doubts }: OverrideContext,
   listsLocalhost: boolean,
 ): string | undefined {
-  if (use.findReader(file.vars.source.path) !== undefined || isLink(file, use))
-    return 'a play or a link that names this file';
+  if (isReadByPath(file, use)) return 'a play or a link that names this file';
   if (file.owner === 'all' && !listsLocalhost) return 'the implicit `localhost`';
   if (groups.mayGrow(file.owner)) return 'a host that a play adds';
-  if (use.findInOthers(findVarsFolder(file), file.owner) !== undefined) return 'another inventory';
+  if (isReadByOthers(file, use)) return 'another inventory';
   const source = doubts.ofMembers(file.kind, file.owner);
   return source && `a host of ${source}`;
 }

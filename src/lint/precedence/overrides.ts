@@ -1,4 +1,8 @@
-/** Collects, over all hosts and playbook folders, which value of an inventory or a variables file overrides which. */
+/**
+ * Collects which value of an inventory or a variables file overrides which, over all hosts and all folders of playbooks,
+ * and which values no host ends up with. A *layer* is one map of variables that a host gets, such as a file in
+ * `group_vars`. The other files in this folder decide which of these overrides are worth a finding.
+ */
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { findLostValues, type LostValue } from '../../ansible/layers/fold.js';
 import { memo } from '../../base/data/memo.js';
@@ -16,14 +20,16 @@ export interface Setting {
 
 /** The hosts on which one value wins over another. */
 export interface Override extends LostValue {
+  /** The variable that wins. */
   readonly high: Setting;
+  /** The variable that loses, as a whole or at the path `keys`. */
   readonly low: Setting;
   readonly hosts: string[];
 }
 
 /** A value that no host ends up with. */
 export interface UnusedValue extends Setting {
-  /** For the hosts with the same layers, the settings that replace it, lowest first. */
+  /** The settings that replace it, lowest first. There is one list for each combination of layers that hosts have. */
   readonly replacements: (readonly Setting[])[];
 }
 
@@ -42,18 +48,17 @@ export function collectOverrides(
   const decide = (layers: readonly Layer[], variable: string): Contest => {
     const contest: Contest = { overrides: [], lostWhole: [] };
     for (const lost of findLostValues(layers, variable)) {
-      const [high, low] = [settingOf(lost, 'winner'), settingOf(lost, 'loser')];
+      const high = settingOf(lost, 'winner');
+      const low = settingOf(lost, 'loser');
       if (high.layer.kind === 'unattributed' || variable === 'ansible_group_priority') continue;
       const id = [identify(high), identify(low), ...lost.keys].join('\n');
       contest.overrides.push(memo(overrides, id, () => ({ ...lost, high, low, hosts: [] })));
 
       // The value of a tag is a default for the hosts that have no `host_vars`.
       const isDefault = low.layer.kind !== 'host' && high.layer.kind === 'host_vars';
-      if (
-        lost.keys.length > 1 ||
-        (isTypedLayer(low.layer) && (isDefault || isReadInside(variable)))
-      )
-        continue;
+      const isStillNeeded = (): boolean =>
+        isTypedLayer(low.layer) && (isDefault || isReadInside(variable));
+      if (lost.keys.length > 1 || isStillNeeded()) continue;
       contest.lostWhole.push(low.entry);
       const { replacements } = memo(unused, identify(low), () => ({ ...low, replacements: [] }));
       replacements.push(listReplacements(layers, low));
@@ -62,6 +67,7 @@ export function collectOverrides(
   };
   const listContests = contestLister(decide);
   const effective = new Set<string>();
+  // The entries of each layer that have lost on all hosts so far.
   const unproven = new Map<Layer, readonly Entry[]>();
   for (const { name, layers } of hosts) {
     const lostWhole = new Set<Entry>();
@@ -85,13 +91,14 @@ export function collectOverrides(
   };
 }
 
-/** What happens to a variable that several layers set. */
+/** The outcome for one variable that several layers of a host set. */
 interface Contest {
   readonly overrides: Override[];
+  /** The entries of which nothing remains. */
   readonly lostWhole: Entry[];
 }
 
-/** Returns a function that lists the contests of a host. Those between the same layers are decided once. */
+/** Returns a function that lists the contests of a host. A contest between the same layers is decided only once. */
 function contestLister(
   decide: (setters: readonly Layer[], variable: string) => Contest,
 ): (layers: readonly Layer[]) => readonly Contest[] {
@@ -99,7 +106,8 @@ function contestLister(
   const number = (layer: Layer): number => memo(numbers, layer, () => numbers.size);
   const contests = new Map<string, Contest>();
   return (layers) => {
-    const [lowest, contested] = [new Map<string, Layer>(), new Map<string, Layer[]>()];
+    const lowest = new Map<string, Layer>();
+    const contested = new Map<string, Layer[]>();
     for (const layer of layers)
       for (const { key } of layer.vars.entries) {
         const first = lowest.get(key);
@@ -113,11 +121,15 @@ function contestLister(
 }
 
 function settingOf(lost: LostValue, side: 'winner' | 'loser'): Setting {
-  const [{ layer, node }, [key = '']] = [lost[side], lost.keys];
+  const { layer, node } = lost[side];
+  const [key = ''] = lost.keys;
   return { layer, entry: findEntry(layer.vars, key) ?? { ...spanOf(node), key, value: node } };
 }
 
-/** The hosts of a range, and the users of an alias, share what is written. */
+/**
+ * A key for the place where a value is written, which the hosts of a range and the users of an alias share. A value without
+ * a known place has the offset 0, and is told apart by its group.
+ */
 export function identify({ layer, entry: { source, start, key } }: Setting): string {
   return `${source.path} ${start} ${key} ${start === 0 ? (layer.name ?? '') : ''}`;
 }
@@ -131,7 +143,7 @@ function listReplacements(layers: readonly Layer[], low: Setting): readonly Sett
   });
 }
 
-/** A play that loads one of the two files decides for itself which value wins. */
+/** Whether a play loads the file of the winner or the loser again. That play then decides which value wins. */
 export function isLoaded({ high, low }: Override, use: VarsUse): boolean {
   return isLoadedByPlay(high, use) || isLoadedByPlay(low, use);
 }

@@ -10,7 +10,7 @@ import { variableLayers } from '../../inventory/model/variable-layers.js';
 import { plain, type Finding } from '../finding.js';
 import { filesOf, type Linted } from '../linted.js';
 import { asHint, unlessRefuted } from '../seriousness.js';
-import { listSections } from '../written/inventory-lines.js';
+import { listSections, listLines } from '../written/inventory-lines.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
 import { openDoubts } from './doubts.js';
@@ -31,6 +31,7 @@ export function findPrioritiesInVars(linted: Linted): Finding[] {
     .map((entry) => plain(diagnostic(code, entry, message, { help: typedHelp })));
 }
 
+/** Finds the priorities in variables files and on hosts. Ansible reads them only among the group variables of an inventory. */
 export function findMisplacedPriorities(
   { scanned: files }: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
@@ -46,9 +47,7 @@ export function findMisplacedPriorities(
     }),
   });
   const inFiles = files.flatMap(({ content, root }) => (content === 'vars' ? root.children : []));
-  const onHosts = listSections(files, 'hosts').flatMap(({ lines }) =>
-    lines.flatMap(({ children }) => children),
-  );
+  const onHosts = listLines(files, 'hosts').flatMap(({ children }) => children);
   return [
     ...inFiles
       .filter(isPriority)
@@ -59,19 +58,23 @@ export function findMisplacedPriorities(
   ];
 }
 
-/** It is a hint if the priority decides another value. */
+/**
+ * Finds a group that has a raised priority and still loses a value, because Ansible sorts groups by depth first. It is only
+ * a hint if that priority decides some other value.
+ */
 export function findOutrankedPriorities(
   files: LintedFiles,
   hosts: LintedHosts,
 ): readonly Foldable[] {
   const doubts = openDoubts(files, hosts);
-  const ruled = groupedBy(
+  const byRule = groupedBy(
     hosts.listOverrides().overrides,
     ({ high, low }) => findAnsibleRule(high.layer, low.layer).rule,
   );
-  const deciding = new Set(ruled.get('priority')?.map(({ high }) => high.layer.name));
-  const outranked = groupedBy(ruled.get('depth') ?? [], ({ high, low, winner, loser }) => {
-    const [deep, shallow] = [high.layer.rank?.group, low.layer.rank?.group];
+  const deciding = new Set(byRule.get('priority')?.map(({ high }) => high.layer.name));
+  const outranked = groupedBy(byRule.get('depth') ?? [], ({ high, low, winner, loser }) => {
+    const deep = high.layer.rank?.group;
+    const shallow = low.layer.rank?.group;
     const isOutranked = (shallow?.priority ?? 0) > Math.max(deep?.priority ?? 1, 1);
     return isOutranked && !isSameData(winner.node, loser.node) ? shallow?.name : undefined;
   });

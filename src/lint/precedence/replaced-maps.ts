@@ -1,6 +1,11 @@
 /**
- * Reports maps that lose keys because they are replaced whole. That is how Ansible works, and mostly
- * intended, so each variable gets one hint. It is a warning where the project needs a dropped key.
+ * Reports maps that lose keys because a higher one replaces them whole:
+ *
+ *     limits: {cpu: 1, memory: 2}    # group_vars/all
+ *     limits: {cpu: 4}               # group_vars/web; its hosts have no `limits.memory`
+ *
+ * That is how Ansible works, and mostly intended, so each variable gets one hint. It is a warning if the project reads a
+ * dropped key.
  */
 import { flagOf } from '../../analysis/playbooks/fields.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -19,9 +24,10 @@ import { isLoaded, type Override } from './overrides.js';
 
 interface Replacement {
   readonly override: Override;
-  /** The paths of the keys that are dropped, and of the hosts that lose them. Only the read ones, if there is a `read`. */
+  /** The paths of the dropped keys. If there is a `read`, this and `hosts` are limited to what it concerns. */
   readonly lost: readonly string[];
   readonly hosts: readonly string[];
+  /** A place that needs a dropped key. */
   readonly read: KeyRead | undefined;
 }
 
@@ -50,20 +56,22 @@ export function findReplacedMaps(
   );
   return [...kinds].flatMap(([key, kind]) => {
     const allLost = [...new Set(kind.flatMap(({ lost }) => lost))];
-    return kind.map((replacement) => report(replacement, { key, allLost }, context));
+    return kind.map((replacement) => report(replacement, key, allLost, context));
   });
 }
 
+/** The findings with the same `key` are joined into one, which names the keys in `allLost`. */
 function report(
   { override, lost, hosts, read }: Replacement,
-  { key, allLost }: { readonly key: string; readonly allLost: readonly string[] },
+  key: string,
+  allLost: readonly string[],
   { doubts, groups }: OverrideContext,
 ): Foldable {
   const { high, low } = override;
-  const describe = (keys: string, on: readonly string[]): string =>
-    `the map \`${high.entry.key}\` replaces a lower map whole, which drops ${keys} on ${someNames(on)}`;
+  const describe = (keys: string, hostNames: readonly string[]): string =>
+    `the map \`${high.entry.key}\` replaces a lower map whole, which drops ${keys} on ${someNames(hostNames)}`;
   const message = describe(someNames(lost), hosts);
-  const finding = diagnostic('import/replaced-map', spanOf(high.entry), message, {
+  const finding = diagnostic('import/replaced-map', high.entry, message, {
     related: [
       { span: spanOf(low.entry), message: 'the replaced map' },
       ...(read ? [{ span: read.span, message: `this reads \`${lost.join('')}\`` }] : []),
@@ -74,12 +82,16 @@ function report(
     key,
     name: high.layer.name ?? hosts[0] ?? '',
     hosts,
-    describe: (_names: readonly string[], on: readonly string[]) =>
-      describe(allLost.length === 1 ? someNames(allLost) : `some of ${someNames(allLost)}`, on),
+    describe: (_names: readonly string[], hostNames: readonly string[]) =>
+      describe(
+        allLost.length === 1 ? someNames(allLost) : `some of ${someNames(allLost)}`,
+        hostNames,
+      ),
   };
   if (read === undefined) return { diagnostic: asHint(finding), fold };
   // No source can change the order of two groups if one contains the other.
-  const [inner, outer] = [high.layer.rank?.group?.name, low.layer.rank?.group?.name];
+  const inner = high.layer.rank?.group?.name;
+  const outer = low.layer.rank?.group?.name;
   const isOrderFixed = inner === undefined || outer === undefined || groups.contains(outer, inner);
   const doubt = isOrderFixed ? undefined : doubts.ofWinner(override);
   return unlessRefuted({ diagnostic: finding, fold }, doubt);

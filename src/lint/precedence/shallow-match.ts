@@ -1,6 +1,7 @@
 /**
- * Finds a tag that matches a part of a deeper tag. Ansible ranks `group_vars` by depth first, so its files lose to that
- * tag's on every host that can ever match, whatever `order` and `priority` say.
+ * Finds a tag of a typed inventory whose `group_vars` can never win over those of a wider tag. Suppose that `canary` uses
+ * `match` to select some hosts of `web`, and that the group `web` is nested more deeply. Ansible ranks `group_vars` by
+ * depth first, so `group_vars/canary` loses to `group_vars/web` on every host, whatever `order` and `priority` say.
  */
 import { rankAllGroups } from '../../inventory/vars-files/group-ranks.js';
 import { readVarsFile } from '../../inventory/vars-files/read-vars-file.js';
@@ -22,7 +23,9 @@ export function findShallowMatches(
 ): readonly Foldable[] {
   const typed = inventory.loaded?.inventory;
   if (typed === undefined) return [];
-  const depths = new Map(rankAllGroups(inventory.listGroups()).map((one) => [one.name, one.depth]));
+  const depths = new Map(
+    rankAllGroups(inventory.listGroups()).map(({ name, depth }) => [name, depth]),
+  );
   const depthOf = (tag: string): number => depths.get(tagGroup(tag, typed.ansible)) ?? 1;
   const read = (folder: VarsFolder, tag: string): VarsFile[] =>
     listTagGroups(tag, typed).flatMap((owner) =>
@@ -35,7 +38,9 @@ export function findShallowMatches(
     listDemandedTags(tag, typed.tags)
       .filter((wider) => depthOf(wider) > depthOf(tag.name))
       .flatMap((wider) => {
-        const [lost] = ofGroups.flatMap((one) => listLost(read(one, tag.name), read(one, wider)));
+        const [lost] = ofGroups.flatMap((folder) =>
+          listLost(read(folder, tag.name), read(folder, wider)),
+        );
         if (lost === undefined) return [];
         const message = `the \`group_vars\` of tag \`${tag.name}\` can never win over those of \`${wider}\`, which it matches a part of, because \`${wider}\` is deeper`;
         const finding = diagnostic('lint/shallow-match', tag, message, {

@@ -1,6 +1,7 @@
 /**
- * Presents the layers of a typed inventory as Ansible ranks them, so that the rules about precedence
- * need not know the kind of inventory. Between its own layers, the rules for typed inventories judge.
+ * Presents the layers of a typed inventory as Ansible sees them, so that the rules about precedence need not know the kind
+ * of inventory. Ansible gets one merged value for each variable, and not the values of the single tags. So only the
+ * overrides between the inventory and the variables files remain. `trace-values.ts` judges those within the inventory.
  */
 import { isFileLayer } from '../../analysis/vars-use/other-uses.js';
 import { foldValue } from '../../ansible/layers/fold.js';
@@ -14,8 +15,8 @@ import { withValue } from '../../inventory/resolve/overlay.js';
 import type { HostLayers } from '../play-views.js';
 
 /**
- * Of the inventory's variables, only those that a file sets too remain. Each has its merged value, in
- * the highest layer that sets it. A tag's layer is named after its group.
+ * Gives the layers of files their ranks. Of the inventory's variables, only those that a file sets too remain. Each has its
+ * merged value, in the highest layer that sets it. A tag's layer is named after its group.
  */
 export function rankTypedLayers(
   inventory: OpenInventory,
@@ -32,14 +33,16 @@ export function rankTypedLayers(
     rank: { group: layer.name === undefined ? undefined : groups.get(layer.name) },
   }));
   return hosts.map((host) => {
-    const own = host.layers.filter(isOwnLayer);
-    const names = host.host.files?.names;
+    const typedLayers = host.layers.filter(isOwnLayer);
+    const namesInFiles = host.host.files?.names;
     const rankOwn = (layer: Layer, index: number): Layer | [] => {
       const entries = layer.vars.entries.flatMap((entry) => {
         const isTop =
-          names?.has(entry.key) === true &&
-          own.slice(index + 1).every(({ vars }) => findEntry(vars, entry.key) === undefined);
-        const value = isTop ? foldValue(own, entry.key) : undefined;
+          namesInFiles?.has(entry.key) === true &&
+          typedLayers
+            .slice(index + 1)
+            .every(({ vars }) => findEntry(vars, entry.key) === undefined);
+        const value = isTop ? foldValue(typedLayers, entry.key) : undefined;
         return value === undefined ? [] : withValue(entry, value);
       });
       if (entries.length === 0) return [];
@@ -48,19 +51,19 @@ export function rankTypedLayers(
       return { ...layer, name, combines, vars: { ...layer.vars, entries } };
     };
     const layers = host.layers.flatMap((layer) => {
-      if (isOwnLayer(layer)) return rankOwn(layer, own.indexOf(layer));
+      if (isOwnLayer(layer)) return rankOwn(layer, typedLayers.indexOf(layer));
       return isFileLayer(layer) ? rankFile(layer) : layer;
     });
     return { ...host, layers };
   });
 }
 
-/** Before ranking: whether the layer is of the typed inventory, and not of a file or of a merged source. */
+/** Whether a layer belongs to the typed inventory, and not to a variables file or another source. It works on any layer. */
 export function isOwnLayer(layer: Layer): boolean {
   return !isFileLayer(layer) && isTypedLayer(layer);
 }
 
-/** Whether the layer is one of a typed inventory. */
+/** Like `isOwnLayer`, for the layers that `rankTypedLayers` returns: there, only those of the typed inventory lack a rank. */
 export function isTypedLayer({ rank }: Layer): boolean {
   return rank === undefined;
 }

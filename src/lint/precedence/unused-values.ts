@@ -1,7 +1,7 @@
 /**
- * Reports values that no host ends up with. It is a warning if a new member of the group would lose the
- * value too, or if a variables file silently wins over the inventory file. A default that each of
- * today's hosts overrides is a hint, and so is a repetition.
+ * Reports the values of an inventory or a variables file that no host ends up with. It is a warning if a new member of the
+ * group would lose the value too, or if a variables file silently wins over the inventory file. It is a hint if each
+ * current host merely overrides a default, or if the winner has the same value.
  */
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { findAnsibleRule } from '../../ansible/layers/loss-rules.js';
@@ -18,49 +18,65 @@ import type { Setting, UnusedValue } from './overrides.js';
 import { isTypedLayer } from './typed-layers.js';
 import { isFileLayer, isLink, findVarsFolder } from '../../analysis/vars-use/other-uses.js';
 import { oncePerObject } from '../../base/data/memo.js';
+import type { FileLayer } from '../../inventory/resolve/host-files.js';
+import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 
-export function unusedValueChecker({
-  use,
-  groups,
-  doubts,
-}: OverrideContext): (value: UnusedValue) => readonly Foldable[] {
-  const { contains, mayGrow } = groups;
-  return (value) => {
-    const { layer, entry, replacements } = value;
-    const folder = varsFolderOf(layer);
-    if (isAliased(value)) return [];
-    if (isFileLayer(layer) && (use.findReader(entry.source.path) || isLink(layer, use))) return [];
-    const isShared =
-      isFileLayer(layer) && use.findInOthers(findVarsFolder(layer), layer.owner) !== undefined;
-    const findOnAll = (test: (high: Layer) => boolean): readonly Setting[] | undefined => {
-      const winners = replacements.map((list) => list.findLast((high) => test(high.layer)));
-      return winners.every((high) => high !== undefined) ? winners : undefined;
-    };
-    const findDoubt = (): string | undefined =>
-      isFileLayer(layer)
-        ? doubts.ofMembers(layer.kind, layer.owner)
-        : layer.name && doubts.ofMembers('group_vars', layer.name);
-    // The implicit `localhost` gets the variables of `all`.
-    const mayReachOthers = (): boolean =>
-      isShared || layer.name === 'all' || mayGrow(layer.name ?? '') || findDoubt() !== undefined;
-    const always = findOnAll((high) => {
-      if (isShared) return varsFolderOf(high) === folder && high.name === layer.name;
-      // A typed inventory gives its values only to its own hosts.
-      if (isTypedLayer(high) && mayReachOthers()) return false;
-      return (
-        layer.name === undefined || (high.name !== undefined && contains(high.name, layer.name))
-      );
-    });
-    if (always !== undefined) return report(value, always, true);
-    if (mayReachOthers()) return [];
-    const byFile = findOnAll(
-      (high) =>
-        layer.kind === 'group' &&
-        high.kind === 'group_vars' &&
-        !contains(layer.name ?? '', high.name ?? ''),
-    );
-    return report(value, byFile ?? findOnAll(() => true) ?? [], byFile !== undefined);
+export function checkUnusedValue(
+  value: UnusedValue,
+  { use, groups, doubts }: OverrideContext,
+): readonly Foldable[] {
+  const { layer, entry, replacements } = value;
+  const file = isFileLayer(layer) ? layer : undefined;
+  if (isAliased(value) || (file && isReadByPath(file, use))) return [];
+  const isShared = file !== undefined && isReadByOthers(file, use);
+  /** A winner for each list of replacements; undefined unless every list has one that passes the test. */
+  const findOnAllHosts = (test: (high: Layer) => boolean): readonly Setting[] | undefined => {
+    const winners = replacements.map((list) => list.findLast((high) => test(high.layer)));
+    return winners.every((high) => high !== undefined) ? winners : undefined;
   };
+  const findUnreadSource = (): string | undefined =>
+    file
+      ? doubts.ofMembers(file.kind, file.owner)
+      : layer.name && doubts.ofMembers('group_vars', layer.name);
+  // The implicit `localhost` gets the variables of `all`.
+  const mayReachOtherHosts = (): boolean =>
+    isShared ||
+    layer.name === 'all' ||
+    groups.mayGrow(layer.name ?? '') ||
+    findUnreadSource() !== undefined;
+  const winsOnNewHostsToo = (high: Layer): boolean => {
+    if (isShared) return varsFolderOf(high) === varsFolderOf(layer) && high.name === layer.name;
+    // A typed inventory gives its values only to its own hosts.
+    if (isTypedLayer(high) && mayReachOtherHosts()) return false;
+    return (
+      layer.name === undefined ||
+      (high.name !== undefined && groups.contains(high.name, layer.name))
+    );
+  };
+  const isFileOverInventory = (high: Layer): boolean =>
+    layer.kind === 'group' &&
+    high.kind === 'group_vars' &&
+    !groups.contains(layer.name ?? '', high.name ?? '');
+
+  const permanent = findOnAllHosts(winsOnNewHostsToo);
+  if (permanent === undefined && mayReachOtherHosts()) return [];
+  const surprising = permanent ?? findOnAllHosts(isFileOverInventory);
+  const winners = surprising ?? findOnAllHosts(() => true) ?? [];
+  const different = winners.find((high) => !isSameData(high.entry.value, entry.value));
+  const winner = different ?? winners[0];
+  if (winner === undefined) return [];
+  const outcome = surprising ? 'lost' : 'default';
+  return [reportUnused(value, winner, judge(value, different ? outcome : 'repeated'))];
+}
+
+/** Whether a play loads the file by its path, or a link makes it the file of another group or host too. */
+export function isReadByPath(file: FileLayer, use: VarsUse): boolean {
+  return use.findReader(file.vars.source.path) !== undefined || isLink(file, use);
+}
+
+/** Whether another inventory reads the file for a group or host of its own. */
+export function isReadByOthers(file: FileLayer, use: VarsUse): boolean {
+  return use.findInOthers(findVarsFolder(file), file.owner) !== undefined;
 }
 
 function varsFolderOf(layer: Layer): string | undefined {
@@ -79,56 +95,57 @@ export function isAliased({ layer, entry }: Setting): boolean {
   return isInherited || holdsAnchor(entry);
 }
 
-function report(
-  { layer, entry }: Setting,
-  winners: readonly Setting[],
-  isLost: boolean,
-): readonly Foldable[] {
-  const different = winners.find((high) => !isSameData(high.entry.value, entry.value));
-  const winner = different ?? winners[0];
-  if (winner === undefined) return [];
-  const outcome = isLost ? 'lost' : 'default';
-  const [verdict, help] = judge(entry.key, layer, different === undefined ? 'repeated' : outcome);
-  const describe = (names: readonly string[]): string =>
-    `${someNames(names)} in ${describeLayer(layer)} ${agreeing(names, ...verdict)}`;
-
-  const finding = diagnostic('import/unused-value', spanOf(entry), describe([entry.key]), {
-    related: [
-      {
-        span: spanOf(winner.entry),
-        message: `this value wins: ${explainWin(winner.layer, layer)}`,
-      },
-    ],
-    help,
-  });
-  const key = [entry.source.path, winner.entry.source.path, layer.name, verdict[0]].join('\n');
-  const isWarning = isLost && different !== undefined;
-  return [
-    { diagnostic: isWarning ? finding : asHint(finding), fold: { key, name: entry.key, describe } },
-  ];
+/** What a finding says about an unused value. */
+export interface Verdict {
+  /** Ends the message, for one variable and for several. */
+  readonly words: readonly [singular: string, plural: string];
+  readonly help: string;
+  readonly isWarning?: boolean;
+  /** Findings between the same two files are joined if they have the same kind. */
+  readonly kind?: string;
 }
 
+export function reportUnused(
+  { layer, entry }: Setting,
+  winner: Setting,
+  { words, help, isWarning, kind = words[0] }: Verdict,
+): Foldable {
+  const describe = (names: readonly string[]): string =>
+    `${someNames(names)} in ${describeLayer(layer)} ${agreeing(names, ...words)}`;
+  const message = `this value wins: ${explainWin(winner.layer, layer)}`;
+  const finding = diagnostic('import/unused-value', entry, describe([entry.key]), {
+    related: [{ span: spanOf(winner.entry), message }],
+    help,
+  });
+  const key = [entry.source.path, winner.entry.source.path, layer.name, kind].join('\n');
+  return {
+    diagnostic: isWarning ? finding : asHint(finding),
+    fold: { key, name: entry.key, describe },
+  };
+}
+
+/** `lost`: no host can get the value. `repeated`: the winner is equal. `default`: only a new host may get it. */
 export function judge(
-  variable: string,
-  { kind }: Layer,
+  { layer, entry }: Setting,
   outcome: 'lost' | 'repeated' | 'default',
-): readonly [verdict: readonly [singular: string, plural: string], help: string] {
+): Verdict {
   if (outcome === 'repeated')
-    return [
-      ['is set again to the same value', 'are set again to the same values'],
-      'remove it, unless it is a default for new hosts',
-    ];
+    return {
+      words: ['is set again to the same value', 'are set again to the same values'],
+      help: 'remove it, unless it is a default for new hosts',
+    };
   if (outcome === 'default')
-    return [
-      ["is overridden on each of today's hosts", "are overridden on each of today's hosts"],
-      'keep it if it is a default for new hosts',
-    ];
-  const isAddress = kind === 'host' && /^ansible_(?:ssh_)?(?:port|host)$/.test(variable);
+    return {
+      words: ["is overridden on each of today's hosts", "are overridden on each of today's hosts"],
+      help: 'keep it if it is a default for new hosts',
+    };
+  const isAddress = layer.kind === 'host' && /^ansible_(?:ssh_)?(?:port|host)$/.test(entry.key);
   const help = 'remove it, or move it to where the winning value is';
-  return [
-    ['never takes effect', 'never take effect'],
-    isAddress ? `if these are two machines, give each its own name; otherwise ${help}` : help,
-  ];
+  return {
+    words: ['never takes effect', 'never take effect'],
+    help: isAddress ? `if these are two machines, give each its own name; otherwise ${help}` : help,
+    isWarning: true,
+  };
 }
 
 function explainWin(winner: Layer, loser: Layer): string {

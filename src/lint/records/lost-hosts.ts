@@ -1,4 +1,8 @@
-/** The codes of mistakes by which a run misses a host, or reaches the wrong one. The most serious comes first. */
+/**
+ * The codes of mistakes by which a run misses a host, or reaches the wrong one. The most serious comes first.
+ * Each entry has the rules that find a code, and says how `lint` and the gate (`diff --fail-on`) treat it.
+ * `record.ts` explains the fields, and has the defaults for those that are left out.
+ */
 import { findImpossibleAddresses } from '../connection/impossible-addresses.js';
 import { findIgnoredJumpSettings } from '../connection/jump-settings.js';
 import { findMisspelledSettings } from '../connection/misspelled-settings.js';
@@ -21,82 +25,46 @@ export const lostHosts = {
   'lint/unloaded-vars': {
     rules: [rule(['files', 'hosts'], findUnloadedVars)],
     needs: ['all plays'],
-    about: 'mistake',
-    subject: 'none',
   },
-  'lint/impossible-name': {
-    rules: [rule(['files'], findImpossibleNames)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/host-in-vars': {
-    rules: [rule(['files'], findMisreadLines)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/ignored-port': {
-    rules: [rule(['files', 'hosts'], findIgnoredPorts)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/merged-group': {
-    rules: [rule(['files'], findMergedGroups)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/impossible-name': { rules: [rule(['files'], findImpossibleNames)] },
+  'lint/host-in-vars': { rules: [rule(['files'], findMisreadLines)] },
+  'lint/ignored-port': { rules: [rule(['files', 'hosts'], findIgnoredPorts)] },
+  'lint/merged-group': { rules: [rule(['files'], findMergedGroups)] },
   'lint/range-in-pattern': {
     rules: [rule(['files', 'hosts'], findPatternRanges)],
     needs: ['all plays'],
-    about: 'mistake',
-    subject: 'none',
   },
   'lint/local-task-on-host': {
     rules: [rule(['files', 'hosts'], findRemoteLocalTasks)],
     needs: ['all plays'],
-    about: 'mistake',
-    subject: 'none',
   },
   'ansible/shared-socket': {
     rules: [rule(['hosts', 'files'], findSharedSockets)],
     // Only `validate` compares the sockets of several typed inventories.
     needs: ['another command'],
-    about: 'mistake',
-    subject: 'none',
   },
   'lint/disabled-host': {
     rules: [rule(['files', 'hosts'], findDisabledTargets)],
     needs: ['all plays'],
-    about: 'mistake',
     subject: 'fold',
     ifInstalled: { remedy: 'enable the host' },
   },
   'lint/impossible-address': {
     rules: [rule(['hosts'], findImpossibleAddresses)],
     needs: ['all hosts'],
-    about: 'mistake',
-    subject: 'none',
   },
   'lint/misspelled-setting': {
     rules: [rule(['files'], findMisspelledSettings)],
-    needs: [],
-    about: 'mistake',
     subject: 'place',
   },
   'lint/alias-wins': {
     rules: [rule(['files', 'hosts'], findWinningAliases)],
     needs: ['all hosts'],
-    about: 'mistake',
     subject: 'place',
   },
   'lint/ignored-by-jump': {
     rules: [rule(['hosts'], findIgnoredJumpSettings)],
     needs: ['all hosts'],
-    about: 'mistake',
-    subject: 'none',
   },
   'lint/unmatched-name': {
     rules: [rule(['files', 'hosts'], findUnmatchedNames)],

@@ -1,6 +1,7 @@
 /**
  * The codes of values that are lost, followed by those of values that are right by chance. The most serious comes first.
- * Each entry names the rules that find a code, and how `lint` and the gate treat it. `record.ts` explains the fields.
+ * Each entry has the rules that find a code, and says how `lint` and the gate (`diff --fail-on`) treat it.
+ * `record.ts` explains the fields, and has the defaults for those that are left out.
  */
 import { findBrokenConditions } from '../conditions/broken-conditions.js';
 import { findMissingVarsFiles } from '../plays/missing-vars-files.js';
@@ -14,7 +15,7 @@ import {
   findOutrankedPriorities,
   findPrioritiesInVars,
 } from '../precedence/priorities.js';
-import { ofPlaybooks, rule } from '../rule.js';
+import { playbookRule, rule } from '../rule.js';
 import { findDuplicateHosts } from '../written/duplicate-hosts.js';
 import { findDuplicateKeys } from '../written/duplicate-keys.js';
 import { findIneffectiveNames } from '../written/ineffective-names.js';
@@ -25,68 +26,35 @@ import type { LintRecords } from './record.js';
 export const lostValues = {
   'lint/duplicate-host': {
     rules: [rule(['files'], findDuplicateHosts)],
-    needs: [],
-    about: 'mistake',
     subject: 'place',
   },
   'lint/duplicate-key': {
     rules: [rule(['files'], findDuplicateKeys)],
-    needs: [],
-    about: 'mistake',
     subject: 'top key',
   },
-  'lint/vault-in-ini': {
-    rules: [rule(['files'], findMisreadLines)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/lost-text': {
-    rules: [rule(['files'], findLostText)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/comment-in-value': {
-    rules: [rule(['files'], findMisreadLines)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/vault-in-ini': { rules: [rule(['files'], findMisreadLines)] },
+  'lint/lost-text': { rules: [rule(['files'], findLostText)] },
+  'lint/comment-in-value': { rules: [rule(['files'], findMisreadLines)] },
   'lint/false-as-string': {
     rules: [rule(['files'], findMisreadLines), rule(['typed', 'files'], findQuotedFlags)],
-    needs: [],
-    about: 'mistake',
     subject: 'fold',
   },
   'lint/missing-vars-file': {
-    rules: [ofPlaybooks(rule(['files'], findMissingVarsFiles))],
-    needs: [],
-    about: 'mistake',
+    rules: [playbookRule(findMissingVarsFiles)],
     subject: 'place',
   },
   'lint/replaced-by-ansible': {
     rules: [rule(['files'], findIneffectiveNames)],
-    needs: [],
-    about: 'mistake',
     subject: 'place',
   },
   'lint/missing-prefix': {
     rules: [rule(['files'], findIneffectiveNames)],
-    needs: [],
-    about: 'mistake',
     subject: 'place',
   },
-  'lint/always-true-condition': {
-    rules: [rule(['files'], findBrokenConditions)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/always-true-condition': { rules: [rule(['files'], findBrokenConditions)] },
   'lint/overridden-by-play': {
     rules: [rule(['files', 'hosts', 'playbooks'], findOverriddenByPlay)],
     needs: ['all plays'],
-    about: 'mistake',
     subject: 'place',
     namesHosts: true,
   },
@@ -97,13 +65,11 @@ export const lostValues = {
       rule(['files', 'hosts'], findOutrankedPriorities),
     ],
     needs: ['all hosts'],
-    about: 'mistake',
     subject: 'place',
   },
   'import/unused-value': {
     rules: [rule(['files', 'hosts'], findLosingValues)],
     needs: ['all hosts'],
-    about: 'mistake',
     subject: 'place',
   },
   'lint/unread-variable': {
@@ -112,36 +78,24 @@ export const lostValues = {
     about: 'absence',
     subject: 'place',
   },
-  'lint/broken-condition': {
-    rules: [rule(['files'], findBrokenConditions)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/broken-condition': { rules: [rule(['files'], findBrokenConditions)] },
   'import/unused-vars-file': {
     rules: [rule(['files', 'hosts'], findUnmatchedNames)],
     needs: ['all hosts'],
-    about: 'mistake',
-    subject: 'none',
   },
   'ansible/unfixed-order': {
     rules: [rule(['files', 'hosts'], findPicksByChance)],
     needs: ['all plays'],
-    about: 'mistake',
     subject: 'fold',
   },
   'import/alphabetical-order': {
     rules: [rule(['files', 'hosts'], findLosingValues)],
     needs: ['all hosts'],
-    about: 'mistake',
-    subject: 'none',
     namesHosts: true,
   },
   'import/replaced-map': {
     rules: [rule(['files', 'hosts'], findLosingValues)],
     needs: ['all hosts'],
-    about: 'mistake',
-    subject: 'none',
     namesHosts: true,
   },
 } satisfies LintRecords;

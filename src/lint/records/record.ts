@@ -1,13 +1,16 @@
-/** All that the program must know about one code of `lint`. What a user reads, with the severity, is in the catalogue of codes. */
+/**
+ * The record of a diagnostic code: the rules that find it, and how `lint`, the editor and the gate (`diff --fail-on`)
+ * treat its findings. The description and the severity of the code are in `base/diagnostics/catalogue/`.
+ */
 import type { Code } from '../../base/diagnostics/codes.js';
 import type { LintRule } from '../rule.js';
 
 export interface LintRecord {
-  /** The rules that look for it. The list is empty if the gate or the reading of the inventory reports it. */
+  /** The rules that look for the code. There are none if something else reports it, such as the gate or `validate`. */
   readonly rules: readonly LintRule[];
   /**
-   * What a run needs, besides the inputs of these rules, to find all its findings. A run that has less does not call an
-   * ignore comment with this code unused.
+   * What a run must have read, besides the inputs of these rules, to find every finding of the code. A run that has
+   * read less does not report an ignore comment with this code as unused.
    */
   readonly needs: readonly Need[];
   readonly about: Topic;
@@ -30,7 +33,7 @@ export type Need =
   | 'all plays'
   /** Every source that may add hosts or groups. */
   | 'all hosts'
-  /** `lint` never reports it. */
+  /** `lint` cannot find all findings of the code, since another command reports some or all of them. */
   | 'another command';
 
 /** What kind of thing a finding says. */
@@ -52,15 +55,23 @@ type Topic =
  */
 export type Subject =
   | 'none'
-  /** The text at its place, which is the name of a variable, key, module, filter, file, host or group. */
+  /** The text that the finding points at, which is the name of a variable, key, module, filter, file, host or group. */
   | 'place'
-  /** The text at its place, which is the name of a handler and may have spaces. */
+  /** The text that the finding points at, which is the name of a handler and may have spaces. */
   | 'handler'
-  /** The key at its place, if that starts a line. A key within a value may be a secret. */
+  /** The key that the finding points at, if that starts a line. A key within a value may be a secret. */
   | 'top key'
-  /** The `name` of its `fold`. */
+  /** The `name` in the finding's `fold`, by which it is joined with similar findings. */
   | 'fold'
-  /** It has no subject, but its suggestion is a word of Ansible, which may be printed. */
+  /** The finding has no subject, but its suggestion is a word of Ansible, which may be printed. */
   | 'suggestion';
 
-export type LintRecords = Readonly<Partial<Record<Code, LintRecord>>>;
+/** The values of the fields that a record leaves out. With these, the gate prints no name from the project. */
+export const recordDefaults: LintRecord = {
+  rules: [],
+  needs: [],
+  about: 'mistake',
+  subject: 'none',
+};
+
+export type LintRecords = Readonly<Partial<Record<Code, Partial<LintRecord>>>>;

@@ -1,6 +1,7 @@
 /**
  * The codes that only a typed inventory gets. They have no rank, so their findings stay in the order of the files.
- * Each entry names the rules that find a code, and how `lint` and the gate treat it. `record.ts` explains the fields.
+ * Each entry has the rules that find a code, and says how `lint` and the gate (`diff --fail-on`) treat it.
+ * `record.ts` explains the fields, and has the defaults for those that are left out.
  */
 import { findUnusedExports } from '../consumers.js';
 import { findDoubtfulValues } from '../doubtful-values.js';
@@ -28,160 +29,69 @@ import { findUnusedTypes } from '../unused-types.js';
 import type { LintRecords } from './record.js';
 
 export const ofTypedInventory = {
-  'upstream/unused': {
-    rules: [],
-    needs: [],
-    about: 'unused',
-    subject: 'none',
-  },
-  'source/null-field': {
-    rules: [rule(['typed'], listNullFields)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'resolve/marker-no-effect': {
-    rules: [],
-    needs: [],
-    about: 'unused',
-    subject: 'none',
-  },
+  'upstream/unused': { about: 'unused' },
+  'source/null-field': { rules: [rule(['typed'], listNullFields)] },
+  'resolve/marker-no-effect': { about: 'unused' },
   'lint/unused-tag': {
     rules: [rule(['typed'], findUnusedTags)],
-    needs: [],
     about: 'unused',
-    subject: 'none',
   },
   'lint/unused-service': {
     rules: [rule(['typed'], findUnusedServices)],
-    needs: [],
     about: 'unused',
-    subject: 'none',
   },
   'lint/missing-template': {
     rules: [rule(['typed'], findMissingTemplates)],
-    needs: [],
-    about: 'mistake',
     subject: 'place',
   },
-  'lint/unincluded-hosts': {
-    rules: [rule(['typed', 'files'], findUnincludedHosts)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/unincluded-hosts': { rules: [rule(['typed', 'files'], findUnincludedHosts)] },
   'lint/unused-secret-source': {
     rules: [rule(['typed'], findUnusedSecretSources)],
-    needs: [],
     about: 'unused',
-    subject: 'none',
   },
   'lint/unused-type': {
     rules: [rule(['typed'], findUnusedTypes)],
-    needs: [],
     about: 'unused',
-    subject: 'none',
   },
   'lint/unused-export': {
     rules: [rule(['typed'], findUnusedExports)],
-    needs: [],
     about: 'unused',
-    subject: 'none',
   },
   'lint/unset-variable': {
     rules: [rule(['typed'], findUnsetVariables)],
-    needs: [],
     about: 'unused',
-    subject: 'none',
   },
   'lint/overridden-value': {
     rules: [rule(['typed'], findIdleValues)],
-    needs: [],
     about: 'unused',
-    subject: 'none',
   },
   'lint/redundant-value': {
     rules: [rule(['typed'], findIdleValues)],
-    needs: [],
     about: 'unused',
-    subject: 'none',
   },
-  'lint/similar-key': {
-    rules: [rule(['typed'], findSimilarKeys)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/same-address': {
-    rules: [rule(['typed'], findSameAddresses)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/jump-host-name': {
-    rules: [rule(['typed'], findNamedJumpHosts)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/foreign-template': {
-    rules: [rule(['typed'], findForeignTemplates)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/similar-key': { rules: [rule(['typed'], findSimilarKeys)] },
+  'lint/same-address': { rules: [rule(['typed'], findSameAddresses)] },
+  'lint/jump-host-name': { rules: [rule(['typed'], findNamedJumpHosts)] },
+  'lint/foreign-template': { rules: [rule(['typed'], findForeignTemplates)] },
   'lint/empty-section': {
     rules: [rule(['typed'], findEmptySections)],
-    needs: [],
     about: 'unused',
-    subject: 'none',
   },
   'lint/empty-group': {
     rules: [rule(['typed'], findEmptyGroups)],
-    needs: [],
     about: 'unused',
-    subject: 'none',
   },
-  'lint/literal-reference': {
-    rules: [rule(['typed'], findUnreadReferences)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/shared-values': {
-    rules: [rule(['typed'], findSharedValues)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/unknown-name': {
-    rules: [rule(['typed'], findUnknownNames)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/option-like-value': {
-    rules: [rule(['typed'], findDoubtfulValues)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/mixed-scripts': {
-    rules: [rule(['typed'], findMixedScripts)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/literal-reference': { rules: [rule(['typed'], findUnreadReferences)] },
+  'lint/shared-values': { rules: [rule(['typed'], findSharedValues)] },
+  'lint/unknown-name': { rules: [rule(['typed'], findUnknownNames)] },
+  'lint/option-like-value': { rules: [rule(['typed'], findDoubtfulValues)] },
+  'lint/mixed-scripts': { rules: [rule(['typed'], findMixedScripts)] },
   'lint/literal-jinja': {
     rules: [rule(['typed'], findLiteralJinja)],
     needs: ['files'],
-    about: 'mistake',
-    subject: 'none',
   },
   'lint/not-executable': {
     rules: [rule(['typed', 'files'], findNotExecutable)],
-    needs: [],
     about: 'machine',
-    subject: 'none',
   },
 } satisfies LintRecords;

@@ -1,6 +1,7 @@
 /**
  * The other codes without a rank: advice, the warnings that only the gate finds, and what `lint` says about its own run.
- * Each entry names the rules that find a code, and how `lint` and the gate treat it. `record.ts` explains the fields.
+ * Each entry has the rules that find a code, and says how `lint` and the gate (`diff --fail-on`) treat it.
+ * `record.ts` explains the fields, and has the defaults for those that are left out.
  */
 import { findBrokenConditions } from '../conditions/broken-conditions.js';
 import { findDoubtfulValues } from '../doubtful-values.js';
@@ -18,30 +19,10 @@ import { findWrongTypesInFiles } from '../wrong-types.js';
 import type { LintRecords } from './record.js';
 
 export const unranked = {
-  'upstream/no-state': {
-    rules: [],
-    needs: [],
-    about: 'machine',
-    subject: 'none',
-  },
-  'upstream/unknown-group': {
-    rules: [],
-    needs: [],
-    about: 'machine',
-    subject: 'none',
-  },
-  'source/newer-state': {
-    rules: [],
-    needs: ['another command'],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'source/not-checked': {
-    rules: [],
-    needs: [],
-    about: 'machine',
-    subject: 'none',
-  },
+  'upstream/no-state': { about: 'machine' },
+  'upstream/unknown-group': { about: 'machine' },
+  'source/newer-state': { needs: ['another command'] },
+  'source/not-checked': { about: 'machine' },
   'lint/version-as-number': {
     rules: [
       rule(['typed'], findDoubtfulValues),
@@ -49,148 +30,59 @@ export const unranked = {
       rule(['files'], findDoubtfulSettings),
       rule(['files'], findVersionsInPlays),
     ],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
   },
   'lint/plain-secret': {
     rules: [rule(['typed'], findDoubtfulValues), rule(['files'], findDoubtfulSettings)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
   },
-  'lint/vault-order': {
-    rules: [],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/shallow-match': {
-    rules: [rule(['files', 'hosts'], findShallowMatches)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/vault-order': {},
+  'lint/shallow-match': { rules: [rule(['files', 'hosts'], findShallowMatches)] },
   'lint/lost-keyword': {
     rules: [rule(['files', 'hosts'], findLostKeywords)],
     needs: ['all plays'],
-    about: 'mistake',
-    subject: 'none',
     ifInstalled: { remedy: 'set the variable that wins only where it is needed' },
   },
   'lint/misdirected-task': {
     rules: [rule(['files', 'hosts'], findMisdirectedTasks)],
     needs: ['all plays'],
-    about: 'mistake',
-    subject: 'none',
     ifInstalled: 'keep the help',
   },
-  'lint/installed-condition': {
-    rules: [rule(['files'], findBrokenConditions)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/installed-condition': { rules: [rule(['files'], findBrokenConditions)] },
   'lint/dead-setting': {
     rules: [rule(['files'], findRetiredWords)],
-    needs: [],
-    about: 'mistake',
     subject: 'place',
   },
-  'lint/injected-fact': {
-    rules: [rule(['files'], findRetiredWords)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/injected-fact': { rules: [rule(['files'], findRetiredWords)] },
   'lint/deprecated': {
     rules: [rule(['files'], findBrokenConditions), rule(['files'], findRetiredWords)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
   },
   'lint/left-undefined': {
-    rules: [],
     needs: ['another command'],
     about: 'absence',
-    subject: 'none',
   },
   'lint/conditional-failure': {
-    rules: [],
     needs: ['another command'],
     about: 'absence',
-    subject: 'none',
   },
-  'lint/unparsable-output': {
-    rules: [],
-    needs: ['another command'],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/lost-inventory': {
-    rules: [],
-    needs: ['another command'],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/uncommitted-role': {
-    rules: [],
-    needs: ['another command'],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/unparsable-output': { needs: ['another command'] },
+  'lint/lost-inventory': { needs: ['another command'] },
+  'lint/uncommitted-role': { needs: ['another command'] },
   'lint/not-checked': {
     rules: [rule(['files'], findUnreadPlayFiles)],
-    needs: [],
     about: 'machine',
-    subject: 'none',
   },
-  'lint/not-written': {
-    rules: [],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/unused-ignore': {
-    rules: [],
-    needs: [],
-    about: 'unused',
-    subject: 'none',
-  },
-  'lint/unknown-code': {
-    rules: [],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'ansible/vars-file-type': {
-    rules: [rule(['typed', 'hosts', 'files'], findWrongTypesInFiles)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/not-written': {},
+  'lint/unused-ignore': { about: 'unused' },
+  'lint/unknown-code': {},
+  'ansible/vars-file-type': { rules: [rule(['typed', 'hosts', 'files'], findWrongTypesInFiles)] },
   'ansible/unread-vars-file': {
     rules: [rule(['files'], findUnreadFiles)],
     needs: ['all hosts'],
     about: 'unreadable file',
-    subject: 'none',
   },
-  'ansible/uncertain-value': {
-    rules: [],
-    needs: [],
-    about: 'machine',
-    subject: 'none',
-  },
-  'import/ansible-failed': {
-    rules: [],
-    needs: [],
-    about: 'machine',
-    subject: 'none',
-  },
+  'ansible/uncertain-value': { about: 'machine' },
+  'import/ansible-failed': { about: 'machine' },
   'import/needs-running': {
     rules: [rule(['files'], findUnreadFiles)],
-    needs: [],
     about: 'machine',
-    subject: 'none',
   },
 } satisfies LintRecords;

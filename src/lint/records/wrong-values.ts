@@ -1,6 +1,7 @@
 /**
  * The codes of mistakes by which a task fails, or gets a wrong value. The most serious comes first.
- * Each entry names the rules that find a code, and how `lint` and the gate treat it. `record.ts` explains the fields.
+ * Each entry has the rules that find a code, and says how `lint` and the gate (`diff --fail-on`) treat it.
+ * `record.ts` explains the fields, and has the defaults for those that are left out.
  */
 import { findMisreadResults } from '../conditions/misread-results.js';
 import { findDecimalModes } from '../plays/decimal-modes.js';
@@ -14,7 +15,7 @@ import { findOverwrittenResults } from '../plays/overwritten-results.js';
 import { findRefusedOptions } from '../plays/refused-options.js';
 import { findUnlistedHosts } from '../plays/unlisted-hosts.js';
 import { findUnusableArguments } from '../plays/unusable-arguments.js';
-import { ofPlaybooks, rule } from '../rule.js';
+import { playbookRule, rule } from '../rule.js';
 import { findDamagedTemplates } from '../syntax/damaged-templates.js';
 import { findListsAsText } from '../syntax/lists-as-text.js';
 import { findWrongFactKeys } from '../syntax/wrong-fact-keys.js';
@@ -27,7 +28,6 @@ export const wrongValues = {
   'lint/self-reference': {
     rules: [rule(['files', 'hosts'], findSelfReferences)],
     needs: ['all plays'],
-    about: 'mistake',
     subject: 'place',
   },
   'lint/undefined-variable': {
@@ -39,26 +39,20 @@ export const wrongValues = {
   },
   'lint/never-set': {
     rules: [rule(['files'], findNeverSet)],
-    needs: [],
     about: 'absence',
     subject: 'place',
     dependsOnCaller: true,
   },
   'lint/missing-file': {
-    rules: [ofPlaybooks(rule(['files'], findMissingFiles))],
-    needs: [],
-    about: 'mistake',
+    rules: [playbookRule(findMissingFiles)],
     subject: 'place',
   },
   'lint/misspelled-path': {
     rules: [rule(['files'], findMisspelledPaths)],
-    needs: [],
-    about: 'mistake',
     subject: 'place',
   },
   'lint/missing-handler': {
-    rules: [ofPlaybooks(rule(['files'], findMissingHandlers))],
-    needs: [],
+    rules: [playbookRule(findMissingHandlers)],
     about: 'absence',
     subject: 'handler',
     dependsOnCaller: true,
@@ -66,71 +60,36 @@ export const wrongValues = {
   'lint/read-without-host': {
     rules: [rule(['files'], findHostlessReads)],
     needs: ['all plays'],
-    about: 'mistake',
     subject: 'place',
   },
   'lint/unlisted-host': {
     rules: [rule(['files', 'hosts'], findUnlistedHosts)],
     needs: ['all plays'],
-    about: 'mistake',
     subject: 'place',
     ifInstalled: 'keep the help',
   },
   'lint/unusable-argument': {
-    rules: [
-      ofPlaybooks(rule(['files'], findUnusableArguments)),
-      rule(['files', 'hosts'], findRefusedOptions),
-    ],
+    rules: [playbookRule(findUnusableArguments), rule(['files', 'hosts'], findRefusedOptions)],
     needs: ['all plays'],
-    about: 'mistake',
-    subject: 'none',
   },
-  'lint/damaged-template': {
-    rules: [rule(['files'], findDamagedTemplates)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/misread-result': {
-    rules: [rule(['files'], findMisreadResults)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/damaged-template': { rules: [rule(['files'], findDamagedTemplates)] },
+  'lint/misread-result': { rules: [rule(['files'], findMisreadResults)] },
   'lint/overwritten-result': {
     rules: [rule(['files'], findOverwrittenResults)],
-    needs: [],
-    about: 'mistake',
     subject: 'place',
   },
   'lint/misspelled-key': {
     rules: [rule(['files'], findMisspelledKeys)],
-    needs: [],
-    about: 'mistake',
     subject: 'place',
   },
   'lint/wrong-fact-key': {
     rules: [rule(['files'], findWrongFactKeys)],
-    needs: [],
-    about: 'mistake',
     subject: 'fold',
   },
-  'lint/list-as-text': {
-    rules: [rule(['files'], findListsAsText)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
-  'lint/decimal-mode': {
-    rules: [rule(['files'], findDecimalModes)],
-    needs: [],
-    about: 'mistake',
-    subject: 'none',
-  },
+  'lint/list-as-text': { rules: [rule(['files'], findListsAsText)] },
+  'lint/decimal-mode': { rules: [rule(['files'], findDecimalModes)] },
   'lint/dotted-name': {
     rules: [rule(['files'], findDottedNames)],
-    needs: [],
-    about: 'mistake',
     subject: 'place',
   },
 } satisfies LintRecords;

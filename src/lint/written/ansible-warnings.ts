@@ -1,29 +1,34 @@
-/** Makes Ansible's own warnings fit among the findings: it names no invalid group, and repeats what a rule explains. */
+/**
+ * Revises the warnings that Ansible prints while it reads an inventory, so that they fit among the findings of `lint`.
+ * Its one warning "Invalid characters were found in group names" becomes a finding at each such group. A warning about
+ * a variable's name is marked as explained if a rule reports the same variable in better words.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Code } from '../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { positionAt } from '../../base/source/position.js';
-import { textAt } from '../../base/source/source.js';
+import { textAt, type Span } from '../../base/source/source.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
 import { outlineInventories } from './scanned-file.js';
 import { indexSecondNames } from '../../inventory/model/tag-groups.js';
 
+/** The codes that explain Ansible's warning about a reserved name. */
 const aboutNames: readonly Code[] = ['lint/replaced-by-ansible', 'lint/missing-prefix'];
 
 export function reviseAnsibleWarnings(
   findings: readonly RuleFinding[],
   { files, hosts }: Partial<ProjectInputs>,
 ): readonly RuleFinding[] {
+  const diagnostics = findings.map((finding) => finding.diagnostic);
   const byLine = groupedBy(
-    findings.map((finding) => finding.diagnostic).filter(({ code }) => aboutNames.includes(code)),
+    diagnostics.filter(({ code }) => aboutNames.includes(code)),
     identifyLine,
   );
   const dottedByFile = groupedBy(
-    findings.map((finding) => finding.diagnostic).filter(({ code }) => code === 'lint/dotted-name'),
-    ({ span }) =>
-      `${textAt(span).replaceAll(/["']/g, '').split(/\s*=/, 1).join()} ${span.source.path}`,
+    diagnostics.filter(({ code }) => code === 'lint/dotted-name'),
+    ({ span }) => `${readName(span)} ${span.source.path}`,
   );
   const isAboutGroups = ({ code, message }: Diagnostic): boolean =>
     code === 'import/ansible-warning' &&
@@ -48,11 +53,18 @@ export function reviseAnsibleWarnings(
   });
 }
 
+/** The name in a key such as `"shop.port"`, or in an INI assignment such as `shop.port=80`. */
+function readName(span: Span): string {
+  return textAt(span)
+    .replaceAll(/["']/g, '')
+    .replace(/\s*=.*/s, '');
+}
+
 function identifyLine({ span }: Diagnostic): string {
   return `${positionAt(span.source, span.start).line} ${span.source.path}`;
 }
 
-/** A group that a script or plugin provides is reported where Ansible's warning is. */
+/** Reports each invalid group where it is written. One that a script or plugin provides is reported at Ansible's warning. */
 function nameInvalidGroups(
   warning: Diagnostic,
   { scanned }: LintedFiles,
@@ -65,6 +77,7 @@ function nameInvalidGroups(
     `${agreeing(names, 'the group', 'the groups')} ${someNames(names)} ${agreeing(names, 'has', 'have')} invalid characters, which Ansible ${renamesGroups ? 'replaces with `_`' : 'warns of on every run'}`;
   const help = `use only letters, digits and \`_\`, with no digit first, or set \`force_valid_group_names = ${renamesGroups ? 'silently' : 'ignore'}\` in ansible.cfg`;
   const forGate = { cause: 'The name of a group has characters that Ansible calls invalid.' };
+  // Under `group_names: both`, the group of a tag has a second name such as `web-eu` on purpose.
   const secondNames = inventory.loaded && indexSecondNames(inventory.loaded.inventory);
   const findings = [...groups].flatMap((group) => {
     if (secondNames?.has(group) === true) return [];

@@ -1,4 +1,7 @@
-/** Keeps the value of a `NAME=VALUE` that is written wrongly out of findings, if it may be a secret. */
+/**
+ * Decides whether a wrongly written `NAME=VALUE` may hold a secret, such as `ansible_password=ab#cd` in an INI inventory.
+ * The findings about such text then quote and show nothing of the value.
+ */
 import { withoutSecrets } from '../../base/diagnostics/conceal.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { classifyName, isDescription, secretHint } from '../../base/secrecy/secret-names.js';
@@ -20,13 +23,13 @@ export function mayHoldSecret(name: string, value: string): boolean {
   );
 }
 
-/** The same for a text that starts with a name, such as `password=x` or `web1 password=x`. */
+/** Like `mayHoldSecret`, for a text that starts with the name, such as `password=x` or `web1 password=x`. */
 export function mayAssignSecret(text: string): boolean {
   const sign = text.search(/[=:]/);
   return sign >= 0 && mayHoldSecret(text.slice(0, sign), text.slice(sign + 1));
 }
 
-/** Ansible takes `ansible_password=…` on a line of its own for a host, which any finding may then name. */
+/** Ansible takes `ansible_password=…` on a line of its own for the name of a host. Hides such names in all findings. */
 export function withoutSecretHosts(
   findings: readonly Diagnostic[],
   hosts: readonly string[],

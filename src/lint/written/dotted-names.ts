@@ -19,7 +19,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import { spanOf, type Source, type Span } from '../../base/source/source.js';
+import type { Source, Span } from '../../base/source/source.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry } from '../../formats/yaml/node.js';
@@ -27,6 +27,7 @@ import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
 import { listVariables } from '../plays/inventory-variables.js';
 import { isUnusedThirdParty } from '../plays/unused-installed.js';
 import { holdsAnchor } from '../removal-edits.js';
+import { firstOfEach } from '../first-of-each.js';
 
 const dottedName = /^[A-Za-z_]\w*(?:\.[\w-]+)+$/;
 
@@ -62,7 +63,7 @@ export function findDottedNames(
   );
 }
 
-/** Lists each place once. */
+/** The entries with such a name in inventories, variables files and roles. Lists each place once. */
 function listDottedEntries(files: LintedFiles, hosts: LintedHosts | undefined): readonly Entry[] {
   const { project } = files.use;
   const paths = new Set([
@@ -79,11 +80,10 @@ function listDottedEntries(files: LintedFiles, hosts: LintedHosts | undefined): 
     ...listVariables(files, hosts).map(({ entry }) => entry),
     ...[...paths].flatMap((path) => entriesOf(project.files.parseIf(path, mayHaveDottedKey).root)),
   ].filter(({ key, source }) => dottedName.test(key) && !isTyped(source));
-  const places = groupedBy(
+  return firstOfEach(
     entries,
     ({ source, start, key }) => `${start} ${key} ${project.files.system.realPath(source.path)}`,
   );
-  return [...places.values()].map(([entry]) => entry);
 }
 
 function mayHaveDottedKey(text: string): boolean {
@@ -124,18 +124,15 @@ function report(entry: Entry, map: string, isMapSet: boolean, isInInventory: boo
   const keys = name.split('.');
   const nested = `${keys.join(': {')}: …${'}'.repeat(keys.length - 1)}`;
   const flat = name.replaceAll(/\W/g, '_');
-  const span = spanOf(entry);
-  const finding = diagnostic('lint/dotted-name', span, describe([name]), {
-    help: !isMapSet
-      ? `nest it, as in \`${nested}\`, or write \`${flat}\``
-      : `set the whole map, as in \`${nested}\` with its other keys, or write \`${flat}\` and read that in the map`,
-  });
+  const help = isMapSet
+    ? `set the whole map, as in \`${nested}\` with its other keys, or write \`${flat}\` and read that in the map`
+    : `nest it, as in \`${nested}\`, or write \`${flat}\``;
   return {
-    diagnostic: finding,
+    diagnostic: diagnostic('lint/dotted-name', entry, describe([name]), { help }),
     fold: {
       key: `${map} ${source.path}`,
       name,
-      describe: (names) => describe([...new Set(names)]),
+      describe,
     },
   };
 }

@@ -1,4 +1,4 @@
-/** Finds unencrypted secrets in the files in Ansible's own formats, and versions that YAML reads as numbers. */
+/** Finds unencrypted secrets, and versions that YAML reads as numbers, in Ansible's own inventories and variables files. */
 import { someNames, agreeing } from '../../base/text/some-names.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { textAt } from '../../base/source/source.js';
@@ -6,8 +6,9 @@ import { checkEntries } from '../doubtful-values.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles } from '../inputs.js';
 import { asWarning } from '../seriousness.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
+import { firstOfEach } from '../first-of-each.js';
 
+/** What follows the name in an INI line such as `password=!vault …`. */
 const vaultStart = /^\s*=\s*["']*(?:!vault\b|\$ANSIBLE_VAULT;)/;
 
 export function findDoubtfulSettings({ scanned, listLayers }: LintedFiles): readonly Foldable[] {
@@ -17,19 +18,19 @@ export function findDoubtfulSettings({ scanned, listLayers }: LintedFiles): read
   const visited = new Set<Node>();
   const findings = listLayers().flatMap(({ vars }) => checkEntries(vars, visited));
   // The hosts of a range share what is written.
-  const places = groupedBy(
+  const distinct = firstOfEach(
     findings,
     ({ span, message }) => `${span.source.path} ${span.start} ${message}`,
   );
-  return [...places.values()].flatMap(([finding]): Foldable | [] => {
+  return distinct.flatMap((finding): Foldable | [] => {
     const { path } = finding.span.source;
+    const isIni = iniPaths.has(path);
     // `ini-values.ts` knows how to quote a version in INI.
     if (finding.code !== 'lint/plain-secret')
-      return iniPaths.has(path) ? [] : { diagnostic: asWarning(finding) };
+      return isIni ? [] : { diagnostic: asWarning(finding) };
     // `ini-values.ts` also reports a value that was meant to be encrypted.
-    if (iniPaths.has(path) && vaultStart.test(finding.span.source.text.slice(finding.span.end)))
-      return [];
-    const help = iniPaths.has(path)
+    if (isIni && vaultStart.test(finding.span.source.text.slice(finding.span.end))) return [];
+    const help = isIni
       ? `INI cannot hold an encrypted value: move it to a YAML file in \`group_vars\` or \`host_vars\`, then ${finding.help ?? ''}`
       : finding.help;
     const name = textAt(finding.span);

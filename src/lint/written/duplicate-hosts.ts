@@ -14,7 +14,7 @@ import type { Item } from '../../formats/inventory-text/item.js';
 import { hasRange } from '../../inventory/model/host-range.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import { listSections, type Section } from './inventory-lines.js';
+import { listSections, type Section, portOf, writtenValue } from './inventory-lines.js';
 import type { LintedFile } from './scanned-file.js';
 
 /** Two lines of a group that have hosts in common. */
@@ -23,6 +23,7 @@ interface Repeat {
   readonly earlier: Item;
   readonly line: Item;
   readonly hosts: readonly string[];
+  /** True if `line` directly follows `earlier`, as if it had been copied from it. */
   readonly isAdjacent: boolean;
 }
 
@@ -41,7 +42,7 @@ export function findDuplicateHosts({ scanned }: LintedFiles): readonly Foldable[
   });
 }
 
-/** The warnings about a later copy of the host that is written, or has a variable, at this place. */
+/** If `place` is the line of a host, or a variable in it, returns the warnings about a later copy of that host. */
 export function listWarningsOfCopies(
   scanned: readonly LintedFile[],
   place: Span,
@@ -73,15 +74,11 @@ function checkGroup(sections: readonly Section[]): readonly (Repeat & { finding:
       const copies = groupedBy(hostsOf(line), (host) => members.get(host));
       for (const [earlier, hosts] of copies)
         // A second port is left to `ignored-ports.ts`.
-        if (['', portOf(earlier)].includes(portOf(line)))
+        if ([undefined, portOf(earlier)].includes(portOf(line)))
           repeats.push({ group, earlier, line, hosts, isAdjacent: lines[index - 1] === earlier });
       for (const host of hostsOf(line)) members.set(host, line);
     }
   return repeats.map((repeat) => ({ ...repeat, finding: report(repeat, members) }));
-}
-
-function portOf(line: Item): string {
-  return (line.key ?? '').slice(patternOf(line).length);
 }
 
 /** The message does not quote the values, which may be secrets. */
@@ -111,8 +108,10 @@ function describeCopies(hosts: readonly string[], group: string): string {
   return `${someNames(hosts)} ${agreeing(hosts, 'is', 'are')} written twice in group \`${group}\``;
 }
 
+/** The variables in which two copies differ. With `mayAdd`, one that only one copy has makes no difference. */
 function listDifferences(earlier: Item, line: Item, mayAdd: boolean): readonly string[] {
-  const [before, after] = [readVariables(earlier), readVariables(line)];
+  const before = readVariables(earlier);
+  const after = readVariables(line);
   const names = mayAdd
     ? [...after.keys()].filter((name) => before.has(name))
     : [...before.keys(), ...after.keys()];
@@ -123,14 +122,11 @@ function listDifferences(earlier: Item, line: Item, mayAdd: boolean): readonly s
 const readVariables = oncePerObject(({ children, alias }: Item): ReadonlyMap<string, string> => {
   if (alias !== undefined) return new Map([[`*${alias}`, '']]);
   return new Map(
-    children.map(({ key = '', source, valueStart, valueEnd }) => [
-      key,
-      source.text.slice(valueStart, valueEnd).replace(/[\s"']/g, ''),
-    ]),
+    children.map((child) => [child.key ?? '', writtenValue(child).replace(/[\s"']/g, '')]),
   );
 });
 
-/** Counts in the first label that has a number, and in the last one of an address. */
+/** The name that follows in a series: `web02.dc1` for `web01.dc1`, and `192.0.2.8` for `192.0.2.7`. */
 function countUp(host: string): string | undefined {
   const labels = host.split('.');
   const index = /^[\d.]+$/.test(host)

@@ -7,15 +7,15 @@ import { spanOf, textAt } from '../../base/source/source.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { subtreeOf, type Item } from '../../formats/inventory-text/item.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import { scanYaml } from '../../formats/inventory-text/scan-yaml.js';
 import { parseTaskSources } from '../conditions/written-conditions.js';
 import { isThirdParty } from '../plays/third-party.js';
 import { mayRepeatKey } from './repeated-keys.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { listWarningsOfCopies } from './duplicate-hosts.js';
-import type { LintedFile } from './scanned-file.js';
+import { type LintedFile, scanFile } from './scanned-file.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
+import { writtenValue } from './inventory-lines.js';
 
 export function findDuplicateKeys({ scanned, use }: LintedFiles): readonly Foldable[] {
   return [...scanned, ...scanSuspectTasks(use.project)].flatMap(checkFile).map((finding) => ({
@@ -39,12 +39,12 @@ function scanSuspectTasks(project: Project): readonly LintedFile[] {
     const { path } = source;
     if (kind !== 'list' || all.isUnlocked(path)) return [];
     if (isThirdParty(project, path) && !used().has(path)) return [];
-    const file = scanYaml(source);
-    return file === undefined ? [] : { ...file, content: 'tasks' as const };
+    return scanFile(source, 'tasks') ?? [];
   });
 }
 
 function checkFile({ root, content }: LintedFile): readonly Diagnostic[] {
+  // In INI, only the variables in the line of a host can be duplicates.
   const maps =
     content === 'ini' ? root.children.flatMap(({ children }) => children) : subtreeOf(root);
   return maps.flatMap(({ children }) =>
@@ -56,7 +56,7 @@ function checkFile({ root, content }: LintedFile): readonly Diagnostic[] {
   );
 }
 
-/** `1` and `"1"` are different keys. Ansible accepts several merge keys. */
+/** Equal for two items with the same key. `1` and `"1"` are different keys. Undefined for `<<`, which may be repeated. */
 function identifyKey(item: Item): string | undefined {
   const { key } = item;
   if (key === undefined || key === '<<') return undefined;
@@ -74,10 +74,8 @@ const listKeyword = /^(?:when|changed_when|failed_when|tags|notify|listen)$/;
 const collectMeanings = oncePerObject((item: Item): ReadonlySet<string> => {
   const isList = listKeyword.test(item.key ?? '') && item.children.length > 0;
   return new Set(
-    (isList ? item.children : [item]).map(({ source, valueStart, valueEnd }) =>
-      source.text
-        .slice(valueStart, valueEnd)
-        .trim()
+    (isList ? item.children : [item]).map((value) =>
+      writtenValue(value)
         .replace(/^(["'])([a-z/{][^\\]*)\1$/i, '$2')
         .replace(/^(?:yes|true|on)$/i, 'true')
         .replace(/^(?:no|false|off)$/i, 'false'),
@@ -93,6 +91,7 @@ function adviseInTasks({ key = '', parent }: Item): string {
     : 'keep the one that is right';
 }
 
+/** Reports an earlier copy of a key. It is a warning if something in its value is missing from the last copy. */
 function reportDuplicate(first: Item, last: Item, isInTasks: boolean): Diagnostic {
   const kept = collectTexts(last);
   const isRepeated =
@@ -115,6 +114,7 @@ function reportDuplicate(first: Item, last: Item, isInTasks: boolean): Diagnosti
     : report(`, so ${someNames(names)} ${agreeing(names, 'is', 'are')} lost`, 'merge the two');
 }
 
+/** A value without keys of its own, somewhere below a repeated key. */
 interface Leaf {
   /** The path and the value. */
   readonly text: string;
@@ -123,10 +123,10 @@ interface Leaf {
 }
 
 function listLeaves(item: Item, path: readonly string[] = []): readonly Leaf[] {
-  const { children, source, valueStart, valueEnd } = item;
+  const { children } = item;
   if (children.length > 0 && children.every(({ key }) => key !== undefined))
     return children.flatMap((child) => listLeaves(child, [...path, child.key ?? '']));
-  const value = source.text.slice(valueStart, valueEnd).trim();
+  const value = writtenValue(item);
   if (value === '' && path.length === 0) return [];
   return [{ text: JSON.stringify([path, value]), name: path.at(-1) }];
 }

@@ -1,4 +1,7 @@
-/** How a project uses a variable that looks like a boolean but is a string. */
+/**
+ * Finds out how a project uses a variable that looks like a boolean but is a string, such as `debug=false` in an INI
+ * inventory. `when: debug` is then true, while `when: debug | bool` works as meant.
+ */
 import { findReads } from '../../analysis/names/reads.js';
 import { findUses } from '../../analysis/search/uses.js';
 import type { Span } from '../../base/source/source.js';

@@ -1,10 +1,17 @@
-/** Finds ports that Ansible ignores, because it only takes a host's port from its first mention. */
-import { hostsOf, patternOf } from '../../ansible/ask/outline/outline.js';
+/**
+ * Finds ports that Ansible ignores, because it takes the port of a host only from its first mention:
+ *
+ *     [web]
+ *     server:2201
+ *     [db]
+ *     server:2202    # the same host, still on port 2201
+ */
+import { hostsOf } from '../../ansible/ask/outline/outline.js';
 import { memo } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../base/source/source.js';
 import type { Item } from '../../formats/inventory-text/item.js';
-import { listSections } from './inventory-lines.js';
+import { listLines, portOf } from './inventory-lines.js';
 import { foldValue } from '../../ansible/layers/fold.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
@@ -13,11 +20,9 @@ export function findIgnoredPorts(
   { scanned }: LintedFiles,
   { views }: LintedHosts,
 ): readonly Foldable[] {
-  const lines = listSections(scanned, 'hosts').flatMap((section) => section.lines);
+  const lines = listLines(scanned, 'hosts');
   if (lines.every((line) => portOf(line) === undefined)) return [];
-  const layersOf = new Map(
-    views.all.flatMap((view) => view.listHosts()).map(({ name, layers }) => [name, layers]),
-  );
+  const layersOf = new Map(views.listHosts().map(({ name, layers }) => [name, layers]));
   const findPort = (host: string): string | undefined => {
     const port = foldValue(layersOf.get(host) ?? [], 'ansible_port');
     return port !== undefined && 'value' in port ? String(port.value) : undefined;
@@ -41,8 +46,4 @@ export function findIgnoredPorts(
     });
     return { diagnostic: finding };
   });
-}
-
-function portOf(line: Item): string | undefined {
-  return patternOf(line) === line.key ? undefined : /\d+$/.exec(line.key ?? '')?.[0];
 }

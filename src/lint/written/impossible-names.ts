@@ -11,29 +11,32 @@
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import { textAt, type Span } from '../../base/source/source.js';
+import { textAt, type Span, spanOf } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
 import type { Item } from '../../formats/inventory-text/item.js';
 import type { LintedFiles } from '../inputs.js';
 import { mayAssignSecret } from './assigned-secrets.js';
-import { listSections, type Section } from './inventory-lines.js';
+import { listSections, type Section, writtenValue, listLines } from './inventory-lines.js';
+import { plain } from '../finding.js';
 
 export function findImpossibleNames({ scanned }: LintedFiles): readonly Foldable[] {
   const inventories = scanned.filter(
     ({ content, root }) => content === 'ini' || !root.children.some(({ key }) => key === 'plugin'),
   );
-  const sections = listSections(inventories, 'hosts');
+  // A host with an address may have any name.
   const aliases = new Set(
-    sections.flatMap(({ lines }) => lines.filter(hasAddress).map(({ key }) => key)),
+    listLines(inventories, 'hosts')
+      .filter(hasAddress)
+      .map(({ key }) => key),
   );
   return [
-    ...sections.flatMap(({ group, lines }) =>
+    ...listSections(inventories, 'hosts').flatMap(({ group, lines }) =>
       lines.flatMap((line) => checkHost(line, group, aliases.has(line.key)) ?? []),
     ),
     ...(['hosts', 'children', 'vars'] as const)
       .flatMap((role) => listSections(inventories, role))
       .flatMap((section) => checkTextInPlaceOfMap(section, aliases) ?? []),
-  ].map((finding) => ({ diagnostic: finding }));
+  ].map(plain);
 }
 
 function hasAddress({ children }: Item): boolean {
@@ -68,8 +71,8 @@ function checkTextInPlaceOfMap(
   aliases: ReadonlySet<string | undefined>,
 ): Diagnostic | undefined {
   if (!item.form.endsWith('scalar') || item.alias !== undefined || item.hasTag) return undefined;
-  const written = item.source.text.slice(item.valueStart, item.valueEnd);
-  const text = written
+  // Strips comments, then an anchor and the header of a block scalar, and then quotes.
+  const text = writtenValue(item)
     .replace(/(?<!\S)#.*/g, '')
     .replace(/^\s*(?:&\S+\s*)?(?:[|>]\S*)?/, '')
     .replace(/^["']|["']$/g, '')
@@ -93,7 +96,7 @@ function splitNames(text: string): readonly string[] {
   return text.split(/[\s,;]+/).filter((name) => name !== '');
 }
 
-/** `suffix` follows each name in the format of the file. */
+/** Reports several names that Ansible reads as one. `suffix` must follow each name: a colon in YAML, and nothing in INI. */
 function reportJoined(
   place: Span,
   names: readonly string[],
@@ -145,6 +148,6 @@ function report(place: Span, message: string, help: string): Diagnostic {
 }
 
 /** Keeps `value` out of excerpts if `text` may have a secret. */
-function hideSecret(finding: Diagnostic, text: string, { source, start, end }: Span): Diagnostic {
-  return mayAssignSecret(text) ? { ...finding, secrets: [[{ source, start, end }]] } : finding;
+function hideSecret(finding: Diagnostic, text: string, value: Span): Diagnostic {
+  return mayAssignSecret(text) ? { ...finding, secrets: [[spanOf(value)]] } : finding;
 }

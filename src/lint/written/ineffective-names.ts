@@ -1,8 +1,7 @@
 /**
- * Finds variables whose name keeps the value from arriving: Ansible sets that name itself, or reads
- * the setting only with the prefix `ansible_`.
- * A replaced value is not reported if only `hostvars` or an expression of the inventory reads it, and can get
- * it.
+ * Finds variables whose name keeps the value from arriving. Either Ansible sets that name itself, like `group_names`, and
+ * replaces the value. Or it is a setting without its prefix, like `become_user` for `ansible_become_user`.
+ * A replaced value is not reported if only `hostvars` or an expression of the inventory reads it, and can still get it.
  */
 import { findWrittenUses, isUsed, lineAround, type Use } from '../../analysis/search/uses.js';
 import { findKind } from '../../ansible/files/file-kind.js';
@@ -12,7 +11,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { spanOf, textAt } from '../../base/source/source.js';
+import { textAt } from '../../base/source/source.js';
 import { reservedByAnsible } from '../../inventory/check/ansible-names.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listVariables, type Variable } from '../plays/inventory-variables.js';
@@ -34,7 +33,7 @@ export function findIneffectiveNames(
     const findings = (isOwnName(name) ? checkOwnName : checkSetting)(name, places, files);
     return findings.map((finding) => ({
       diagnostic: finding,
-      // That finding names the variable which was meant.
+      // `lint/unread-variable` says more, since it names the variable that was meant.
       explainedBy:
         finding.code === 'lint/missing-prefix' && finding.severity === 'warning'
           ? [{ ...finding, code: 'lint/unread-variable' as const }]
@@ -50,17 +49,18 @@ const advice: Readonly<Record<string, string>> = {
   vars: 'move its keys up one level, or give it another name',
 };
 
+/** Checks the places that set a name which Ansible sets itself. */
 function checkOwnName(
   name: string,
   places: readonly Variable[],
   files: LintedFiles,
 ): readonly Diagnostic[] {
   const { project } = files.use;
-  const plain = new Set(files.scanned.map(({ root }) => root.source.path));
+  const scannedPaths = new Set(files.scanned.map(({ root }) => root.source.path));
   // The sources that may have expressions: typed inventories, and the settings of plugins.
   const expressions = new Set(
     files.sources
-      .filter((source) => !plain.has(source.path) || findKind(source) === 'dynamic')
+      .filter((source) => !scannedPaths.has(source.path) || findKind(source) === 'dynamic')
       .map(({ path }) => path),
   );
   const isOnlyInRoles = isSetOnTop(name, 'role') && !isSetOnTop(name, 'task');
@@ -72,26 +72,28 @@ function checkOwnName(
   const reads = uses.filter(({ how }) => how === 'name');
   if (isOnlyInRoles && (reads.length === 0 || !reads.every(isInRole))) return [];
   // `hostvars`, and plugins such as `constructed`, can get the value that tasks do not.
+  const arrivesInHostvars =
+    isSetOnTop(name, 'role') &&
+    !isSetOnTop(name, 'hostvars') &&
+    uses.some(({ span }) => textAt(lineAround(span)).includes('hostvars'));
+  const mentionButNoKey = new RegExp(`\\b${name}\\b(?!["']?:)`);
   const mayArrive =
-    (isSetOnTop(name, 'role') &&
-      !isSetOnTop(name, 'hostvars') &&
-      uses.some(({ span }) => textAt(lineAround(span)).includes('hostvars'))) ||
-    files.sources.some(
-      ({ path, text }) => expressions.has(path) && new RegExp(`\\b${name}\\b(?!["']?:)`).test(text),
-    );
+    arrivesInHostvars ||
+    files.sources.some(({ path, text }) => expressions.has(path) && mentionButNoKey.test(text));
   const [read] = reads;
   if (mayArrive && read === undefined) return [];
   const message = `Ansible sets \`${name}\` itself, so ${isOnlyInRoles ? 'roles' : 'tasks'} never see this value`;
   return places
     .filter(({ layer }) => isHiddenByAnsible(name, 'role', () => [layer]))
     .map(({ entry }) =>
-      diagnostic('lint/replaced-by-ansible', spanOf(entry), message, {
+      diagnostic('lint/replaced-by-ansible', entry, message, {
         related: read ? [{ span: read.span, message: "this gets Ansible's value" }] : [],
         help: advice[name] ?? 'give it another name, or remove it',
       }),
     );
 }
 
+/** Checks the places that set a setting without its prefix. */
 function checkSetting(
   name: string,
   places: readonly Variable[],
@@ -106,7 +108,7 @@ function checkSetting(
   const message = `${doubt}\`${name}\` has no effect: nothing reads it, and Ansible's setting is \`${setting}\``;
   return places.map(({ entry }) => {
     const help = `rename it to \`${setting}\` if it should apply to every task, or remove it`;
-    const finding = diagnostic('lint/missing-prefix', spanOf(entry), message, { help });
+    const finding = diagnostic('lint/missing-prefix', entry, message, { help });
     return mayBeRead ? asHint(finding) : finding;
   });
 }

@@ -1,19 +1,30 @@
-/** Finds the lines of an INI inventory that Ansible reads differently from how they look, and what `import` makes of them. */
+/**
+ * Finds the lines of an INI inventory that Ansible reads differently from how they look:
+ *
+ *     [web:vars]
+ *     web1 port=80          # no host, but a variable named `web1 port`
+ *     region=eu # Europe    # the comment is part of the value
+ *     php_version=8.10      # the number 8.1
+ *     debug=false           # a string, which a condition takes for true
+ *     token=!vault …        # never decrypted
+ *
+ * It also finds the string `false` in a typed inventory, into which `import` copies it from such a line.
+ */
 import { moveVaultHelp } from '../../ansible/ask/log-diagnostics.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { textAt, type Span } from '../../base/source/source.js';
+import type { Span } from '../../base/source/source.js';
 import { shellWords } from '../../base/text/shell-words.js';
 import type { Item } from '../../formats/inventory-text/item.js';
 import { variableLayers } from '../../inventory/model/variable-layers.js';
-import { isVersionName } from '../doubtful-values.js';
+import { checkVersion } from '../doubtful-values.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { Linted } from '../linted.js';
 import { asHint, asWarning } from '../seriousness.js';
 import { type FlagUse, judgeFlagUses } from './flag-uses.js';
 import type { LintedFiles } from '../inputs.js';
 import { memo, once } from '../../base/data/memo.js';
-import { listSections } from './inventory-lines.js';
+import { listSections, listLines, writtenValue } from './inventory-lines.js';
+import { plain } from '../finding.js';
 
 export function findMisreadLines(files: LintedFiles): readonly Foldable[] {
   const { scanned } = files;
@@ -22,20 +33,20 @@ export function findMisreadLines(files: LintedFiles): readonly Foldable[] {
     lines.map((item) => ({ group, item })),
   );
   const assignments = [
-    ...groupLines.map(({ item }) => ({ item, text: textAt(valueOf(item)).trim() })),
-    ...listSections(ini, 'hosts')
-      .flatMap(({ lines }) => lines.flatMap(({ children }) => children))
-      .map((item) => ({ item, text: shellWords(textAt(valueOf(item)))?.[0] ?? '' })),
+    ...groupLines.map(({ item }) => ({ item, text: writtenValue(item) })),
+    ...listLines(ini, 'hosts')
+      .flatMap(({ children }) => children)
+      .map((item) => ({
+        item,
+        text: shellWords(item.source.text.slice(item.valueStart, item.valueEnd))?.[0] ?? '',
+      })),
   ];
-  const flags = assignments.filter(isFalseString);
   const hasUnvault = once(() => files.use.text.findLines(/\bunvault\b/).length > 0);
-  const judged = new Map<string, FlagUse>();
-  const judge = (name: string): FlagUse => judgeFlagUses(files, name);
   return [
     ...groupLines.flatMap(({ group, item }) => checkGroupLine(item, group)),
-    ...assignments.flatMap(checkVersion),
+    ...assignments.flatMap(checkIniVersion),
     ...assignments.flatMap((assignment) => checkVault(assignment, hasUnvault)),
-    ...flags.flatMap((flag) => reportFlag(flag, memo(judged, flag.item.key ?? '', judge))),
+    ...judgeFlags(files, assignments).flatMap((flag) => reportFlag(flag, '=False')),
   ];
 }
 
@@ -45,57 +56,58 @@ interface Assignment {
   readonly text: string;
 }
 
-function valueOf({ source, valueStart: start, valueEnd: end }: Item): Span {
-  return { source, start, end };
+function checkGroupLine(line: Item, group: string): readonly Foldable[] {
+  const ofName = checkName(line, group);
+  const ofComment = checkComment(line).map((finding) => ({
+    diagnostic: finding,
+    explainedBy: ofName,
+  }));
+  return [...ofName.map(plain), ...ofComment];
 }
 
-function checkGroupLine(line: Item, group: string): readonly Foldable[] {
-  const [host, comment] = [checkName(line, group), checkComment(line)];
+function checkName(line: Item, group: string): Diagnostic[] {
+  const [host = '', variable] = (line.key ?? '').split(/\s+/);
+  if (variable === undefined) return [];
+  const message = `\`${host}\` is not added as a host: below \`[${group}:vars]\`, the line sets a variable named \`${line.key ?? ''}\``;
   return [
-    ...(host ? [{ diagnostic: host }] : []),
-    ...(comment ? [{ diagnostic: comment, explainedBy: host ? [host] : [] }] : []),
+    diagnostic('lint/host-in-vars', line, message, {
+      help: `move the line below \`[${group}]\`; if it is a variable, remove the space from its name`,
+    }),
   ];
 }
 
-function checkName(line: Item, group: string): Diagnostic | undefined {
-  const [host = '', variable] = (line.key ?? '').split(/\s+/);
-  if (variable === undefined) return undefined;
-  const message = `\`${host}\` is not added as a host: below \`[${group}:vars]\`, the line sets a variable named \`${line.key ?? ''}\``;
-  return diagnostic('lint/host-in-vars', line, message, {
-    help: `move the line below \`[${group}]\`; if it is a variable, remove the space from its name`,
-  });
-}
-
+/** The parts of a value in which `#` is meant as text: `"…"`, `'…'`, `{{ … }}` and `{# … #}`. */
 const quotedOrTemplate = /(?<!\w)(?:"[^"]*"|'[^']*')|\{\{[^{}]*\}\}|\{#[^{}]*#\}/g;
 
 /** The message does not quote the value, which may be a secret. */
-function checkComment(line: Item): Diagnostic | undefined {
-  const text = textAt(valueOf(line)).trim().replace(quotedOrTemplate, 'x');
+function checkComment(line: Item): Diagnostic[] {
+  const text = writtenValue(line).replace(quotedOrTemplate, 'x');
+  // Matches ` # note` and ` ; note`, but not ` #1`.
   const mark = /\s(#(?!\d)|;(?=\s*\p{L}))|^(#)\s/u.exec(text);
-  if (mark === null) return undefined;
+  if (mark === null) return [];
   const message = `the text after \`${mark[1] ?? '#'}\` is not a comment here, and becomes part of the value of \`${line.key ?? ''}\``;
-  return diagnostic('lint/comment-in-value', line, message, {
-    help: 'move the comment to its own line; if the text belongs to the value, put the whole value in quotes',
-  });
-}
-
-function checkVersion({ item, text }: Assignment): readonly Foldable[] {
-  const { key = '' } = item;
-  if (!isVersionName(key) || !/^\d+\.\d+0$/.test(text)) return [];
-  const quoted = item.parent?.key?.endsWith(':vars') === true ? `"${text}"` : `'"${text}"'`;
-  const message = `\`${key}\` is the number ${Number(text)}, not the version ${text}`;
-  const finding = diagnostic('lint/version-as-number', item, message, {
-    help: `write \`${key}=${quoted}\``,
-  });
   return [
-    {
-      diagnostic: asWarning(finding),
-      fold: { key: `${item.source.path} ${message}`, name: key, describe: () => message },
-    },
+    diagnostic('lint/comment-in-value', line, message, {
+      help: 'move the comment to its own line; if the text belongs to the value, put the whole value in quotes',
+    }),
   ];
 }
 
-/** The filter `unvault` opens such a text, if it has no tag. */
+function checkIniVersion({ item, text }: Assignment): readonly Foldable[] {
+  const { key = '' } = item;
+  // In a host's line, Ansible removes one pair of quotes before Python reads the value.
+  const quote = (): string => (item.parent?.key?.endsWith(':vars') ? `"${text}"` : `'"${text}"'`);
+  return checkVersion(key, text, item, () => `write \`${key}=${quote()}\``).map((finding) => ({
+    diagnostic: asWarning(finding),
+    fold: {
+      key: `${item.source.path} ${finding.message}`,
+      name: key,
+      describe: () => finding.message,
+    },
+  }));
+}
+
+/** Vault text without `!vault` is spared if the project uses the filter `unvault`, which can decrypt it. */
 function checkVault({ item, text }: Assignment, hasUnvault: () => boolean): readonly Foldable[] {
   const [, mark] = /^["']?(!vault\b|\$ANSIBLE_VAULT;)/.exec(text) ?? [];
   if (mark === undefined || (mark !== '!vault' && hasUnvault())) return [];
@@ -103,38 +115,47 @@ function checkVault({ item, text }: Assignment, hasUnvault: () => boolean): read
   return [{ diagnostic: diagnostic('lint/vault-in-ini', item, message, { help: moveVaultHelp }) }];
 }
 
+/** A variable whose value may be meant as a boolean. */
 interface Flag {
   readonly item: Span & { readonly key?: string | undefined };
   readonly text: string;
 }
 
-/** `import` keeps such a string. In YAML it has quotes, so it is only a mistake if a condition tests it. */
+/** Finds the string `false` in a typed inventory. Its quotes show that it is a string, so it is only a mistake if a condition tests it. */
 export function findQuotedFlags({ resolution }: Linted, files: LintedFiles): readonly Foldable[] {
   const flags = variableLayers(resolution.loaded.workspace.files).flatMap(({ entries }) =>
     entries.flatMap((item) =>
       item.value.kind === 'string' ? { item, text: item.value.value } : [],
     ),
   );
-  return [...groupedBy(flags.filter(isFalseString), ({ item }) => item.key)].flatMap(
-    ([name, all]) => {
-      const use = judgeFlagUses(files, name);
-      return use.kind === 'tested' ? all.flatMap((flag) => reportFlag(flag, use, ': false')) : [];
-    },
+  return judgeFlags(files, flags).flatMap((flag) =>
+    flag.use.kind === 'tested' ? reportFlag(flag, ': false') : [],
   );
 }
 
-/** Ansible converts its own settings. */
+type JudgedFlag = Flag & { readonly use: FlagUse };
+
+/** Picks the strings that look like the boolean false, and finds out once for each name how the project uses it. */
+function judgeFlags(files: LintedFiles, flags: readonly Flag[]): readonly JudgedFlag[] {
+  const uses = new Map<string, FlagUse>();
+  return flags.filter(isFalseString).map((flag) => ({
+    ...flag,
+    use: memo(uses, flag.item.key ?? '', (name) => judgeFlagUses(files, name)),
+  }));
+}
+
+/** `False` becomes a real boolean. Ansible converts its own settings, whose names start with `ansible_`. */
 function isFalseString({ item: { key = '' }, text }: Flag): boolean {
   return /^(?:false|no|off)$/i.test(text) && text !== 'False' && /^(?!ansible_)\w+$/.test(key);
 }
 
-function reportFlag({ item, text }: Flag, use: FlagUse, cure = '=False'): readonly Foldable[] {
+function reportFlag({ item, text, use }: JudgedFlag, correction: string): readonly Foldable[] {
   const { key = '' } = item;
   if (use.kind === 'converted') return [];
   const message = `\`${key}\` is the string \`${text}\`, which a condition treats as true`;
   const finding = diagnostic('lint/false-as-string', item, message, {
     related: use.span ? [{ span: use.span, message: 'it is tested here without `| bool`' }] : [],
-    help: `if it is meant as a boolean, write \`${key}${cure}\``,
+    help: `if it is meant as a boolean, write \`${key}${correction}\``,
   });
   const fold = { key: `${item.source.path} ${key}`, name: key, describe: () => message };
   return [{ diagnostic: use.kind === 'text' ? asHint(finding) : finding, fold }];

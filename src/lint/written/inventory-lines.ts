@@ -1,6 +1,12 @@
-/** The host lines and group variables of an INI or YAML inventory, as they are written. */
+/**
+ * The sections of an INI or YAML inventory as they are written, in one form for both formats. `[web:vars]` in INI and
+ * the key `vars` below `web` in YAML are both a section with the group `web` and the role `vars`.
+ */
 import type { Item } from '../../formats/inventory-text/item.js';
 import type { LintedFile } from './scanned-file.js';
+import { patternOf } from '../../ansible/ask/outline/outline.js';
+
+type Role = 'hosts' | 'children' | 'vars';
 
 export interface Section {
   readonly group: string;
@@ -11,16 +17,28 @@ export interface Section {
 }
 
 /** The sections with one role, in reading order. */
-export function listSections(
-  files: readonly LintedFile[],
-  role: 'hosts' | 'children' | 'vars',
-): readonly Section[] {
+export function listSections(files: readonly LintedFile[], role: Role): readonly Section[] {
   return files
     .flatMap(({ root, content }) => {
       if (content === 'vars') return [];
       return root.children.flatMap(content === 'ini' ? readIniSection : readYamlGroup);
     })
     .filter((section) => section.role === role);
+}
+
+/** The lines of all sections with one role, such as all lines that name a host. */
+export function listLines(files: readonly LintedFile[], role: Role): readonly Item[] {
+  return listSections(files, role).flatMap(({ lines }) => lines);
+}
+
+/** The value of an item as it is written, without the white space around it. */
+export function writtenValue({ source, valueStart, valueEnd }: Item): string {
+  return source.text.slice(valueStart, valueEnd).trim();
+}
+
+/** The port in a host's line, such as `2222` in `web1:2222`. */
+export function portOf(line: Item): string | undefined {
+  return patternOf(line) === line.key ? undefined : /\d+$/.exec(line.key ?? '')?.[0];
 }
 
 function readIniSection(item: Item): readonly Section[] {

@@ -11,7 +11,8 @@ import { shellWords } from '../../base/text/shell-words.js';
 import type { Item } from '../../formats/inventory-text/item.js';
 import type { LintedFiles } from '../inputs.js';
 import { mayHoldSecret } from './assigned-secrets.js';
-import { listSections } from './inventory-lines.js';
+import { listLines, writtenValue } from './inventory-lines.js';
+import { endOfLine } from '../../base/yaml-tokens/characters.js';
 
 /** What one value loses. */
 interface Loss {
@@ -24,11 +25,9 @@ interface Loss {
 
 export function findLostText({ scanned }: LintedFiles): readonly Foldable[] {
   const ini = scanned.filter(({ content }) => content === 'ini');
-  const listLines = (role: 'hosts' | 'vars'): readonly Item[] =>
-    listSections(ini, role).flatMap(({ lines }) => lines);
   return [
-    ...listLines('hosts').flatMap(checkHostLine),
-    ...listLines('vars').flatMap((item) => report(item, findEscapeInString(item))),
+    ...listLines(ini, 'hosts').flatMap(checkHostLine),
+    ...listLines(ini, 'vars').flatMap((item) => report(item, findEscapeInString(item))),
   ];
 }
 
@@ -44,10 +43,6 @@ function checkHostLine(line: Item): readonly Foldable[] {
   });
 }
 
-function writtenValue({ source, valueStart, valueEnd }: Item): string {
-  return source.text.slice(valueStart, valueEnd).trim();
-}
-
 /** What follows a `#` that has no space before it. */
 interface CutText {
   /** From the `#` to the next space. */
@@ -59,15 +54,13 @@ interface CutText {
 
 function findCutText({ source, valueEnd }: Item): CutText | undefined {
   if (source.text[valueEnd] !== '#') return undefined;
-  const lineBreak = /[\r\n]|$/g;
-  lineBreak.lastIndex = valueEnd;
-  const lineEnd = lineBreak.exec(source.text)?.index ?? valueEnd;
+  const lineEnd = endOfLine(source.text, valueEnd);
   const [tail = '', next = '#'] = source.text.slice(valueEnd, lineEnd).trim().split(/\s+/, 2);
   const rest = /^\w+=/.test(next) ? 'variables' : 'prose';
   return { tail, rest: next.startsWith('#') ? 'nothing' : rest, lineEnd };
 }
 
-/** False for a comment that only lacks its space, and for a variable that is commented out. */
+/** Whether the text after `#` was meant as part of the value. False for a comment that only lacks its space, and for a variable that is commented out. */
 function isPartOfValue(item: Item, { tail, rest }: CutText): boolean {
   const { key = '' } = item;
   if (/(?<!\\)["']$/.test(writtenValue(item))) return false;
@@ -86,6 +79,7 @@ function describeCut(value: string, { tail, rest }: CutText): Loss {
   };
 }
 
+/** Reports a host such as `rack#2`, whose name ends at the `#`. */
 function reportCutName(line: Item, { tail, rest }: CutText): readonly Foldable[] {
   const isName = rest === 'variables' ? /^#[\w.-]+$/ : /^#\d[\w-]*$/;
   const { key = '' } = line;
@@ -98,7 +92,9 @@ function reportCutName(line: Item, { tail, rest }: CutText): readonly Foldable[]
   return [{ diagnostic: diagnostic('lint/lost-text', line, message, { help, forGate }) }];
 }
 
+/** A string in single or double quotes, or a backslash with what it escapes. */
 const quotedOrEscaped = /'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"|\\(?:\{\{|.)/gsu;
+/** An escape that no shell needs, such as `\d` or `\.`, so that its backslash was meant as text. */
 const needlessEscape = /^\\(?:[\p{L}\p{N}_.%-]|\{\{)/u;
 /** The start of a path of Windows, such as `C:\` or `\\server\share`. */
 const windowsPath = /^(?:[A-Za-z]:\\(?!\\)|\\\\[\w.-]+\\(?!\\))/;
@@ -126,7 +122,7 @@ function findLostBackslash(value: string): Loss | undefined {
   };
 }
 
-/** Undefined if a quote is not closed. */
+/** Reads a word as a shell does, but keeps the backslashes that were meant as text. Undefined if a quote is not closed. */
 function readKeepingBackslashes(word: string): string | undefined {
   const doubled = word.replace(quotedOrEscaped, (piece) =>
     needlessEscape.test(piece) ? `\\${piece}` : piece,
@@ -157,7 +153,10 @@ function findOddSpace(value: string): Loss | undefined {
   };
 }
 
-/** A text may well have `\n` or `\t` on purpose, but not a path of Windows, an account or a password. */
+/**
+ * Finds a quoted value below `[group:vars]` in which Python reads an escape, as in `"C:\temp"`. Other text may well have
+ * `\n` or `\t` on purpose, but a path of Windows, an account or a password does not.
+ */
 function findEscapeInString(item: Item): Loss | undefined {
   const { key = '' } = item;
   const [, , text = ''] = /^(["'])([^"']*)\1$/.exec(writtenValue(item)) ?? [];

@@ -6,7 +6,8 @@
  *     production: {children: {web: {hosts: {live1: }}}}
  *
  * A group may have several parents. It is only reported if at least two of them get members that are written
- * nowhere below them. Who also gives the group members at the top level knows that it is one group.
+ * nowhere below them. It is not reported if the group also gets members at the top level,
+ * which shows that the author knows it is one group.
  */
 import { hostsOf } from '../../ansible/ask/outline/outline.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -37,10 +38,16 @@ export function findMergedGroups({ scanned }: LintedFiles): readonly Foldable[] 
   );
   const membersByGroup = new Map<string, ReadonlySet<string>>();
   const listWrittenBelow = (group: string): ReadonlySet<string> =>
-    memo(membersByGroup, group, () => {
-      const sectionsOfGroup = sectionsByGroup().get(group) ?? [];
-      return new Set(sectionsOfGroup.flatMap(({ item }) => listMembers(item)));
-    });
+    memo(
+      membersByGroup,
+      group,
+      () =>
+        new Set(
+          sectionsByGroup()
+            .get(group)
+            ?.flatMap(({ item }) => listMembers(item)),
+        ),
+    );
   return [...groupedBy(nested, ({ item }) => item.key ?? '')].flatMap(([group, places]) => {
     if (places.every(({ parent }) => parent === places[0].parent)) return [];
     const nestedItems = new Set<Item | undefined>(places.map(({ item }) => item));
@@ -82,7 +89,7 @@ function checkGroup(
   const foreign = someNames(allMembers.filter((member) => isForeign(member, first)));
   const message = `\`${group}\` below ${parents} is one group, so \`${first.parent}\` also gets ${foreign}`;
   return {
-    diagnostic: diagnostic('lint/merged-group', spanOf(first.item), message, {
+    diagnostic: diagnostic('lint/merged-group', first.item, message, {
       related: others.slice(0, maxRelated).map(({ item, parent }) => ({
         span: spanOf(item),
         message: `the same group below \`${parent}\``,

@@ -1,10 +1,13 @@
-/** A quick test for the YAML files that are worth scanning for duplicate keys. */
+/** A quick test, without a parser, for whether a YAML file may have a duplicate key. Only such files are scanned for them. */
 
+/** Splits `  - name: x` into the indentation with its dashes, the key if there is one, and the rest of the line. */
 const keyOfLine = /^([ \t]*(?:-[ \t]+)*)(?:["']?([^\s"'#:{[][^"'\n:]*)["']?[ \t]*:(?=\s|$))?(.*)/gm;
+/** Matches `a` and `b` in `{a: 1, b: 2}`. */
 const keyInBraces = /[{,] *["']?([\w.-]+)["']? *:/g;
 
 /** Whether a key stands twice in one column of a block, or twice in one line. Text in scalars may count too. */
 export function mayRepeatKey(text: string): boolean {
+  // The maps that are open at the current line, outermost first.
   const maps: { readonly column: number; readonly keys: Set<string> }[] = [];
   for (const [, lead = '', key, rest = ''] of text.matchAll(keyOfLine)) {
     if (rest.includes(',') && repeatsInBraces(rest)) return true;

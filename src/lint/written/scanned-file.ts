@@ -1,6 +1,10 @@
-/** An INI or YAML file as it is written, for the rules about what Ansible drops or misreads. */
+/**
+ * Scans the INI and YAML files of a project for `lint`. Unlike parsing, scanning keeps a file as it is written, with its
+ * comments and repeated keys. The rules in this folder need that to find what Ansible drops or misreads, and the ignore
+ * comments are taken from it.
+ */
 import { startOf, type Source } from '../../base/source/source.js';
-import { createItem, type ScannedFile } from '../../formats/inventory-text/item.js';
+import { createItem, type ScannedFile, commentAt } from '../../formats/inventory-text/item.js';
 import { scanYaml } from '../../formats/inventory-text/scan-yaml.js';
 import { Outline } from '../../ansible/ask/outline/outline.js';
 import { scanSource } from '../../ansible/ask/outline/scan-source.js';
@@ -16,6 +20,7 @@ import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { listRoleVarsFiles } from '../../analysis/playbooks/all-files.js';
 import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
+import { firstOfEach } from '../first-of-each.js';
 
 export interface LintedFile extends ScannedFile {
   /** An inventory in one of two formats, a variables file, or a file with plays or tasks. */
@@ -38,7 +43,10 @@ export function outlineInventories(
   return new Outline(files, groups, false);
 }
 
-/** All that Ansible would read from the folders for some group or host. A sample counts if it is in `used`. */
+/**
+ * Scans the files that Ansible would read from the folders for some group or host. A file that is named like a sample or
+ * a backup counts only if it is among the paths in `used`, which hosts do get.
+ */
 export function scanVarsFiles(
   files: Files,
   folders: readonly VarsFolder[],
@@ -52,10 +60,7 @@ export function scanVarsFiles(
 }
 
 /** Playbooks, files of tasks, the variables files of plays and roles, and `others`, for their ignore comments. */
-export function scanTaskFiles(
-  project: Project,
-  others: readonly Source[] = [],
-): readonly LintedFile[] {
+export function scanTaskFiles(project: Project, others: readonly Source[]): readonly LintedFile[] {
   const { below, above } = listPossibleVars(project);
   const ofVars = [...below, ...above]
     .map(({ vars }) => vars.source)
@@ -63,11 +68,11 @@ export function scanTaskFiles(
   const ofRoles = listRoleVarsFiles(project).flatMap(
     (path) => project.files.readIf(path, () => true) ?? [],
   );
-  const byPath = groupedBy(
+  const sources = firstOfEach(
     [...listTaskSources(project), ...ofVars, ...ofRoles, ...others],
     ({ path }) => project.files.system.realPath(path),
   );
-  return [...byPath.values()].map(([source]) =>
+  return sources.map((source) =>
     source.text.includes('inventory-script:')
       ? (scanFile(source, 'tasks') ?? withCommentLines(source))
       : withoutItems(source, 'tasks'),
@@ -76,15 +81,8 @@ export function scanTaskFiles(
 
 /** In a file that cannot be parsed, only the comments that have a line of their own are certain. */
 function withCommentLines(source: Source): LintedFile {
-  const comments = Array.from(
-    source.text.matchAll(/^( *)(#.*)/gm),
-    ({ 1: indent = '', 2: text = '', index }) => ({
-      text,
-      offset: index + indent.length,
-      column: indent.length,
-      gap: undefined,
-      hasBlankAbove: false,
-    }),
+  const comments = Array.from(source.text.matchAll(/^( *)#/gm), ({ 1: indent = '', index }) =>
+    commentAt(source.text, index + indent.length, index),
   );
   // Other codes cannot be reported in such a file, so their comments would count as unused.
   const accepting = comments.filter(({ text }) =>
@@ -98,8 +96,8 @@ function withoutItems(source: Source, content: LintedFile['content']): LintedFil
 }
 
 /**
- * The rules look for repeated keys, a priority and ignore comments. Most files have none of these, and
- * get no items: scanning would parse them a second time. Our own parser complains of a repeated key.
+ * The rules look only for repeated keys, `ansible_group_priority` and ignore comments. Most files have none of these, and
+ * get no items, because scanning would parse them a second time. A repeated key shows as a diagnostic of `parseTyped`.
  */
 function scanVarsFile(files: Files, source: Source): LintedFile | undefined {
   const root = files.parse(source);
@@ -112,7 +110,7 @@ function scanVarsFile(files: Files, source: Source): LintedFile | undefined {
 }
 
 /** Undefined for an encrypted file and for invalid YAML. */
-function scanFile(source: Source, content: 'vars' | 'tasks'): LintedFile | undefined {
+export function scanFile(source: Source, content: 'vars' | 'tasks'): LintedFile | undefined {
   if (isVaultText(source.text)) return undefined;
   const scanned = scanYaml(source);
   return scanned && { ...scanned, content };
