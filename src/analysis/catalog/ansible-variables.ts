@@ -24,18 +24,21 @@ export function isReadByAnsible(name: string): boolean {
   return /^ansible_(?!(?:managed|group_priority)$)\w+$/.test(name) && !isCommonFact(name);
 }
 
-/** With `skipsInherited`, only those that the step does not have from the start of its play. */
+/**
+ * Evaluates these variables for a step. With `skipsInherited`, it leaves out those that have not changed since the
+ * start of the play.
+ */
 export function readAnsibleVariables(
-  { step, host }: Viewpoint,
+  viewpoint: Viewpoint,
   read: ArgumentReader['read'],
   skipsInherited = false,
 ): readonly (readonly [string, Argument])[] {
   const names = skipsInherited
-    ? listChangedSinceStart(step)(host).split(' ').filter(Boolean)
-    : listNames({ step, host });
+    ? listChangedSinceStart(viewpoint.step)(viewpoint.host).split(' ').filter(Boolean)
+    : listNames(viewpoint);
   return names.flatMap((name) => {
-    const written = readVariable({ step, host }, name);
-    // The socket for a jump follows the route and the address, which are inputs themselves.
+    const written = readVariable(viewpoint, name);
+    // The ssh socket that we generate for a jump host follows from the route and the address, which are inputs themselves.
     if (written === notSet || looksLikeRouteSocket(name, nodeOf(written))) return [];
     // In a task, `ansible_facts` is a hole, whatever `set_fact` has put there.
     const code = name === 'ansible_facts' ? `hostvars[inventory_hostname].${name}` : name;
@@ -44,12 +47,16 @@ export function readAnsibleVariables(
   });
 }
 
-/** The start of a play stands for all its tasks, and may see what they set. This step sees none of that. */
+/**
+ * The step for the start of a play stands for all its tasks, and may see what they set. This copy of it sees none of
+ * that.
+ */
 export const beforeTasks = oncePerObject((start: Step): Step => ({ ...start, until: start.time }));
 
 /**
- * A setting such as `ansible_user: "{{ login }}"` also changes with `login`. Hosts that differ only in their addresses get
- * the same answer, and so share their calls.
+ * The names of these variables that may differ from the start of the play, joined by spaces. `ansible_user: "{{ login
+ * }}"` also changes with `login`. Hosts that differ only in their addresses get the same answer, and so share their
+ * calls.
  */
 const listChangedSinceStart = oncePerObject((step: Step) =>
   step.run.interpreter.sharing.share((host) => {
@@ -70,7 +77,10 @@ const listChangedSinceStart = oncePerObject((step: Step) =>
   }),
 );
 
-/** It may find too many names, such as those that a later task sets. A fact that `-e` gives stands for a gathered one. */
+/**
+ * The names of these variables that may be set at a step. It may find too many, such as those that a later task sets. A
+ * fact that `-e` gives is left out, since it stands for a gathered one.
+ */
 function listNames(viewpoint: Viewpoint): readonly string[] {
   const { step, host } = viewpoint;
   const { below, above } = listWrittenLayers(step, host).possible;
@@ -98,7 +108,10 @@ const listSetByTasks = oncePerObject((run: PlayRun): readonly string[] => {
   return [...new Set([...assigned, ...included])].filter(isReadByAnsible);
 });
 
-/** Files that are too many to parse are searched as text. */
+/**
+ * The names with `ansible_` in the files that an `include_vars` may load. Files that are too many to parse are searched
+ * as text.
+ */
 function namesInStack(
   { interpreter: { project, keep } }: PlayRun,
   stack: Stack,

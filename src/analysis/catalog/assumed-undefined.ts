@@ -9,9 +9,8 @@ import { listInputs } from '../../formats/jinja/template-files.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findLoop, isInclude } from '../playbooks/tasks.js';
 import { notSet, unknownValue } from '../playbooks/value.js';
-import { findDoubts, findEntryDoubts, type Overlay } from '../plays/conditions.js';
+import { findDoubts, type Overlay } from '../plays/conditions.js';
 import { findTaskDoubts, withAnyItem } from '../plays/loops.js';
-import { listChain } from '../plays/open-conditions.js';
 import { isUsersName } from '../plays/open-world.js';
 import { read, variablesAt, listPossibleLayers } from '../plays/read.js';
 import type { Step, TaskStep, Viewpoint } from '../plays/trace.js';
@@ -19,8 +18,10 @@ import { hasUnread } from '../host-files/unread.js';
 import type { Catalog } from './catalog.js';
 import { listOpenInputs } from './compared-calls.js';
 import type { Call } from './model.js';
+import { findLastReached } from './skips.js';
+import { askShared } from '../host-files/ask-shared.js';
 
-/** Whether a host skips a task, or an include around it, only because of such a name. */
+/** Whether a host skips a task, or an include around it, only because a name is assumed to be undefined. */
 export function isAssumedSkipped(catalog: Catalog, step: Step, host: string): boolean {
   const gate = findGate(catalog, step, host);
   return (
@@ -31,18 +32,18 @@ export function isAssumedSkipped(catalog: Catalog, step: Step, host: string): bo
 /** The last step on the way to a task that the host gets to: the task itself, or an include that the host skips. */
 export function findGate(catalog: Catalog, step: Step, host: string): TaskStep | undefined {
   if (step.task === undefined || !catalog.hasHost(host)) return undefined;
-  const last = listChain(step).findLast((one) => findEntryDoubts(one, host) !== undefined);
-  return last?.task && (last === step || isInclude(last.task)) ? (last as TaskStep) : undefined;
+  const last = findLastReached(step, host);
+  return last && (last === step || isInclude(last.task)) ? last : undefined;
 }
 
 /** The unset names that a skipped task reads in its conditions or its loop, if values for them could make it run. */
 export function listUnsetNames(catalog: Catalog, step: TaskStep, host: string): readonly string[] {
-  const { keep, sharing } = step.run.interpreter;
-  return keep(step, listUnsetNames, () =>
-    sharing.share((triedHost) => tryAnyValues(catalog, step, triedHost)),
-  )(host);
+  return askShared({ step, host }, listUnsetNames, (anyHost) =>
+    tryAnyValues(catalog, step, anyHost),
+  );
 }
 
+/** Decides the task again, with an unknown value for each unset name, and collects the names that were asked for. */
 function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): readonly string[] {
   const unset = new Set<string>();
   const isUnset = (name: string): boolean =>
@@ -56,18 +57,22 @@ function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): reado
     const doubts = findDoubts(step, host, (name) => withAnyItem(step)(name) ?? withAnyValue(name));
     return doubts === undefined ? [] : [...unset];
   }
-  const [loop, entry] = [findLoop(step.task), callsOf(step)(host)[0]];
+  const loop = findLoop(step.task);
+  const [entry] = callsOf(step)(host);
   if (loop && entry?.kind === 'skipped' && entry.reason.kind === 'empty loop')
     variablesAt({ step, host }).overlay(withAnyValue).compute(loop.value);
   return [...unset];
 }
 
-/** Whether a call has read such a name, in an argument or in a template. */
+/** Whether a call has assumed that a name is undefined, in an argument or in a template. */
 export function assumesUndefined(call: Call, host: string): boolean {
   return readsUndefined(call) && hasUnread(call.step, host);
 }
 
-/** A name that is read without a guard is a hole, so nothing is assumed about it. */
+/**
+ * Whether a call has read an unset name with a guard such as `default`. Without a guard, the name gives a hole, so
+ * nothing is assumed about it.
+ */
 const readsUndefined = oncePerObject((call: Call): boolean => {
   const names = new Set([...(call.unset ?? [])].filter(isUsersName));
   if (names.size === 0) return false;
@@ -76,7 +81,10 @@ const readsUndefined = oncePerObject((call: Call): boolean => {
   return names.size > 0;
 });
 
-/** A fact keeps only the result of `enabled: "{{ token is defined }}"`, so this reads `token` from its text. */
+/**
+ * The names that the `set_fact` of a variable tests. It keeps only the result of `enabled: "{{ token is defined }}"`,
+ * so this reads `token` from its text.
+ */
 function listTestedByFact(viewpoint: Viewpoint, name: string): readonly string[] {
   const fact = listPossibleLayers(viewpoint, name).findLast(({ kind }) => kind === 'set_fact');
   const value = nodeAt(fact?.written, name);

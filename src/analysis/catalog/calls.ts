@@ -1,29 +1,32 @@
-/** What one task does on one host: a call for each item of its loop, or the reason why there is none. */
+/**
+ * Lists what one task does on one host: a call of its module for each item of its loop, or the reason why it is
+ * skipped.
+ *
+ * A *pass* is the task for one item. A *doubt* is a condition that the interpreter of plays could not decide. Each
+ * doubt is decided again for each pass, and one that stays open becomes a condition of the call.
+ */
 import { basename } from 'node:path';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Raw } from '../../formats/jinja/expressions.js';
 import { isInclude, listLoopVariables, nameOfFile } from '../playbooks/tasks.js';
-import { findEntryDoubts, hasFlag } from '../plays/conditions.js';
+import { hasFlag } from '../plays/conditions.js';
 import { findTaskDoubts, type Pass } from '../plays/loops.js';
 import { describeDoubts, fromWhen, type Doubt } from '../plays/open-conditions.js';
-import { listTags } from '../plays/tags.js';
-import type { Step, TaskStep } from '../plays/trace.js';
+import type { Step } from '../plays/trace.js';
 import { unknownFor } from '../templates/convert-value.js';
 import { isCommonFact } from '../templates/run-time-names.js';
 import type { TemplateScope } from '../templates/scopes.js';
-import { openArguments } from '../host-files/arguments.js';
 import { describeFailure } from '../host-files/contents.js';
-import type { Renderer } from '../host-files/renderer.js';
 import type { Inputs, OpenCondition } from '../host-files/model.js';
 import { readItems, type Items } from '../host-files/read-items.js';
-import { callOf } from './keywords.js';
+import { callOf, readKeyOfStep } from './keywords.js';
 import { madeUpCall, makeCall, type CallJob } from './make-call.js';
 import type { Call, Entry, Named, SkipReason } from './model.js';
-import { findRefusedWhen } from './refused-conditions.js';
-import { findSkip, isFirstHost, explainCondition, explainOtherHost } from './skips.js';
-import { unknownAtStep, listLongLoop, listUnrendered } from './unknown.js';
-import { failBeforeSkip, mayGoOn } from './faults/before-skip.js';
+import { findRefusedCondition } from './refused-conditions.js';
+import { findSkip, isFirstHost, explainOtherHost, readNamedValues } from './skips.js';
+import { listLongLoop, listUnrendered, exceededLimit } from './unknown.js';
+import { failBeforeSkip, placeFault } from './faults/before-skip.js';
 import { explainByEntry, findEntryInLoop } from './faults/failing-entries.js';
 import { delegatesFirst, findFailingKeyword } from './faults/failing-keywords.js';
 import {
@@ -34,6 +37,7 @@ import {
 } from './faults/failing-conditions.js';
 import type { Fault } from './faults/model.js';
 import { findUnknownModule } from './faults/wrong-words.js';
+import { type TaskJob, getsTo, nameStep } from './job.js';
 
 export interface CallOptions extends Pick<CallJob, 'isWanted' | 'onlyArguments'> {
   /** True to look up the values of the conditions that skip a task. */
@@ -42,7 +46,10 @@ export interface CallOptions extends Pick<CallJob, 'isWanted' | 'onlyArguments'>
 
 type Job = CallJob & CallOptions;
 
-/** These tasks only decide what later ones do. They are entries only if they are skipped or fail. */
+/**
+ * Whether a task only decides what later ones do, as an include or `set_fact` does. Such a task is an entry only if it
+ * is skipped or fails.
+ */
 export function steers({ task }: Step): boolean {
   return (
     task !== undefined &&
@@ -50,68 +57,68 @@ export function steers({ task }: Step): boolean {
   );
 }
 
-/** A `set_fact` that notifies, may fail or fills the cache of facts does more than that, which matters in a comparison. */
-function onlySteers({ step, renderer }: Job): boolean {
+/** Like `steers`, except that a comparison lists a `set_fact` which notifies, may fail or fills the cache of facts. */
+function onlySteers({ step, engine }: Job): boolean {
   const { action, node, args } = step.task;
-  const doesMore =
-    action === 'set_fact' &&
-    (nodeAt(node, 'notify') ?? nodeAt(node, 'failed_when') ?? nodeAt(args, 'cacheable')) !==
-      undefined;
-  return steers(step) && !(doesMore && renderer.engine.isCompared);
+  const effect = nodeAt(node, 'notify') ?? nodeAt(node, 'failed_when') ?? nodeAt(args, 'cacheable');
+  const doesMore = engine.isCompared && action === 'set_fact' && effect !== undefined;
+  return steers(step) && !doesMore;
 }
 
 export function listCalls(
-  renderer: Renderer,
-  step: TaskStep,
-  host: string,
-  options: CallOptions,
+  taskJob: TaskJob,
+  { isWanted, onlyArguments, explainsSkips }: CallOptions,
 ): readonly Entry[] {
-  if (step.task.action.startsWith('import_') || findEntryDoubts(step, host) === undefined)
-    return [];
-  const { engine, scopes } = renderer;
-  const job: Job = { ...options, renderer, step, host, named: nameTask(renderer, step, host) };
+  const { step, host, engine } = taskJob;
+  if (step.task.action.startsWith('import_') || !getsTo(step, host)) return [];
+  const job: Job = { ...taskJob, isWanted, onlyArguments, explainsSkips, named: nameTask(taskJob) };
   const evaluate = (list: () => readonly Entry[]): readonly Entry[] =>
     engine.evaluate(list) ?? [
-      unknownAtStep(step, 'limit', 'a task exceeds the limits on the work of templates'),
+      exceededLimit(step, 'a task exceeds the limits on the work of templates'),
     ];
   const conditions = findTaskDoubts(step, host);
   if (conditions === undefined) {
     const reason = findSkip(step, host);
     return 'kind' in reason
       ? skip(job, reason)
-      : evaluate(() => skipFor(job, scopes.open({ step, host }), reason.condition, true));
+      : evaluate(() => skipFor(job, job.openScope(), reason.condition, true));
   }
-  const isOnce =
+  const runsOnce =
     !steers(step) &&
     !step.isHandler &&
     (hasFlag(step, 'run_once') || /^(?:add_host|pause)$/.test(job.named.module));
-  const isFirst = isOnce ? isFirstHost(step, host) : 'yes';
+  const isFirst = runsOnce ? isFirstHost(step, host) : 'yes';
   if (isFirst === 'no') return skip(job, explainOtherHost(step, host));
   const doubts = [
-    ...describeDoubts({ step, host }, conditions),
+    ...describeDoubts(job, conditions),
     ...(isFirst === 'may' ? [{ kind: 'once', written: 'it is the first host' } as const] : []),
   ];
-  const loop = engine.evaluate(() => engine.observe(() => readItems(renderer, step, host)));
+  const loop = engine.evaluate(() => engine.observe(() => readItems(job, step, host)));
   if (loop === undefined)
-    return [unknownAtStep(step, 'limit', 'a loop exceeds the limits on the work of templates')];
-  const { result: items } = loop;
-  if (items.passes.length === 0) return skip(job, { kind: 'empty loop' });
-  const notes = [...loop.notes.keys()];
-  const run = (pass: Pass<Raw>): readonly Entry[] =>
-    evaluate(() => runPass(job, { doubts, items, pass, notes }));
+    return [exceededLimit(step, 'a loop exceeds the limits on the work of templates')];
+  const { passes } = loop.result;
+  if (passes.length === 0) return skip(job, { kind: 'empty loop' });
+  const ofLoop = { ...loop.result, doubts, notes: [...loop.notes.keys()] };
   return [
-    ...runLoop(job, { doubts, items }, run),
-    ...listLongLoop(step, host, steers(step) ? undefined : items.passes),
+    ...runLoop(job, ofLoop, (pass) => evaluate(() => runPass(job, ofLoop, pass))),
+    ...listLongLoop(step, host, steers(step) ? undefined : passes),
   ];
+}
+
+/** What all passes of a task have in common. */
+interface Loop extends Items {
+  readonly doubts: readonly Doubt[];
+  /** Sentences about why a run may have other items. */
+  readonly notes: readonly string[];
 }
 
 /** Runs each pass, unless a whole entry of `hostvars` in an item fails the loop. */
 function runLoop(
   job: Job,
-  { doubts, items: { passes } }: Pick<PassOfLoop, 'doubts' | 'items'>,
+  { doubts, passes }: Loop,
   run: (pass: Pass<Raw>) => readonly Entry[],
 ): readonly Entry[] {
-  const { engine } = job.renderer;
+  const { engine } = job;
   const inLoop = findEntryInLoop(job, passes);
   if (inLoop === undefined) return passes.flatMap(run);
   if (inLoop.kind === 'item fails')
@@ -132,60 +139,48 @@ function runLoop(
 
 /** After a loop has failed, Ansible evaluates the conditions without an item. It forgets the failure if one is false. */
 function failLoop(job: Job, doubts: readonly Doubt[], fault: Fault): Entry | undefined {
-  const { renderer, step, host } = job;
-  const withoutItem = listLoopVariables(step.task).map(
-    (name) => [name, { kind: 'undefined', message: 'the loop has no item' }] as const,
+  const scope = job.openScope(
+    withItem(job, { kind: 'undefined', message: 'the loop has no item' }),
   );
-  const scope = renderer.scopes.open({ step, host }, new Map(withoutItem));
   const open = decideDoubts(job, scope, doubts);
   if ('written' in open) return open.when && skipFor(job, scope, open.when.node, true)[0];
   const conditions = findFailingCondition(job, scope, open) ? [] : open;
   return madeUpCall(job.named, {
     isIdle: true,
     conditions,
-    fault: { ...fault, isConditional: conditions.length > 0, isCaught: mayGoOn(step) },
+    fault: placeFault(fault, job.step, conditions),
   });
+}
+
+/** Gives the variables of the task's loop one value. */
+function withItem({ step }: TaskJob, item: Raw): ReadonlyMap<string, Raw> {
+  return new Map(listLoopVariables(step.task).map((name) => [name, item]));
 }
 
 /** The calls of a skipped task, as they would be if the conditions held. An empty loop gets one unknown item. */
 export function listCallsIfRun(
-  renderer: Renderer,
-  step: TaskStep,
-  host: string,
+  taskJob: TaskJob,
   conditions: readonly OpenCondition[],
 ): readonly Call[] {
-  const { engine, scopes } = renderer;
-  const job: Job = { renderer, step, host, named: nameTask(renderer, step, host) };
-  const passes = engine.evaluate(() => readItems(renderer, step, host).passes) ?? [];
-  const anyItem = listLoopVariables(step.task).map(
-    (name) => [name, unknownFor('run-time', 'only a run knows it')] as const,
-  );
-  return (passes.length > 0 ? passes : [{ locals: anyItem }]).flatMap((pass) => {
-    const locals = new Map<string, Raw>(pass.locals);
-    const call = engine.evaluate(() => {
-      const scope = scopes.open({ step, host }, locals);
-      return makeCall(job, { scope, locals, conditions, loopFailure: undefined });
-    });
+  const { engine, step, host, openScope } = taskJob;
+  const job = { ...taskJob, named: nameTask(taskJob) };
+  const passes = engine.evaluate(() => readItems(job, step, host).passes) ?? [];
+  const anyItem = { locals: withItem(job, unknownFor('run-time', 'only a run knows it')) };
+  return (passes.length > 0 ? passes : [anyItem]).flatMap((pass) => {
+    const locals = new Map(pass.locals);
+    const call = engine.evaluate(() =>
+      makeCall(job, { scope: openScope(locals), locals, conditions }),
+    );
     // Whatever makes the task run may also set the names that it lacks.
     return call ? { ...call, fault: undefined } : [];
   });
 }
 
-function nameTask(renderer: Renderer, step: TaskStep, host: string): Named {
-  const { node, task, use } = step;
-  const written = nodeAt(node, 'name');
-  const name =
-    written &&
-    renderer.engine.evaluate(() =>
-      openArguments(renderer, renderer.scopes.open({ step, host })).read(written, ['name']),
-    );
+function nameTask(job: TaskJob): Named {
+  const { task } = job.step;
   return {
-    step,
-    span: node,
-    role: use?.role.name,
-    name,
-    module: task.action || callOf(task).module,
-    tags: listTags(step),
+    ...nameStep(job.step, task.action || callOf(task).module),
+    name: readKeyOfStep(job, 'name'),
   };
 }
 
@@ -193,107 +188,104 @@ function skip({ named }: Job, reason: SkipReason): readonly Entry[] {
   return [{ ...named, kind: 'skipped', reason }];
 }
 
+/** The entry for a `condition` that is false: for all items if `isWholeTask`, and otherwise for the one in `scope`. */
 function skipFor(
   job: Job,
   scope: TemplateScope,
   condition: Node,
   isWholeTask: boolean,
 ): readonly Entry[] {
-  const { renderer, step, explainsSkips } = job;
   const failing = failBeforeSkip(job, scope, isWholeTask);
   if (failing !== undefined) return [madeUpCall(job.named, failing)];
-  return skip(
-    job,
-    explainsSkips === true
-      ? explainCondition(renderer, scope, step, condition)
-      : { kind: 'when', written: fromWhen(condition, step).written, values: new Map() },
-  );
-}
-
-interface PassOfLoop {
-  readonly doubts: readonly Doubt[];
-  readonly items: Items;
-  readonly pass: Pass<Raw>;
-  readonly notes: readonly string[];
+  const { written } = fromWhen(condition, job.step);
+  const values =
+    job.explainsSkips === true
+      ? readNamedValues(job, scope, condition, written)
+      : new Map<string, never>();
+  return skip(job, { kind: 'when', written, values });
 }
 
 /** The doubts that stay open in one pass, or else the one that does not hold. */
 function decideDoubts(
-  { renderer: { scopes, engine }, step, host }: Job,
+  { scopes, engine, step, host }: Job,
   scope: TemplateScope,
   doubts: readonly Doubt[],
 ): readonly (OpenCondition & Doubt)[] | Doubt {
+  const decide = ({ when, include }: Doubt): boolean | Inputs => {
+    if (when?.step === step) return scopes.decide(scope, when.node);
+    if (when) return scopes.decideAt({ step: when.step, host }, when.node);
+    return include && engine.isCompared ? scopes.traceTask({ step: include, host }) : [];
+  };
   const open = new Map<string, OpenCondition & Doubt>();
   for (const doubt of doubts) {
-    const { when, include } = doubt;
-    const ofInclude = include && engine.isCompared ? scopes.traceTask({ step: include, host }) : [];
-    const decide = (own: NonNullable<Doubt['when']>): boolean | Inputs =>
-      own.step === step
-        ? scopes.decide(scope, own.node)
-        : scopes.decideAt({ step: own.step, host }, own.node);
-    const inputs = when ? decide(when) : ofInclude;
+    const inputs = decide(doubt);
     if (inputs === false) return doubt;
     if (inputs !== true) open.set(doubt.written, { ...doubt, inputs });
   }
   return [...open.values()];
 }
 
-function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly Entry[] {
-  const { renderer, step, host } = job;
+function runPass(job: Job, loop: Loop, pass: Pass<Raw>): readonly Entry[] {
+  const { failure } = loop;
   const locals = new Map(pass.locals);
-  const scope = renderer.scopes.open({ step, host }, locals);
-  const open = decideDoubts(job, scope, doubts);
+  const scope = job.openScope(locals);
+  const open = decideDoubts(job, scope, loop.doubts);
   if ('written' in open) return open.when ? skipFor(job, scope, open.when.node, false) : [];
-  const loopFailure = items.failure && describeFailure(renderer, items.failure);
-  const conditions = [...open, ...describePass(pass, items.inputs)];
-  const earlyFault = findEarlyFault(job, scope, { open, items, pass });
-  const refusal = pass.doubt ? undefined : findRefusedWhen(renderer, scope, step);
-  const isSilent = onlySteers(job) && refusal === undefined;
-  if (isSilent && !earlyFault && !isWorthTrying(job, pass, conditions)) return [];
+  const loopFailure = failure && describeFailure(job, failure);
+  const conditions = [...open, ...describePass(pass, loop.inputs)];
+  // What Ansible meets before it has decided the task's own `when`.
+  const earlyFault =
+    findUnknownModule(job.step) ??
+    findFailingLoop(job, loop, open) ??
+    (pass.doubt ? undefined : findFaultOfItem(job, scope, open));
+  const refusal = pass.doubt ? undefined : findRefusedCondition(job, scope);
+  const isListedOnlyIfFailing = onlySteers(job) && refusal === undefined;
+  if (isListedOnlyIfFailing && !earlyFault && !isWorthTrying(job, pass, conditions)) return [];
   const call = makeCall(job, {
     scope,
     locals,
     // A loop that fails has no items to be in doubt about.
-    conditions: earlyFault && items.failure ? open : conditions,
+    conditions: earlyFault && failure ? open : conditions,
     loopFailure,
     refusal,
     earlyFault,
-    listNeededNames: () => [
-      ...listSubjects(items.failure),
-      ...listMissingInConditions(job, scope, open),
-    ],
+    listNeededNames: () => [...listSubjects(failure), ...listMissingInConditions(job, scope, open)],
   });
-  if (isSilent && call.fault?.isCertain !== true) return [];
-  return [{ ...call, notes: [...notes, ...call.notes] }, ...listUnrendered(call)];
+  if (isListedOnlyIfFailing && call.fault?.isCertain !== true) return [];
+  return [{ ...call, notes: [...loop.notes, ...call.notes] }, ...listUnrendered(call)];
 }
 
-/** The fault that Ansible meets before it has decided the task's own `when`. */
-function findEarlyFault(
+/**
+ * The fault of a `delegate_to` that Ansible evaluates before the open conditions, or else that of the first of these.
+ */
+function findFaultOfItem(
   job: Job,
   scope: TemplateScope,
-  { open, items, pass }: Pick<PassOfLoop, 'items' | 'pass'> & { readonly open: readonly Doubt[] },
+  open: readonly Doubt[],
 ): Fault | undefined {
-  const early = findUnknownModule(job.step) ?? findFailingLoop(job, items, open);
-  if (early !== undefined || pass.doubt) return early;
-  return (
-    (open.length > 0 && delegatesFirst(job)
+  const inDelegate =
+    open.length > 0 && delegatesFirst(job)
       ? findFailingKeyword(job, scope, ['delegate_to'])
-      : undefined) ?? findFailingCondition(job, scope, open)
-  );
+      : undefined;
+  return inDelegate ?? findFailingCondition(job, scope, open);
 }
 
-/** The tasks that only steer are evaluated only where a failure is likely: `set_fact`, and a name with a fact that is no variable. */
+/**
+ * Whether to evaluate a task that only steers, in search of a fault. That is done for the first item where a failure is
+ * likely: in a `set_fact` that certainly runs, and in a file name with a fact while `inject_facts_as_vars` is off.
+ */
 function isWorthTrying(
-  { step: { task }, renderer }: Job,
+  { step: { task }, engine }: Job,
   pass: Pass<Raw>,
   conditions: readonly OpenCondition[],
 ): boolean {
   if (pass.index > 0) return false;
   if (task.action === 'set_fact' && conditions.length === 0) return true;
-  if (renderer.engine.controller.injectsFacts) return false;
+  if (engine.controller.injectsFacts) return false;
   return (nameOfFile(task).match(/\w+/g) ?? []).some(isCommonFact);
 }
 
+/** The condition of a pass that only may happen. Its item is a text only for a candidate of `first_found`. */
 function describePass({ doubt, locals }: Pass<Raw>, inputs: Inputs): readonly OpenCondition[] {
   const [path] = locals.values();
   if (doubt === undefined) return [];

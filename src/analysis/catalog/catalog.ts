@@ -1,13 +1,16 @@
-/** The catalog of a project: what each step does on each host. `tasks`, `render` and `diff` all ask here. */
+/**
+ * The *catalog* of a project says what each step of its plays does on each host: which modules it calls with which
+ * arguments, why it is skipped, or what could not be read. A *step* is a task, or the start of a play, role or file, as
+ * the interpreter of plays comes to it. `tasks`, `render` and `diff` all get their answers here.
+ */
 import { addIfNew } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Play } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import type { ByHost } from '../plays/by-host.js';
-import { findEntryDoubts } from '../plays/conditions.js';
 import { otherHost } from '../plays/hosts.js';
-import { listSteps, maxSteps, type FileTest } from '../plays/list-steps.js';
+import { listSteps, type FileTest } from '../plays/list-steps.js';
 import type { PlannedPlay } from '../plays/run-playbooks.js';
 import { accessOf, type Access } from '../plays/sources.js';
 import type { Interpreter, PlayRun, RunFlags, Step, TaskStep } from '../plays/trace.js';
@@ -15,7 +18,7 @@ import { readController } from '../templates/controller.js';
 import type { SecretOptions } from '../templates/read-secret.js';
 import { segmentsOf } from '../host-files/arguments.js';
 import { nameOf } from '../host-files/contents.js';
-import { openRenderer, type Renderer } from '../host-files/renderer.js';
+import { openRenderer } from '../host-files/renderer.js';
 import { createEngine, type Engine } from '../host-files/engine.js';
 import { listApplying, type Plays } from '../traces/open-plays.js';
 import { listCalls, type CallOptions } from './calls.js';
@@ -31,9 +34,11 @@ import {
   listBroken,
   listMissed,
   toUnknown,
-  unknownAtStep,
   listVarsGaps,
+  listLongPlay,
 } from './unknown.js';
+import { type StepJob, getsTo } from './job.js';
+import { findSpec } from './role-arguments.js';
 
 export interface CatalogQuestion extends SecretOptions, CallOptions {
   /** Without them, any tags may be selected. */
@@ -53,6 +58,7 @@ export interface Catalog {
   readonly hasHost: (host: string) => boolean;
   /** Each run of a play has limits of its own. */
   readonly engineOf: (run: PlayRun) => Engine;
+  readonly openJob: <Kind extends Step>(step: Kind, host: string) => StepJob<Kind>;
   /** The calls of a step, or why it is skipped. A handler counts as notified. */
   readonly callsOf: (step: Step) => ByHost<readonly Entry[]>;
 }
@@ -68,14 +74,16 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
     const engineOf = oncePerObject((_run: PlayRun) =>
       createEngine(interpreter, { ...question, controller }),
     );
+    const openJob: Catalog['openJob'] = (step, host) => {
+      const renderer = openRenderer(access, engineOf(step.run), step);
+      const openScope: StepJob['openScope'] = (locals) =>
+        renderer.scopes.open({ step, host }, locals);
+      return { ...renderer, step, host, openScope };
+    };
     const list = (step: Step, host: string): readonly Entry[] => {
-      const open = (): Renderer => openRenderer(access, engineOf(step.run), step);
-      if (step.kind === 'role') return checkArguments(open, step, host);
-      if (step.kind !== 'task' && step.kind !== 'play') return [];
-      const renderer = open();
-      return step.task
-        ? listCalls(renderer, step as TaskStep, host, question)
-        : [makePlayStartCall(renderer, step, host)];
+      if (step.kind === 'task') return listCalls(openJob(step as TaskStep, host), question);
+      if (step.kind === 'play') return [makePlayStartCall(openJob(step, host))];
+      return findSpec(step) ? checkArguments(openJob(step, host)) : [];
     };
     const callsOf = oncePerObject((step: Step) =>
       interpreter.sharing.share((host) => list(step, host)),
@@ -83,7 +91,7 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
     const { hosts } = interpreter;
     const hasHost = (host: string): boolean =>
       host === otherHost || host === hosts.implicit || hosts.read().hosts.has(host);
-    return { hasHost, plays, question, interpreter, planned, access, engineOf, callsOf };
+    return { hasHost, plays, question, interpreter, planned, access, engineOf, openJob, callsOf };
   });
 }
 
@@ -95,11 +103,14 @@ export function listStepsOf(
 ): readonly Step[] {
   return listSteps(
     run.steps,
-    (source, step) => isWanted(source, step) && findEntryDoubts(step, host) !== undefined,
+    (source, step) => isWanted(source, step) && getsTo(step, host),
   ).filter(isListed);
 }
 
-/** An include whose name may be any is one unknown entry, and not all the files beside it. */
+/**
+ * Whether a step has entries in the catalog. Our own collection is left out, since services have entries of their own.
+ * So are the files that an include may load only because its name may be any at all: it gets one unknown entry instead.
+ */
 export function isListed({ use, scope }: Step): boolean {
   return (
     !isOurs(use?.role.collection) &&
@@ -109,7 +120,10 @@ export function isListed({ use, scope }: Step): boolean {
   );
 }
 
-/** What could not be read at each of the steps. A file that several of them load is named once. */
+/**
+ * Returns a function that gives what could not be read at one of the steps. A file that several of them load is named
+ * once.
+ */
 export function openUnknown(
   steps: readonly Step[],
   host: string,
@@ -119,12 +133,11 @@ export function openUnknown(
   return (step) => [
     ...listMissed(step, host),
     ...listBroken(step, host).filter(isNew),
-    ...(step.kind === 'end' && steps.length >= step.run.steps.length + maxSteps
-      ? [unknownAtStep(step, 'limit', 'a play has too many tasks to follow')]
-      : []),
+    ...listLongPlay(step, steps),
   ];
 }
 
+/** All entries of one play on one host, in the order in which they run. */
 export function listPlay({ callsOf }: Catalog, run: PlayRun, host: string): PlayEntries {
   const {
     playbook,
@@ -177,7 +190,7 @@ export function listUnreadVaults(catalog: Catalog, host: string): readonly strin
   const listVaults = (step: Step): readonly Gap[] => {
     const vaults = listVarsGaps(step, host).filter(({ kind }) => kind === 'encrypted');
     // Asked last, since deciding whether a role has run before takes the tasks of that role.
-    return vaults.length > 0 && findEntryDoubts(step, host) !== undefined ? vaults : [];
+    return vaults.length > 0 && getsTo(step, host) ? vaults : [];
   };
   const gaps = listRuns(catalog, host).flatMap((run) => run.steps.flatMap(listVaults));
   return [...new Set(gaps.map(({ span }) => span.source.path))];

@@ -1,6 +1,9 @@
-/** What a call needs beside its arguments, so that two calls can be compared. */
+/**
+ * Prepares a call for `diff`, which compares the calls of two revisions. Equal arguments are not enough there: a call
+ * may also differ through `failed_when`, through the variable that `debug` prints, or through what its *holes* depend
+ * on, the parts that only a run knows. This file adds those inputs, and answers questions about them.
+ */
 import { once, oncePerObject } from '../../base/data/memo.js';
-import { nowhere } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Raw } from '../../formats/jinja/expressions.js';
@@ -14,60 +17,59 @@ import {
 } from '../../formats/jinja/template-files.js';
 import { textOf, itemsOf } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
-import { templateAt } from '../playbooks/nodes.js';
-import { findLoop, listLoopVariables } from '../playbooks/tasks.js';
+import { listLoopVariables } from '../playbooks/tasks.js';
 import { fromWhen } from '../plays/open-conditions.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { listLeaves, textArgument, textOfArgument } from '../host-files/arguments.js';
-import type { Renderer } from '../host-files/renderer.js';
-import { toHole, createInputTest, withHoles, type Argument } from '../host-files/model.js';
+import {
+  toHole,
+  createInputTest,
+  withHoles,
+  type Argument,
+  toValueSegment,
+} from '../host-files/model.js';
 import { missedFact } from '../host-files/scopes.js';
 import { resultKeywords } from './keywords.js';
 import type { Call, Check } from './model.js';
 import { openResultScope, unknownResult } from './result-scope.js';
+import type { TaskJob } from './job.js';
 
-/** Evaluates the code that the module gets as text, such as that of `failed_when`. `locals` has the item of the loop. */
-export function forComparison(
-  renderer: Renderer,
-  host: string,
-  locals: ReadonlyMap<string, Raw>,
-  call: Call,
-): Call {
-  const { scopes } = renderer;
-  const { step, module } = call;
-  const scope = once(() => openResultScope(renderer, { step, host }, locals));
+/**
+ * Evaluates the conditions that a call has as code, such as `failed_when`, and adds its further inputs. `locals` has
+ * the item of the loop.
+ */
+export function forComparison(job: TaskJob, locals: ReadonlyMap<string, Raw>, call: Call): Call {
+  const { scopes, step } = job;
+  const scope = once(() => openResultScope(job, locals));
   const checks = new Map<string, readonly Check[]>();
-  const readCode = (key: string, nodes: readonly Node[]): Argument => {
-    const verdicts = nodes.map((node) => scopes.decide(scope(), node));
+  const readCode = (key: string, node: Node | undefined): Argument => {
+    const decided = itemsOf(node).map((condition) => ({
+      written: fromWhen(condition, step).written,
+      verdict: scopes.decide(scope(), condition),
+    }));
     checks.set(
       key,
-      nodes.map((node, index) => toCheck(node, step, verdicts[index])),
+      decided.map(({ written, verdict }) => ({
+        written,
+        holds: typeof verdict === 'boolean' ? verdict : undefined,
+      })),
     );
-    const inputs = verdicts.flatMap((verdict) => (typeof verdict === 'object' ? verdict : []));
-    if (inputs.length === 0 || verdicts.includes(false))
-      return textArgument(String(!verdicts.includes(false)));
-    return {
-      kind: 'leaf',
-      segments: [
-        toHole(
-          nodes.map((node) => fromWhen(node, step).written).join(' and '),
-          unknownResult,
-          inputs,
-        ),
-      ],
-    };
+    if (decided.some(({ verdict }) => verdict === false)) return textArgument('false');
+    const inputs = decided.flatMap(({ verdict }) => (typeof verdict === 'object' ? verdict : []));
+    if (inputs.length === 0) return textArgument('true');
+    const code = decided.map(({ written }) => written).join(' and ');
+    return { kind: 'leaf', segments: [toHole(code, unknownResult, inputs)] };
   };
-  const [args, keywords] = [new Map(call.args), new Map(call.keywords)];
+  const args = new Map(call.args);
+  const keywords = new Map(call.keywords);
   for (const key of resultKeywords)
-    if (keywords.has(key)) keywords.set(key, readCode(key, itemsOf(nodeAt(step.node, key))));
-  const that = module === 'assert' ? nodeAt(step.task?.args, 'that') : undefined;
-  if (that !== undefined) args.set('that', readCode('that', itemsOf(that)));
-  const inputs = listReadNames(call).map((name) =>
-    scopes.traceValue(scope(), name, templateAt(nowhere, `{{ ${name} }}`)),
-  );
+    if (keywords.has(key)) keywords.set(key, readCode(key, nodeAt(step.node, key)));
+  const that = call.module === 'assert' ? nodeAt(step.task.args, 'that') : undefined;
+  if (that !== undefined) args.set('that', readCode('that', that));
+  const inputs = listReadNames(job, call).map((name) => scopes.traceName(scope(), name));
   return {
     ...call,
-    item: readItem(renderer, scope, step),
+    item: readItem(job, scope),
     args,
     keywords,
     checks,
@@ -75,23 +77,14 @@ export function forComparison(
   };
 }
 
-/** The variable that `debug` prints. What we cannot read may also use any part of the item. */
-function listReadNames(call: Call): readonly string[] {
-  const {
-    step: { task },
-    module,
-    args,
-  } = call;
-  const shown = module === 'debug' ? textOfArgument(args.get('var')) : undefined;
-  return [
-    ...(shown === undefined ? [] : [shown]),
-    ...(task && findLoop(task) && isOpaque(call) ? listLoopVariables(task) : []),
-  ];
-}
-
-function toCheck(node: Node, step: Call['step'], verdict: boolean | Inputs | undefined): Check {
-  const holds = typeof verdict === 'boolean' ? verdict : undefined;
-  return { written: fromWhen(node, step).written, holds };
+/**
+ * The variables that a call reads without a template: the one that `debug` prints, and the item of the loop if code
+ * that we cannot evaluate may use it.
+ */
+function listReadNames({ step }: TaskJob, call: Call): readonly string[] {
+  const shown = call.module === 'debug' ? textOfArgument(call.args.get('var')) : undefined;
+  const ofLoop = listLoopVariables(step.task);
+  return [shown ?? [], ofLoop.length > 0 && isOpaque(call) ? ofLoop : []].flat();
 }
 
 /** A computed name decides which tasks notify a handler. */
@@ -100,42 +93,25 @@ function traceHandlerName({ step, name }: Call): Inputs {
   return isComputed && name ? listLeaves(name).map(inputsOf) : [];
 }
 
-function readItem(
-  { engine }: Renderer,
-  scope: () => TemplateScope,
-  { task }: Call['step'],
-): Argument | undefined {
-  const [written] = task ? listLoopVariables(task) : [];
-  const expression = written === undefined ? undefined : engine.parseOutput(`{{ ${written} }}`);
+/** The item of the loop, if it is a text or an integer. */
+function readItem({ engine, step }: TaskJob, scope: () => TemplateScope): Argument | undefined {
+  const [name] = listLoopVariables(step.task);
+  if (name === undefined) return undefined;
+  const expression = engine.parseOutput(`{{ ${name} }}`);
   const result = expression && engine.capture(scope(), expression);
-  if (
-    written === undefined ||
-    result === undefined ||
-    !('value' in result) ||
-    (typeof result.value !== 'string' && typeof result.value !== 'bigint')
-  )
-    return undefined;
-  return {
-    kind: 'leaf',
-    segments: [
-      {
-        kind: 'value',
-        text: String(result.value),
-        value: result.value,
-        written,
-        inputs: result.inputs,
-      },
-    ],
-  };
+  if (result === undefined || !('value' in result)) return undefined;
+  const { value, inputs } = result;
+  if (typeof value !== 'string' && typeof value !== 'bigint') return undefined;
+  return { kind: 'leaf', segments: [toValueSegment(name, value, inputs)] };
 }
 
-/** All that the parts of a call depend on which only a run knows. */
+/** All that the holes and the open conditions of a call depend on. */
 export function listOpenInputs({ args, keywords, conditions, files, inputs }: Call): Inputs {
   const ofHoles = (segments: readonly Segment[]): Inputs =>
-    segments.filter((one) => !('text' in one)).map(inputsOfHole);
+    segments.filter((segment) => !('text' in segment)).map(inputsOfHole);
   return [
     inputs,
-    conditions.map((one) => one.inputs),
+    conditions.map((condition) => condition.inputs),
     [...args.values(), ...keywords.values()].flatMap(listLeaves).map(ofHoles),
     files.map(({ content }) => {
       const shown = withHoles(content);

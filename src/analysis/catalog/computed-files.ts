@@ -12,11 +12,12 @@
 /** A `near` file is on the search path of the task, and a `far` one may be in any role. */
 export type Distance = 'near' | 'far';
 
+/** Such as `near keys/*.pub`. */
 function toWord(distance: Distance, folder = '', ending = ''): string {
   return `${distance} ${folder}/*${ending}`;
 }
 
-/** For names of which nothing is known. */
+/** The words for a name of which nothing is known: any file on the search path, and any file at all. */
 export const nearFile = toWord('near');
 export const anyFile = toWord('far');
 

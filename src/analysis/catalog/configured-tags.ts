@@ -25,7 +25,10 @@ export function readTagFlags(
   };
 }
 
-/** Equal for two steps that the flags treat alike. If only a run knows the tags, it is their text. */
+/**
+ * A text that is equal for two steps if the flags select both or skip both. If a tag is a template, it is the list of
+ * the tags.
+ */
 export function describeSelection(flags: TagFlags, step: Step): string {
   const tags = listTags(step);
   if (tags.some(isTemplated)) return tags.join();

@@ -1,6 +1,7 @@
 /**
- * The encrypted files that may be playbooks, which the search for playbooks cannot recognize by their text: YAML files
- * beside a playbook that no play loads. The password shows which of them are lists. Without it, their names must do.
+ * Finds the encrypted files that may be playbooks, which the search for playbooks cannot recognize by their text: the
+ * YAML files beside a playbook that no play loads. With the password, such a file counts if it is a list. Without it,
+ * it counts unless its name suggests variables, as `vault.yml` does.
  */
 import { basename, dirname, join } from 'node:path';
 import { displayName } from '../../base/source/display-name.js';
@@ -15,7 +16,7 @@ const namesVariables = /vault|secret|pass|cred|var|token|key|private|crypt/i;
 export function listEncryptedPlaybooks({ project, inventory }: Plays): readonly Gap[] {
   if (project.isNamed) return [];
   const { files, root, playbooks, gaps } = project;
-  const others = new Set([
+  const knownPaths = new Set([
     ...inventory.sourceFiles.map(({ path }) => path),
     ...listExtraVars(files.all),
     ...gaps.map(({ span }) => span.source.path),
@@ -23,7 +24,7 @@ export function listEncryptedPlaybooks({ project, inventory }: Plays): readonly 
   const folders = playbooks.length === 0 ? [root] : playbooks.map(({ path }) => dirname(path));
   return [...new Set(folders)]
     .flatMap((folder) => files.listNames(folder).map((name) => join(folder, name)))
-    .filter((path) => /\.ya?ml$/.test(path) && !others.has(path) && isEncrypted(files, path))
+    .filter((path) => /\.ya?ml$/.test(path) && !knownPaths.has(path) && isEncrypted(files, path))
     .filter((path) => findDirectUse(project, path) === undefined)
     .flatMap((path): Gap | [] => {
       const content = files.parseIf(path).root;

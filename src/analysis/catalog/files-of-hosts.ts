@@ -1,4 +1,8 @@
-/** The catalog as a list of the files that the plays and services write on each host. */
+/**
+ * Lists the files that the plays and services write on each host, with their contents, for `render` and `diff`. It goes
+ * through the calls of `template` and `copy` in the catalog, and keeps for each destination the last certain write and
+ * those after it.
+ */
 import { segmentsOf } from '../host-files/arguments.js';
 import { nameOf } from '../host-files/contents.js';
 import { distinctGaps, type Gap } from '../playbooks/project-files.js';
@@ -40,13 +44,17 @@ interface FileQuestion extends CatalogQuestion {
   readonly within?: Within;
 }
 
+/** Narrows the question to some files of some hosts, and supplies the calls that `diff` has evaluated already. */
 export interface Within {
   readonly hasPlaybook: (path: string) => boolean;
   /** The hosts whose files are needed. */
   readonly hosts: ReadonlySet<string>;
   /** The paths of those files. */
   readonly paths: readonly string[];
-  /** Gives the entries of a step that `calls` lacks. It need not `evaluate` one that cannot write a needed file. */
+  /**
+   * Gives the entries of a step that is not in `calls`. It may leave out `evaluate` for a step that cannot write a
+   * needed file.
+   */
   readonly listOthers: (
     step: TaskStep,
     host: string,
@@ -68,39 +76,62 @@ export function listHostFiles(
 ): readonly HostFile[] {
   const { host: only, tasks = allTasks, within } = question;
   const catalog = openCatalog(plays, question);
-  const { add, list } = createCollector(catalog.interpreter.hosts.read().hosts, only);
-  const mayWrite = (one: PlannedPlay): boolean =>
-    within?.hasPlaybook(one.playbook) ??
-    (only === undefined || appliesTo(one, only) !== 'no' || mayDelegate(plays.project, one, only));
+  const { hosts } = catalog.interpreter.hosts.read();
+  const files = new Map<string, GrowingFile>();
+  const add = (playbook: string, runner: string, entries: readonly Entry[]): void => {
+    for (const write of entries.flatMap((entry) => (entry.kind === 'call' ? entry.files : []))) {
+      const host = findReceiver(hosts, runner, write);
+      const { path } = write;
+      if (only === undefined || host === only)
+        addWrite(
+          memo(files, `${playbook}\n${host}\n${path}`, () => ({
+            host,
+            path,
+            playbook,
+            writes: [],
+          })),
+          write,
+        );
+    }
+  };
+  const mayWrite = (planned: PlannedPlay): boolean =>
+    within?.hasPlaybook(planned.playbook) ??
+    (only === undefined ||
+      appliesTo(planned, only) !== 'no' ||
+      mayDelegate(plays.project, planned, only));
   const listIfWanted = (step: Step, host: string, paths: readonly string[]): readonly Entry[] =>
     openCatalog(plays, ofDestinations)
       .callsOf(step)(host)
       .some((entry) => entry.kind === 'call' && leadsToAny(entry, paths))
       ? catalog.callsOf(step)(host)
       : [];
-  for (const one of catalog.planned.filter(mayWrite)) {
+  for (const planned of catalog.planned.filter(mayWrite)) {
     const steps = listSteps(
-      one.run().steps,
+      planned.run().steps,
       (source, step) =>
         mayWriteFiles(source) && (within !== undefined || tasks.hasFile(source, step)),
     );
-    for (const step of steps
+    const writers = steps
       .filter(writesFiles)
-      .filter((own) => within?.calls.has(own) === true || tasks.hasStep(own)))
-      for (const host of listRunners(step, only, within?.hosts))
-        for (const write of filesOf(
+      .filter((step) => within?.calls.has(step) === true || tasks.hasStep(step));
+    for (const step of writers)
+      for (const host of listRunners(step, only, within?.hosts)) {
+        const entries =
           within?.calls.get(step)?.get(host) ??
-            within?.listOthers(step, host, () => listIfWanted(step, host, within.paths)) ??
-            catalog.callsOf(step)(host),
-        ))
-          add(plays.project.isNamed ? '' : one.playbook, host, write);
+          within?.listOthers(step, host, () => listIfWanted(step, host, within.paths)) ??
+          catalog.callsOf(step)(host);
+        add(plays.project.isNamed ? '' : planned.playbook, host, entries);
+      }
   }
   for (const [host, entries] of listServiceCalls(openCatalog(ofServices, question), question))
-    for (const write of filesOf(entries)) add('', host, write);
-  return list();
+    add('', host, entries);
+  return [...files.values()];
 }
 
-/** The other arguments, such as `content`, may cost far more. `_raw_params` and `_variable_params` may hold a `dest`. */
+/**
+ * The question for a second catalog that evaluates only destinations, since arguments such as `content` may cost far
+ * more. `_raw_params` and `_variable_params` may hold a `dest`.
+ */
 const ofDestinations = { isCompared: true, onlyArguments: /^(?:dest$|_)/ };
 
 /** Whether the destination of a call is one of these paths, or may be a folder above one. */
@@ -119,12 +150,8 @@ function listServiceCalls(
     .filter(([host]) => within?.hosts.has(host) !== false)
     .map(([host, services]) => [
       host,
-      evaluated?.get(host) ?? services.flatMap((one) => listComponents(catalog, one, host)),
+      evaluated?.get(host) ?? services.flatMap((service) => listComponents(catalog, service, host)),
     ]);
-}
-
-export function filesOf(entries: readonly Entry[]): readonly FileWrite[] {
-  return entries.flatMap((entry) => (entry.kind === 'call' ? entry.files : []));
 }
 
 /** The host that gets a file. A name of the controller that is not among the `hosts` of the inventory is `localhost`. */
@@ -140,49 +167,36 @@ function mayWriteFiles({ text }: Source): boolean {
   return /template|copy/.test(text);
 }
 
-function createCollector(
-  hosts: ReadonlySet<string>,
-  only: string | undefined,
-): {
-  add: (playbook: string, runner: string, write: FileWrite) => void;
-  list: () => readonly HostFile[];
-} {
-  const files = new Map<string, HostFile & { writes: FileWrite[] }>();
-  const add = (playbook: string, runner: string, write: FileWrite): void => {
-    const { path } = write;
-    const host = findReceiver(hosts, runner, write);
-    if (only !== undefined && host !== only) return;
-    const file = memo(files, `${playbook}\n${host}\n${path}`, () => ({
-      host,
-      path,
-      playbook,
-      writes: [],
-    }));
-    const replaced = write.conditions.length === 0 ? file.writes : [];
-    const own = keepAttributes(
-      replaced.filter((earlier) => !liesBeside(earlier)),
-      write,
-    );
-    if (replaced.length > 0)
-      file.writes = replaced.filter((earlier) => mayLieBeside(earlier, write)).map(asBeside);
-    if (!file.writes.includes(own)) file.writes.push(own);
-  };
-  return { add, list: () => [...files.values()] };
+type GrowingFile = HostFile & { writes: FileWrite[] };
+
+/** A write that certainly happens replaces the earlier ones, except those that may lie beside it in a folder. */
+function addWrite(file: GrowingFile, write: FileWrite): void {
+  const replaced = write.conditions.length === 0 ? file.writes : [];
+  const withAttributes = keepAttributes(
+    replaced.filter((earlier) => !liesBeside(earlier)),
+    write,
+  );
+  if (replaced.length > 0)
+    file.writes = replaced.filter((earlier) => mayLieBeside(earlier, write)).map(asBeside);
+  if (!file.writes.includes(withAttributes)) file.writes.push(withAttributes);
 }
 
 export function isDelegated(step: Step): boolean {
   return findKeyword(step, 'delegate_to') !== undefined;
 }
 
+/** The hosts for which a task must be evaluated. With `delegate_to`, any host of the play may write a needed file. */
 function listRunners(
   step: TaskStep,
   only: string | undefined,
   needed: ReadonlySet<string> | undefined,
 ): readonly string[] {
-  const isOwn = !isDelegated(step) && only !== 'localhost';
+  const writesOnRunner = !isDelegated(step) && only !== 'localhost';
   const hosts =
-    only !== undefined && isOwn ? [only] : [...(step.scope.hosts ?? step.run.listHosts())];
-  return hosts.filter((host) => host !== otherHost && (!isOwn || needed?.has(host) !== false));
+    only !== undefined && writesOnRunner ? [only] : [...(step.scope.hosts ?? step.run.listHosts())];
+  return hosts.filter(
+    (host) => host !== otherHost && (!writesOnRunner || needed?.has(host) !== false),
+  );
 }
 
 /** Whether the destination may be a folder, into which both files go under their own names. A config, and `content`, always write a file. */
@@ -198,6 +212,7 @@ const asBeside = oncePerObject((write: FileWrite): FileWrite => {
 
 /** Whether a play may write a file on a host that it does not run on. */
 function mayDelegate(project: Project, { play }: PlannedPlay, host: string): boolean {
+  // For any host but the controller, `delegate_to: localhost` does not count.
   const delegates = (text: string): boolean =>
     (controllerNames.has(host)
       ? /delegate_to|local_action/

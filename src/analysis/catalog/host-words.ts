@@ -1,7 +1,7 @@
 /**
- * Lists what a text may read of hosts, through `hostvars`, `groups` and the hosts of the play. Each such thing is a
- * *word*: `groups.web` gives `group web`, and `hostvars[db].port` gives `hostvars port`. `words.ts` has all other
- * words.
+ * Lists what a text may read about hosts, through `hostvars`, `groups` and the hosts of the play, without evaluating
+ * it. Each such thing is a *word*, a short string by which `diff` matches a change with the tasks that may read it:
+ * `groups.web` gives `group web`, and `hostvars[db].port` gives `hostvars port`. `words.ts` has all other words.
  */
 import type { TemplateForm } from '../../formats/jinja/template-files.js';
 import type { NamePattern } from '../jinja/name-pattern.js';
@@ -15,6 +15,7 @@ export const anyGroup = 'group *';
 /** The word for the hosts of the play, or the first of them. */
 export const playHosts = 'play hosts';
 
+/** The word for a variable that is read from the `hostvars` of any host. */
 export function ofOtherHost(name: string): string {
   return `hostvars ${name}`;
 }

@@ -1,4 +1,7 @@
-/** The calls that no task writes down: the start of a play, and the check of a role's arguments. */
+/**
+ * Makes the calls that Ansible runs although no task names them: the start of a play, with its gathering of facts, and
+ * the check of a role's `argument_specs`.
+ */
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { collectFromNodes } from '../../formats/yaml/walk.js';
 import { anything, decisive, type Inputs } from '../../formats/jinja/template-files.js';
@@ -9,48 +12,42 @@ import { findRefusal, listTags } from '../plays/tags.js';
 import type { Step, JoinWrite } from '../plays/trace.js';
 import { findFirstHosts } from '../plays/writes.js';
 import { openArguments, isOn, textArgument } from '../host-files/arguments.js';
-import type { Renderer } from '../host-files/renderer.js';
-import type { Argument } from '../host-files/model.js';
+import { definedEntries } from '../host-files/model.js';
 import { beforeTasks, readAnsibleVariables } from './ansible-variables.js';
-import { mayGoOn } from './faults/before-skip.js';
+import { placeFault } from './faults/before-skip.js';
 import { madeUpCall } from './make-call.js';
-import { playKeywords } from './keywords.js';
+import { playKeywords, readKeyOfStep } from './keywords.js';
 import type { Call } from './model.js';
 import { entryPointOf, findSpec, traceArguments, findRefusedOption } from './role-arguments.js';
+import { type StepJob, nameStep } from './job.js';
 
-/** Its arguments are the keywords of the play, such as `serial`. */
-export function makePlayStartCall(renderer: Renderer, step: Step, host: string): Call {
-  const { read } = openArguments(renderer, renderer.scopes.open({ step, host }));
-  const evaluate = (key: string): Argument | undefined => {
-    const node = nodeAt(step.node, key);
-    return node && renderer.engine.evaluate(() => read(node, [key]));
-  };
-  const args = playKeywords.flatMap((key) => {
-    const value = evaluate(key);
-    return value ? [[key, value] as const] : [];
-  });
-  const conditions = describeDoubts({ step, host }, [])
+/**
+ * Its arguments are the keywords of the play, such as `serial`. In a comparison, its keywords are variables such as
+ * `ansible_port`.
+ */
+export function makePlayStartCall(job: StepJob): Call {
+  const { engine, scopes, step, host } = job;
+  const args = definedEntries(playKeywords.map((key) => [key, readKeyOfStep(job, key)]));
+  const conditions = describeDoubts(job, [])
     .filter(({ kind }) => kind === 'play')
-    .map((doubt) => ({ ...doubt, inputs: tracePattern(renderer, step, host) }));
+    .map((doubt) => ({ ...doubt, inputs: tracePattern(job) }));
   const start = { step: beforeTasks(step), host };
-  const readVariables = (): ReturnType<typeof readAnsibleVariables> =>
-    readAnsibleVariables(start, openArguments(renderer, renderer.scopes.open(start)).read);
-  const keywords = new Map(
-    renderer.engine.isCompared ? renderer.engine.evaluate(readVariables) : [],
-  );
-  const named = {
-    step,
-    span: step.node,
-    role: undefined,
-    name: evaluate('name'),
-    module: 'play',
-    tags: listTags(step),
-  };
-  return madeUpCall(named, { args: new Map(args), keywords, conditions });
+  const variables = engine.isCompared
+    ? engine.evaluate(() =>
+        readAnsibleVariables(start, openArguments(job, scopes.open(start)).read),
+      )
+    : undefined;
+  const name = readKeyOfStep(job, 'name');
+  return madeUpCall(nameStep(step, 'play'), {
+    name,
+    args,
+    keywords: new Map(variables),
+    conditions,
+  });
 }
 
 /** What decides whether a play runs on a host: its pattern, and the earlier tasks that may add the host to a group. */
-function tracePattern({ engine, scopes }: Renderer, step: Step, host: string): Inputs {
+function tracePattern({ engine, scopes, step, openScope }: StepJob): Inputs {
   const pattern = nodeAt(step.node, 'hosts');
   if (!engine.isCompared || pattern === undefined) return [];
   const { state, interpreter } = step.run;
@@ -60,10 +57,10 @@ function tracePattern({ engine, scopes }: Renderer, step: Step, host: string): I
   const traceJoin = (join: JoinWrite): Inputs =>
     findFirstHosts(join.step)
       .hosts.slice(0, 1)
-      .map((one) => scopes.traceTask({ step: join.step, host: one }));
+      .map((host) => scopes.traceTask({ step: join.step, host }));
   return (
     engine.evaluate(() => [
-      scopes.traceValue(scopes.open({ step, host }), 'hosts', pattern),
+      scopes.traceValue(openScope(), 'hosts', pattern),
       interpreter.sharing.apart(() => joins.map(traceJoin)),
     ]) ?? [anything]
   );
@@ -83,7 +80,10 @@ export function gathersOnlyIfAsked({ run }: Step): boolean {
   return run.interpreter.project.files.all.config().get(gathering)?.value === 'explicit';
 }
 
-/** Gathering has the tag `always` only in a play without tags. Otherwise it has those of the play. */
+/**
+ * Whether the start of a play gathers facts, or else what keeps it from that. Gathering has the tags of the play, or
+ * `always` if the play has none.
+ */
 export function findGathering({
   step,
   args,
@@ -97,44 +97,39 @@ export function findGathering({
   return (flags && findRefusal(flags, tags.length === 0 ? ['always'] : tags)) ?? 'gathers';
 }
 
-/** `step` is the start of a role. The check has the tag `always`. */
-export function checkArguments(open: () => Renderer, step: Step, host: string): readonly Call[] {
-  const { use } = step;
-  const { flags } = step.run.interpreter;
+/** The call that checks the `argument_specs` at the start of a role. It has the tag `always`. */
+export function checkArguments(job: StepJob): readonly Call[] {
+  const { step, host } = job;
+  const { use, run } = step;
+  const { flags } = run.interpreter;
   const spec = findSpec(step);
-  if (use === undefined || spec === undefined) return [];
   const tags = [...listTags(step), 'always'];
+  if (use === undefined || spec === undefined || (flags && findRefusal(flags, tags))) return [];
   // The first file of the role knows whether the role has run before.
-  const next = step.run.steps[step.time + 1 - (step.run.steps[0]?.time ?? 0)];
+  const next = run.steps[step.time + 1 - (run.steps[0]?.time ?? 0)];
   const inner = next?.parent === step ? next : step;
-  const doubts = flags && findRefusal(flags, tags) ? undefined : findDoubts(inner, host);
+  const doubts = findDoubts(inner, host);
   if (doubts === undefined) return [];
   const conditions = describeDoubts({ step: inner, host }, doubts).map((doubt) => ({
     ...doubt,
     inputs: [decisive('', doubt.written)],
   }));
-  const fault = findRefusedOption({ step, host });
-  const name = textArgument(`Validating arguments against arg spec '${entryPointOf(use)}'`);
+  const fault = placeFault(findRefusedOption({ step, host }), step, conditions);
+  const ofSpec = collectFromNodes([spec], (node, entry) =>
+    entry && !entry.key.includes('description')
+      ? decisive('its specification', entry.key + (node.kind === 'map' ? '' : keyOfValue(node)))
+      : undefined,
+  );
   return [
-    madeUpCall(
-      { step, span: spec, role: use.role.name, name, module: 'validate_argument_spec', tags },
-      {
-        conditions,
-        fault: fault && { ...fault, isConditional: conditions.length > 0, isCaught: mayGoOn(step) },
-        unset: new Set(fault?.missingNames),
-        inputs: [
-          collectFromNodes([spec], (node, entry) =>
-            entry && !entry.key.includes('description')
-              ? decisive(
-                  'its specification',
-                  entry.key + (node.kind === 'map' ? '' : keyOfValue(node)),
-                )
-              : undefined,
-          ),
-          traceArguments(open(), { step, host }),
-        ],
-      },
-    ),
+    madeUpCall(nameStep(step, 'validate_argument_spec'), {
+      span: spec,
+      name: textArgument(`Validating arguments against arg spec '${entryPointOf(use)}'`),
+      tags,
+      conditions,
+      fault,
+      unset: new Set(fault?.missingNames),
+      inputs: [ofSpec, traceArguments(job)],
+    }),
   ];
 }
 

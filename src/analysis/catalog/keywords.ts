@@ -1,7 +1,10 @@
-/** The module, the arguments and the keywords of one call, with all that it inherits. */
+/**
+ * Evaluates the module, the arguments and the keywords of a task for one call. This includes what the task inherits
+ * from its play, roles and blocks, such as `become`, `environment` and `module_defaults`.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
+import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node, MapNode } from '../../formats/yaml/node.js';
 import { itemsOf, mapsOf } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
@@ -15,22 +18,26 @@ import {
 } from '../playbooks/written-call.js';
 import { findKeyword } from '../plays/conditions.js';
 import { fromWhen, listChain } from '../plays/open-conditions.js';
-import type { Step, TaskStep } from '../plays/trace.js';
+import type { Step, TaskStep, Write } from '../plays/trace.js';
 import {
   segmentsOf,
   textOfArgument,
   textArgument,
   type ArgumentReader,
+  openArguments,
 } from '../host-files/arguments.js';
 import { nameOf } from '../host-files/contents.js';
-import type { Argument } from '../host-files/model.js';
+import { type Argument, definedEntries } from '../host-files/model.js';
+import type { StepJob } from './job.js';
+import { countWrites } from '../plays/state.js';
 
-type Read = ArgumentReader['read'];
+type ReadArgument = ArgumentReader['read'];
 
+/** The module and the arguments of a task, as they are written. */
 export const callOf = oncePerObject(({ node }: Task) => readCall(node, findModule(node)));
 
 /** After `action`, the name of the module may be a template. */
-export function readModule({ task, node }: TaskStep, read: Read): string {
+export function readModule({ task, node }: TaskStep, read: ReadArgument): string {
   const { module } = callOf(task);
   return isTemplated(module)
     ? shortPluginName(nameOf(segmentsOf(read(textAt(node, module), ['action'])) ?? []))
@@ -41,13 +48,14 @@ export function readModule({ task, node }: TaskStep, read: Read): string {
 export function readArguments(
   step: TaskStep,
   module: string,
-  read: Read,
+  read: ReadArgument,
 ): ReadonlyMap<string, Argument> {
   const { entries, freeForm } = callOf(step.task);
   const args = new Map<string, Argument>();
   const add = (key: string, value: Argument | undefined): void => {
     if (value !== undefined && !args.has(key)) args.set(key, value);
   };
+  /** Adds the entries of a map. Any other value, and a command, stays one argument under `key`. */
   const addAll = (key: string, node: Node | undefined): void => {
     const value = node && node.kind !== 'null' ? read(node, [key]) : undefined;
     if (value?.kind !== 'map' || (node === freeForm && takesCommand(module))) add(key, value);
@@ -57,7 +65,9 @@ export function readArguments(
     add(key, read(value, [key]));
   addAll('_raw_params', freeForm);
   addAll('_variable_params', nodeAt(step.node, 'args'));
-  const defaults = listDefaults(step).findLast(({ key }) => lastWord(key) === lastWord(module));
+  const defaults = listDefaults(step).findLast(
+    ({ key }) => shortNameOf(key) === shortNameOf(module),
+  );
   if (defaults && !missesDefaults(step)) addAll('module_defaults', defaults.value);
   return args;
 }
@@ -68,18 +78,20 @@ function missesDefaults({ task, run }: TaskStep): boolean {
   return /^2\.(?:1[0-5]|16\.[0-7]|17\.0)(?!\d)/.test(version) && !findModule(task.node);
 }
 
-function lastWord(module: string): string | undefined {
+/** `apt` for `ansible.builtin.apt`. Undefined for a group of modules in `module_defaults`, such as `group/aws`. */
+function shortNameOf(module: string): string | undefined {
   return module.startsWith('group/') ? undefined : module.split('.').at(-1);
 }
 
-function listValues({ scope, node, task }: Step, key: string): readonly Node[] {
+/** All values of a keyword that adds up, outermost first. */
+function listInheritedValues({ scope, node, task }: Step, key: string): readonly Node[] {
   return [...scope.keywords, ...(task ? [node] : [])].flatMap((owner) =>
     itemsOf(nodeAt(owner, key)),
   );
 }
 
 function listDefaults(step: Step): MapNode['entries'] {
-  return listValues(step, 'module_defaults')
+  return listInheritedValues(step, 'module_defaults')
     .flatMap(mapsOf)
     .flatMap(({ entries }) => entries);
 }
@@ -99,13 +111,16 @@ const backends = new Map([
   ['service', ['systemd', 'systemd_service']],
 ]);
 
-/** The keywords as they are written. The innermost one wins. */
+/**
+ * The keywords as they are written. The innermost one wins. The `module_defaults` that only may apply count as keywords
+ * too.
+ */
 const listKeywords = oncePerObject((step: TaskStep): ReadonlyMap<string, Node> => {
   const { node } = step;
   const module = step.kind === 'task' ? callOf(step.task).module : '';
   // Only a collection knows which modules are in its groups.
   const ofGroups = listDefaults(step).filter(
-    ({ key }) => key.startsWith('group/') || backends.get(module)?.includes(lastWord(key) ?? ''),
+    ({ key }) => key.startsWith('group/') || backends.get(module)?.includes(shortNameOf(key) ?? ''),
   );
   const written = [
     ...plainKeywords.map((key) => [key, findKeyword(step, key)] as const),
@@ -114,42 +129,60 @@ const listKeywords = oncePerObject((step: TaskStep): ReadonlyMap<string, Node> =
     ['delegate_to', nodeAt(node, 'local_action') && textAt(node, 'localhost')] as const,
     ...ofGroups.map(({ key, value }) => [key, value] as const),
   ];
-  return new Map(
-    written.flatMap(([key, value]) =>
-      value && value.kind !== 'null' ? [[key, value] as const] : [],
-    ),
-  );
+  return definedEntries(written.filter(([, value]) => value?.kind !== 'null'));
 });
 
-export function readKeywords(step: TaskStep, read: Read): Map<string, Argument> {
-  const keywords = new Map<string, Argument>();
-  for (const [key, node] of listKeywords(step)) {
-    const value = read(node, [key]);
-    if (value !== undefined) keywords.set(key, value);
-  }
-  const environment = listValues(step, 'environment').flatMap(
-    (node, index): (readonly [string, Argument])[] => {
-      const value = read(node, ['environment']);
-      if (value?.kind === 'map') return [...value.entries];
-      return value && textOfArgument(value) !== '' ? [[`(${index + 1})`, value]] : [];
-    },
-  );
-  if (environment.length > 0)
-    keywords.set('environment', { kind: 'map', entries: new Map(environment) });
-  for (const key of resultKeywords) {
-    const codes = itemsOf(nodeAt(step.node, key)).map((node) => fromWhen(node, step).written);
-    if (codes.length > 0) keywords.set(key, textArgument(codes.join(' and ')));
-  }
-  const parts = listRegistered(step.node).flatMap(({ name, expression }) =>
-    expression ? [[name, textArgument(fromWhen(expression, step).written)] as const] : [],
-  );
-  if (parts.length > 0) keywords.set('register', { kind: 'map', entries: new Map(parts) });
+/**
+ * Conditions such as `failed_when` stay code. The made-up keyword `section` says in which parts of blocks the task is.
+ */
+export function readKeywords(step: TaskStep, read: ReadArgument): Map<string, Argument> {
+  const readCode = (nodes: readonly Node[]): Argument | undefined =>
+    nodes.length === 0
+      ? undefined
+      : textArgument(nodes.map((node) => fromWhen(node, step).written).join(' and '));
   const sections = listSections(step).filter((section) => section !== 'block');
-  if (sections.length > 0) keywords.set('section', textArgument(sections.join(' ')));
-  return keywords;
+  return definedEntries([
+    ...Array.from(listKeywords(step), ([key, node]) => [key, read(node, [key])] as const),
+    ['environment', toMapArgument(readEnvironment(step, read))],
+    ...resultKeywords.map((key) => [key, readCode(itemsOf(nodeAt(step.node, key)))] as const),
+    [
+      'register',
+      toMapArgument(
+        entriesOf(nodeAt(step.node, 'register')).map(({ key, value }) => [
+          key,
+          textArgument(fromWhen(value, step).written),
+        ]),
+      ),
+    ],
+    ['section', sections.length === 0 ? undefined : textArgument(sections.join(' '))],
+  ]);
 }
 
-/** For each block around a task, outermost first: `rescued` stands for the `block` beside a `rescue`. */
+type ArgumentEntries = readonly (readonly [string, Argument])[];
+
+/** The variables of all `environment` keywords. One that gives no map, perhaps a hole, has its number as its key. */
+function readEnvironment(step: TaskStep, read: ReadArgument): ArgumentEntries {
+  return listInheritedValues(step, 'environment').flatMap((node, index): ArgumentEntries => {
+    const value = read(node, ['environment']);
+    if (value?.kind === 'map') return [...value.entries];
+    return value && textOfArgument(value) !== '' ? [[`(${index + 1})`, value]] : [];
+  });
+}
+
+function toMapArgument(entries: ArgumentEntries): Argument | undefined {
+  return entries.length === 0 ? undefined : { kind: 'map', entries: new Map(entries) };
+}
+
+/** Evaluates a key that is written on a step itself, such as its `name`. */
+export function readKeyOfStep(job: StepJob, key: string): Argument | undefined {
+  const node = nodeAt(job.step.node, key);
+  return node && job.engine.evaluate(() => openArguments(job, job.openScope()).read(node, [key]));
+}
+
+/**
+ * The part that a task is in, for each block around it, outermost first. The `block` of one with a `rescue` is called
+ * `rescued`, and that of one with only an `always` is called `before always`.
+ */
 export function listSections(
   step: Step,
 ): readonly ('block' | 'before always' | 'rescued' | 'rescue' | 'always')[] {
@@ -168,3 +201,12 @@ export function listSections(
 export const playKeywords: readonly string[] =
   `gather_facts gather_subset gather_timeout fact_path serial strategy order
   max_fail_percentage force_handlers become validate_argspec`.split(/\s+/);
+
+/** The task that has set a variable last before a step, if it has done so with `register`. */
+export function findLastRegister({ run, time }: Step, name: string): Write<unknown> | undefined {
+  const writes = run.state.facts.find([name]);
+  const last = writes[countWrites(writes, time) - 1];
+  return listRegistered(last?.step.node).some((registered) => registered.name === name)
+    ? last
+    : undefined;
+}

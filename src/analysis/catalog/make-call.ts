@@ -1,137 +1,82 @@
-/** One call of a module: its arguments and keywords, the files that it writes, and why it fails. */
-import type { TaskStep } from '../plays/trace.js';
-import { listLeaves, openArguments, segmentsOf, isOn } from '../host-files/arguments.js';
+/**
+ * Evaluates one call of a module, for one host and one item of the loop: its arguments and keywords, the files that it
+ * writes, and why it fails.
+ */
+import { listLeaves, openArguments, isOn } from '../host-files/arguments.js';
 import { nameOf } from '../host-files/contents.js';
-import type { Renderer } from '../host-files/renderer.js';
-import {
-  listWrites,
-  writesFiles,
-  type FileFilter,
-  type WriteJob,
-} from '../host-files/task-files.js';
+import { listWrites, writesFiles, type WriteJob } from '../host-files/task-files.js';
 import { readAnsibleVariables } from './ansible-variables.js';
 import { forComparison } from './compared-calls.js';
-import { listFalseAssertions } from './faults/assertions.js';
 import { findFailingEntry } from './faults/failing-entries.js';
 import { findFailingKeyword } from './faults/failing-keywords.js';
 import { keepUndefined } from './faults/failing-conditions.js';
 import { listMissingInFiles } from './faults/failing-files.js';
-import { findFault } from './faults/find-fault.js';
-import { toFault, type Fault } from './faults/model.js';
-import { listWrongWords } from './faults/wrong-words.js';
+import { findFault, type CallPass, type ArgumentProblems } from './faults/find-fault.js';
+import { expressionFault } from './faults/model.js';
 import { readArguments, readModule, readKeywords } from './keywords.js';
-import type { Call, Named, RefusedCondition } from './model.js';
+import type { Call, Named } from './model.js';
 import { listNamedInputs } from './named-files.js';
-import { findRefusedCheck, toRefusalFault } from './refused-conditions.js';
+import { findRefusedCheck } from './refused-conditions.js';
+import type { TaskJob } from './job.js';
 
-export interface CallJob {
-  readonly renderer: Renderer;
-  readonly step: TaskStep;
-  readonly host: string;
+export interface CallJob extends TaskJob, Pick<WriteJob, 'isWanted'> {
   readonly named: Named;
-  /** Only these files are rendered. */
-  readonly isWanted?: FileFilter | undefined;
   /** If set, only these arguments are evaluated, and no keyword. */
-  readonly onlyArguments?: RegExp;
-}
-
-/** One pass of a task's loop, with what its loop and conditions have shown. */
-interface CallPass extends Pick<WriteJob, 'scope' | 'locals' | 'conditions' | 'loopFailure'> {
-  /** Set if a `when` gives no boolean. */
-  readonly refusal?: RefusedCondition | undefined;
-  /** Set if the task fails before Ansible has decided its own `when`. */
-  readonly earlyFault?: Fault | undefined;
-  /** The undefined variables that the loop and the open conditions need. */
-  readonly listNeededNames?: () => readonly string[];
+  readonly onlyArguments?: RegExp | undefined;
 }
 
 export function makeCall(job: CallJob, pass: CallPass): Call {
-  const { renderer, step, host } = job;
-  const { engine } = renderer;
-  const { scope, locals, earlyFault } = pass;
-  if (job.onlyArguments) return makePartialCall(job, scope, job.onlyArguments);
-  const { call: evaluated, inArguments, lackedNames } = evaluateCall(job, pass);
-  const refusal = pass.refusal ?? findRefusedCheck(renderer, { step, host }, locals);
-  const checked = { ...evaluated, refusal };
-  const call = engine.isCompared ? forComparison(renderer, host, locals, checked) : checked;
-  const reached = earlyFault
+  const { step, onlyArguments } = job;
+  const { scope, locals } = pass;
+  if (onlyArguments) {
+    const { read } = openArguments(job, scope);
+    const args = readArguments(step, readModule(step, read), (node, path) =>
+      onlyArguments.test(path.join()) ? read(node, path) : undefined,
+    );
+    return madeUpCall(job.named, { args });
+  }
+  const { call: evaluated, ...problems } = evaluateCall(job, pass);
+  const checked = { ...evaluated, refusal: pass.refusal ?? findRefusedCheck(job, locals) };
+  const call = job.engine.isCompared ? forComparison(job, locals, checked) : checked;
+  // Ansible meets an early fault whatever the task's own `when` says.
+  const reached = pass.earlyFault
     ? { ...call, conditions: call.conditions.filter(({ when }) => when?.step !== step) }
     : call;
-  const fault = findFault(reached, host, engine.controller, {
-    beforeConditions: earlyFault,
-    refusal: toRefusalFault(step, refusal),
-    inArguments,
-    countsFiles: pass.loopFailure === undefined,
-    wrongWords: listWrongWords(step, call),
-    falseAssertions: listFalseAssertions(job, scope),
-    neededNames: [...lackedNames, ...keepUndefined(job, pass.listNeededNames?.() ?? [])],
-  });
+  const fault = findFault(job, pass, reached, problems);
   return fault === undefined ? reached : { ...reached, fault };
 }
 
-function makePartialCall(
-  { renderer, step, named }: CallJob,
-  scope: CallPass['scope'],
-  keys: RegExp,
-): Call {
-  const { read } = openArguments(renderer, scope);
-  const args = readArguments(step, readModule(step, read), (node, path) =>
-    keys.test(path.join()) ? read(node, path) : undefined,
-  );
-  return madeUpCall(named, { args });
-}
-
-interface EvaluatedCall {
-  readonly call: Call;
-  /** The fault of an argument or a keyword. */
-  readonly inArguments: Fault | undefined;
-  /** The undefined variables of its arguments, files and keywords. */
-  readonly lackedNames: readonly string[];
-}
-
-function evaluateCall(job: CallJob, pass: CallPass): EvaluatedCall {
-  const { renderer, step, named, isWanted = () => true } = job;
-  const { scope, locals, conditions, loopFailure } = pass;
-  const { read, failures, wholeEntries } = openArguments(renderer, scope);
+function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readonly call: Call } {
+  const { engine, step } = job;
+  const { scope, conditions } = pass;
+  const { read, failures, wholeEntries } = openArguments(job, scope);
   const module = readModule(step, read);
-
-  const ofArguments = renderer.engine.observe(() => readArguments(step, module, read));
+  const ofArguments = engine.observe(() => readArguments(step, module, read));
   const args = ofArguments.result;
   const [message] = failures;
   const inEntry = findFailingEntry(job, wholeEntries);
-  const ofKeywords = renderer.engine.observe(() => readKeywords(step, read));
+  const ofKeywords = engine.observe(() => readKeywords(step, read));
   const hasFailingKeyword = message === undefined && failures.length > 0;
   const keywords = new Map([
     ...ofKeywords.result,
-    ...readAnsibleVariables(job, read, renderer.engine.isCompared),
+    ...readAnsibleVariables({ step, host: job.host }, read, engine.isCompared),
   ]);
-  const notifies = listNotified(keywords);
+  const notify = keywords.get('notify');
+  const notifies = (notify ? listLeaves(notify) : []).map((leaf) => nameOf(leaf)).filter(Boolean);
   const files = writesFiles(step)
-    ? listWrites({
-        ...renderer,
-        scope,
-        locals,
-        conditions,
-        loopFailure,
-        step,
-        args,
-        notifies,
-        isWanted,
-        host: job.host,
-        target: segmentsOf(keywords.get('delegate_to')),
-        isPrivate: isPrivate(keywords),
-        isUnlogged: isOn(keywords.get('no_log')) !== 'no',
-      })
+    ? listWrites({ ...job, ...pass, args, keywords, notifies, isPrivate: isPrivate(keywords) })
     : [];
-  const unset = renderer.scopes.unsetAt(step);
-  const inputs = listNamedInputs(renderer, scope, { step, module, args });
+  const unset = job.scopes.unsetAt(step);
+  const inputs = listNamedInputs(job, scope, module, args);
   const missingNames = [
     ...keepUndefined(job, [...ofArguments.excused]),
-    ...listMissingInFiles(files).filter((name) => unset.has(name)),
+    ...listMissingInFiles(files, unset),
   ];
+  const inArgument =
+    message === undefined ? inEntry : expressionFault(message, step.node, { missingNames });
   return {
     call: {
-      ...named,
+      ...job.named,
       module,
       args,
       keywords,
@@ -141,29 +86,12 @@ function evaluateCall(job: CallJob, pass: CallPass): EvaluatedCall {
       inputs,
       unset,
       kind: 'call',
-      used: renderer.sources.used,
+      used: job.sources.used,
       notes: [...ofArguments.notes.keys()],
     },
-    inArguments: hasFailingKeyword
-      ? findFailingKeyword(job, scope)
-      : (toArgumentFault(step, message, missingNames) ?? inEntry),
+    inArguments: hasFailingKeyword ? findFailingKeyword(job, scope) : inArgument,
     lackedNames: [...missingNames, ...keepUndefined(job, [...ofKeywords.excused])],
   };
-}
-
-function listNotified(keywords: Call['keywords']): readonly string[] {
-  const notify = keywords.get('notify');
-  return (notify ? listLeaves(notify) : []).map((leaf) => nameOf(leaf)).filter(Boolean);
-}
-
-function toArgumentFault(
-  step: TaskStep,
-  message: string | undefined,
-  missingNames: readonly string[],
-): Fault | undefined {
-  return message === undefined
-    ? undefined
-    : toFault({ kind: 'expression', message }, step.node, { missingNames });
 }
 
 /** Whether `no_log` or `diff: false` may hide what a call changes. */
@@ -174,9 +102,10 @@ export function isPrivate(keywords: Call['keywords']): boolean {
   );
 }
 
-/** A call without a task, of which only what is given is known. */
+/** A call that is not evaluated from a task, such as the start of a play. The fields that are not given are empty. */
 export function madeUpCall(named: Named, fields: Partial<Call>): Call {
-  const empty = {
+  return {
+    ...named,
     args: new Map(),
     keywords: new Map(),
     conditions: [],
@@ -184,7 +113,8 @@ export function madeUpCall(named: Named, fields: Partial<Call>): Call {
     files: [],
     inputs: [],
     notes: [],
-    used: new Set<string>(),
+    used: new Set(),
+    kind: 'call',
+    ...fields,
   };
-  return { ...named, ...empty, kind: 'call', ...fields };
 }

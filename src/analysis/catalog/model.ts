@@ -1,4 +1,8 @@
-/** The entries of a host's catalog. `README.md` in this folder explains the words. They still hold secrets. */
+/**
+ * The types of the catalog, which says what each step of a play does on a host. An entry is a `Call` of a module, a
+ * task that is `Skipped`, or something `Unknown` that could not be read. Entries still hold secrets, so each caller
+ * must hide them.
+ */
 import type { Span } from '../../base/source/source.js';
 import type { Gap } from '../playbooks/project-files.js';
 import type { Step } from '../plays/trace.js';
@@ -14,6 +18,7 @@ interface Placed {
   readonly role: string | undefined;
 }
 
+/** What calls and skipped tasks have in common. */
 export interface Named extends Placed {
   readonly name: Argument | undefined;
   /** Without `ansible.builtin.`. */
@@ -33,7 +38,7 @@ export interface Call extends Named {
   readonly notifies: readonly string[];
   /** What `template`, `copy` or a config writes. */
   readonly files: readonly FileWrite[];
-  /** What it depends on beside all of these, such as the script that it runs. */
+  /** What it depends on beside its arguments, keywords, conditions and files, such as the script that it runs. */
   readonly inputs: Inputs;
   /** In a comparison: the item of its loop, if that is a text or an integer. */
   readonly item?: Argument | undefined;
@@ -49,7 +54,10 @@ export interface Call extends Named {
   readonly fault?: Fault | undefined;
   /** Set if one of its conditions gives no boolean. */
   readonly refusal?: RefusedCondition | undefined;
-  /** True if it only stands for a fault that comes before the task is skipped, such as that refusal. It has no arguments. */
+  /**
+   * True if the task would be skipped or has no item, and the call only stands for a fault that comes before that. It
+   * has no arguments.
+   */
   readonly isIdle?: boolean;
   /** Sentences about why a run may have other arguments. */
   readonly notes: readonly string[];

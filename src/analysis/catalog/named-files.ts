@@ -1,4 +1,8 @@
-/** The files of the project that the arguments of any module name, such as the script of `script`. They are inputs of its call. */
+/**
+ * Finds the files of the project that the arguments of a module name, such as `setup.sh` in `script: setup.sh --force`.
+ * They become inputs of its call, so that `diff` sees an edit of them. `template` and `copy` are left out, since their
+ * files are rendered.
+ */
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import { inputsOf, decisive, anything } from '../../formats/jinja/template-files.js';
@@ -12,69 +16,74 @@ import type { Step } from '../plays/trace.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { listLeaves, isOn } from '../host-files/arguments.js';
 import { nameOf, renderTemplateAt } from '../host-files/contents.js';
-import type { Renderer } from '../host-files/renderer.js';
-import type { Inputs, Segment } from '../host-files/model.js';
+import type { Inputs, Segment, Input } from '../host-files/model.js';
 import { writesFiles } from '../host-files/task-files.js';
 import type { Call } from './model.js';
+import type { TaskJob } from './job.js';
 
 /** These arguments name something on the controller, so even a plain word may be a file or a folder. */
 export const sourceKey =
   /^(?:src|source|sources|template|file|patchfile|\w+_(?:src|file|files|template))$/;
 
 export function listNamedInputs(
-  renderer: Renderer,
+  job: TaskJob,
   scope: TemplateScope,
-  { step, module, args }: Pick<Call, 'step' | 'module' | 'args'>,
+  module: string,
+  args: Call['args'],
 ): Inputs {
-  const isRemote = isOn(args.get('remote_src')) === 'yes' || namesNoFile(module);
-  const named = [...(isRemote || writesFiles(step) ? [] : args)].flatMap(([key, value]) => {
+  const { step, access, sources } = job;
+  const hasLocalFiles =
+    isOn(args.get('remote_src')) !== 'yes' && !namesNoFile(module) && !writesFiles(step);
+  const paths = [...(hasLocalFiles ? args : [])].flatMap(([key, value]) => {
     const isSource = sourceKey.test(key) || module === 'script';
-    return listLeaves(value).flatMap((leaf) => listPaths(renderer, step, leaf, isSource));
+    return listLeaves(value).flatMap((leaf) => listPaths(job, leaf, isSource));
   });
-  const below = (path: string): readonly string[] =>
-    renderer.access.files.system.kindOf(path) === 'file'
+  const files = new Set<string>();
+  const names: Input[] = [];
+  for (const path of new Set(paths))
+    for (const file of access.files.system.kindOf(path) === 'file'
       ? [path]
-      : renderer.sources.listBelow(path);
-  const contents = [...new Set(named)].map((path) => ({ path, files: below(path) }));
-  const paths = contents.flatMap(({ files }) => files);
-  // The files of a folder keep their names on the host, unless `assemble` joins them.
-  const names = (module === 'assemble' ? [] : contents).flatMap(({ path, files }) =>
-    files.flatMap((file) => (file === path ? [] : decisive('', relativePath(path, file)))),
-  );
-  const inputs = [...new Set(paths)].map((path): Inputs => {
-    const content = renderer.sources.read(path);
-    const bytes = content.unknown
-      ? []
-      : [decisive(relativePath(renderer.access.root, path), content.text)];
-    if (!mayRender(module) || (content.unknown === undefined && !isTemplated(content.text)))
-      return [content.inputs, bytes];
-    const rendered = renderTemplateAt(renderer, scope, path);
-    return [
+      : sources.listBelow(path)) {
+      files.add(file);
+      // The files of a folder keep their names on the host, unless `assemble` joins them.
+      if (file !== path && module !== 'assemble')
+        names.push(decisive('', relativePath(path, file)));
+    }
+  const contents = [...files].map((path): Inputs => {
+    const content = sources.read(path);
+    const ofBytes = [
       content.inputs,
-      bytes,
+      content.unknown ? [] : [decisive(relativePath(access.root, path), content.text)],
+    ];
+    if (!mayRender(module) || (content.unknown === undefined && !isTemplated(content.text)))
+      return ofBytes;
+    const rendered = renderTemplateAt(job, scope, path);
+    return [
+      ...ofBytes,
       'segments' in rendered ? inputsOf(rendered.segments) : [rendered.inputs, anything],
     ];
   });
-  return [...inputs, ...names, ...(isOwnAction(step, module) ? [anything] : [])];
+  return [...contents, ...names, ...(isOwnAction(step, module) ? [anything] : [])];
 }
 
-/** An action plugin can read any variable. */
+/** Whether the project has an action plugin of this name. Such a plugin can read any variable. */
 export function isOwnAction({ run }: Step, module: string): boolean {
   return listOwnPlugins(run.interpreter.project).actions.has(module.replace(/^.*\./, ''));
 }
 
+/** Whether the module is known to read no file of the project, although it may have a `src`. */
 export function namesNoFile(module: string): boolean {
   return /(?:^|\.)(?:file|fetch|slurp|debug|fail|assert|mount)$/.test(module);
 }
 
+/** Whether the module may treat a file as a template. That is assumed for each module that we do not know. */
 export function mayRender(module: string): boolean {
   return !/^(?:script|shell|command)$|(?:unarchive|synchronize|assemble|patch|copy)$/.test(module);
 }
 
 /** The files that an argument names, and for a source also the folders. In a command, any word may be a path. */
 function listPaths(
-  { sources, access }: Renderer,
-  step: Step,
+  { sources, access, step }: TaskJob,
   leaf: readonly Segment[],
   isSource: boolean,
 ): readonly string[] {
@@ -84,17 +93,19 @@ function listPaths(
       return isWithin(access.root, word) && word.length > access.root.length + 1;
     // A source that starts with a hole is mostly a path on the host, such as the result of a task.
     if (isSource) return !/^~|^\{\{x\}\}(?:\/|$)/.test(word) && /\w/.test(word);
+    // Any other word must look like the name of a file, such as `scripts/setup.sh`.
     return /^[\w./-]*\w\.[a-z]\w*$/i.test(word) && (word.endsWith('.j2') || mayRunLocally(step));
   });
   return words
-    .flatMap((word) =>
-      ['files', 'templates'].flatMap((folder) => locate(placeOf(step), folder, word).paths),
-    )
+    .flatMap((word) => locateFile(step, word))
     .filter(sources.mayRead)
     .filter((path) => isSource || access.files.system.kindOf(path) === 'file');
 }
 
-/** Elsewhere, `name: app.service` does not mean the file of that name in the role. */
+/**
+ * Whether a task may run on the controller. On another host, `name: app.service` does not mean the file of that name in
+ * the role.
+ */
 function mayRunLocally({ scope, node }: Step): boolean {
   return [...scope.keywords, node].some((owner) =>
     entriesOf(owner).some(
@@ -104,4 +115,9 @@ function mayRunLocally({ scope, node }: Step): boolean {
           /local|127\.0/.test(textOf(value) ?? '')),
     ),
   );
+}
+
+/** The paths at which a task finds a name, as a file or as a template. */
+export function locateFile(step: Step, name: string): readonly string[] {
+  return ['files', 'templates'].flatMap((folder) => locate(placeOf(step), folder, name).paths);
 }

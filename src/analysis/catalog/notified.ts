@@ -1,4 +1,8 @@
-/** Keeps the handlers that something on the host may notify. The trace has each handler wherever any host may run it. */
+/**
+ * Decides which handlers run on a host. The interpreter of plays lists every handler at each *flush*, a time at which
+ * Ansible runs the notified ones: the end of a section of the play, or `meta: flush_handlers`. This file follows the
+ * `notify` of the host's calls, and keeps only the handlers that these may reach.
+ */
 import { countBefore } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
@@ -21,6 +25,7 @@ import {
   listTopics,
   loadOf,
   writtenName,
+  flushOf,
 } from './picked-handlers.js';
 
 /** What the steps of a play do on one host. */
@@ -37,7 +42,7 @@ interface HostSteps {
 interface Notification {
   readonly name: string;
   readonly call: Call;
-  /** True once a flush may have answered it. */
+  /** True once a flush has looked at it, so that a later one does not add its note again. */
   isSeen?: true;
 }
 
@@ -46,27 +51,28 @@ export function withNotified(steps: readonly Step[], view: HostSteps): readonly 
   const entries: Entry[] = [];
   const notes = new Map<Entry, Set<string>>();
   let pending: Notification[] = [];
-  let hasUnknown = false as boolean;
+  let hasUnreadTasks = false as boolean;
   const add = (entry: Entry): void => {
     entries.push(entry);
     if (entry.kind === 'call')
       for (const name of entry.notifies) pending.push({ name, call: entry });
-    hasUnknown ||= entry.kind === 'unknown' && hidesTasks(entry);
+    hasUnreadTasks ||= entry.kind === 'unknown' && hidesTasks(entry);
   };
   const note = (call: Call, text: string): unknown => memo(notes, call, () => new Set()).add(text);
-  for (const own of groupedBy(steps, (step) => flushOf(step) ?? step).values()) {
-    const flush = flushOf(own[0]);
+  // Each group is one step outside the handlers, or all steps of one flush.
+  for (const group of groupedBy(steps, (step) => flushOf(step) ?? step).values()) {
+    const flush = flushOf(group[0]);
     if (flush === undefined) {
-      view.entriesOf(own[0]).forEach(add);
+      view.entriesOf(group[0]).forEach(add);
       continue;
     }
-    const happens = findFlushing(flush, own[0], view.callsOf);
-    const before = new Set(pending.map(({ name }) => name));
+    const happens = isFlushed(flush, group[0], view.callsOf);
+    const notifiedBefore = new Set(pending.map(({ name }) => name));
     // A task that could not be read may notify any handler.
-    const takesAll = hasUnknown && flush.isLast;
-    if (happens !== 'no') runHandlers(own, view, { pending, takesAll, add, note });
+    const takesAll = hasUnreadTasks && flush.isLast;
+    if (happens !== 'no') runHandlers(group, view, { pending, takesAll, add, note });
     // What a handler has notified may wait for the next flush.
-    if (happens === 'yes') pending = pending.filter(({ name }) => !before.has(name));
+    if (happens === 'yes') pending = pending.filter(({ name }) => !notifiedBefore.has(name));
   }
   return entries.map((entry) =>
     entry.kind === 'call' && notes.has(entry)
@@ -75,6 +81,7 @@ export function withNotified(steps: readonly Step[], view: HostSteps): readonly 
   );
 }
 
+/** Whether what could not be read may have tasks, as a role or an included file does. */
 function hidesTasks({ step, gap }: Extract<Entry, { kind: 'unknown' }>): boolean {
   return (
     gap.isRole === true ||
@@ -83,21 +90,19 @@ function hidesTasks({ step, gap }: Extract<Entry, { kind: 'unknown' }>): boolean
   );
 }
 
-function flushOf({ scope }: Step): Flush | undefined {
-  return scope.conditions[1]?.flush;
-}
-
 /** Whether the host runs its notified handlers. `--skip-tags` can suppress that at the end of a section. */
-function findFlushing({ meta }: Flush, { run }: Step, callsOf: HostSteps['callsOf']): Verdict {
+function isFlushed({ meta }: Flush, { run }: Step, callsOf: HostSteps['callsOf']): Verdict {
   if (meta === undefined) return run.interpreter.flags?.skipTags.length ? 'may' : 'yes';
   const call = callsOf(meta).find((entry) => entry.kind === 'call');
   if (call === undefined) return 'no';
   return call.conditions.length === 0 ? 'yes' : 'may';
 }
 
-interface Flushing {
-  /** It grows while the handlers run. */
+/** What one flush needs from the play around it. */
+interface FlushState {
+  /** The notifications that wait for this flush. Handlers may add more while they run. */
   readonly pending: readonly Notification[];
+  /** True if any handler may have been notified. */
   readonly takesAll: boolean;
   readonly add: (entry: Entry) => void;
   readonly note: (call: Call, text: string) => void;
@@ -105,12 +110,16 @@ interface Flushing {
 
 const rivalDoubt = { written: 'Ansible picks it among the handlers of that name', inputs: [] };
 
-/** A handler may notify one that stands before it. */
-function runHandlers(steps: readonly Step[], view: HostSteps, flushing: Flushing): void {
+/**
+ * Adds the entries of the handlers that may run in one flush. A handler may notify one that stands before it, so this
+ * repeats until no more are reached.
+ */
+function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState): void {
   const waiting = new Map(groupedBy(steps, (step) => findHandler(step) ?? step));
   const handlers = [...waiting.keys()].filter((step) => findHandler(step) === step);
-  const listPicked = followNotifications(handlers, view, flushing);
+  const listPicked = followNotifications(handlers, view, state);
   const counterparts = findCounterparts(steps);
+  /** Whether the same handler in the last use of its role runs too, and makes the same calls. */
   const isRepeat = (step: Step): boolean => {
     const counterpart = counterparts.get(step);
     return (
@@ -122,25 +131,30 @@ function runHandlers(steps: readonly Step[], view: HostSteps, flushing: Flushing
   for (let count = -1; count !== waiting.size;) {
     count = waiting.size;
     for (const [handler, inside] of waiting) {
+      // Undefined if nothing has notified the handler, and false if Ansible may pick another. The start of a file always counts.
       const isSure = findHandler(handler) === undefined || listPicked().get(handler);
       if (isSure === undefined) continue;
       waiting.delete(handler);
       for (const entry of inside.filter((step) => !isRepeat(step)).flatMap(view.entriesOf))
         if (entry.kind === 'call' && !isSure)
-          flushing.add({ ...entry, conditions: [...entry.conditions, rivalDoubt] });
-        else if (entry.kind !== 'skipped') flushing.add(entry);
+          state.add({ ...entry, conditions: [...entry.conditions, rivalDoubt] });
+        else if (entry.kind !== 'skipped') state.add(entry);
     }
   }
 }
 
-/** Returns a function that gives the handlers which the notifications so far reach, as a `Picker` does. */
+/**
+ * Returns a function that gives the handlers which the notifications so far may reach. Each maps to true if no other
+ * handler may take its place.
+ */
 function followNotifications(
   handlers: readonly Step[],
   view: HostSteps,
-  { pending, takesAll, note }: Flushing,
+  { pending, takesAll, note }: FlushState,
 ): () => ReadonlyMap<Step, boolean> {
   const pick = createPicker(handlers, {
     nameOf: view.nameOfHandler,
+    // An included role is loaded if the task is inside it, or if the host takes the include whenever it runs the play.
     isLoaded: (role, time) =>
       !isIncluded(role) ||
       (role.time < time && time < role.until) ||
@@ -158,7 +172,7 @@ function followNotifications(
     else for (const wanted of [name, ...listTopics(handler)]) add(wanted, Infinity);
   }
   const answers = new Map<string, readonly Step[]>();
-  const borders = handlers
+  const roleBorders = handlers
     .flatMap((handler) => loadOf(handler) ?? [])
     .flatMap(({ since, role }) => [Math.max(since, -1), role.time, role.until - 1])
     .sort((left, right) => left - right);
@@ -168,7 +182,7 @@ function followNotifications(
       const { name, call, isSeen } = notification;
       // The answer is the same for all tasks between the same starts and ends of roles.
       const { time } = call.step;
-      const key = `${countBefore(borders, (border) => border < time)} ${name}`;
+      const key = `${countBefore(roleBorders, (border) => border < time)} ${name}`;
       const reached = memo(answers, key, () => add(name, time));
       const text = isSeen ? undefined : describeOtherUse(call.step, reached, view);
       if (text !== undefined) note(call, text);
@@ -179,7 +193,10 @@ function followNotifications(
   };
 }
 
-/** The note for a task whose handler belongs to another use of its role, and therefore does something else. */
+/**
+ * If a play uses a role twice with other parameters, Ansible takes the handlers from the last use. This gives the note
+ * for a task of an earlier use, if the handler would do something else with that use's parameters.
+ */
 function describeOtherUse(
   notifier: Step,
   handlers: readonly Step[],

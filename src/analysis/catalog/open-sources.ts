@@ -1,4 +1,7 @@
-/** Which files a `template` or `copy` may read, if its source was not found. */
+/**
+ * Decides for `diff` whether an edited file may matter to a `template` or `copy` whose source is only partly known.
+ * `src: "{{ build.path }}/app.tar"` may read any `app.tar`, but never `motd.j2`.
+ */
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { mayNamePath } from '../jinja/name-pattern.js';
 import { walkProject } from '../playbooks/project-walk.js';
@@ -17,8 +20,8 @@ import { wordOfPath, wordsIn } from './words.js';
 import { listComputedWords } from './computed-files.js';
 
 /**
- * Whether the unknown parts of a call may read the file at a real path. The answer is no only if the source is
- * all that is unknown, and its known part rules the file out: `{{ build.path }}/app.tar` is never `motd.j2`.
+ * Whether the unknown parts of a call may read the file at a real path. The answer is no only if the source is all that
+ * is unknown, and its known part rules the file out.
  */
 export function mayReadFile(call: Call, host: string, path: string): boolean {
   const { step, args, files } = call;

@@ -7,18 +7,17 @@
  *       when: hook.stat.exists
  */
 import { basename, resolve } from 'node:path';
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import { itemsOf, textOf } from '../playbooks/fields.js';
+import { textOf } from '../playbooks/fields.js';
 import { explainKeptOut } from '../playbooks/ignore-files.js';
 import { listBases } from '../playbooks/locate-files.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { resolveOne } from '../playbooks/resolve-name.js';
-import { findLoop, includesTasks, listRegistered, nameOfFile } from '../playbooks/tasks.js';
+import { findLoop, includesTasks, nameOfFile } from '../playbooks/tasks.js';
 import { placeOf } from '../plays/find-files.js';
 import { variablesAt } from '../plays/read.js';
-import { countWrites } from '../plays/state.js';
 import type { Step } from '../plays/trace.js';
-import { callOf } from './keywords.js';
+import { callOf, findLastRegister } from './keywords.js';
+import { listWhens } from './refused-conditions.js';
 
 /**
  * Whether the file that a step cannot read is an optional one, which the project lacks for this host. The include then
@@ -51,8 +50,8 @@ const existenceTest =
   /^\(?(\w+)\.stat\.(?:exists|isreg)(?:\|bool|\|d(?:efault)?\([Ff]alse\)|(?:==|is)[Tt]rue)*\)?$/;
 
 /** The registered results that must have found their file for a step to run. */
-function listGuardingResults({ node, scope }: Step): readonly string[] {
-  return [...itemsOf(nodeAt(node, 'when')), ...scope.conditions.flatMap(({ when = [] }) => when)]
+function listGuardingResults(step: Step): readonly string[] {
+  return listWhens(step)
     .flatMap((condition) => textOf(condition) ?? [])
     .filter((code) => !/\b(?:or|if|not)\b/.test(code))
     .flatMap((code) => code.split(/\band\b/))
@@ -61,13 +60,12 @@ function listGuardingResults({ node, scope }: Step): readonly string[] {
 
 /** The `path` of the `stat` that has last registered a result before a step. Undefined if it is not known. */
 function findTestedPath(step: Step, host: string, result: string): string | undefined {
-  const writes = step.run.state.facts.find([result]);
-  const stat = writes[countWrites(writes, step.time) - 1]?.step;
+  const stat = findLastRegister(step, result)?.step;
   if (stat?.task === undefined || findLoop(stat.task) !== undefined) return undefined;
   const { module, entries } = callOf(stat.task);
   const written = textOf(entries.find(({ key }) => key === 'path')?.value);
-  const isRegistered = listRegistered(stat.node).some(({ name }) => name === result);
-  if (module !== 'stat' || written === undefined || !isRegistered) return undefined;
+
+  if (module !== 'stat' || written === undefined) return undefined;
   const { text, reach } = resolveOne(variablesAt({ step: stat, host }), written, stat.node);
   return reach === 'known' ? text : undefined;
 }

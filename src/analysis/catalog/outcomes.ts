@@ -1,48 +1,42 @@
-/** What decides the outcome of a task for later ones: the values that it sets or registers, or the items of its include. */
+/**
+ * Lists what the *outcome* of a task depends on, which is its effect on later tasks: the values that it sets or
+ * registers, or the items of its include. If these inputs are equal in two revisions, `diff` need not look at the tasks
+ * that read the outcome.
+ */
 import { maxRunners } from '../host-files/trace-writers.js';
 import { findFirstHosts } from '../plays/writes.js';
 import { listWrites } from './step-writes.js';
-import { oncePerObject } from '../../base/data/memo.js';
 import { anything, decisive, type Inputs } from '../../formats/jinja/template-files.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import { openRenderer, traceShared, type Renderer } from '../host-files/renderer.js';
+import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
+import { traceShared } from '../host-files/renderer.js';
 import { itemsOf } from '../playbooks/fields.js';
-import { findLoop, listRegistered } from '../playbooks/tasks.js';
-import { findEntryDoubts, hasFlag } from '../plays/conditions.js';
+import { findLoop } from '../playbooks/tasks.js';
+import { hasFlag } from '../plays/conditions.js';
 import { listLoopNames } from '../plays/loops.js';
 import type { Step, TaskStep } from '../plays/trace.js';
 import { unknownFor } from '../templates/convert-value.js';
 import { steers } from './calls.js';
 import type { Catalog } from './catalog.js';
 import { wordsOfLookup } from './words.js';
-
-const tracersOf = oncePerObject(({ access, engineOf, interpreter }: Catalog) =>
-  oncePerObject((step: TaskStep) =>
-    interpreter.sharing.share((host): Inputs | undefined => {
-      if (findEntryDoubts(step, host) === undefined) return undefined;
-      const renderer = openRenderer(access, engineOf(step.run), step);
-      return (
-        renderer.engine.evaluate(() => [
-          [
-            undefined,
-            ...listRegistered(step.node).flatMap(({ name, expression }) =>
-              expression ? name : [],
-            ),
-          ].map((name) => traceShared(renderer, { step, host }, name)),
-          traceAnyItem(renderer, step, host),
-        ]) ?? [anything]
-      );
-    }),
-  ),
-);
+import { type TaskJob, getsTo } from './job.js';
+import { askShared } from '../host-files/ask-shared.js';
 
 /** Undefined if the host does not get to the task. Hosts with the same outcome often share the list. */
 export function traceOutcome(catalog: Catalog, step: Step, host: string): Inputs | undefined {
-  return catalog.hasHost(host) ? tracersOf(catalog)(step as TaskStep)(host) : undefined;
+  if (!catalog.hasHost(host)) return undefined;
+  return askShared({ step, host }, catalog, (anyHost) => {
+    if (!getsTo(step, anyHost)) return undefined;
+    const job = catalog.openJob(step as TaskStep, anyHost);
+    // The task as a whole, and each name that a map in `register` gives a part of the result.
+    const names = [undefined, ...entriesOf(nodeAt(step.node, 'register')).map(({ key }) => key)];
+    const traceNames = (): Inputs =>
+      names.map((name) => traceShared(job, { step, host: anyHost }, name));
+    return job.engine.evaluate(() => [traceNames(), traceAnyItem(job)]) ?? [anything];
+  });
 }
 
-/** In a loop, the conditions and arguments may read something else for each item. */
-function traceAnyItem({ scopes }: Renderer, step: TaskStep, host: string): Inputs {
+/** What the arguments and conditions of a task with a loop read, whatever its item is. */
+function traceAnyItem({ scopes, step, openScope }: TaskJob): Inputs {
   const { task } = step;
   const plugin = findLoop(task)?.key.replace(/^(?:with_|loop$)/, '');
   if (plugin === undefined) return [];
@@ -50,10 +44,7 @@ function traceAnyItem({ scopes }: Renderer, step: TaskStep, host: string): Input
   const isPlain = plugin === '' || (plugin === 'first_found' && steers(step));
   if (!isPlain && wordsOfLookup(plugin, false).length > 0) return [anything];
   const item = unknownFor('run-time', 'it stands for each item');
-  const scope = scopes.open(
-    { step, host },
-    new Map(listLoopNames(task).map((name) => [name, item])),
-  );
+  const scope = openScope(new Map(listLoopNames(task).map((name) => [name, item])));
   const conditions = [...step.scope.keywords, task.node].flatMap((node) =>
     itemsOf(nodeAt(node, 'when')),
   );
@@ -66,7 +57,10 @@ function traceAnyItem({ scopes }: Renderer, step: TaskStep, host: string): Input
   ];
 }
 
-/** For a task that one host runs for all: those of the hosts that may do so which its readers follow. */
+/**
+ * For a task that one host runs for all, as with `run_once`: the hosts that may run it. It gives one more than
+ * `maxRunners`, to show that there are too many.
+ */
 export function listRunners(step: Step): readonly string[] {
   return listWrites(step).isShared ? findFirstHosts(step).hosts.slice(0, maxRunners + 1) : [];
 }

@@ -1,6 +1,7 @@
 /**
- * Which handlers a notification reaches. Of several with one name, Ansible picks that of the last block,
- * and within a block the first. Handlers that stand side by side in a list form one block.
+ * Finds out which handlers a `notify` reaches, by their `name` or by a topic in their `listen`. Of several with one
+ * name, Ansible picks that of the last block, and within a block the first. Handlers that stand side by side in a list
+ * form one block.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -13,7 +14,7 @@ import { resolveOne } from '../playbooks/resolve-name.js';
 import { noHost } from '../plays/hosts.js';
 import { variablesAt } from '../plays/read.js';
 import { listChain } from '../plays/open-conditions.js';
-import type { HandlerLoad, Step } from '../plays/trace.js';
+import type { HandlerLoad, Step, Flush } from '../plays/trace.js';
 import { listLeaves } from '../host-files/arguments.js';
 import { nameOf } from '../host-files/contents.js';
 import type { Call, Entry } from './model.js';
@@ -33,6 +34,11 @@ export function loadOf({ scope }: Step): HandlerLoad | undefined {
   return scope.conditions[1]?.load;
 }
 
+/** The time at which a handler runs, such as the end of a section of the play. Undefined for any other step. */
+export function flushOf({ scope }: Step): Flush | undefined {
+  return scope.conditions[1]?.flush;
+}
+
 export function writtenName({ node }: Step): string {
   return textOf(nodeAt(node, 'name')) ?? '';
 }
@@ -45,10 +51,14 @@ export const resolveHandlerName = oncePerObject((step: Step): string => {
   return reach === 'known' ? text : written;
 });
 
+/** The topics in the `listen` of a handler and of the blocks around it. */
 export const listTopics = oncePerObject(({ scope, node }: Step) =>
   [...scope.keywords, node].flatMap((owner) => stringsIn(itemsOf(nodeAt(owner, 'listen')))),
 );
 
+/**
+ * Turns each part of a name that only a run knows, shown as `⟦…⟧`, into a template, which `mayBe` takes for any text.
+ */
 function toTemplate(text: string): string {
   return text.replaceAll(/⟦[^⟧]*⟧/g, '{{ hole }}');
 }
@@ -64,7 +74,7 @@ function fits({ use }: Step, name: string, notified: string): boolean {
   return (isTemplated(role) || shortName(role) === shortName(use.role.name)) && mayEqual(rest);
 }
 
-/** Either name may have holes. */
+/** Whether one of the notified names may be the name or a topic of the handler. Any name may have unknown parts. */
 export function isNamed(handler: Step, name: string, notified: readonly string[]): boolean {
   const names = [toTemplate(name), ...listTopics(handler)];
   return notified.some((wanted) => names.some((text) => fits(handler, text, toTemplate(wanted))));
@@ -78,8 +88,11 @@ interface HandlerFacts {
 }
 
 /**
- * Gives the handlers that a name may reach, Ansible's first choice first, each with whether no other may take its place. `time` is that of the
- * notifying task: the oldest versions choose then, and the newer ones choose at the flush, among all that are loaded by then.
+ * Gives the handlers that a notified name may reach, Ansible's first choice first. Each maps to true if no other may
+ * take its place.
+ *
+ * `time` is that of the notifying task. The oldest versions choose then, and the newer ones choose at the flush, among
+ * all handlers that are loaded by then.
  */
 type Picker = (notified: string, time: number) => ReadonlyMap<Step, boolean>;
 
@@ -92,17 +105,20 @@ export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Pi
   return (notified, time) => {
     const wanted = toTemplate(notified);
     const picked = new Map<Step, boolean>();
-    const [names, listeners] = [new Set<string>(), new Set<string>()];
+    const names = new Set<string>();
+    const listeners = new Set<string>();
+    /** The first handler that certainly has the name, and certainly is loaded. It hides those after it. */
     let winner: Step | undefined;
     for (const { handler, name } of ranked) {
       const load = loadOf(handler);
-      const isLeft = winner === undefined || (load?.isForOldCore && winner.node === handler.node);
-      if (isLeft && name !== '' && fits(handler, name, wanted)) {
+      const mayStillWin =
+        winner === undefined || (load?.isForOldCore && winner.node === handler.node);
+      if (mayStillWin && name !== '' && fits(handler, name, wanted)) {
         picked.set(handler, !names.has(name) || isTemplated(name));
         names.add(name);
-        const isThere =
+        const isLoaded =
           load === undefined || (load.since < time && facts.isLoaded(load.role, time));
-        if (isThere && !isTemplated(name) && !isTemplated(wanted)) winner ??= handler;
+        if (isLoaded && !isTemplated(name) && !isTemplated(wanted)) winner ??= handler;
       }
       // The oldest versions run every listener, and the newer ones only the first of each name.
       if (!listTopics(handler).some((topic) => fits(handler, topic, wanted))) continue;
@@ -134,11 +150,11 @@ export function findCounterparts(steps: readonly Step[]): ReadonlyMap<Step, Step
   const byHandler = groupedBy(steps, findHandler);
   const keyOf = (handler: Step): string =>
     listTopics(handler).length > 0 && handler.use ? describeCachedRole(handler.use) : '';
-  const named = [...byHandler.keys()].filter(
+  const namedInRoles = [...byHandler.keys()].filter(
     (handler) => loadOf(handler) !== undefined && writtenName(handler) !== '',
   );
   const counterparts = new Map<Step, Step>();
-  for (const uses of groupedBy(named, ({ node }) => node).values())
+  for (const uses of groupedBy(namedInRoles, ({ node }) => node).values())
     for (const alike of uses.length < 2 ? [] : groupedBy(uses, keyOf).values()) {
       const last = byHandler.get(alike.at(-1) ?? alike[0]);
       for (const handler of alike.slice(0, -1))
@@ -150,25 +166,26 @@ export function findCounterparts(steps: readonly Step[]): ReadonlyMap<Step, Step
   return counterparts;
 }
 
-/** Whether the other entries have the same calls, under no further conditions. */
-export function isCoveredBy(entries: readonly Entry[], others: readonly Entry[]): boolean {
+/** Whether `coveringEntries` has the same calls as `entries`, under no further conditions. */
+export function isCoveredBy(entries: readonly Entry[], coveringEntries: readonly Entry[]): boolean {
   return (
-    entries.length === others.length &&
+    entries.length === coveringEntries.length &&
     entries.every((call, index) => {
-      const other = others[index];
-      if (call.kind !== 'call' || other?.kind !== 'call') return false;
+      const covering = coveringEntries[index];
+      if (call.kind !== 'call' || covering?.kind !== 'call') return false;
       const conditions = new Set(call.conditions.map(({ written }) => written));
       return (
-        describeValues(call) === describeValues(other) &&
-        describeKeywords(call) === describeKeywords(other) &&
-        other.conditions.every(({ written }) => conditions.has(written))
+        describeValues(call) === describeValues(covering) &&
+        describeKeywords(call) === describeKeywords(covering) &&
+        covering.conditions.every(({ written }) => conditions.has(written))
       );
     })
   );
 }
 
+/** A text that is equal for equal values. An unknown part counts by its code and by what that reads. */
 function describeLeaf(segments: readonly Segment[]): string {
-  const open = segments.filter(({ kind }) => kind !== 'text' && kind !== 'value');
+  const open = segments.filter((segment) => !('text' in segment));
   return JSON.stringify([
     segments.map((segment) => ('text' in segment ? segment.text : nameOf([segment]))).join(''),
     listInputs(inputsOf(open)).map(({ name, text }) => [name, text]),

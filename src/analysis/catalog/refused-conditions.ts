@@ -14,69 +14,58 @@ import {
 } from '../../formats/jinja/expressions.js';
 import { itemsOf } from '../playbooks/fields.js';
 import { fromWhen } from '../plays/open-conditions.js';
-import type { Step, Viewpoint } from '../plays/trace.js';
+import type { Step } from '../plays/trace.js';
 import { isTemplate, openContainer } from '../templates/convert-value.js';
 import { parseWhen } from '../templates/decide-condition.js';
 import type { TemplateScope } from '../templates/scopes.js';
-import type { Renderer } from '../host-files/renderer.js';
 import type { OpenCondition } from '../host-files/model.js';
 import { toFault, type Fault } from './faults/model.js';
-import { resultKeywords } from './keywords.js';
 import type { RefusedCondition } from './model.js';
-import { openResultScope } from './result-scope.js';
+import { openResultScope, listChecks } from './result-scope.js';
+import type { TaskJob } from './job.js';
 
 /** The conditions of `when` in the order in which Ansible evaluates them, so the inherited ones come first. */
-export function listWhens({ scope, node }: Step): readonly Node[] {
+export function listWhens({
+  scope,
+  node,
+}: {
+  readonly scope: Step['scope'];
+  readonly node: Node | undefined;
+}): readonly Node[] {
   return [...scope.conditions.flatMap(({ when = [] }) => when), ...itemsOf(nodeAt(node, 'when'))];
 }
 
-export function findRefusedWhen(
-  renderer: Renderer,
-  scope: TemplateScope,
-  step: Step,
-): RefusedCondition | undefined {
-  return findRefusedCondition(renderer, scope, step, listWhens(step));
-}
-
-/** In `failed_when`, `changed_when` or `until`, or in the conditions of `assert`. */
+/** The refused condition in `failed_when`, `changed_when` or `until`, or among those of `assert`. */
 export function findRefusedCheck(
-  renderer: Renderer,
-  viewpoint: Viewpoint,
+  job: TaskJob,
   locals: ReadonlyMap<string, Raw>,
 ): RefusedCondition | undefined {
-  const { step } = viewpoint;
-  const lists = [
-    ...resultKeywords.map((key) => nodeAt(step.node, key)),
-    step.task?.action === 'assert' ? nodeAt(step.task.args, 'that') : undefined,
-  ].filter((list) => list !== undefined);
+  const lists = listChecks(job.step);
   if (lists.length === 0) return undefined;
-  const scope = openResultScope(renderer, viewpoint, locals);
-  return lists.flatMap(
-    (list) => findRefusedCondition(renderer, scope, step, itemsOf(list)) ?? [],
-  )[0];
+  const scope = openResultScope(job, locals);
+  return lists.flatMap((conditions) => findRefusedCondition(job, scope, conditions) ?? [])[0];
 }
 
-/** Ansible evaluates a list of conditions up to the first that is false. */
-function findRefusedCondition(
-  { engine, scopes }: Renderer,
+/** The first refused one of a list of conditions, by default those of `when`. Ansible stops at the first that is false. */
+export function findRefusedCondition(
+  { engine, scopes, step }: TaskJob,
   scope: TemplateScope,
-  step: Step,
-  conditions: readonly Node[],
+  conditions = listWhens(step),
 ): RefusedCondition | undefined {
   const { controller } = engine;
   if (controller.oldCore || controller.allowsBrokenConditions) return undefined;
   // Without a version, only a comparison has something to say.
   if (!controller.version && !engine.isCompared) return undefined;
+  /** The type of a result that is refused, such as `a list`. */
   const typeOf = (condition: Node): string | undefined => {
     const expression = parseWhen(condition);
     if (expression === undefined || givesBoolean(expression.node)) return undefined;
     const { result } = engine.observe(() => engine.capture(scope, expression));
     if (!('value' in result)) return undefined;
-    // The text that `{{ }}` gives is evaluated once more, and `assert` takes a list from it.
     const type = describeType(result.value);
-    return isTemplate(condition) && (type === 'a string' || !listWhens(step).includes(condition))
-      ? undefined
-      : type;
+    if (!isTemplate(condition)) return type;
+    // The text that `{{ }}` gives is evaluated once more. Outside `when`, it may also give a list of conditions.
+    return type !== 'a string' && listWhens(step).includes(condition) ? type : undefined;
   };
   for (const [index, condition] of conditions.entries()) {
     const type = typeOf(condition);
@@ -116,10 +105,10 @@ function describeType(value: Value): string | undefined {
 
 /** Only a version that is known to refuse the condition fails. */
 export function toRefusalFault(
-  step: Step,
+  { node }: Step,
   refusal: RefusedCondition | undefined,
 ): Fault | undefined {
   return refusal?.isCertain
-    ? toFault({ kind: 'no boolean', type: refusal.type }, step.node, { code: refusal.written })
+    ? toFault({ kind: 'no boolean', type: refusal.type }, node, { code: refusal.written })
     : undefined;
 }

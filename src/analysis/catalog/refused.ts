@@ -1,4 +1,7 @@
-/** What the installed Ansible refuses to load: a playbook before it starts, and an include when a host gets to it. */
+/**
+ * Finds what the installed Ansible refuses to load, such as a file of tasks with the keyword `becom`. A playbook is
+ * refused before it starts, and an included file or role when a host gets to the include.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Playbook } from '../playbooks/model.js';
 import { describeRefusal, judgeRefusals, type JudgedRefusal } from '../playbooks/refusals/judge.js';
@@ -12,11 +15,12 @@ import { importsTasks, includesTasks } from '../playbooks/tasks.js';
 import { findEntryDoubts } from '../plays/conditions.js';
 import { placeOf } from '../plays/find-files.js';
 import { describeDoubts } from '../plays/open-conditions.js';
-import { listTags } from '../plays/tags.js';
 import type { Interpreter, Step } from '../plays/trace.js';
 import { madeUpCall } from './make-call.js';
 import type { Call } from './model.js';
 import { toFault } from './faults/model.js';
+import { nameStep } from './job.js';
+import type { OpenCondition } from '../host-files/model.js';
 
 export function findRefusalsOfPlaybook(
   { project, controller }: Interpreter,
@@ -62,21 +66,19 @@ export function listRefusedCalls(step: Step, host: string): readonly Call[] {
   const doubts = refusal && findEntryDoubts(step, host);
   if (refusal === undefined || doubts === undefined) return [];
   const module = step.kind === 'role' ? 'include_role' : 'include_tasks';
-  const role = step.use?.role.name;
-  const named = { step, span: refusal.span, role, name: undefined, module, tags: listTags(step) };
-  const conditions = [
-    ...describeDoubts({ step, host }, doubts).map(({ written, when, kind }) => ({
-      written,
-      kind: when ? ('when' as const) : kind,
-    })),
-    ...(refusal.isCertain ? [] : [{ written: 'the installed version refuses it' }]),
-  ];
+
+  const conditions: OpenCondition[] = describeDoubts({ step, host }, doubts).map(
+    ({ written, when, kind }) => ({ written, kind: when ? 'when' : kind, inputs: [] }),
+  );
+  if (!refusal.isCertain)
+    conditions.push({ written: 'the installed version refuses it', inputs: [] });
   const message = describeRefusal(refusal, step.kind === 'role' ? 'the role' : 'the file');
   const isConditional = conditions.length > 0;
   return [
-    madeUpCall(named, {
+    madeUpCall(nameStep(step, module), {
+      span: refusal.span,
       fault: toFault({ kind: 'refused include', message }, refusal.span, { isConditional }),
-      conditions: conditions.map((condition) => ({ ...condition, inputs: [] })),
+      conditions,
     }),
   ];
 }

@@ -1,6 +1,7 @@
 /**
- * The check of a role's `argument_specs`: what it plainly refuses, and what else it depends on. The values that plainly fit
- * are left out of that, so that the check counts as the same if `port: 80` becomes `port: 81`.
+ * Models how Ansible checks the variables of a role against its `argument_specs`. It finds the values that are plainly
+ * refused, and for `diff` it lists the values that may not fit. Those that plainly fit are left out, so that the check
+ * counts as the same if `port: 80` becomes `port: 81`.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { anything, decisive, type Inputs } from '../../formats/jinja/template-files.js';
@@ -17,8 +18,8 @@ import type { Step, Viewpoint } from '../plays/trace.js';
 import { variablesAt } from '../plays/read.js';
 import type { Cause } from '../templates/causes.js';
 import { containsTemplate } from '../templates/convert-value.js';
-import type { Renderer } from '../host-files/renderer.js';
-import { toFault, type Fault } from './faults/model.js';
+import { type Fault, expressionFault } from './faults/model.js';
+import type { StepJob } from './job.js';
 
 export function entryPointOf(use: RoleUse): string {
   return textOf(nodeAt(use.args, 'tasks_from')) ?? 'main';
@@ -42,10 +43,10 @@ export function listOptions(step: Step): readonly Entry[] {
 }
 
 /** The values that may not fit their options, and the parameters that are no options, which Ansible refuses. */
-export function traceArguments({ engine, scopes }: Renderer, viewpoint: Viewpoint): Inputs {
+export function traceArguments({ engine, scopes, step, host, openScope }: StepJob): Inputs {
   if (!engine.isCompared) return [];
-  const options = listOptions(viewpoint.step);
-  const variables = variablesAt(viewpoint);
+  const options = listOptions(step);
+  const variables = variablesAt({ step, host });
   const trace = ({ key, value: option }: Entry): Inputs => {
     const template = templateAt(option, `{{ ${key} }}`);
     const value = readOption(variables, key, template);
@@ -54,15 +55,16 @@ export function traceArguments({ engine, scopes }: Renderer, viewpoint: Viewpoin
         ? causesOfSetValues.has(value.cause) && takesAnyValue(option)
         : optionsOf(value).every((node) => plainlyFits(node, option));
     if (fits) return [];
-    const traced = engine.evaluate(() => scopes.traceValue(scopes.open(viewpoint), key, template));
+    const traced = engine.evaluate(() => scopes.traceValue(openScope(), key, template));
     return [decisive(key, key), traced ?? anything];
   };
-  const strays = entriesOf(viewpoint.step.use?.params).filter(
+  const unknownParameters = entriesOf(step.use?.params).filter(
     ({ key }) => !options.some((option) => option.key === key),
   );
-  return [options.map(trace), strays.map(({ key }) => decisive(key, key))];
+  return [options.map(trace), unknownParameters.map(({ key }) => decisive(key, key))];
 }
 
+/** The value of an option's variable, with its templates evaluated. `template` is `{{ name }}`. */
 function readOption(variables: Variables, name: string, template: Node): Value {
   const written = variables.read(name);
   const isPlain = (node: Node | undefined): boolean => !node || !containsTemplate(node);
@@ -78,37 +80,44 @@ export function findRefusedOption(viewpoint: Viewpoint): Fault | undefined {
   for (const { key, value: option } of listOptions(step)) {
     const written = variables.read(key);
     if (written.kind !== 'known' || nodeAt(option, 'aliases')) continue;
-    const isRequired = flagOf(nodeAt(option, 'required')) === true;
+
     const value = written.node && readOption(variables, key, templateAt(option, `{{ ${key} }}`));
     const flaw = value?.kind === 'known' && value.node ? findFlaw(value.node, option) : undefined;
-    if (written.node ? flaw === undefined : !isRequired) continue;
-    // No file overrides the parameter of a role.
+    const isRefused = written.node ? flaw !== undefined : isRequired(option);
+    if (!isRefused) continue;
+    // An unread file may set the variable, but it cannot override a parameter of the role.
     if (!nodeAt(step.use?.params, key) && hasUnread(step, host)) continue;
     const message = `\`${key}\` ${flaw ?? 'is not defined, and is required'} by the \`argument_specs\` of role \`${step.use?.role.name ?? ''}\``;
-    return toFault({ kind: 'expression', message }, written.node ?? option, {
+    return expressionFault(message, written.node ?? option, {
       missingNames: written.node ? [] : [key],
     });
   }
   return undefined;
 }
 
-/** Booleans are left out, since Ansible also looks for their other spellings among the choices. */
+/**
+ * Why Ansible refuses a value, in words that follow its name. Booleans are not judged, since Ansible also looks for
+ * their other spellings among the choices.
+ */
 function findFlaw(value: Node, option: Node): string | undefined {
-  const type = textOf(nodeAt(option, 'type')) ?? 'str';
+  const type = typeOf(option);
   const spell = (node: Node): string | undefined =>
     node.kind === 'int' || (node.kind === 'string' && !/^(?:True|False|)$/.test(node.value))
       ? String(node.value)
       : undefined;
-  const isSingle = type === 'str' || type === 'int';
-  const texts = (
-    type === 'list' && value.kind === 'list' ? value.items : [value].filter(() => isSingle)
-  ).flatMap((node) => spell(node) ?? []);
+  const isList = type === 'list' && value.kind === 'list';
+  if (!isList && type !== 'str' && type !== 'int') return undefined;
+  const texts = (isList ? value.items : [value]).flatMap((node) => spell(node) ?? []);
   if (type === 'int' && texts.some((text) => !/^[\s\p{Nd}_.+eE-]+$/u.test(text)))
     return 'is no number, as demanded';
   const choices = nodeAt(option, 'choices');
-  const allowed = choices?.kind === 'list' ? choices.items.map(spell) : [undefined];
+  if (choices?.kind !== 'list') return undefined;
+  // A choice that we cannot spell may equal any value.
+  const allowed = choices.items.map(spell);
   const isAllowed = (text: string): boolean =>
-    allowed.some((one) => one === undefined || one === text || Number(one) === Number(text));
+    allowed.some(
+      (choice) => choice === undefined || choice === text || Number(choice) === Number(text),
+    );
   return texts.every(isAllowed) ? undefined : 'is not among the choices given';
 }
 
@@ -121,15 +130,25 @@ const causesOfSetValues = new Set<Cause>([
   'unsupported',
 ]);
 
+function typeOf(option: Node): string {
+  return textOf(nodeAt(option, 'type')) ?? 'str';
+}
+
+function isRequired(option: Node): boolean {
+  return flagOf(nodeAt(option, 'required')) === true;
+}
+
 function takesAnyValue(option: Node): boolean {
-  const type = textOf(nodeAt(option, 'type')) ?? 'str';
+  const type = typeOf(option);
   return (type === 'str' || type === 'raw') && nodeAt(option, 'choices') === undefined;
 }
 
+const anyKind = /^(?:string|unsafe|vault|int|float|bool|list|map)$/;
+
 /** For each type of an option, the kinds of values that Ansible always accepts. */
 const kindsOfType = new Map<string, RegExp>([
-  ['str', /^(?:string|unsafe|vault|int|float|bool|list|map)$/],
-  ['raw', /^(?:string|unsafe|vault|int|float|bool|list|map)$/],
+  ['str', anyKind],
+  ['raw', anyKind],
   ['path', /^(?:string|unsafe)$/],
   ['int', /^int$/],
   ['float', /^(?:int|float)$/],
@@ -142,14 +161,14 @@ const kindsOfType = new Map<string, RegExp>([
 const knownKey =
   /^(?:type|required|choices|elements|options|default|description|version_added|no_log)$/;
 
-/** False also if we do not know. `typeKey` is `elements` for an item of a list. */
-function plainlyFits(value: Node | undefined, option: Node, typeKey = 'type'): boolean {
-  if (value === undefined) return flagOf(nodeAt(option, 'required')) !== true;
-  const type = textOf(nodeAt(option, typeKey)) ?? (typeKey === 'type' ? 'str' : 'raw');
+/** Whether Ansible certainly accepts a value for an option, or with `isItem` as an item of its list. */
+function plainlyFits(value: Node | undefined, option: Node, isItem = false): boolean {
+  if (value === undefined) return !isRequired(option);
+  const type = isItem ? (textOf(nodeAt(option, 'elements')) ?? 'raw') : typeOf(option);
   if (kindsOfType.get(type)?.test(value.kind) !== true) return false;
   if (!entriesOf(option).every(({ key }) => knownKey.test(key))) return false;
-  if (type === 'list' && typeKey === 'type')
-    return itemsOf(value).every((item) => plainlyFits(item, option, 'elements'));
+  if (type === 'list' && !isItem)
+    return itemsOf(value).every((item) => plainlyFits(item, option, true));
   const choices = nodeAt(option, 'choices');
   // A number becomes text before it is looked up among the choices of a `str`.
   const isChoice = (choice: Node): boolean =>

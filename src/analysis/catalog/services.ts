@@ -1,4 +1,7 @@
-/** The entries of the services of a typed inventory: their task files, roles and components, in the order of a run. */
+/**
+ * Lists what the services of a typed inventory do on a host, as entries of the catalog: the tasks of their task files
+ * and roles, and a made-up call for each of their *components*, which are binaries, configs and processes.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import { decisive } from '../../formats/jinja/template-files.js';
 import type { Components, Name, Process } from '../../inventory/model/inventory.js';
@@ -16,10 +19,10 @@ import { findFailingFile } from './faults/failing-files.js';
 import { madeUpCall } from './make-call.js';
 import { listPlay, listRuns, type Catalog } from './catalog.js';
 import type { Call, Entry, PlayEntries } from './model.js';
-import { toHole } from '../host-files/model.js';
+import { toHole, type Argument } from '../host-files/model.js';
 import { listUnrendered } from './unknown.js';
 
-type Assigned = ResolvedHost['services'][number];
+type AssignedService = ResolvedHost['services'][number];
 
 export const writerOf = oncePerObject(({ plays, interpreter, access, engineOf }: Catalog) =>
   openConfigWriter(plays.inventory, interpreter, access, engineOf),
@@ -29,7 +32,7 @@ export const writerOf = oncePerObject(({ plays, interpreter, access, engineOf }:
 export function listAssignedServices(
   { plays: { inventory } }: Catalog,
   only?: string,
-): ReadonlyMap<string, readonly Assigned[]> {
+): ReadonlyMap<string, readonly AssignedService[]> {
   if (inventory.loaded === undefined || inventory.loaded.inventory.services.size === 0)
     return new Map();
   const { hosts } = inventory.select(
@@ -53,6 +56,7 @@ export function listServicePlays(catalog: Catalog, host: string): readonly PlayE
         ? [{ ...call, kind: 'skipped', reason: { kind: refusal } }]
         : [call, ...listUnrendered(call)],
     );
+    // Tasks and components come first, then handlers, and then `post_tasks`.
     const rank = ({ step }: Entry): number => {
       if (step?.isHandler === true) return 1;
       const top = step && listChain(step)[1];
@@ -81,7 +85,7 @@ type Fields = Readonly<Record<string, string | undefined>>;
 /** The module of a component is its kind: `binary`, `config` or `process`. An absent service removes them in the opposite order. */
 export function listComponents(
   catalog: Catalog,
-  { service, tagService: { state } }: Assigned,
+  { service, tagService: { state } }: AssignedService,
   host: string,
 ): readonly Call[] {
   const { step, write } = writerOf(catalog);
@@ -114,27 +118,29 @@ export function listComponents(
     return toCall('config', config, fields, { files, notifies, fault });
   });
   const kinds = [
-    binaries.map((one) =>
-      toCall('binary', one, {
-        name: one.package?.value,
-        version: one.version?.value,
-        type: one.type,
+    binaries.map((binary) =>
+      toCall('binary', binary, {
+        name: binary.package?.value,
+        version: binary.version?.value,
+        type: binary.type,
         state,
       }),
     ),
     configs,
-    inStartOrder(processes).map((one) => toCall('process', one, describeProcess(one, isPresent))),
+    inStartOrder(processes).map((process) =>
+      toCall('process', process, describeProcess(process, isPresent)),
+    ),
   ];
   return (isPresent ? kinds : kinds.toReversed()).flat();
 }
 
-/** `special` has the fields whose values an upstream has yet to give. */
+/**
+ * The arguments of a component. `special` has the fields whose values another inventory has yet to export, which become
+ * holes.
+ */
 function toArguments(fields: Fields, special: Process['special']): Call['args'] {
-  const args = new Map(
-    Object.entries(fields).flatMap(([key, text]) =>
-      text ? [[key, textArgument(text)] as const] : [],
-    ),
-  );
+  const args = new Map<string, Argument>();
+  for (const [key, text] of Object.entries(fields)) if (text) args.set(key, textArgument(text));
   for (const [key, node] of special ?? []) {
     const hole = toHole(key, unknownFor('upstream', 'it is not known yet'), [
       decisive(key, keyOfValue(node)),
@@ -152,7 +158,7 @@ function describeProcess(
   if (!isPresent)
     return shared ? { name, shared: 'true' } : { name, state: 'stopped', enabled: 'false' };
   const [restarts, reloads] = [restartOn, reloadOn].map((list) =>
-    list.map((one) => one.name).join(),
+    list.map((trigger) => trigger.name).join(),
   );
   return {
     name,
@@ -165,6 +171,7 @@ function describeProcess(
   };
 }
 
+/** Puts each process behind those that it names in `after`. */
 function inStartOrder(processes: Components['processes']): readonly Process[] {
   const byName = new Map(processes.map((process) => [process.name, process]));
   const visit = (name: string): readonly Process[] => {

@@ -1,4 +1,7 @@
-/** Why a host does not run a task that it gets to. */
+/**
+ * Finds out why a host does not run a task that it gets to: its tags, a false `when`, a role that has run already, or
+ * `run_once` on another host.
+ */
 import { itemAt } from '../../base/data/arrays.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { readsOfTemplate } from '../../formats/jinja/read-variables.js';
@@ -16,29 +19,36 @@ import { followsUnevenFlush } from '../plays/uneven-flush.js';
 import { findFirstHosts, findBatchSize } from '../plays/writes.js';
 import { globalNames, type TemplateScope } from '../templates/scopes.js';
 import { openArguments } from '../host-files/arguments.js';
-import type { Renderer } from '../host-files/renderer.js';
 import type { Skipped, SkipReason } from './model.js';
 import { listWhens } from './refused-conditions.js';
+import { type TaskJob, getsTo, nameStep } from './job.js';
+import type { Argument } from '../host-files/model.js';
 
-/** For a task that the interpreter of plays has found to be skipped. A node is the condition that does not hold. */
+/** The reason for a task that the interpreter of plays has found to be skipped, or else the `when` that is false. */
 export function findSkip(step: TaskStep, host: string): SkipReason | { readonly condition: Node } {
   const { flags } = step.run.interpreter;
   if (flags && isSelected(step) === 'no')
     return { kind: findRefusal(flags, listTags(step)) ?? '--tags' };
   if (step.hasEnded?.(host) === 'yes') return { kind: 'ended' };
+  return { condition: findFalseWhen(step, host) ?? itemAt(listWhens(step), 0) };
+}
+
+function findFalseWhen(step: TaskStep, host: string): Node | undefined {
   const variables = variablesAt({ step, host }).overlay(withAnyItem(step));
-  const all = listWhens(step);
-  return { condition: all.find((node) => variables.decide(node) === 'no') ?? itemAt(all, 0) };
+  return listWhens(step).find((node) => variables.decide(node) === 'no');
+}
+
+/** The last step on the way to a task that the host gets to, if that step is a task or an include. */
+export function findLastReached(step: Step, host: string): TaskStep | undefined {
+  const last = listChain(step).findLast((outer) => getsTo(outer, host));
+  return last?.task && (last as TaskStep);
 }
 
 /** The `when` that keeps a host from a task or from an include around it, as it is written. */
 export function findFalseCondition(step: Step, host: string): string | undefined {
-  const last = listChain(step).findLast((outer) => findEntryDoubts(outer, host) !== undefined);
-  if (last?.task === undefined) return undefined;
-  const reached = last as TaskStep;
-  const variables = variablesAt({ step: reached, host }).overlay(withAnyItem(reached));
-  const condition = listWhens(reached).find((node) => variables.decide(node) === 'no');
-  return condition && fromWhen(condition, reached).written;
+  const last = findLastReached(step, host);
+  const condition = last && findFalseWhen(last, host);
+  return condition && fromWhen(condition, step).written;
 }
 
 /** Returns a function that takes the steps in order, and gives the roles before each that the host skips because it has run them. */
@@ -53,13 +63,8 @@ export function openSkippedRoles(
     const start = next;
     while (!isHandler && (roles[next]?.time ?? Infinity) <= time) next++;
     return roles.slice(start, next).map((step) => ({
+      ...nameStep(step, 'role'),
       kind: 'skipped',
-      step,
-      span: step.node,
-      role: step.use?.role.name,
-      name: undefined,
-      module: 'role',
-      tags: listTags(step),
       reason: { kind: 'repeated role' },
     }));
   };
@@ -67,54 +72,64 @@ export function openSkippedRoles(
 
 const maxValues = 4;
 
-export function explainCondition(
-  renderer: Renderer,
+/**
+ * The values of the first variables that a false condition names. An undefined one has no value. `written` is the code
+ * of the condition.
+ */
+export function readNamedValues(
+  job: TaskJob,
   scope: TemplateScope,
-  step: TaskStep,
   condition: Node,
-): SkipReason {
-  const { written } = fromWhen(condition, step);
-  const isHidden = hasFlag(step, 'no_log') && renderer.access.reveals !== true;
-  const reads = isHidden
-    ? []
-    : readsOfTemplate(isTemplated(written) ? written : `{{ ${written} }}`);
-  const paths = new Map(
-    reads
-      .filter(
-        ({ name, keys }) =>
-          !globalNames.has(name) && (keys.length > 0 || !/^(?:hostvars|groups|vars)$/.test(name)),
-      )
-      .map(({ name, keys }) => [
-        [name, ...keys].join('.'),
-        name + keys.map((key) => `[${/^\d+$/.test(key) ? key : JSON.stringify(key)}]`).join(''),
+  written: string,
+): ReadonlyMap<string, Argument | undefined> {
+  if (hasFlag(job.step, 'no_log') && job.access.reveals !== true) return new Map();
+  const reads = readsOfTemplate(isTemplated(written) ? written : `{{ ${written} }}`).filter(
+    ({ name, keys }) =>
+      !globalNames.has(name) && (keys.length > 0 || !/^(?:hostvars|groups|vars)$/.test(name)),
+  );
+  // Maps a path such as `db.ports.0` to the code that reads it, `db["ports"][0]`.
+  const codes = new Map(
+    reads.map(({ name, keys }) => [
+      [name, ...keys].join('.'),
+      name + keys.map((key) => `[${/^\d+$/.test(key) ? key : JSON.stringify(key)}]`).join(''),
+    ]),
+  );
+  const { read } = openArguments(job, scope);
+  return new Map(
+    [...codes]
+      .slice(0, maxValues)
+      .map(([path, code]) => [
+        path,
+        read(templateAt(condition, `{{ ${code} | default(omit) }}`), [path]),
       ]),
   );
-  const { read } = openArguments(renderer, scope);
-  const values = [...paths]
-    .slice(0, maxValues)
-    .map(
-      ([path, code]) =>
-        [path, read(templateAt(condition, `{{ ${code} | default(omit) }}`), [path])] as const,
-    );
-  return { kind: 'when', written, values: new Map(values) };
 }
 
 /** Whether the host is the one that runs a task with `run_once`. With `serial`, each batch has one. */
 export function isFirstHost(step: TaskStep, host: string): Verdict {
-  const { keep, sharing } = step.run.interpreter;
-  const test = keep(step, isFirstHost, () => sharing.apart(() => createFirstTest(step)));
-  return sharing.ask(test, host);
+  return askTest(step, host, createFirstTest);
 }
 
 /** Why a host that is not the first skips a task with `run_once`. Ansible judges its conditions only for the first. */
 export function explainOtherHost(step: TaskStep, host: string): SkipReason {
+  return { kind: askTest(step, host, createFirstSkipsTest) ? 'first host' : 'other host' };
+}
+
+/** Creates a test once for a step, and asks it about one host. To create it may look at all hosts. */
+function askTest<T>(
+  step: TaskStep,
+  host: string,
+  create: (step: TaskStep) => (host: string) => T,
+): T {
   const { keep, sharing } = step.run.interpreter;
-  const test = keep(step, explainOtherHost, () => sharing.apart(() => createNowhereTest(step)));
-  return { kind: sharing.ask(test, host) ? 'first host' : 'other host' };
+  return sharing.ask(
+    keep(step, create, () => sharing.apart(() => create(step))),
+    host,
+  );
 }
 
 /** Whether the first host of a host's batch skips the task. */
-function createNowhereTest(step: TaskStep): (host: string) => boolean {
+function createFirstSkipsTest(step: TaskStep): (host: string) => boolean {
   const skips = (host: string): boolean => findTaskDoubts(step, host) === undefined;
   const size = findBatchSize(step);
   if (size === undefined) return () => false;
@@ -141,7 +156,7 @@ function createFirstTest(step: TaskStep): (host: string) => Verdict {
     step.hasEnded === undefined &&
     inOrder.every((host) => toVerdict(findEntryDoubts(step, host)) === 'yes');
   if (size === 1) return () => 'yes';
-  // A group may be empty, so any stand-in may be the first, as that of `db` is for `hosts: web:db`.
+  // If the hosts are made up, any group may really be empty. So even the host of `db` may be the first of `hosts: web:db`.
   if (run.interpreter.hosts.world) return () => 'may';
   if (size > 1 && allArrive()) {
     const forOthers = followsUnevenFlush(step) ? 'may' : 'no';

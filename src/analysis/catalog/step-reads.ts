@@ -1,4 +1,11 @@
-/** What each stop of a run may read, as words. A change reaches a stop only through these. */
+/**
+ * Lists what each step of a run may read, from its text alone. The results are *words*: names of variables, and marks
+ * for files, groups and the like (see `words.ts`). `diff` evaluates a step only if a change has one of its words.
+ *
+ *     - template: {src: motd.j2, dest: "{{ root }}/motd"}
+ *
+ * This task reads `root`, the file `motd.j2`, and each variable in that file.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
@@ -15,12 +22,10 @@ import { listArriving } from '../plays/writes.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { placeConfigs } from '../host-files/service-files.js';
 import { listNamedFiles } from '../traces/steps.js';
-import { locate } from '../playbooks/locate-files.js';
-import { placeOf } from '../plays/find-files.js';
 import { steers } from './calls.js';
 import type { Catalog } from './catalog.js';
 import { callOf } from './keywords.js';
-import { namesNoFile, isOwnAction, sourceKey, mayRender } from './named-files.js';
+import { namesNoFile, isOwnAction, sourceKey, mayRender, locateFile } from './named-files.js';
 import { findSpec, listOptions } from './role-arguments.js';
 import { entryOf, type Stop } from './stops.js';
 import { checkTasks } from './unknown.js';
@@ -38,49 +43,62 @@ import {
 import { basename } from 'node:path';
 import { nearFile, wordOfComputed } from './computed-files.js';
 
-/** Every stop reads it. Tasks that change the groups or end a play write it. */
+/**
+ * The word for which hosts run which plays. Every step reads it, and tasks that change the groups or end a play write
+ * it.
+ */
 export const courseOfRun = 'the run';
 
-/** The check of a role's arguments reads it, since that refuses any parameter which is no option. */
+/**
+ * The word for the parameters of a role. The check of its `argument_specs` reads it, since that refuses any parameter
+ * which is no option.
+ */
 export const roleParameters = 'role parameters';
 
 /** The keys of a play or block that hold its tasks, such as `pre_tasks` or `rescue`. */
-const inner = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers|roles)$/;
+const keyOfTasks = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers|roles)$/;
 
-/** The nodes that are written for a step itself, and around it. Of those with tasks, only the keywords count. */
+/** The YAML of a step and of the plays, roles and blocks around it, without the tasks inside these. */
 export function listWritten({ kind, node, scope, task }: Step): readonly Node[] {
   return [
     ...new Set([...scope.keywords, ...(task?.blocks ?? []), ...(kind === 'file' ? [] : [node])]),
   ].map(withoutTasks);
 }
 
-/** Also drops the `vars`, `hosts` and `name` of a play. Its variables and hosts are compared on their own. */
+/**
+ * Drops the tasks of a play or block. It also drops the `vars`, `hosts` and `name` of a play, which are compared on
+ * their own.
+ */
 const withoutTasks = oncePerObject((node: Node): Node => {
   if (node.kind !== 'map' || nodeAt(node, 'role') !== undefined) return node;
   const isPlay = nodeAt(node, 'hosts') !== undefined;
   return {
     ...node,
     entries: node.entries.filter(
-      ({ key }) => !inner.test(key) && !(isPlay && /^(?:vars|hosts|name)$/.test(key)),
+      ({ key }) => !keyOfTasks.test(key) && !(isPlay && /^(?:vars|hosts|name)$/.test(key)),
     ),
   };
 });
 
 /** A string in a condition, whose templates may have quotes of their own. */
-const quoted = /(['"])(?:\{\{[^{}]*\}\}|\{(?!\{)|\\.|(?!\1)[^\\{])*\1/gs;
+const quotedString = /(['"])(?:\{\{[^{}]*\}\}|\{(?!\{)|\\.|(?!\1)[^\\{])*\1/gs;
 
 /** False if all templates of a condition are in quotes and so give mere text, as in `'done' in '{{ result.stdout }}'`. */
 function computesCode(condition: Node): boolean {
-  return stringsIn([condition]).some((text) => isTemplated(text.replaceAll(quoted, '')));
+  return stringsIn([condition]).some((text) => isTemplated(text.replaceAll(quotedString, '')));
 }
 
-/** Their values are no paths, although a folder may have the same name, as `scripts/dns` has that of the role `dns`. */
+/**
+ * The keys whose values are no paths, although a folder may have the same name, as `scripts/dns` has that of the role
+ * `dns`.
+ */
 const labelKey = /^(?:role|tags|delegate_to|(?:become|remote)_user|[\w.]*(?:include|import)_role)$/;
 
 function withoutFolders(words: Words): Words {
   return words.filter((word) => !word.startsWith(folderWord('')));
 }
 
+/** Gives the function that lists the words of a task, or of the keywords of a play, role or block. */
 const keywordReader = oncePerObject((project: Project) =>
   oncePerObject((node: Node): Words => {
     const { ofValue } = wordsIn(project);
@@ -121,7 +139,10 @@ export function wordOfRole({ use }: Step): string {
   return `role ${use?.role.name ?? ''}`;
 }
 
-/** Without what the steps around it read. Lists that many steps have are the same object. */
+/**
+ * The words of a step, in several lists. They lack what the includes around it read. A list that many steps have is the
+ * same object in all.
+ */
 export const listReads = oncePerObject((step: Step): readonly Words[] => {
   const { kind, task, run } = step;
   return [
@@ -142,7 +163,10 @@ export const listReads = oncePerObject((step: Step): readonly Words[] => {
   ];
 });
 
-/** What a stop reads beside its step. */
+/**
+ * The words that a stop has beside those of its step: for what could not be read, for the check of a role's arguments,
+ * and for the configs of services.
+ */
 export function listOwnReads(catalog: Catalog, { kind, step, missed }: Stop): Words {
   const { project } = catalog.interpreter;
   if (missed) {
@@ -173,20 +197,17 @@ function listSourceWords(step: Step, task: Task): Words {
   if (namesNoFile(module)) return [];
   if (isOwnAction(step, module) || isTemplated(module)) return unknownTemplate;
   const args = nodeAt(task.node, 'args');
-  const all = [...entries, ...entriesOf(args)];
-  const names = [
-    ...stringsIn(
-      all.filter(({ key }) => sourceKey.test(key) || module === 'script').map(({ value }) => value),
-    ),
-    ...stringsIn(
-      [
-        (module === 'script' || !takesCommand(module) ? freeForm : undefined) ?? [],
-        args?.kind === 'string' ? args : [],
-      ].flat(),
-    ),
-  ];
+  const allArguments = [...entries, ...entriesOf(args)];
+  const sources = allArguments
+    .filter(({ key }) => sourceKey.test(key) || module === 'script')
+    .map(({ value }) => value);
+  // A free form that is no command, and a template in `args`, may hold a `src` too.
+  if (freeForm && (module === 'script' || !takesCommand(module))) sources.push(freeForm);
+  if (args?.kind === 'string') sources.push(args);
+  const names = stringsIn(sources);
   if (names.length === 0) return module === 'template' ? unknownTemplate : [];
-  const isCode = all.some(({ key }) => key.endsWith('_start_string'));
+  // With other delimiters, any text of the template may be code.
+  const isCode = allArguments.some(({ key }) => key.endsWith('_start_string'));
   const ofPath = (path: string): Words => {
     if (project.files.system.kindOf(path) !== 'file')
       return [folderWord(basename(path)), ...(mayRender(module) ? unknownTemplate : [nearFile])];
@@ -207,11 +228,7 @@ function listSourceWords(step: Step, task: Task): Words {
   return keep(task, `words ${place}`, () =>
     // Each word may name a file, as in `script: setup.sh --force`.
     [...new Set(names.flatMap((name) => [name, ...name.split(/\s+/)]))]
-      .flatMap((name) =>
-        ['files', 'templates'].flatMap((folder) =>
-          name === '' ? [] : locate(placeOf(step), folder, name).paths,
-        ),
-      )
+      .flatMap((name) => (name === '' ? [] : locateFile(step, name)))
       .filter((path) => project.files.admits(path))
       .flatMap(ofPath),
   );
@@ -227,7 +244,7 @@ function resolveSources(step: Step): readonly string[] | undefined {
   });
 }
 
-/** All names that a list has for any host that gets to a step. Undefined if it is undefined for one. */
+/** Joins what `list` gives for each host that gets to a step. Undefined if it gives undefined for any. */
 function joinForHosts(step: Step, list: (host: string) => Words | undefined): Words | undefined {
   const { share, classify } = step.run.interpreter.sharing;
   const lists = [...classify(share(list), () => listArriving(step)).keys()];

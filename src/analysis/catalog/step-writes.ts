@@ -1,4 +1,8 @@
-/** What each step of a run may set or load for later steps, as the words that `step-reads.ts` gives to its readers. */
+/**
+ * Lists what each step of a run may set or load for later steps, from its text alone. `diff` uses this to follow an
+ * edit: if a `set_fact` of `port` differs, so may each later step that reads `port`. The results are *words*, as
+ * `step-reads.ts` gives them for the readers: mostly names of variables (see `words.ts`).
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode } from '../../formats/yaml/node.js';
@@ -17,19 +21,21 @@ import type { PlayLayer, Stack } from '../plays/written-layers.js';
 import { endOf } from '../traces/steps.js';
 import { courseOfRun, isRepeated, listLoopWords, wordOfRole } from './step-reads.js';
 import type { Words } from './words.js';
+import { listRoleLayers } from './unknown.js';
+import { findLastRegister } from './keywords.js';
 
 export interface Writes {
   /** The variables that later steps see differently if this one differs. */
   readonly variables: Words;
-  /** Those of them that may differ although the step is not edited. */
+  /** Those of the `variables` that may differ although the step itself is not edited. */
   readonly passedOn: Words;
-  /** The same for the result of a task, and for what is no variable. */
+  /** The names that it registers, and the words for its other effects, such as a change of the groups. */
   readonly others: Words;
   /** True if other hosts get them too. */
   readonly isShared: boolean;
 }
 
-/** The names that `set_fact` sets. A step `isOpen` if it may set variables whose names are not listed anywhere. */
+/** The names that `set_fact` sets. `isOpen` is true for a step that may set variables whose names we cannot list. */
 function listFacts(step: Step): { readonly facts: Words; readonly isOpen: boolean } {
   if (step.task?.action !== 'set_fact')
     return { facts: [], isOpen: listStacks(step).some(({ paths }) => paths) };
@@ -75,7 +81,7 @@ function listKeys(maps: readonly MapNode[]): Words {
   return maps.flatMap(({ entries }) => entries.map(({ key }) => key));
 }
 
-/** Only the tasks inside such a role see its variables. */
+/** Whether a step starts an included role whose variables only its own tasks see. */
 export const isPrivateRole = oncePerObject(({ kind, use, run, play }: Step): boolean => {
   if (kind !== 'role' || use?.how !== 'include_role') return false;
   const { defaults, vars } = exposeRole(run.interpreter.project, play, use);
@@ -84,21 +90,20 @@ export const isPrivateRole = oncePerObject(({ kind, use, run, play }: Step): boo
 
 /** The maps of variables that a play, a role or `include_vars` may load, for any host. */
 export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] => {
-  const { kind, run, scope } = step;
+  const { kind, run } = step;
   const { files } = run.interpreter.project;
   const parse = (path: string, test?: TextTest): readonly MapNode[] =>
     mapsOf(files.parseIf(path, test).root);
   const toMaps = (layers: readonly PlayLayer[]): readonly MapNode[] =>
     layers.flatMap(({ vars, holds = [], result }) => {
       const held = holds.flatMap((path) => parse(path));
-      // If only a run chooses the file, the variable that holds it reads what any of them reads.
+      // With `include_vars: {name: x}`, the variable `x` holds a whole file, and so reads what any candidate reads.
       const holders = result
         ? held.map((map) => mapAt(vars, [[vars.entries[0]?.key ?? '', map]]))
         : [];
       return [vars, ...held, ...holders];
     });
-  if (kind === 'role')
-    return toMaps([...scope.role().defaults(undefined), ...scope.role().vars(undefined)]);
+  if (kind === 'role') return toMaps(listRoleLayers(step));
   // Of very many candidates, only those with templates are worth parsing.
   if (kind !== 'play')
     return listStacks(step).flatMap(
@@ -114,7 +119,10 @@ export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] =>
   return toMaps([...listPlayVars(run, undefined), ...ofFiles]);
 });
 
-/** The files of variables that a step may load. It `holds` those whose variables do not keep their names. */
+/**
+ * The files of variables that a step may load. `holds` has those that are loaded into one variable, as by
+ * `include_vars` with `name`.
+ */
 export function listLoadedPaths(step: Step): Readonly<Record<'all' | 'holds', readonly string[]>> {
   const holds = listStacks(step).flatMap((stack) =>
     stack.paths ? [] : stack(undefined).flatMap((layer) => layer.holds ?? []),
@@ -129,6 +137,7 @@ export function listLoadedPaths(step: Step): Readonly<Record<'all' | 'holds', re
   };
 }
 
+/** The files that an `include_vars` may load on any host. A stack has `paths` if they are too many to parse. */
 function listStacks(step: Step): readonly Stack[] {
   if (step.task?.action !== 'include_vars') return [];
   const writes = step.run.state.loaded.find(undefined);
@@ -136,15 +145,13 @@ function listStacks(step: Step): readonly Stack[] {
   return write?.step === step ? write.guesses(noHost) : [];
 }
 
-/** The task that has registered a name last, if every host that gets to the step has passed it. Many tasks register `result`. */
+/**
+ * The task that has registered a name last, if every host that gets to the step has passed it. The earlier tasks that
+ * register the same name then do not matter.
+ */
 export function findRegistering(step: Step, name: string): Step | undefined {
-  const writes = step.task ? step.run.state.facts.find([name]) : [];
-  const { step: last, isShared } = writes[countWrites(writes, step.time) - 1] ?? {};
-  const isBeside =
-    last !== undefined && last.scope === step.scope && !last.isHandler && !isOptional(last.node);
-  return isBeside &&
-    !isShared &&
-    listRegistered(last.node).some((registered) => registered.name === name)
-    ? last
-    : undefined;
+  const write = step.task && findLastRegister(step, name);
+  if (write === undefined || write.isShared) return undefined;
+  const { scope, isHandler, node } = write.step;
+  return scope === step.scope && !isHandler && !isOptional(node) ? write.step : undefined;
 }

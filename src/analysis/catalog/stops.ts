@@ -1,36 +1,36 @@
-/** A run as a list of the places at which a host may call something. Two revisions are compared stop by stop. */
+/**
+ * Lists a run of a play as *stops*: the places at which a host may call something. A stop is a task, a role or file
+ * that could not be read (a *gap*), or a time at which handlers run. `diff` pairs the stops of two revisions, and
+ * compares the calls at each. The further questions that it asks about a stop are answered here too.
+ */
 import { itemAt, addIfNew } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import { nowhere } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { decisive, listInputs, anything, type Inputs } from '../../formats/jinja/template-files.js';
 import { mapsOf, itemsOf, stringsIn } from '../playbooks/fields.js';
 import type { Play } from '../playbooks/model.js';
-import { isTemplated } from '../jinja/name-pattern.js';
-import { keyOfValue, templateAt } from '../playbooks/nodes.js';
+import { keyOfValue } from '../playbooks/nodes.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { listParameters } from '../playbooks/roles.js';
 import { findLoop, needsTags } from '../playbooks/tasks.js';
-import { findEntryDoubts, withKeywords, findDoubts, findKeyword } from '../plays/conditions.js';
+import { withKeywords, findDoubts, findKeyword } from '../plays/conditions.js';
 import { isAlwaysLoaded } from '../plays/handler-loads.js';
 import { noMembership } from '../plays/joins.js';
-import { listSteps, maxSteps, isWork } from '../plays/list-steps.js';
+import { listSteps, isWork } from '../plays/list-steps.js';
 import { findTaskDoubts } from '../plays/loops.js';
 import { describeDoubts, fromWhen } from '../plays/open-conditions.js';
 import { listImpliedGroups } from '../plays/open-world.js';
 import { listWrittenLayers, type ScopeLayers } from '../plays/read.js';
 import { planForAnyHost } from '../plays/run-playbooks.js';
-import { listTags } from '../plays/tags.js';
-import type { GapWrite, PlayRun, Step, TaskStep } from '../plays/trace.js';
+import type { GapWrite, PlayRun, Step, TaskStep, Flush } from '../plays/trace.js';
 import { textArgument, openArguments } from '../host-files/arguments.js';
-import { openRenderer } from '../host-files/renderer.js';
-import type { Argument } from '../host-files/model.js';
+import type { OpenCondition } from '../host-files/model.js';
 import { madeUpCall } from './make-call.js';
 import { isListed, type Catalog } from './catalog.js';
 import { readKeywords } from './keywords.js';
-import type { Call, Unknown } from './model.js';
+import type { Call } from './model.js';
 import {
   createPicker,
   findHandler,
@@ -40,16 +40,20 @@ import {
   listTopics,
   resolveHandlerName,
   writtenName,
+  flushOf,
 } from './picked-handlers.js';
 import { listComponents, listAssignedServices } from './services.js';
-import { indexGaps, listBroken, mayRun, toUnknown, unknownAtStep } from './unknown.js';
+import { indexGaps, listBroken, listLongPlay, mayMeetGap } from './unknown.js';
 import { otherHost, type Hosts } from '../plays/hosts.js';
 import { findMissingPart } from './faults/missing-parts.js';
+import { type StepJob, getsTo, nameStep } from './job.js';
+import { askShared } from '../host-files/ask-shared.js';
 
 export interface Stop {
   /** `flush`: the handlers run before the play ends. `components`: the services apply theirs. */
   readonly kind: 'step' | 'gap' | 'flush' | 'components';
   readonly step: Step;
+  /** For the kind `gap`: what could not be read. */
   readonly missed?: GapWrite;
   /** True in a handler that never runs, because Ansible picks another one with its name. */
   readonly isReplaced?: boolean;
@@ -57,17 +61,19 @@ export interface Stop {
   readonly counterpart?: Step | undefined;
 }
 
-/** The handlers are there only at the end of their play. */
+/** Handlers may run at several times, but have their stops only once, at the end of the play. */
 export function listStops(run: PlayRun): readonly Stop[] {
-  const [gaps, flushes] = [new Map(indexGaps(run)), new Set<unknown>()];
+  const gaps = new Map(indexGaps(run));
+  const flushes = new Set<Flush>();
   const steps = listSteps(run.steps, () => true);
   const listed = steps.filter(isListed);
-  const atEnd = listed.filter(({ scope }) => scope.conditions[1]?.flush?.isLast);
+  const atEnd = listed.filter((step) => flushOf(step)?.isLast);
   const replaced = listReplaced(atEnd, listed);
   const isReplaced = (step: Step): boolean => replaced.has(findHandler(step) ?? step);
   const counterparts = findCounterparts(atEnd.filter((step) => !isReplaced(step)));
   return listed.flatMap((step): readonly Stop[] => {
-    const flush = step.scope.conditions[1]?.flush;
+    const flush = flushOf(step);
+    // An earlier flush is one stop, unless it has a `meta` task that stands for it.
     if (flush?.isLast === false)
       return flush.meta === undefined && addIfNew(flushes, flush)
         ? [{ kind: 'flush', step: itemAt(steps, 0) }]
@@ -83,13 +89,18 @@ export function listStops(run: PlayRun): readonly Stop[] {
         ...before,
         { kind: 'step', step, isReplaced: isReplaced(step), counterpart: counterparts.get(step) },
       ];
-    if (steps.length < run.steps.length + maxSteps) return before;
-    const { gap } = unknownAtStep(step, 'limit', 'a play has too many tasks to follow');
-    return [...before, { kind: 'gap', step, missed: { gap, step, isMetBy: () => true } }];
+    const ofLimit = listLongPlay(step, steps).map(({ gap }): Stop => ({
+      kind: 'gap',
+      step,
+      missed: { gap, step, isMetBy: () => true },
+    }));
+    return [...before, ...ofLimit];
   });
 }
 
-/** The handlers that some task names, and that no task on any host reaches. */
+/**
+ * The handlers that never run although a task notifies their name, because Ansible always picks another with that name.
+ */
 function listReplaced(atEnd: readonly Step[], steps: readonly Step[]): ReadonlySet<Step> {
   const handlers = atEnd.filter((step) => findHandler(step) === step);
   const rivals = [...groupedBy(handlers, writtenName).values()].filter(({ length }) => length > 1);
@@ -118,39 +129,40 @@ export function listCallsAt(
   host: string,
 ): readonly Call[] {
   if (kind === 'components')
-    return (servicesOf(catalog).get(host) ?? []).flatMap((one) =>
-      listComponents(catalog, one, host),
+    return (servicesOf(catalog).get(host) ?? []).flatMap((service) =>
+      listComponents(catalog, service, host),
     );
-  if (isReplaced === true || !catalog.hasHost(host) || findEntryDoubts(step, host) === undefined)
-    return [];
+  if (isReplaced === true || !catalog.hasHost(host) || !getsTo(step, host)) return [];
   if (kind === 'flush') return [flushAt(step)];
-  const standIn = (unknown: Unknown): Call =>
-    catalog.interpreter.keep(unknown.gap, step, () =>
-      catalog.interpreter.sharing.share((one) => standFor(catalog, unknown, step, one)),
+  const toGapCall = ({ gap }: { readonly gap: Gap }): Call =>
+    catalog.interpreter.keep(gap, step, () =>
+      catalog.interpreter.sharing.share((anyHost) =>
+        makeGapCall(catalog.openJob(step, anyHost), gap),
+      ),
     )(host);
-  if (missed)
-    return missed.isMetBy(host) && mayRun(missed, host)
-      ? [standIn(toUnknown(missed.gap, step))]
-      : [];
+  if (missed) return mayMeetGap(missed, host) ? [toGapCall(missed)] : [];
   const entries = catalog.callsOf(step)(host);
   if (counterpart && entries.length > 0 && isCoveredBy(entries, catalog.callsOf(counterpart)(host)))
     return [];
   const calls = entries.filter((entry) => entry.kind === 'call');
   // A file that was not rendered is part of its call.
   const unknown = calls.length > 0 ? [] : entries.filter((entry) => entry.kind === 'unknown');
-  return [...calls, ...[...unknown, ...listBroken(step, host)].map(standIn)];
+  return [...calls, ...[...unknown, ...listBroken(step, host)].map(toGapCall)];
 }
 
 const servicesOf = oncePerObject((catalog: Catalog) => listAssignedServices(catalog));
 
 const flushAt = oncePerObject((step: Step) =>
-  madeUpCall(
-    { step, span: step.node, role: undefined, name: undefined, module: 'meta', tags: [] },
-    { args: new Map([['_raw_params', textArgument('flush_handlers')]]) },
-  ),
+  madeUpCall(nameStep(step, 'meta'), {
+    tags: [],
+    args: new Map([['_raw_params', textArgument('flush_handlers')]]),
+  }),
 );
 
-/** The entry of a missing role in a list. A task that includes one is the node of its step. */
+/**
+ * For a missing role: its entry in `roles` or `dependencies`. Undefined if a task includes it, since that is the node
+ * of the step.
+ */
 export function entryOf({ isRole, span }: Gap, { task }: Step): Node | undefined {
   return task === undefined && isRole === true && 'kind' in span ? (span as Node) : undefined;
 }
@@ -165,108 +177,50 @@ export function listGiven({ task }: Step, entry: Node | undefined): MapNode['ent
   ];
 }
 
-function standFor(
-  { access, engineOf }: Catalog,
-  { gap, span, role }: Unknown,
-  step: Step,
-  host: string,
-): Call {
-  const renderer = openRenderer(access, engineOf(step.run), step);
-  const { engine, scopes, sources } = renderer;
+/** The call that stands for what could not be read. Its arguments are the parameters that the play gives it. */
+function makeGapCall(job: StepJob, gap: Gap): Call {
+  const { engine, scopes, sources, step, host } = job;
   const entry = entryOf(gap, step);
-
-  const inner = entry ? { ...step, scope: withKeywords(step.scope, entry) } : step;
+  const withEntry = entry ? { ...step, scope: withKeywords(step.scope, entry) } : step;
   const evaluate = (): Partial<Call> => {
-    const scope = scopes.open({ step, host });
-    const { read } = openArguments(renderer, scope);
+    const scope = job.openScope();
+    const { read } = openArguments(job, scope);
     const doubts = [
-      ...describeDoubts({ step, host }, findDoubts(step, host) ?? []),
+      ...describeDoubts(job, findDoubts(step, host) ?? []),
       ...itemsOf(nodeAt(entry, 'when')).map((node) => fromWhen(node, step)),
     ];
-    const conditions = doubts.flatMap((doubt) => {
+    const conditions: OpenCondition[] = doubts.flatMap((doubt) => {
       const verdict = doubt.when ? scopes.decide(scope, doubt.when.node) : [];
       return verdict === true ? [] : { ...doubt, inputs: verdict || [decisive('', doubt.written)] };
     });
-    const args = listGiven(step, entry).map(({ key, value }): [string, Argument] => [
-      key,
-      read(value, [key]) ?? textArgument(''),
-    ]);
-    const never =
-      entry && needsTags(entry)
-        ? [{ kind: 'never', written: '--tags names it', inputs: [] } as const]
-        : [];
-    return {
-      args: new Map(args),
-      keywords: readKeywords(inner as TaskStep, read),
-      conditions: [...conditions, ...never],
-    };
+    if (entry && needsTags(entry))
+      conditions.push({ kind: 'never', written: '--tags names it', inputs: [] });
+    const args = new Map(
+      listGiven(step, entry).map(({ key, value }) => [key, read(value, [key]) ?? textArgument('')]),
+    );
+    return { args, keywords: readKeywords(withEntry as TaskStep, read), conditions };
   };
-  const text =
+  const ofFile =
     step.path === undefined
       ? []
-      : listInputs(sources.read(step.path).inputs).map((one) => decisive(one.name, one.text));
-  const written = step.task && isWork(step) ? decisive('its text', keyOfValue(step.node)) : [];
-  const named = {
-    step,
-    span,
-    role,
-    name: undefined,
-    module: gap.isRole ? 'role' : 'unknown',
-    tags: listTags(inner),
-  };
-  const call = madeUpCall(named, {
+      : listInputs(sources.read(step.path).inputs).map(({ name, text }) => decisive(name, text));
+  const ofTask = isWork(step) ? decisive('its text', keyOfValue(step.node)) : [];
+  const call = madeUpCall(nameStep(withEntry, gap.isRole ? 'role' : 'unknown'), {
     ...engine.evaluate(evaluate),
+    step,
+    span: gap.span,
     gap,
-    inputs: [anything, text, written],
+    inputs: [anything, ofFile, ofTask],
   });
   return { ...call, fault: findMissingPart(call, gap) };
 }
 
-/** The value of a variable at a step, as the inputs of a digest. */
-export function traceName(
-  { access, engineOf }: Catalog,
-  step: Step,
-  host: string,
-  name: string,
-): Inputs {
-  const { keep, sharing } = step.run.interpreter;
-  const trace = (one: string): Inputs => {
-    const { engine, scopes } = openRenderer(access, engineOf(step.run), step);
-    return (
-      engine.evaluate(() =>
-        scopes.traceValue(
-          scopes.open({ step, host: one }),
-          name,
-          templateAt(nowhere, `{{ ${name} }}`),
-        ),
-      ) ?? [anything]
-    );
-  };
-  return keep(step, `trace ${name}`, () => sharing.share(trace))(host);
-}
-
-/** The values of variables at a step, like the arguments of a call. A text with a template keeps its parts. */
-export function readVariables(
-  { access, engineOf }: Catalog,
-  step: Step,
-  host: string,
-  definitions: MapNode['entries'],
-): Call['args'] {
-  const { keep, sharing } = step.run.interpreter;
-  const readAll = (anyHost: string): Call['args'] => {
-    const renderer = openRenderer(access, engineOf(step.run), step);
-    const entries = renderer.engine.evaluate(() => {
-      const { read } = openArguments(renderer, renderer.scopes.open({ step, host: anyHost }));
-      return definitions.flatMap(({ key, value }) => {
-        const isTemplate = value.kind === 'string' && isTemplated(value.value);
-        const argument = read(isTemplate ? value : templateAt(nowhere, `{{ ${key} }}`), [key]);
-        return argument ? [[key, argument] as const] : [];
-      });
-    });
-    return new Map(entries);
-  };
-  const key = `read ${definitions.map(({ value }) => sharing.numberOf(value)).join()}`;
-  return keep(step, key, () => sharing.share(readAll))(host);
+/** All that the value of a variable at a step depends on. */
+export function traceName({ openJob }: Catalog, step: Step, host: string, name: string): Inputs {
+  return askShared({ step, host }, `trace ${name}`, (anyHost) => {
+    const { engine, scopes, openScope } = openJob(step, anyHost);
+    return engine.evaluate(() => scopes.traceName(openScope(), name)) ?? [anything];
+  });
 }
 
 /** The layers that plays, roles and tasks give a step. */
@@ -290,14 +244,14 @@ export function mayBeNotified(
   if (handler === undefined) return true;
   if (!addIfNew(seen, handler)) return false;
   const name = resolveHandlerName(handler);
-  return stops.some(({ step: other, missed }) => {
+  return stops.some(({ step: notifier, missed }) => {
     if (missed) return missed.isMetBy(host);
-    const names = listNotified(other);
+    const names = listNotified(notifier);
     return (
       names.length > 0 &&
       isNamed(handler, name, names) &&
-      findTaskDoubts(other as TaskStep, host) !== undefined &&
-      mayBeNotified(other, stops, host, seen)
+      findTaskDoubts(notifier as TaskStep, host) !== undefined &&
+      mayBeNotified(notifier, stops, host, seen)
     );
   });
 }
@@ -307,7 +261,10 @@ export function listGroupsOfPlay({ interpreter }: Catalog, play: Play): readonly
   return listImpliedGroups(planForAnyHost(interpreter, play).open().run.listTerms());
 }
 
-/** A run of a play for the other host, with the variables of `localhost` in these groups. The catalog must have that host. */
+/**
+ * Runs a play for `otherHost`, the made-up host that stands for those outside the inventory. It gets the variables that
+ * `localhost` would have in these groups. The catalog must have that host.
+ */
 export function runWithStandIn(
   { interpreter }: Catalog,
   play: Play,

@@ -6,7 +6,6 @@ import { findDefinitions } from '../search/definitions.js';
 import { findLoop } from '../playbooks/tasks.js';
 import { fromWhen, listChain } from '../plays/open-conditions.js';
 import type { Step, TaskStep } from '../plays/trace.js';
-import { openRenderer } from '../host-files/renderer.js';
 import type { OpenCondition } from '../host-files/model.js';
 import { findGate, listUnsetNames } from './assumed-undefined.js';
 import { listCallsIfRun } from './calls.js';
@@ -15,6 +14,7 @@ import type { Call } from './model.js';
 import { findHandler, isNamed, writtenName } from './picked-handlers.js';
 import { listWhens } from './refused-conditions.js';
 import { listNotified, type Stop } from './stops.js';
+import { askShared } from '../host-files/ask-shared.js';
 
 interface SwitchedOff {
   /** The names that decide whether the task runs, and that nothing in the project sets. */
@@ -23,7 +23,10 @@ interface SwitchedOff {
   readonly calls: readonly Call[];
 }
 
-/** For a step at which the host calls nothing. Undefined if it has another reason for that. */
+/**
+ * For a step at which the host calls nothing: the names that would switch it on. Undefined if it is skipped for another
+ * reason.
+ */
 export function findSwitchedOff(
   catalog: Catalog,
   step: Step,
@@ -39,12 +42,9 @@ export function findSwitchedOff(
 
 /** What a task that the host skips would call. */
 export function listSkippedCalls(catalog: Catalog, step: Step, host: string): readonly Call[] {
-  const { keep, sharing } = step.run.interpreter;
-  const list = (anyHost: string): readonly Call[] => {
-    const renderer = openRenderer(catalog.access, catalog.engineOf(step.run), step);
-    return listCallsIfRun(renderer, step as TaskStep, anyHost, listConditions(step));
-  };
-  return keep(step, listSkippedCalls, () => sharing.share(list))(host);
+  return askShared({ step, host }, listSkippedCalls, (anyHost) =>
+    listCallsIfRun(catalog.openJob(step as TaskStep, anyHost), listConditions(step)),
+  );
 }
 
 /** The names that only a run sets, and that switch on a task which notifies the handler of this step. */
@@ -55,15 +55,17 @@ export function listSwitchesOfHandler(
   host: string,
 ): readonly string[] {
   const handler = findHandler(step);
-  const names = stops.flatMap(({ step: other }) =>
-    handler && isNamed(handler, writtenName(handler), listNotified(other))
-      ? (findSwitchedOff(catalog, other, host)?.names ?? [])
+  const names = stops.flatMap(({ step: notifier }) =>
+    handler && isNamed(handler, writtenName(handler), listNotified(notifier))
+      ? (findSwitchedOff(catalog, notifier, host)?.names ?? [])
       : [],
   );
   return [...new Set(names)];
 }
 
-/** A file that no play loads does not count, since it is meant for `-e @FILE`. */
+/**
+ * Whether the project never sets a name. A file that no play loads does not count, since it is meant for `-e @FILE`.
+ */
 function isSetNowhere({ interpreter, plays }: Catalog, name: string): boolean {
   return interpreter.keep(plays, `is set nowhere ${name}`, () => {
     const { definitions } = findDefinitions(plays.project, name, plays.inventory.sourceFiles);

@@ -1,13 +1,17 @@
-/** The traps of one selection of tags and hosts, as data. As rules for all selections, they would be too noisy. */
+/**
+ * Finds the *traps* of one command line: the ways in which its `--tags`, `--skip-tags` or `--limit` are likely to do
+ * something unintended on a host. With `--tags deploy`, for example, a task may read a variable that a skipped task
+ * registers. These are no rules of `lint`, since for all possible flags they would be too noisy.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { readsOfTemplate } from '../../formats/jinja/read-variables.js';
 import { inputsOf, listInputs } from '../../formats/jinja/template-files.js';
-import { itemsOf, stringsIn } from '../playbooks/fields.js';
+import { stringsIn } from '../playbooks/fields.js';
 import { findLoop, listRegistered } from '../playbooks/tasks.js';
-import { findEntryDoubts, hasFlag } from '../plays/conditions.js';
+import { hasFlag } from '../plays/conditions.js';
 import { noHost } from '../plays/hosts.js';
 import { listSteps, type FileTest } from '../plays/list-steps.js';
 import { listChain } from '../plays/open-conditions.js';
@@ -20,11 +24,15 @@ import { inputsOfContent, type Input } from '../host-files/model.js';
 import { listRuns, type Catalog } from './catalog.js';
 import { findGathering } from './implicit-calls.js';
 import type { Call, Entry, Named, PlayEntries } from './model.js';
+import { getsTo } from './job.js';
+import { listWhens } from './refused-conditions.js';
 
 export type Trap =
+  /** No task has a tag that the flags name. `tags` are those that exist. */
   | { readonly kind: 'unmatched tag'; readonly tag: string; readonly tags: readonly string[] }
   /** The include is selected, and nothing in it is; or the other way round. */
   | { readonly kind: 'empty include' | 'skipped include'; readonly span: Span }
+  /** `reader` needs the variable `name`, and `flag` skips the task at `span` that sets or registers it. */
   | {
       readonly kind: 'skipped setter';
       readonly reader: Named;
@@ -33,6 +41,7 @@ export type Trap =
       readonly how: string;
       readonly span: Span;
     }
+  /** `reader` needs the fact `name`, and `flag` skips the gathering of the play at `span`. */
   | {
       readonly kind: 'skipped gathering';
       readonly reader: Named;
@@ -40,13 +49,16 @@ export type Trap =
       readonly flag: string;
       readonly span: Span;
     }
+  /** `reader` runs in spite of `never`, because it inherits `tag`. */
   | { readonly kind: 'never'; readonly reader: Named; readonly tag: string }
+  /** `reader` needs `name` of a `host` outside `--limit`, for which no task has run. */
   | {
       readonly kind: 'outside limit';
       readonly reader: Named;
       readonly name: string;
       readonly host: string;
     }
+  /** `--skip-tags always` may keep the notified handlers from running. */
   | { readonly kind: 'suppressed handlers' };
 
 export function listTraps(
@@ -81,14 +93,10 @@ function findUnmatched(
   { tags: only, skipTags }: RunFlags,
   steps: readonly Step[],
 ): readonly Trap[] {
+  if (steps.length === 0) return [];
   const tags = [...new Set(steps.flatMap(listTags))];
   return [...new Set([...only, ...skipTags])]
-    .filter(
-      (tag) =>
-        steps.length > 0 &&
-        !/^(?:all|always|never|tagged|untagged)$/.test(tag) &&
-        !tags.includes(tag),
-    )
+    .filter((tag) => !/^(?:all|always|never|tagged|untagged)$/.test(tag) && !tags.includes(tag))
     .map((tag) => ({ kind: 'unmatched tag', tag, tags }));
 }
 
@@ -101,7 +109,7 @@ function findIncludes(flags: RunFlags, steps: readonly Step[], host: string): re
   const tasks = steps.filter(({ task }) => task?.action.startsWith('import_') === false);
   return [...groupedBy(tasks, (step) => listChain(step).slice(0, -1).findLast(isDynamic))].flatMap(
     ([include, inner]): Trap | [] => {
-      if (findEntryDoubts(include, host) === undefined) return [];
+      if (!getsTo(include, host)) return [];
       if (isAskedFor(include) && inner.every((step) => isSelected(step) === 'no'))
         return { kind: 'empty include', span: include.node };
       const isLeftOut =
@@ -123,14 +131,10 @@ const inputsOfCall = oncePerObject(({ args, conditions, files }: Call): readonly
 
 /** The variables that a task names, and those that it has read through them. */
 function listNamesRead(entry: Exclude<Entry, { kind: 'unknown' }>): readonly string[] {
-  const { node, scope, task } = entry.step;
-  const conditions = [
-    ...scope.conditions.flatMap(({ when = [] }) => when),
-    ...itemsOf(nodeAt(node, 'when')),
-  ];
+  const { node, task } = entry.step;
   const loop = task && findLoop(task);
   const templates = [
-    ...stringsIn(conditions).map((code) => `{{ ${code} }}`),
+    ...stringsIn(listWhens(entry.step)).map((code) => `{{ ${code} }}`),
     ...stringsIn(loop ? [loop.value] : []),
   ];
   const names = templates.flatMap(readsOfTemplate).map(({ name }) => name);
@@ -138,6 +142,7 @@ function listNamesRead(entry: Exclude<Entry, { kind: 'unknown' }>): readonly str
   const written = task ? stringsIn([node]).flatMap(readsOfTemplate) : [];
   return [
     ...names,
+    // An input such as `db.port` counts as its variable.
     ...[...written, ...inputsOfCall(entry)].map(({ name }) => name.replace(/\W[^]*/, '')),
   ];
 }
@@ -152,7 +157,7 @@ function findSkippedSetters(
     steps.flatMap((step) => listRegistered(step.node).map(({ name }) => ({ name, step }))),
     ({ name }) => name,
   );
-  const named = new Set<string>();
+  const reported = new Set<string>();
   return entries.flatMap((reader) => {
     if (reader.kind === 'unknown') return [];
     const { time, run } = reader.step;
@@ -171,9 +176,9 @@ function findSkippedSetters(
         .sort((left, right) => left.time - right.time)
         .at(-1);
       const skipped = setter && listChain(setter).find((step) => isSelected(step) === 'no');
-      if (name === '' || setter === undefined || skipped === undefined || named.has(name))
+      if (name === '' || setter === undefined || skipped === undefined || reported.has(name))
         return [];
-      named.add(name);
+      reported.add(name);
       const how = results.includes(setter) ? 'registers' : 'sets';
       return {
         kind: 'skipped setter',
@@ -210,7 +215,10 @@ function findSkippedGathering(plays: readonly PlayEntries[]): readonly Trap[] {
   );
 }
 
-/** A tag that is written beside `never`, or below it, is meant to select the task. One from further out is not. */
+/**
+ * A task with `never` still runs if another of its tags is selected. A tag that is written beside `never`, or below it,
+ * is meant to do that. One from further out is a trap.
+ */
 function findNever(flags: RunFlags, reader: Call): readonly Trap[] {
   const { step, tags } = reader;
   if (!tags.includes('never') || step.isHandler || step.task === undefined) return [];
@@ -236,6 +244,7 @@ function findOutsideLimit(catalog: Catalog, reader: Call): readonly Trap[] {
       byTarget.get(target)?.some(({ step }) => step.run.state === run.state && step.time < time),
     );
   };
+  // The text of an unset input is the host in whose `hostvars` it was missed.
   const missed = inputsOfCall(reader).find(
     ({ kind, name, text }) =>
       kind === 'unset' &&
@@ -256,7 +265,7 @@ const indexDelegatedFacts = oncePerObject(({ planned, callsOf }: Catalog) => {
   const isWanted: FileTest = ({ text }, step) =>
     text.includes('delegate_facts') || hasFlag(step, 'delegate_facts');
   const calls = planned
-    .flatMap((one) => listSteps(one.run().steps, isWanted))
+    .flatMap((play) => listSteps(play.run().steps, isWanted))
     .filter((step) => step.task !== undefined && hasFlag(step, 'delegate_facts'))
     .flatMap((step) => listArriving(step).flatMap((host) => callsOf(step)(host)))
     .filter((entry) => entry.kind === 'call')

@@ -1,15 +1,17 @@
-/** What could not be read, as entries at the steps that need it. An encrypted file of variables is no entry: it is assumed to override nothing. */
+/**
+ * Makes the `Unknown` entries of the catalog. Each stands for a *gap*: a role or file that could not be read, or a
+ * limit that was exceeded. It is placed at the step that needs it. An encrypted file of variables gets no entry, since
+ * it is assumed to override nothing.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { anything } from '../../formats/jinja/template-files.js';
-import { itemsOf, textOf } from '../playbooks/fields.js';
+import { textOf } from '../playbooks/fields.js';
 import { isEncrypted, noteWrongKind, type Gap } from '../playbooks/project-files.js';
 import { findRoleFiles } from '../playbooks/roles.js';
 import { findLoop } from '../playbooks/tasks.js';
 import { notSet, unknownValue } from '../playbooks/value.js';
-import { findEntryDoubts } from '../plays/conditions.js';
 import { listIterations, type Pass } from '../plays/loops.js';
-import { askView } from '../plays/membership.js';
 import { listVarsFiles } from '../plays/play-vars.js';
 import { countWrites } from '../plays/state.js';
 import type { PlayLayer } from '../plays/written-layers.js';
@@ -20,16 +22,29 @@ import { nameOf } from '../host-files/contents.js';
 import type { Call, Unknown } from './model.js';
 import { isAbsentOption } from './optional-includes.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
+import { getsTo } from './job.js';
+import { maxSteps } from '../plays/list-steps.js';
+import { listWhens } from './refused-conditions.js';
+import { listUnreadInInventory } from '../host-files/unread.js';
 
 export function toUnknown(gap: Gap, step: Step | undefined): Unknown {
   return { kind: 'unknown', gap, step, span: gap.span, role: step?.use?.role.name };
 }
 
-export function unknownAtStep(step: Step, kind: Gap['kind'], message: string): Unknown {
-  return toUnknown({ kind, name: message, span: step.node, message }, step);
+export function exceededLimit(step: Step, message: string): Unknown {
+  return toUnknown({ kind: 'limit', name: message, span: step.node, message }, step);
 }
 
-/** A loop with more items than we follow. Without `passes`, those of the interpreter count, which has a lower limit. */
+/** At the end of a play: the entry for the tasks beyond our limit. `steps` are those that were followed. */
+export function listLongPlay(step: Step, steps: readonly Step[]): readonly Unknown[] {
+  const isCutOff = step.kind === 'end' && steps.length >= step.run.steps.length + maxSteps;
+  return isCutOff ? [exceededLimit(step, 'a play has too many tasks to follow')] : [];
+}
+
+/**
+ * The entry for a loop with more items than we follow. Without `passes`, those of the interpreter of plays count, which
+ * has a lower limit.
+ */
 export function listLongLoop(
   step: TaskStep,
   host: string,
@@ -38,10 +53,13 @@ export function listLongLoop(
   if (findLoop(step.task) === undefined) return [];
   const limit = (passes ?? listIterations(step, variablesAt({ step, host })))[0]?.limit;
   if (limit === undefined) return [];
-  return [unknownAtStep(step, 'limit', `a loop has more than ${limit} items, which is the limit`)];
+  return [exceededLimit(step, `a loop has more than ${limit} items, which is the limit`)];
 }
 
-/** The services have entries of their own. */
+/**
+ * Whether a role or playbook is from our own collection. Its tasks are not listed, since services have entries of their
+ * own.
+ */
 export function isOurs(name: string | undefined): boolean {
   return name?.startsWith('inventory_script.core') === true;
 }
@@ -68,16 +86,20 @@ export function listUnrendered({ step, span, files }: Call): readonly Unknown[] 
 /** The roles and files that the interpreter has missed at a step, or just before it. */
 export function listMissed(step: Step, host: string): readonly Unknown[] {
   const { steps, interpreter } = step.run;
+  // The steps of a file that was parsed later share the time of a step in the trace, which has the gaps.
   const isInTrace = steps[step.time - (steps[0]?.time ?? 0)] === step;
   const writes = isInTrace
     ? (interpreter.keep(step.run, listMissed, () => indexGaps(step.run)).get(step.time) ?? [])
     : [];
   return writes.flatMap((write) =>
-    write.isMetBy(host) && mayRun(write, host) ? toUnknown(write.gap, write.step) : [],
+    mayMeetGap(write, host) ? toUnknown(write.gap, write.step) : [],
   );
 }
 
-/** When a role is loaded, the interpreter also notes its broken files of tasks. These are entries only where they run. */
+/**
+ * The gaps of a run, by the time of the step that needs them. When a role is loaded, the interpreter also notes its
+ * broken files of tasks. Those are left out here, and become entries only where they run.
+ */
 export function indexGaps({
   gaps,
   interpreter,
@@ -92,27 +114,31 @@ export function indexGaps({
   );
 }
 
-/** A missing role may set the variables of its own condition, so only a condition on set variables rules it out. */
-export function mayRun({ gap, step }: GapWrite, host: string): boolean {
-  if (step.hasEnded?.(host) === 'yes' || isAbsentOption(gap, step, host)) return false;
-  const own =
-    gap.isRole === true && 'kind' in gap.span ? itemsOf(nodeAt(gap.span as Node, 'when')) : [];
+/**
+ * Whether a host may need the role or file of a gap. A missing role may set the variables of its own `when`, so only a
+ * condition on variables that are set rules it out.
+ */
+export function mayMeetGap({ gap, step, isMetBy }: GapWrite, host: string): boolean {
+  if (!isMetBy(host) || step.hasEnded?.(host) === 'yes' || isAbsentOption(gap, step, host))
+    return false;
+  if (step.task?.action.startsWith('include') === true) return true;
   const variables = variablesAt({ step, host });
   const cautious = variables.overlay((name) =>
     variables.read(name) === notSet ? unknownValue('input', gap.span) : undefined,
   );
-  return (
-    step.task?.action.startsWith('include') === true ||
-    ![...step.scope.conditions.flatMap(({ when = [] }) => when), ...own].some(
-      (node) => cautious.decide(node) === 'no',
-    )
+  const entry = gap.isRole === true && 'kind' in gap.span ? (gap.span as Node) : undefined;
+  return !listWhens({ scope: step.scope, node: entry }).some(
+    (node) => cautious.decide(node) === 'no',
   );
 }
 
-/** The files that Ansible would refuse at a step, or that we cannot find. The interpreter parses a file only if it needs it. */
+/**
+ * The files that a step loads, and that Ansible would refuse or we cannot find. The interpreter has not noted these,
+ * since it parses a file only if it needs it.
+ */
 export function listBroken(step: Step, host: string): readonly Unknown[] {
   const isLoading = step.kind !== 'task' || step.task?.action === 'include_vars';
-  if (!isLoading || step.kind === 'end' || findEntryDoubts(step, host) === undefined) return [];
+  if (!isLoading || step.kind === 'end' || !getsTo(step, host)) return [];
   const gaps =
     step.kind === 'file'
       ? checkTasks(step)
@@ -125,6 +151,7 @@ export function listBroken(step: Step, host: string): readonly Unknown[] {
   return gaps.map((gap) => toUnknown(gap, step));
 }
 
+/** The gap of a file of tasks that cannot be parsed, or that is no list of maps. */
 export function checkTasks({ run, path = '', postponed }: Step): readonly Gap[] {
   const { files } = run.interpreter.project;
   if (isEncrypted(files, path) || files.readIf(path, () => true) === undefined) return [];
@@ -158,21 +185,13 @@ export function checkEntryPoint({ run, use, kind, node }: Step): readonly Gap[] 
 
 /** The files of variables that a play, a role or `include_vars` loads, and that were not read. */
 export function listVarsGaps(step: Step, host: string): readonly Gap[] {
-  const {
-    state,
-    interpreter: {
-      project: { files },
-    },
-  } = step.run;
+  const { state, interpreter } = step.run;
+  const { files } = interpreter.project;
   const gapsOf = (layers: readonly PlayLayer[]): readonly Gap[] =>
     layers.flatMap(({ gap }) => gap ?? []);
-  if (step.kind === 'role')
-    return gapsOf([...step.scope.role().defaults(undefined), ...step.scope.role().vars(undefined)]);
+  if (step.kind === 'role') return gapsOf(listRoleLayers(step));
   if (step.kind === 'play') {
-    const paths = askView({ step, host }, (view) => view.listUnread())
-      .split('\n')
-      .filter(Boolean);
-    const ofInventory = paths.flatMap((path) => {
+    const ofInventory = listUnreadInInventory({ step, host }).flatMap((path) => {
       const { root, gap } = files.parseIf(path);
       return (
         gap ?? (root && root.kind !== 'map' ? noteWrongKind(files, root, 'a map of variables') : [])
@@ -186,4 +205,10 @@ export function listVarsGaps(step: Step, host: string): readonly Gap[] {
     const stacks = write?.step === step ? write.effects(host).map(({ change }) => change) : [];
     return stacks.flatMap((stack) => (stack.giveUp ? [] : gapsOf(stack(undefined))));
   });
+}
+
+/** The `defaults/` and `vars/` that the tasks of a role see. */
+export function listRoleLayers({ scope }: Step): readonly PlayLayer[] {
+  const { defaults, vars } = scope.role();
+  return [...defaults(undefined), ...vars(undefined)];
 }

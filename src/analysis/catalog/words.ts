@@ -1,8 +1,14 @@
 /**
- * What a text may read, found without evaluating it. A word is the name of a variable, or one of the kinds below.
- * There may be too many words, but never too few.
+ * Lists what a text or a template file may read, without evaluating it. Each such thing is a *word*, a short string by
+ * which `diff` matches a change with the tasks that may read it. There may be too many words, but never too few.
+ *
+ *     port                 the variable `port`; `*` is any variable, and `db_*` any with that start
+ *     file /repo/motd.j2   that file
+ *     folder certs         the files below a folder of that name
+ *     near keys/*.pub      a file with a computed name (`computed-files.ts`)
+ *     group web            the hosts of a group (`host-words.ts`)
  */
-import { spellName } from '../../formats/jinja/template-files.js';
+import { spellName, type JinjaNode } from '../../formats/jinja/template-files.js';
 import { basename } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject, once, memo } from '../../base/data/memo.js';
@@ -41,9 +47,10 @@ export {
   type Words,
 } from './host-words.js';
 
-/** Any variable too, but read by a lookup that we never evaluate. */
+/** The word for any variable, if a lookup that we never evaluate may read it. */
 export const anyByLookup = 'lookup *';
-/** A file with a computed name, below a folder in which Ansible does not search by itself. */
+
+/** The word for the files below a folder that a text names. */
 export function folderWord(name: string): string {
   return `folder ${name}`;
 }
@@ -66,10 +73,10 @@ function listPaths(words: Words): readonly string[] {
   return words.flatMap((word) => (word.startsWith(prefix) ? word.slice(prefix.length) : []));
 }
 
-/** What code that cannot be read may read. Other hosts are left out, and the output says so. */
+/** The words of code that we cannot read. It is assumed to read nothing of other hosts, and the output says so. */
 export const unreadCode: Words = [anyVariable, nearFile];
 
-/** What a template may read that is found only while it is evaluated. */
+/** The words of a template whose file is found only during its evaluation. */
 export const unknownTemplate: Words = [...unreadCode, ofOtherHost(anyVariable), anyGroup];
 
 interface WordReader {
@@ -87,6 +94,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
   const templates = new Map<string, Words>();
   const ofTemplate: WordReader['ofTemplate'] = (path, isCode = false) =>
     memo(templates, `${isCode} ${path}`, () => readTemplate(project, listNamed, path, isCode));
+  /** A named file counts with its own words only if it may be a template. */
   const ofNamed = (path: string): Words =>
     !liesIn(project, path, 'templates', 'files', 'plugins', 'other') ||
     !files.readIf(path, isTemplated)
@@ -94,21 +102,12 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
       : ofTemplate(path);
   const ofText = (text: string, isCode: boolean, from: string): Words => {
     const code = isCode ? text : codeIn(text);
-
+    const isFound = (name: string): boolean => listNamed(basename(name), from).length > 0;
+    const paths = text.includes('.') ? listNamed(text, from) : [];
     return [
-      ...(code === ''
-        ? []
-        : wordsOfCode(
-            code,
-            text,
-            formOf(text, isCode),
-            (name) => listNamed(basename(name), from).length > 0,
-          )),
-      ...(text.includes('.')
-        ? listNamed(text, from).flatMap(
-            code.includes('template') ? (path) => ofTemplate(path) : ofNamed,
-          )
-        : []),
+      ...(code === '' ? [] : wordsOfCode(code, text, formOf(text, isCode), isFound)),
+      // `lookup('template', …)` renders a file wherever it lies.
+      ...paths.flatMap((path) => (code.includes('template') ? ofTemplate(path) : ofNamed(path))),
       ...wordsOfComputedNames(text),
       ...wordsOfFolders(text),
     ];
@@ -123,7 +122,8 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
       const setsHost = !isCode && node.kind === 'map' && texts.includes('inventory_hostname');
       return [...new Set(setsHost ? [...words, ...anyOfOtherHosts] : words)];
     });
-  const [ofValue, ofCode] = [reader(false), reader(true)];
+  const ofValue = reader(false);
+  const ofCode = reader(true);
   return {
     ofTemplate,
     ofValue: (node, isCode) => (isCode ? ofCode : ofValue)(node),
@@ -138,24 +138,23 @@ function readTemplate(
   start: string,
   isCode: boolean,
 ): Words {
-  const [paths, words] = [new Set([start]), new Set<string>()];
+  const paths = new Set([start]);
+  const words = new Set<string>();
   // Iterating over a set includes the items that are added meanwhile.
   for (const path of paths) {
     words.add(wordOfPath(files.system.realPath(path)));
     const text = files.readIf(path, (content) => !isVaultText(content))?.text;
-    const code =
-      text !== undefined && !isCode && !text.startsWith('#jinja2:') ? codeIn(text) : text;
-    for (const word of code === undefined
-      ? unreadCode
-      : wordsOfCode(
-          code,
-          text ?? '',
-          isCode ? undefined : 'file',
-          (name) => !files.isInstalled(path) && listNamed(basename(name), path).length > 0,
-        ))
+    if (text === undefined) {
+      for (const word of unreadCode) words.add(word);
+      continue;
+    }
+    // A first line with `#jinja2:` may set other delimiters.
+    const code = isCode || text.startsWith('#jinja2:') ? text : codeIn(text);
+    const isFound = (name: string): boolean =>
+      !files.isInstalled(path) && listNamed(basename(name), path).length > 0;
+    for (const word of wordsOfCode(code, text, isCode ? undefined : 'file', isFound))
       words.add(word);
-    for (const other of code && readsFiles.test(code) ? listNamed(code, path) : [])
-      paths.add(other);
+    if (readsFiles.test(code)) for (const included of listNamed(code, path)) paths.add(included);
   }
   return withSharedHosts([...words]);
 }
@@ -163,8 +162,9 @@ function readTemplate(
 type FileSearch = (text: string, from: string) => readonly string[];
 
 /**
- * Returns a function that gives the files whose names are in a text of the file `from`. If the role of that file
- * has one, the files of other roles are not meant, unless the text has a way there.
+ * Returns a function that gives the files of the project whose names are in a text of the file `from`. If the role of
+ * `from` has a file of such a name, those of other roles are left out, unless the text has a path that leads to other
+ * roles.
  */
 function createFileSearch({ files, root }: Project): FileSearch {
   const roleOf = (path: string): string => classifyPath({ files, root }, path).role ?? '';
@@ -175,12 +175,12 @@ function createFileSearch({ files, root }: Project): FileSearch {
   return (text, from) =>
     // The words that may name a file, such as `app@.service` in `units/app@.service`.
     [...new Set(text.match(/[\w.@+-]+/g))].flatMap((word) => {
-      const all = (word.includes('.') ? byName().get(word) : undefined) ?? [];
-      const own =
-        all.length < 2 || roleOf(from) === '' || leavesRole.test(text)
+      const namesakes = (word.includes('.') ? byName().get(word) : undefined) ?? [];
+      const inSameRole =
+        namesakes.length < 2 || roleOf(from) === '' || leavesRole.test(text)
           ? undefined
-          : byRole(all).get(roleOf(from));
-      return own ? [...own, ...(byRole(all).get('') ?? [])] : all;
+          : byRole(namesakes).get(roleOf(from));
+      return inSameRole ? [...inSameRole, ...(byRole(namesakes).get('') ?? [])] : namesakes;
     });
 }
 
@@ -241,8 +241,9 @@ function hasInclude(text: string): boolean {
 }
 
 /**
- * `code` is the Jinja of the `text`. Each of its words may be a variable, which needs no parser. The tree is asked for what is
- * not spelled out. `isFound` says whether the words of a named file are added by the caller.
+ * The words of a text. `code` is its Jinja, in which each name may be a variable, so that needs no parser. The syntax
+ * tree is asked only for what is not spelled out. `isFound` says whether the caller adds the words of a file that the
+ * code names.
  */
 function wordsOfCode(
   code: string,
@@ -261,29 +262,30 @@ function wordsOfCode(
     ...(readsFiles.test(code)
       ? [...wordsOfFolders(code), ...(leavesRole.test(code) ? [anyFile] : [])]
       : []),
-    ...(statements.length === 0 &&
-    /\b(?:lookup|query|q)\s*\(|(?<![\w.'"/])vars\b(?![/'"])/.test(code)
-      ? unknownTemplate
-      : []),
+    ...(statements.length === 0 && readsIndirectly.test(code) ? unknownTemplate : []),
     ...listOpenReads(statements).flatMap(({ pattern, through }) =>
       through === 'key' || through === 'selection' ? wordOfPattern(pattern) : [],
     ),
-    ...collectFromExpressions(statements, (node) => {
-      const plugin = findLookup(node);
-      if (
-        plugin === undefined ||
-        node.type !== 'call' ||
-        /^(?:named|matched)$/.test(String(describeLookup(plugin).variables))
-      )
-        return [];
-      const [path, other] = node.args.positional.slice(1).map(spellName);
-      const isComputedFile = plugin === 'file' && other === undefined && isTemplated(path ?? '');
-      return isComputedFile
-        ? wordOfComputed('near', path ?? '')
-        : wordsOfLookup(plugin, other === undefined && isFixed(path));
-    }),
+    ...collectFromExpressions(statements, (node) => wordsOfLookupCall(node, isFixed)),
     ...[...code.matchAll(include)].flatMap(([, name]) => (isFixed(name) ? [] : unknownTemplate)),
   ];
+}
+
+/** Matches a call of a lookup, and the variable `vars`, but not `vars/main.yml`. Only the syntax tree shows what these read. */
+const readsIndirectly = /\b(?:lookup|query|q)\s*\(|(?<![\w.'"/])vars\b(?![/'"])/;
+
+/** The words of an expression that calls a lookup. `isFixed` says whether a term names one file of the project. */
+function wordsOfLookupCall(node: JinjaNode, isFixed: (name: string | undefined) => boolean): Words {
+  const plugin = findLookup(node);
+  if (plugin === undefined || node.type !== 'call') return [];
+  // `listOpenReads` covers the lookups that pick variables by name, such as `vars` and `varnames`.
+  const { variables } = describeLookup(plugin);
+  if (variables === 'named' || variables === 'matched') return [];
+  const [path = '', secondTerm] = node.args.positional.slice(1).map(spellName);
+  if (secondTerm !== undefined) return wordsOfLookup(plugin, false);
+  return plugin === 'file' && isTemplated(path)
+    ? [wordOfComputed('near', path)]
+    : wordsOfLookup(plugin, isFixed(path));
 }
 
 /** What a lookup reads, whatever its terms are. `isFixed` says that it names one file of the project. */

@@ -1,4 +1,8 @@
-/** Evaluates the arguments and keywords of a task. Each leaf is evaluated alone, so that one secret or fact does not hide the others. */
+/**
+ * Evaluates the arguments and keywords of a task into a tree of lists, maps and *leaves*, which are its scalars. Each
+ * leaf is evaluated alone, so that one secret or fact does not hide the others. `{port: "{{ 80 }}", name: "{{
+ * ansible_fqdn }}"}` gives a map with the value 80 and a *hole*, which stands for what only a run knows.
+ */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { nowhere } from '../../base/source/source.js';
@@ -13,7 +17,7 @@ import { openContainer, unknownFor, type Path } from '../templates/convert-value
 import type { TemplateScope } from '../templates/scopes.js';
 import { describeFailure, traceWords } from './contents.js';
 import type { Renderer } from './renderer.js';
-import { givenExpression, givenName, type Engine } from './engine.js';
+import { givenExpression, givenName, givenTemplate, type Rendering } from './engine.js';
 import { showFailingCode } from './name-culprit.js';
 import {
   toHole,
@@ -22,6 +26,8 @@ import {
   type Argument,
   type Inputs,
   type Segment,
+  definedEntries,
+  toValueSegment,
 } from './model.js';
 import { isWholeEntry } from './whole-entries.js';
 
@@ -34,8 +40,7 @@ export interface ArgumentReader {
   readonly wholeEntries: readonly Value[];
 }
 
-interface Job {
-  readonly renderer: Renderer;
+interface ArgumentJob extends Renderer {
   readonly scope: TemplateScope;
   readonly failures: string[];
   readonly wholeEntries: Value[];
@@ -45,7 +50,7 @@ interface Job {
 const maxDepth = 12;
 
 export function openArguments(renderer: Renderer, scope: TemplateScope): ArgumentReader {
-  const job: Job = { renderer, scope, failures: [], wholeEntries: [] };
+  const job: ArgumentJob = { ...renderer, scope, failures: [], wholeEntries: [] };
   const { failures, wholeEntries } = job;
   return { read: (node, path) => readNode(job, node, path), failures, wholeEntries };
 }
@@ -54,8 +59,7 @@ export function textArgument(text: string): Argument {
   return { kind: 'leaf', segments: [{ kind: 'text', text }] };
 }
 
-function readNode(job: Job, node: Node, path: Path): Argument | undefined {
-  const { engine } = job.renderer;
+function readNode(job: ArgumentJob, node: Node, path: Path): Argument | undefined {
   if (!isRedacted(node)) {
     if (node.kind === 'list')
       return toArgument(
@@ -71,7 +75,7 @@ function readNode(job: Job, node: Node, path: Path): Argument | undefined {
     if (node.kind === 'string' || node.kind === 'unsafe') return textArgument(node.value);
   }
   return readPart(job, {
-    raw: engine.convert(node, path, job.scope),
+    raw: job.engine.convert(node, path, job.scope),
     written: pathText(path),
     inputs: [],
     depth: 0,
@@ -82,29 +86,30 @@ function toArgument(
   kind: 'list' | 'map',
   parts: readonly (readonly [string, Argument | undefined])[],
 ): Argument {
-  const kept = parts.flatMap(([key, part]) => (part ? [[key, part] as const] : []));
   return kind === 'map'
-    ? { kind, entries: new Map(kept) }
-    : { kind, items: kept.map(([, item]) => item) };
+    ? { kind, entries: definedEntries(parts) }
+    : { kind, items: parts.flatMap(([, item]) => item ?? []) };
 }
 
 /** A value inside the result of a template, with the code that leads to it, and what that has read. */
-interface Part {
+interface ResultPart {
   readonly raw: Raw;
   readonly written: string;
   readonly inputs: Inputs;
   readonly depth: number;
 }
 
-function readTemplate(job: Job, text: string): Argument | undefined {
-  const { engine } = job.renderer;
+/** A template that is one expression keeps the type of its result, so that a list stays a list. */
+function readTemplate(job: ArgumentJob, text: string): Argument | undefined {
+  const { engine } = job;
   const expression = engine.parseOutput(text);
-  const outside = expression && engine.capture(job.scope, expression);
-  if (outside !== undefined && 'value' in outside) {
+  const captured = expression && engine.capture(job.scope, expression);
+  if (captured !== undefined && 'value' in captured) {
+    // The code without its delimiters, on one line.
     const written = text.replaceAll(/^\{\{[-+]?\s*|\s*[-+]?\}\}\n?$/g, '').replaceAll(/\s+/g, ' ');
     // A text keeps the newline after its expression.
-    if (typeof outside.value !== 'string' || !text.endsWith('\n'))
-      return readValue(job, { raw: outside.value, written, inputs: outside.inputs, depth: 0 });
+    if (typeof captured.value !== 'string' || !text.endsWith('\n'))
+      return readValue(job, { raw: captured.value, written, inputs: captured.inputs, depth: 0 });
   }
   const segments = render(job, text);
   const [only, second] = segments;
@@ -116,41 +121,45 @@ function readTemplate(job: Job, text: string): Argument | undefined {
   return { kind: 'leaf', segments };
 }
 
-function readPart(job: Job, part: Part): Argument | undefined {
-  const outside = job.renderer.engine.capture(job.scope, givenExpression, part.raw);
-  return 'value' in outside
-    ? readValue(job, { ...part, raw: outside.value, inputs: [part.inputs, outside.inputs] })
+function readPart(job: ArgumentJob, part: ResultPart): Argument | undefined {
+  const captured = job.engine.capture(job.scope, givenExpression, part.raw);
+  return 'value' in captured
+    ? readValue(job, { ...part, raw: captured.value, inputs: [part.inputs, captured.inputs] })
     : renderPart(job, part);
 }
 
-/** The outside of the part is already evaluated. */
-function readValue(job: Job, part: Part & { readonly raw: Value }): Argument | undefined {
+/** For a part that is no placeholder itself, though a list or map may still contain some. */
+function readValue(
+  job: ArgumentJob,
+  part: ResultPart & { readonly raw: Value },
+): Argument | undefined {
   const { raw: value, written, inputs, depth } = part;
   if (value === null || typeof value === 'string')
-    return {
-      kind: 'leaf',
-      segments: [{ kind: 'value', text: value ?? '', value, written, inputs }],
-    };
+    return { kind: 'leaf', segments: [toValueSegment(written, value, inputs)] };
   if (typeof value === 'object' && value.kind === 'omit') return undefined;
-  if (typeof value === 'object' && value.kind === 'range' && !job.renderer.engine.isOldCore)
-    job.failures.push(`in \`${showFailingCode(written)}\`, ${bareRange}`);
-  if (typeof value === 'object' && value.kind === 'callable' && !job.renderer.engine.isOldCore)
-    job.failures.push(
-      `\`${showFailingCode(written)}\` is a method, and no value; for a key of that name, write \`['${value.name}']\``,
-    );
+  if (typeof value === 'object' && !job.engine.isOldCore) {
+    if (value.kind === 'range')
+      job.failures.push(`in \`${showFailingCode(written)}\`, ${bareRange}`);
+    if (value.kind === 'callable')
+      job.failures.push(
+        `\`${showFailingCode(written)}\` is a method, and no value; for a key of that name, write \`['${value.name}']\``,
+      );
+  }
   if (isWholeEntry(value)) job.wholeEntries.push(value);
   const container = depth < maxDepth ? openContainer(value) : undefined;
   // The keys and the length of a secret are secret too.
-  if (container === undefined || (holdsSecret(inputs) && !job.renderer.access.reveals))
+  if (container === undefined || (holdsSecret(inputs) && !job.access.reveals))
     return renderPart(job, part);
-  const owner = /^[\w.[\]'"]+$|^\(.*\)[\w.[\]]+$/.test(written) ? written : `(${written})`;
+  // Code such as `a | b` needs parentheses before a key is appended, while `a.b[0]` and `(a | b).c` do not.
+  const containerCode = /^[\w.[\]'"]+$|^\(.*\)[\w.[\]]+$/.test(written) ? written : `(${written})`;
   return toArgument(
     container.kind,
     container.parts.map(([key, raw], index) => [
       key,
       readPart(job, {
         raw,
-        written: container.kind === 'map' ? `${owner}.${key}` : `${owner}[${index}]`,
+        written:
+          container.kind === 'map' ? `${containerCode}.${key}` : `${containerCode}[${index}]`,
         inputs,
         depth: depth + 1,
       }),
@@ -158,8 +167,8 @@ function readValue(job: Job, part: Part & { readonly raw: Value }): Argument | u
   );
 }
 
-function renderPart(job: Job, { raw, written, inputs }: Part): Argument {
-  const segments = render(job, `{{ ${givenName} }}`, raw).map((segment) =>
+function renderPart(job: ArgumentJob, { raw, written, inputs }: ResultPart): Argument {
+  const segments = render(job, givenTemplate, raw).map((segment) =>
     'written' in segment
       ? {
           ...segment,
@@ -171,24 +180,23 @@ function renderPart(job: Job, { raw, written, inputs }: Part): Argument {
   return { kind: 'leaf', segments };
 }
 
-function render({ renderer, scope, failures }: Job, text: string, raw?: Raw): readonly Segment[] {
-  const { engine } = renderer;
-  const attempt = (): ReturnType<Engine['render']> =>
-    engine.render(scope, { name: '', text }, 'argument', raw);
+/** If a text fails, its undefined names become holes. If it still fails, the whole text is one hole. */
+function render(job: ArgumentJob, text: string, given?: Raw): readonly Segment[] {
+  const { engine, scope } = job;
+  const attempt = (): Rendering => engine.renderText(scope, text, given);
   const strict = attempt();
   if (!('kind' in strict)) return strict;
-  const isOurs = strict.kind === 'unsupported' || strict.kind === 'limit';
-  if (!isOurs) failures.push(describeFailure(renderer, strict));
-  const lenient = isOurs ? strict : engine.leniently(attempt);
-  if (!('kind' in lenient)) return lenient;
-  const unknown = unknownFor(isOurs ? strict.kind : 'error', describeFailure(renderer, strict));
+  const message = describeFailure(job, strict);
+  const isOurLimit = strict.kind === 'unsupported' || strict.kind === 'limit';
+  if (!isOurLimit) {
+    job.failures.push(message);
+    const lenient = engine.leniently(attempt);
+    if (!('kind' in lenient)) return lenient;
+  }
   const isOneTag = text.lastIndexOf('{{') === 0 && text.endsWith('}}');
-  return [
-    toHole(isOneTag ? text.slice(2, -2).trim() : text, unknown, [
-      traceWords(renderer, scope, text),
-      anything,
-    ]),
-  ];
+  const written = isOneTag ? text.slice(2, -2).trim() : text;
+  const unknown = unknownFor(isOurLimit ? strict.kind : 'error', message);
+  return [toHole(written, unknown, [traceWords(job, scope, text), anything])];
 }
 
 /** The segments of a leaf. Undefined for a list, a map and null. */

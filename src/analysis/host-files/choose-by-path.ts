@@ -1,4 +1,8 @@
-/** Picks from their text the tasks that may write a file. Nothing is evaluated. */
+/**
+ * Guesses from the text of tasks which of them may write a given file, so that the others need not be parsed or
+ * evaluated. For `/etc/motd`, it keeps `dest: /etc/motd` and `dest: "{{ folder }}/motd"`, and drops `dest: /etc/hosts`.
+ * It may keep too many.
+ */
 import { wildcard, replaceTemplates } from '../jinja/name-pattern.js';
 import type { FileTest } from '../plays/list-steps.js';
 import type { Step } from '../plays/trace.js';
@@ -8,6 +12,7 @@ import { textOf } from '../playbooks/fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 
 export interface TaskChoice {
+  /** Whether a file of tasks may have such a task. */
   readonly hasFile: FileTest;
   readonly hasStep: (step: Step) => boolean;
 }
@@ -16,16 +21,19 @@ export interface TaskChoice {
 export function chooseByPath(paths: readonly string[]): TaskChoice {
   const fits = ([, key, quoted, single, plain = '']: RegExpMatchArray): boolean => {
     const value = quoted ?? single ?? plain;
-    const fixed = value.slice(value.lastIndexOf(wildcard) + 1);
+    // What follows its last template.
+    const fixedEnd = value.slice(value.lastIndexOf(wildcard) + 1);
     // A source may be found in several folders, and may go into a folder on the host.
-    const end = key === 'src' || /\/[./]/.test(fixed) ? fixed.replace(/^.*\//, '') : fixed;
+    const end = key === 'src' || /\/[./]/.test(fixedEnd) ? fixedEnd.replace(/^.*\//, '') : fixedEnd;
+    // A block scalar, an alias, an anchor or a tag hides the text, and a source without a dot may be a folder.
     if (/^[|>*&!]/.test(value) || (key === 'src' && !end.includes('.'))) return true;
     return paths.some((path) => path.endsWith(end) || end.endsWith(path));
   };
+  // Without the word `dest`, or with a merge key, the destination may be written elsewhere.
   const mayName = (text: string): boolean =>
     !text.includes('dest') ||
     text.includes('<<') ||
-    [...replaceTemplates(text, () => wildcard).matchAll(argument)].some(fits);
+    [...replaceTemplates(text, () => wildcard).matchAll(pathArgument)].some(fits);
   return {
     hasFile: ({ text }) => mayName(text),
     hasStep: ({ node }) => mayName(textAt(node)),
@@ -44,6 +52,9 @@ export function chooseByDestination(paths: readonly string[]): TaskChoice['hasSt
     });
 }
 
-/** A plain value with spaces counts as empty, unless more arguments follow it. */
-const argument =
+/**
+ * Matches `dest: "/a"`, `dest: '/a'` and `src=a.j2`. It captures the key, and the value in one group for each kind of
+ * quoting. A plain value with spaces counts as empty, unless more arguments follow it.
+ */
+const pathArgument =
   /\b(dest|src)["']?[ \t]*[:=][ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|([^\s,}"']*)(?=[,}"']|[ \t]*(?:$|#|\w+=))|)/gm;

@@ -1,6 +1,9 @@
-/** The content of one file: a template that is rendered, a file that is copied, or an argument of a task. */
+/**
+ * Computes the content of one file on a host: a template that is rendered, a file that is copied, or the `content`
+ * argument of `copy`. If that fails, this also words the reason, without quoting any value.
+ */
 import { relativePath } from '../../base/source/relative-path.js';
-import { nowhere, type Span } from '../../base/source/source.js';
+import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import {
   anything,
@@ -11,13 +14,12 @@ import {
 } from '../../formats/jinja/template-files.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { lineOf } from '../playbooks/model.js';
-import { templateAt } from '../playbooks/nodes.js';
 import { keyOfFact } from '../templates/fact-keys.js';
 import { isInjectedFact } from '../templates/run-time-names.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { isGoAt, isInCode, withoutQuotedWords } from '../templates/syntax-errors.js';
 import { nameCulprit } from './name-culprit.js';
-import { givenName, type Engine } from './engine.js';
+import { type Engine, givenTemplate, type Rendering } from './engine.js';
 import {
   inBrackets,
   notRendered,
@@ -26,8 +28,10 @@ import {
   type Content,
   type Inputs,
   type Segment,
+  toValueSegment,
 } from './model.js';
 import type { Renderer } from './renderer.js';
+import { tooMuchWork } from '../templates/obstacles.js';
 
 export function renderTemplateAt(
   renderer: Renderer,
@@ -48,66 +52,67 @@ export function renderTemplate(renderer: Renderer, scope: TemplateScope, file: N
   );
 }
 
-/** `more` are the inputs of a file that cannot be read, beside its bytes. */
+/** A file that cannot be read is one hole, which gets `more` as further inputs. */
 export function copyFile({ sources, access }: Renderer, path: string, more: Inputs = []): Content {
   const { inputs, ...content } = sources.read(path);
   const written = relativePath(access.root, path);
   const segment: Segment = content.unknown
     ? toHole(written, content.unknown, [...inputs, ...more])
-    : { kind: 'value', text: content.text, value: content.text, written, inputs };
+    : toValueSegment(written, content.text, inputs);
   return { kind: 'copy', segments: [segment] };
 }
 
-/** A map or a list becomes JSON. */
-export function renderArgument(
+/** The `content` of `copy`. A map or a list becomes JSON. */
+export function renderContentArgument(
   renderer: Renderer,
   scope: TemplateScope,
-  key: string,
   node: Node,
 ): Content {
   const { engine } = renderer;
   if (node.kind === 'string' && !isSensitive(node))
-    return toContent(renderer, scope, node.value, () =>
-      engine.render(scope, { name: '', text: node.value }, 'argument'),
+    return toContent(renderer, scope, node.value, () => engine.renderText(scope, node.value));
+  return toContent(renderer, scope, givenTemplate, () => {
+    const result = engine.renderText(
+      scope,
+      givenTemplate,
+      engine.convert(node, ['content'], scope),
     );
-  const file = { name: '', text: `{{ ${givenName} }}` };
-  return toContent(renderer, scope, file.text, () => {
-    const result = engine.render(scope, file, 'argument', engine.convert(node, [key], scope));
     return 'kind' in result
       ? result
-      : result.map((part) => ('written' in part ? { ...part, written: key } : part));
+      : result.map((part) => ('written' in part ? { ...part, written: 'content' } : part));
   });
 }
 
-/** One line, with holes and secrets in brackets. */
+/** The text of some segments, in which each hole and each secret is shown by its code, as in `/home/⟦user⟧`. */
 export function nameOf(segments: readonly Segment[], mark = inBrackets): string {
-  const isSecret = (segment: Segment): boolean =>
-    segment.kind === 'value' && holdsSecret(segment.inputs);
-  return segments
-    .map((segment) => {
-      if (segment.kind === 'open') return mark(segment.branches[0]?.written ?? '');
-      return segment.kind === 'text' || (segment.kind === 'value' && !isSecret(segment))
-        ? segment.text
-        : mark(segment.written);
-    })
-    .join('');
+  const show = (segment: Segment): string => {
+    if (segment.kind === 'text') return segment.text;
+    if (segment.kind === 'open') return mark(segment.branches[0]?.written ?? '');
+    return segment.kind === 'value' && !holdsSecret(segment.inputs)
+      ? segment.text
+      : mark(segment.written);
+  };
+  return segments.map(show).join('');
 }
 
 function toContent(
   renderer: Renderer,
   scope: TemplateScope,
   text: string,
-  render: () => readonly Segment[] | FileFailure,
+  render: () => Rendering,
 ): Content {
   const { engine } = renderer;
   const { result, notes } = engine.observe(render);
-  if (!('kind' in result)) return { kind: 'text', segments: result, notes: [...notes.keys()] };
+  if (!('kind' in result)) return toText(result, notes);
   const span = spanOf(renderer, result);
-  const inputs = traceWords(renderer, scope, [text, result.place?.text ?? ''].join());
+  // The failure may lie in an included template, or in a variable.
+  const failingText = result.place?.text ?? '';
+  const inputs = traceWords(renderer, scope, `${text},${failingText}`);
   if (result.kind === 'unsupported') {
-    const reason = result.isSafeToShow ? result.message : 'a construct is not supported';
+    const reason = result.isSafeToShow ? result.message : problemsByKind.unsupported;
     return notRendered(span ? `${lineOf(span)}: ${reason}` : reason, inputs);
   }
+  // A second attempt, in which undefined names are holes, finds all of these names.
   const lacksName = result.kind === 'undefined' || result.missingName !== undefined;
   const lenient = lacksName ? engine.leniently(() => engine.observe(render)) : undefined;
   const failure = {
@@ -115,31 +120,27 @@ function toContent(
     message: describeFailure(renderer, result),
     span,
     inputs,
-    missingNames: keepWrittenNames(
-      renderer,
-      [...(lenient?.excused ?? [])],
-      text + (result.place?.text ?? ''),
-    ),
+    missingNames: keepWrittenNames(renderer, [...(lenient?.excused ?? [])], text + failingText),
     isLimited: result.kind === 'limit',
   } as const;
   if (result.kind !== 'undefined' || lenient === undefined || 'kind' in lenient.result)
     return failure;
-  const content = {
-    kind: 'text',
-    segments: lenient.result,
-    notes: [...lenient.notes.keys()],
-  } as const;
-  return { ...failure, withHoles: { names: lenient.excused, content } };
+  return {
+    ...failure,
+    withHoles: { names: lenient.excused, content: toText(lenient.result, lenient.notes) },
+  };
 }
 
-/** A template that is not rendered may change with its text, and with any variable that it names. */
+function toText(segments: readonly Segment[], notes: ReadonlyMap<string, unknown>): Content {
+  return { kind: 'text', segments, notes: [...notes.keys()] };
+}
+
+/** The inputs of a template that cannot be rendered: its text, and each variable whose name is a word in it. */
 export function traceWords({ scopes }: Renderer, scope: TemplateScope, text: string): Inputs {
   const words = [...new Set(text.match(/(?<![\w.])[A-Za-z_]\w*/g))].filter((word) =>
     scope.variables.get(word),
   );
-  const inputs = words.map((word) =>
-    scopes.traceValue(scope, word, templateAt(nowhere, `{{ ${word} }}`)),
-  );
+  const inputs = words.map((word) => scopes.traceName(scope, word));
   return [decisive('the template', text), inputs];
 }
 
@@ -155,12 +156,13 @@ export function keepWrittenNames(
 /** Names the expression that fails, and what is wrong with it. It quotes no value. */
 export function describeFailure({ engine }: Renderer, failure: FileFailure): string {
   const { kind, message, isSafeToShow, subject, place, problem, missingName } = failure;
-  if (kind === 'limit') return 'it exceeds the limits on the work and size of templates';
+  if (kind === 'limit') return tooMuchWork.message;
   if (kind === 'syntax') {
     const { text = '', offset = 0 } = place ?? {};
     if (isGoAt(text, offset)) return 'syntax error: this looks like a Go template, not Jinja';
     return `syntax error: ${isInCode(text, offset) ? message : withoutQuotedWords(message)}`;
   }
+  // As in "'dict object' has no attribute 'port'".
   const key = /has no attribute '([\w-]+)'$/.exec(message)?.[1];
   if (isSafeToShow && subject === undefined) {
     const needsNoCode = kind === 'unsupported' || (key ?? missingName) !== undefined;
@@ -193,6 +195,7 @@ const problemsByKind = {
   unsupported: 'a construct is not supported',
 } as const;
 
+/** The position of a failure in its template file. Undefined for a failure in a string of YAML. */
 function spanOf({ access }: Renderer, { place }: FileFailure): Span | undefined {
   const source = place?.name
     ? access.files.readIf(place.name, (text) => text.endsWith(place.text))

@@ -1,6 +1,7 @@
 /**
- * Short texts that are equal for holes, texts and files which are the same function of the same unknowns. So
- * `{{ ansible_fqdn }}:80` equals itself on the other side of a `diff`, although nobody knows the fact.
+ * Digests are short texts by which `diff` compares what only a run knows. Two holes, the unknown parts of a text, get
+ * the same digest if they are the same function of the same unknowns. So `{{ ansible_fqdn }}:80` equals itself on the
+ * other side, although nobody knows the fact.
  */
 import { hash } from 'node:crypto';
 import { itemAt } from '../../base/data/arrays.js';
@@ -16,9 +17,9 @@ import type { Content, FileWrite, OpenCondition } from './model.js';
 /** They are made from secrets, and must not be shown. */
 export interface Digests {
   readonly ofText: (text: string) => string;
-  /** Empty if nothing in them decides. */
+  /** The digest of what a hole has read. Empty if none of the inputs is of a kind that decides its value. */
   readonly ofInputs: (inputs: Inputs) => string;
-  /** The text, in which each hole and each open block is one character for private use. */
+  /** The text, in which each hole and each undecided `if` or `for` is a character from Unicode's private use area. */
   readonly ofSegments: (segments: readonly Segment[]) => string;
   readonly ofContent: (content: Content) => string;
   /** The order of conditions, and whether `and` or a list joins them, do not count. */
@@ -35,6 +36,7 @@ export function createDigests({ roots }: DigestOptions): Digests {
   const patterns = roots
     .map((root) => root.replaceAll(/[^\w/]/g, '\\$&'))
     .sort((left, right) => right.length - left.length);
+  // Matches a root as a whole path or the start of one, so `/repo` in `/repo/a` but not in `/repository`.
   const anyRoot = new RegExp(`(?<![\\w/.-])(?:${patterns.join('|')})(?![\\w.-])`, 'g');
   const withoutRoots = (text: string): string =>
     roots.length === 0 ? text : text.replaceAll(anyRoot, '.');
@@ -56,7 +58,7 @@ export function createDigests({ roots }: DigestOptions): Digests {
   };
   const ofConditions: Digests['ofConditions'] = (conditions) => {
     const all = conditions.flatMap(({ when, written, inputs }) =>
-      when ? inputs.map((one) => ofInputs([one])) : written + ofInputs(inputs),
+      when ? inputs.map((input) => ofInputs([input])) : written + ofInputs(inputs),
     );
     return [...new Set(all)].sort().join();
   };
@@ -74,7 +76,10 @@ export function createDigests({ roots }: DigestOptions): Digests {
 
 const runLength = 256;
 
-/** The files of all hosts share the segments of a loop over those hosts, so each run of them is joined only once. */
+/**
+ * Returns a function that joins the texts of segments. The files of all hosts share the segments of a loop over those
+ * hosts, so each run of `runLength` segments is joined only once.
+ */
 function joinInRuns(textOf: (segment: Segment) => string): Digests['ofSegments'] {
   const runs = new WeakMap<Segment, { readonly run: readonly Segment[]; readonly text: string }>();
   const joinRun = (run: readonly Segment[]): string => {
@@ -95,14 +100,15 @@ function joinInRuns(textOf: (segment: Segment) => string): Digests['ofSegments']
 function createInputDigest(ofText: Digests['ofText']): Digests['ofInputs'] {
   const digests = new WeakMap<Input | Inputs, string>();
   const join = (operation: string, parts: Inputs): string => {
-    const own = parts.map(digest).filter(Boolean);
-    return operation === '' && own.length < 2
-      ? (own[0] ?? '')
-      : ofText(`${operation}(${own.join()})`);
+    const partDigests = parts.map(digest).filter(Boolean);
+    return operation === '' && partDigests.length < 2
+      ? (partDigests[0] ?? '')
+      : ofText(`${operation}(${partDigests.join()})`);
   };
   const compute = (part: Input | Inputs): string => {
     if (!('kind' in part)) {
-      const formula = part.findLast((one) => 'kind' in one && one.kind === 'formula');
+      // A formula decides in place of the other inputs of its list.
+      const formula = part.findLast((input) => 'kind' in input && input.kind === 'formula');
       return formula ? digest(formula) : join('', part);
     }
     return part.kind === 'formula'
@@ -123,7 +129,10 @@ function createInputDigest(ofText: Digests['ofText']): Digests['ofInputs'] {
   return digest;
 }
 
-/** One plane of Unicode has this many such characters. Later marks have several. */
+/**
+ * The characters that stand for the hole with this index. One plane of Unicode has 65,534 for private use, so later
+ * holes get several.
+ */
 function markOf(index: number): string {
   const count = 65_534;
   return (
@@ -132,18 +141,26 @@ function markOf(index: number): string {
   );
 }
 
-function isKnown(character = ''): boolean {
+function isKnownCharacter(character = ''): boolean {
   return (character.codePointAt(0) ?? 0) < 0xf0000;
 }
 
 /** Whether two results of `ofSegments` differ, whatever their holes are. A hole that both have is the same in both. */
 export function certainlyDiffer(...texts: readonly [string, string]): boolean {
   const [left = [], right = []] = texts.map((text) => Array.from(text));
-  let [start, end] = [0, 0];
   const shorter = Math.min(left.length, right.length);
+  let start = 0;
   while (start < shorter && left[start] === right[start]) start++;
+  let end = 0;
   while (end < shorter - start && left.at(-1 - end) === right.at(-1 - end)) end++;
-  const [one = [], other = []] = [left, right].map((all) => all.slice(start, all.length - end));
-  if (one.length === 0 || other.length === 0) return [...one, ...other].some(isKnown);
-  return [0, -1].some((index) => isKnown(one.at(index)) && isKnown(other.at(index)));
+  // What is left between the common start and the common end.
+  const [leftRest = [], rightRest = []] = [left, right].map((all) =>
+    all.slice(start, all.length - end),
+  );
+  // A hole may be empty, so only a known character is certainly more than nothing.
+  if (leftRest.length === 0 || rightRest.length === 0)
+    return [...leftRest, ...rightRest].some(isKnownCharacter);
+  return [0, -1].some(
+    (index) => isKnownCharacter(leftRest.at(index)) && isKnownCharacter(rightRest.at(index)),
+  );
 }

@@ -1,4 +1,7 @@
-/** How much the engines of one project have evaluated so far. Unlike time, it is the same on every machine. */
+/**
+ * Counts how much Jinja has been evaluated for one project, so that `diff` can limit its work. Unlike time, the counts
+ * are the same on every machine.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Project } from '../playbooks/model.js';
 
@@ -7,7 +10,7 @@ export interface Effort {
   expressions: number;
   /** The written values that these have read. Each scalar in a list or map is one. */
   reads: number;
-  /** The values and tasks whose formulas were built, because only a run knows their results. */
+  /** The values that only a run knows, and for which we have worked out what they depend on. */
   traces: number;
 }
 

@@ -1,5 +1,9 @@
-/** Joins the evaluator of variables with the renderer of files, and notes all that they read as inputs. */
-import { once, oncePerObject } from '../../base/data/memo.js';
+/**
+ * The *engine* renders the templates of tasks. It joins the evaluator of variables (`../templates/`) with the Jinja
+ * renderer of files, which leaves a hole for each part that only a run knows. It also records the *inputs* of each
+ * expression: the values, files and unset names that it has read.
+ */
+import { oncePerObject } from '../../base/data/memo.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { nowhere } from '../../base/source/source.js';
@@ -28,11 +32,11 @@ import {
 } from '../templates/convert-value.js';
 import { createEvaluator, type Evaluator } from '../templates/evaluator.js';
 import { finderOf } from '../templates/finder.js';
-import { createFrame, type Frame } from '../templates/frames.js';
+import { createFrame, type Frame, innermost, addInput } from '../templates/frames.js';
 import type { ResultNote } from '../templates/notes.js';
 import { addOldCoreNote } from '../templates/old-cores.js';
 import { holdsUnlogged } from '../templates/origin.js';
-import type { ParsedTemplate } from '../templates/parse-template.js';
+import { type ParsedTemplate, findSoleOutput } from '../templates/parse-template.js';
 import type { SecretOptions } from '../templates/read-secret.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { listOrderNotes } from '../templates/result-order.js';
@@ -40,47 +44,43 @@ import type { Input, Inputs, Segment } from './model.js';
 import { effortOf, type Effort } from './effort.js';
 import { findFactName } from '../templates/fact-keys.js';
 
-/** All but `evaluate` work only during it. */
-export interface Engine extends Pick<Evaluator, 'openScope' | 'scopeInHostvars' | 'isWritten'> {
+/** Its functions that evaluate Jinja work only inside a call of `evaluate`. */
+export interface Engine
+  extends
+    Pick<Evaluator, 'openScope' | 'scopeInHostvars' | 'isWritten'>,
+    Pick<Watcher, 'observe' | 'leniently'>,
+    Pick<Recorder, 'inputs' | 'note' | 'noteUnset' | 'findOwner'> {
   readonly controller: Controller;
+  /** True if the installed ansible-core is older than 2.19. */
   readonly isOldCore: boolean;
   readonly effort: Effort;
   /** True if holes get all their inputs, so that they can be compared. */
   readonly isCompared: boolean;
-  /** The variable whose value is this template, if one was read. */
-  readonly findOwner: (template: string) => TemplateOwner | undefined;
   /** The expression of a text that is one `{{ … }}`. */
   readonly parseOutput: (text: string) => Expression | undefined;
-  /** One evaluation within the limits. Calls must not be nested. */
+  /** Runs the action as one evaluation. Undefined if it exceeds the limits on work. Calls must not be nested. */
   readonly evaluate: <T>(action: () => T) => T | undefined;
   /** Gives another engine with the same options. */
   readonly createTwin: () => Engine;
+  /** The items of `loop`, or of `with_PLUGIN`. */
   readonly listItems: (
     scope: TemplateScope,
     plugin: string | undefined,
     terms: Raw,
   ) => Captured<readonly LoopItem[]> | FileFailure;
+  /** The value of an expression, with its inputs. The parts of a list or map are not evaluated yet. */
   readonly capture: (
     scope: TemplateScope,
     expression: Expression,
     given?: Raw,
   ) => Captured | FileFailure;
-  readonly render: (
-    scope: TemplateScope,
-    file: NamedText,
-    use: Use,
-    given?: Raw,
-  ) => readonly Segment[] | FileFailure;
-  /** Runs the action, and gives what it has found beside its result. */
-  readonly observe: <T>(action: () => T) => Observed & { readonly result: T };
-  /** During the action, a name that nothing sets is a hole. */
-  readonly leniently: <T>(action: () => T) => T;
+  readonly render: (scope: TemplateScope, file: NamedText, use: Use) => Rendering;
+  /** Renders a string in YAML, such as an argument. It can read `given` under the name `givenName`. */
+  readonly renderText: (scope: TemplateScope, text: string, given?: Raw) => Rendering;
   readonly convert: Converter;
-  readonly inputs: FileHost['inputs'];
-  readonly note: (input: Input | Inputs) => void;
-  /** `listUnread` gives the files that may set the name, if there are any. */
-  readonly noteUnset: (input: Input, listUnread: () => Inputs) => void;
 }
+
+export type Rendering = readonly Segment[] | FileFailure;
 
 /** The variable, argument or loop that has a template as its value, or as a part of that. */
 interface TemplateOwner {
@@ -89,6 +89,7 @@ interface TemplateOwner {
   readonly isSecret: boolean;
 }
 
+/** What the expressions of an action have found beside their results. */
 interface Observed {
   /** Why a play may get another result, by the text of each note. */
   readonly notes: Map<string, ResultNote>;
@@ -96,8 +97,10 @@ interface Observed {
   readonly excused: Set<string>;
 }
 
-/** Under this name, a template reads the value that `render` is given. */
+/** Under this name, a template reads the value that `renderText` or `capture` is given. */
 export const givenName = '_given';
+
+export const givenTemplate = `{{ ${givenName} }}`;
 
 /** The expression with which `capture` evaluates the value that it is given. */
 export const givenExpression: Expression = {
@@ -119,119 +122,126 @@ const parsedTexts = oncePerObject((_texts: object) => ({
 /** All its evaluations share their limits. */
 export function createEngine(plays: Interpreter, options: EngineOptions): Engine {
   const { project, hosts } = plays;
+  const { controller } = options;
+  const isOldCore = controller.oldCore !== undefined;
   const parsed = parsedTexts(project.files.all.texts);
-  const inputs = createInputs(() => evaluator.parts, options.controller, effortOf(project));
-  let isLenient = false;
+  const effort = effortOf(project);
+  const watcher = createWatcher(() => stack, controller, effort);
+  const recorder = createRecorder(() => evaluator.parts, effort);
+
+  const excuse = (name: string): Unknown | undefined =>
+    recorder.excuseByUnread(name) ?? watcher.excuseLeniently(name);
+  const core = { isOld: isOldCore, readsDiffering: () => innermost(stack).readsDiffering };
   const interpreter = createFileInterpreter(
-    { ...inputs, findFactName, excuse: (name) => inputs.excuse(name, isLenient) },
+    { ...watcher, ...recorder, excuse, core, findFactName, injectsFacts: controller.injectsFacts },
     parsed.files,
   );
-  const variablesOf = once(() => ({ get: () => undefined }));
-  const { noteRead } = inputs;
+  // The scopes of `scopes.ts` supply all variables, so the inventory of the evaluator has none.
   const evaluator: Evaluator = createEvaluator(
-    { files: [], read: hosts.read, controller: options.controller, variablesOf },
-    { ...options, interpreter, parsed: parsed.variables, isForNames: true, noteRead },
+    { files: [], read: hosts.read, controller, variablesOf: () => ({ get: () => undefined }) },
+    {
+      ...options,
+      interpreter,
+      parsed: parsed.variables,
+      isForNames: true,
+      noteRead: recorder.noteRead,
+    },
   );
-  const { convert, lookUp, finish, stack } = evaluator.parts;
+  const { convert, lookUp, finish, stack, parse } = evaluator.parts;
   const surround = (scope: TemplateScope, given?: Raw): Surroundings => ({
     lookUp: (name) => (name === givenName ? given : lookUp(scope, name)),
     finder: finderOf(stack, scope),
   });
   return {
     ...evaluator,
-    effort: effortOf(project),
-    controller: options.controller,
-    isOldCore: options.controller.oldCore !== undefined,
+    ...watcher,
+    ...recorder,
+    effort,
+    controller,
+    isOldCore,
+    convert,
     isCompared: options.isCompared === true,
-    parseOutput: (text) => findOutput(evaluator.parts.parse(text)),
+    createTwin: () => createEngine(plays, options),
+    parseOutput: (text) => findOutput(parse(text)),
     listItems: (scope, plugin, terms) =>
       interpreter.listItems(plugin, terms, finderOf(stack, scope)),
     capture: (scope, expression, given) => interpreter.capture(expression, surround(scope, given)),
-    convert,
-    createTwin: () => createEngine(plays, options),
-    noteUnset: inputs.noteUnset,
-    findOwner: inputs.findOwner,
-    observe: inputs.observe,
-    inputs: inputs.inputs,
-    note: (input) => inputs.inputs().push(input),
+    render: (scope, file, use) => interpreter.renderFile(file, use, surround(scope)),
+    renderText: (scope, text, given) =>
+      interpreter.renderFile({ name: '', text }, 'argument', surround(scope, given)),
     evaluate<T>(action: () => T) {
       let result: T | undefined;
-      isLenient = false;
       finish(nowhere, () => {
         result = action();
         return null;
       });
       return result;
     },
-    leniently(action) {
-      const before = isLenient;
-      isLenient = true;
-      const result = action();
-      isLenient = before;
-      return result;
-    },
-    render: (scope, file, use, given) => interpreter.renderFile(file, use, surround(scope, given)),
   };
 }
 
 function findOutput(parsed: ParsedTemplate): Expression | undefined {
   if (parsed.obstacle) return undefined;
-  const {
-    text,
-    statements: [only, other],
-  } = parsed.template;
-  return only?.type === 'output' && other === undefined ? { text, node: only.value } : undefined;
+  const node = findSoleOutput(parsed.template);
+  return node && { text: parsed.template.text, node };
 }
 
-interface Recorder
-  extends
-    Pick<FileHost, 'core' | 'injectsFacts' | 'shareLoop' | 'watch' | 'inputs' | 'findLastTemplate'>,
-    Pick<Engine, 'noteUnset' | 'observe' | 'findOwner'> {
-  readonly excuse: (name: string, isLenient: boolean) => Unknown | undefined;
-  readonly noteRead: (node: Node, path: Path, scope?: TemplateScope) => void;
+interface Watcher extends Required<Pick<FileHost, 'watch' | 'shareLoop'>> {
+  /** Runs the action, and gives what it has found beside its result. */
+  readonly observe: <T>(action: () => T) => Observed & { readonly result: T };
+  /** During the action, a name that nothing sets is a hole, and no error. */
+  readonly leniently: <T>(action: () => T) => T;
+  /** Inside `leniently`, gives the unknown value for such a name, and tells the observer of it. */
+  readonly excuseLeniently: (name: string) => Unknown | undefined;
 }
 
 const readsSecret: Input = { kind: 'secret', name: '', text: '' };
 
-interface Watcher extends Pick<Recorder, 'watch' | 'observe' | 'shareLoop'> {
-  readonly noteExcused: (name: string) => void;
-}
-
 /** Gives each expression of a file a frame of its own, and collects the notes of all of them. */
-function createWatcher(
-  parts: () => Evaluator['parts'],
-  { oldCore }: Controller,
-  effort: Effort,
-): Watcher {
+function createWatcher(getStack: () => Frame[], { oldCore }: Controller, effort: Effort): Watcher {
   let observed: Observed | undefined;
+  let isLenient = false;
+  const observe: Watcher['observe'] = (action) => {
+    const outer = observed;
+    const inner: Observed = { notes: new Map(), excused: new Set() };
+    observed = inner;
+    try {
+      return { ...inner, result: action() };
+    } finally {
+      observed = outer;
+    }
+  };
+  /** A loop over `hostvars` often gives the same text in the files of all hosts. */
   const loops = oncePerObject(
     (_hostvars: object) => new Map<object, Observed & { readonly result: readonly Segment[] }>(),
   );
-  const watcher: Watcher = {
+  return {
+    observe,
     shareLoop(loop, hostvars, render) {
-      const shared = loops(hostvars).get(loop) ?? watcher.observe(render);
+      const shared = loops(hostvars).get(loop) ?? observe(render);
       if (shared.excused.size === 0) loops(hostvars).set(loop, shared);
       for (const name of shared.excused) observed?.excused.add(name);
       for (const [text, note] of shared.notes) observed?.notes.set(text, note);
       return shared.result;
     },
-    noteExcused: (name) => observed?.excused.add(name),
-    observe(action) {
-      const outer = observed;
-      const inner = (observed = {
-        notes: new Map<string, ResultNote>(),
-        excused: new Set<string>(),
-      });
+    leniently(action) {
+      const before = isLenient;
+      isLenient = true;
       try {
-        return { ...inner, result: action() };
+        return action();
       } finally {
-        observed = outer;
+        isLenient = before;
       }
+    },
+    excuseLeniently(name) {
+      if (!isLenient) return undefined;
+      observed?.excused.add(name);
+      return unknownFor('undefined', 'nothing sets it');
     },
     watch(action, node) {
       effort.expressions++;
-      const { stack } = parts();
-      const frame = createFrame([], undefined);
+      const stack = getStack();
+      const frame = createFrame();
       const depth = stack.push(frame) - 1;
       try {
         action();
@@ -241,84 +251,72 @@ function createWatcher(
       const ofOrder = node ? listOrderNotes(node, frame.notes) : [];
       const notes = oldCore && frame.readsDiffering ? addOldCoreNote(ofOrder, oldCore) : ofOrder;
       for (const note of notes) observed?.notes.set(note.text, note);
-      const own = frame.inputs ?? [];
-      if (frame.isSecret || frame.readsHidden || frame.hasPassword) own.push(readsSecret);
-      return own;
-    },
-  };
-  return watcher;
-}
-
-interface Owners extends Pick<Engine, 'findOwner'> {
-  readonly noteTemplate: (text: string, path: Path, isHidden: boolean) => void;
-}
-
-/** Remembers for each template that is read whose value it is. */
-function createOwners(isPasswordName: (path: Path) => boolean): Owners {
-  const owners = new Map<string, TemplateOwner>();
-  return {
-    findOwner: (text) => owners.get(text),
-    noteTemplate(text, path, isHidden) {
-      if (owners.get(text)?.isSecret === true) return;
-      const name = String(path[0] === 'hostvars' ? path[2] : path[0]);
-      owners.set(text, { name, isSecret: isHidden || path.some((key) => isPasswordName([key])) });
+      if (frame.isSecret || frame.readsHidden || frame.hasPassword) addInput(frame, readsSecret);
+      return frame.inputs ?? [];
     },
   };
 }
 
-function createInputs(
-  parts: () => Evaluator['parts'],
-  controller: Controller,
-  effort: Effort,
-): Recorder {
-  const { noteExcused, ...watcher } = createWatcher(parts, controller, effort);
-  const current = (): Frame => parts().stack.at(-1) ?? createFrame([], undefined);
+/** Records the inputs of the expression that is being evaluated. */
+interface Recorder extends Pick<FileHost, 'inputs' | 'findLastTemplate'> {
+  readonly note: (input: Input | Inputs) => void;
+  /** Notes a value or template of a variable. Only a template comes with a scope. */
+  readonly noteRead: (node: Node, path: Path, scope?: TemplateScope) => void;
+  /** Notes a name that is not set. `listUnread` gives the files that may set it, if there are any. */
+  readonly noteUnset: (input: Input, listUnread: () => Inputs) => void;
+  /** The unknown value for a name that was just missed. Undefined unless a file that was not read may set it. */
+  readonly excuseByUnread: (name: string) => Unknown | undefined;
+  /** The variable whose value is this template, if one was read. */
+  readonly findOwner: (template: string) => TemplateOwner | undefined;
+}
+
+function createRecorder(parts: () => Evaluator['parts'], effort: Effort): Recorder {
+  const current = (): Frame => innermost(parts().stack);
   const inputs: Recorder['inputs'] = () => (current().inputs ??= []);
-  const excuses = new WeakMap<Input, () => Inputs>();
-  const last = new WeakMap<Frame, readonly [string, TemplateScope] | undefined>();
-  const isOld = controller.oldCore !== undefined;
+  const unreadOfUnset = new WeakMap<Input, () => Inputs>();
+  const lastTemplates = new WeakMap<Frame, readonly [string, TemplateScope] | undefined>();
+  const owners = new Map<string, TemplateOwner>();
   const isPasswordName = createPasswordTest();
-  const { noteTemplate, findOwner } = createOwners(isPasswordName);
   return {
     inputs,
-    ...watcher,
-    findOwner,
-    injectsFacts: controller.injectsFacts,
-    core: { isOld, readsDiffering: () => current().readsDiffering },
+    note: (input) => inputs().push(input),
+    findOwner: (text) => owners.get(text),
     noteRead(node, path, scope) {
       effort.reads++;
       inputs().push(describeRead(node, path, scope !== undefined));
       if (scope === undefined || node.kind !== 'string') return;
       const isHidden = isRedacted(node) || isPasswordName(path) || holdsUnlogged(node);
-      last.set(current(), isHidden ? undefined : [node.value, scope]);
+      lastTemplates.set(current(), isHidden ? undefined : [node.value, scope]);
       // The parser may change the text, such as its line ends.
       const parsed = parts().parse(node.value);
-      if (!parsed.obstacle) noteTemplate(parsed.template.text, path, isHidden);
+      if (parsed.obstacle || owners.get(parsed.template.text)?.isSecret === true) return;
+      owners.set(parsed.template.text, {
+        name: String(path[0] === 'hostvars' ? path[2] : path[0]),
+        isSecret: isHidden || path.some((key) => isPasswordName([key])),
+      });
     },
     findLastTemplate() {
-      const [text = '', scope] = last.get(current()) ?? [];
-      const parsed = parts().parse(text);
+      const [text = '', scope] = lastTemplates.get(current()) ?? [];
+      const { parse, lookUp, stack } = parts();
+      const parsed = parse(text);
       if (scope === undefined || parsed.obstacle) return undefined;
       return {
         ...parsed.template,
-        lookUp: (name) => parts().lookUp(scope, name),
-        finder: finderOf(parts().stack, scope),
+        lookUp: (name) => lookUp(scope, name),
+        finder: finderOf(stack, scope),
       };
     },
     noteUnset(input, listUnread) {
-      excuses.set(input, listUnread);
+      unreadOfUnset.set(input, listUnread);
       inputs().push(input);
     },
-    excuse(name, isLenient) {
+    excuseByUnread(name) {
       const isMissed = (input: Input | Inputs): input is Input =>
         'kind' in input && input.kind === 'unset' && input.name === name;
-      // The name was mostly missed in this frame, and all that its variables have read may be far more.
+      // Mostly the expression itself has missed the name, so the far longer inputs of its variables come second.
       const missed = inputs().findLast(isMissed) ?? listInputs(inputs()).findLast(isMissed);
-      const unread = missed && excuses.get(missed)?.();
-      if (unread === undefined || unread.length === 0) {
-        if (isLenient) noteExcused(name);
-        return isLenient ? unknownFor('undefined', 'nothing sets it') : undefined;
-      }
+      const unread = missed && unreadOfUnset.get(missed)?.();
+      if (!unread?.length) return undefined;
       const isSecret = listInputs(unread).some(({ text }) => isVaultText(text));
       inputs().push(unread, isSecret ? [{ kind: 'secret', name, text: '' }] : []);
       return unknownFor(

@@ -3,13 +3,14 @@ import { inputsOf, decisive } from '../../formats/jinja/template-files.js';
 import { unknownFor } from '../templates/convert-value.js';
 import { toHole, type FileWrite, type Segment } from './model.js';
 
+/** Gives `write` the attributes that it inherits from the writes that it replaces. One that only may be set is unknown. */
 export function keepAttributes(replaced: readonly FileWrite[], write: FileWrite): FileWrite {
   const kept = new Map<'mode' | 'owner' | 'group', readonly Segment[]>();
   for (const { attributes, conditions } of replaced)
     for (const [key, value] of attributes) {
       const inputs = [
         inputsOf([...(kept.get(key) ?? []), ...value]),
-        conditions.map((one) => [decisive('', one.written), one.inputs]),
+        conditions.map((condition) => [decisive('', condition.written), condition.inputs]),
       ];
       const unknown = unknownFor('run-time', 'only a run decides which task sets it');
       const hole = toHole('that of an earlier task', unknown, inputs);

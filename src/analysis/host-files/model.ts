@@ -1,4 +1,10 @@
-/** A file that a play or a service writes on a host. `README.md` in this folder explains the words. */
+/**
+ * The types for a file that a play or a service writes on a host, and for the arguments of a task.
+ *
+ * A rendered text is a list of *segments*: fixed text, the values of expressions, and *holes* for what only a run
+ * knows. So `port {{ 80 }} on {{ ansible_fqdn }}` is shown as `port 80 on ⟦ansible_fqdn⟧`. The *inputs* of a segment
+ * are all that its code has read. They tell whether it may be a secret, and whether two holes are equal.
+ */
 import type { Doubt } from '../plays/open-conditions.js';
 import type { Span } from '../../base/source/source.js';
 import type { Unknown } from '../../formats/jinja/expressions.js';
@@ -19,7 +25,7 @@ export interface FileWrite {
   readonly path: string;
   /** The `dest` of a task, from which `path` is made. */
   readonly dest?: readonly Segment[];
-  /** The host of `delegate_to`, likewise. */
+  /** The host of `delegate_to`, also with its holes in brackets. */
   readonly target: string | undefined;
   /** The task or the config. */
   readonly span: Span;
@@ -43,7 +49,10 @@ export interface FileWrite {
   readonly inputs: Inputs;
 }
 
-/** `copy` has the content of one file. `not rendered` is one hole. No message quotes a value. */
+/**
+ * The content of a file, or why there is none. `text` is a rendered template or argument, `copy` has the bytes of one
+ * file, and `not rendered` is one hole. No message quotes a value.
+ */
 export type Content =
   | {
       readonly kind: 'text' | 'copy' | 'not rendered';
@@ -56,7 +65,7 @@ export type Content =
   | {
       readonly kind: 'fails' | 'missing';
       readonly message: string;
-      /** The existing source that a missing one is a slip for. */
+      /** The existing source that was probably meant, if the missing one looks like a typo. */
       readonly meant?: string | undefined;
       readonly span?: Span | undefined;
       /** True if it only exceeds our limits. */
@@ -67,11 +76,13 @@ export type Content =
       readonly withHoles?:
         | { readonly names: ReadonlySet<string>; readonly content: Content }
         | undefined;
-      /** What may change the result. */ readonly inputs: Inputs;
+      /** What may change the result. */
+      readonly inputs: Inputs;
     };
 
+/** A condition that only a run decides. */
 export interface OpenCondition {
-  /** It continues "if …". */
+  /** Words that continue "if …", such as `result is changed`. */
   readonly written: string;
   readonly inputs: Inputs;
   /** Set for a `when`. Each of its inputs then stands for one operand of `and`. */
@@ -84,20 +95,30 @@ export interface OpenCondition {
   readonly kind?: Doubt['kind'] | 'folder' | 'loop' | 'kept' | 'when';
 }
 
+/** One destination on one host, with the tasks that write it. */
 export interface HostFile {
   readonly host: string;
   readonly path: string;
   /** The playbook whose run writes it; empty for services, and for the playbooks that the user has named. */
   readonly playbook: string;
-  /** The last one that certainly happens, and those after it. */
+  /** The last write that certainly happens, and those after it. */
   readonly writes: readonly FileWrite[];
+}
+
+/** The segment for an expression whose result is a text, an integer or null. */
+export function toValueSegment(
+  written: string,
+  value: string | bigint | null,
+  inputs: Inputs,
+): Segment {
+  return { kind: 'value', text: String(value ?? ''), value, written, inputs };
 }
 
 export function toHole(written: string, unknown: Unknown, inputs: Inputs): Segment {
   return { kind: 'hole', written, unknown, inputs };
 }
 
-/** `unread` says what it may read beside its inputs. */
+/** A content that is one hole. `unread` is the input that stands for what it may read beside its `inputs`. */
 export function notRendered(
   reason: string,
   inputs: Inputs,
@@ -126,14 +147,18 @@ export type Argument =
   | { readonly kind: 'map'; readonly entries: ReadonlyMap<string, Argument> };
 
 /**
- * Of the short lists in a search, only one in so many keeps its answer, which is enough to cut a long chain of them short.
- * To keep all would hang a large review, because V8 takes minutes to add to a `WeakMap` with over two million keys.
+ * `createInputTest` caches a negative answer for only one in this many short lists, which is enough to cut a long chain
+ * of them short. To cache all would hang a large review, because V8 takes minutes to add to a `WeakMap` with over two
+ * million keys.
  */
 const shortListsPerAnswer = 61;
 
 export const holdsSecret = /* @__PURE__ */ createInputTest(({ kind }) => kind === 'secret');
 
-/** Returns a function that says whether complete inputs have one that passes the test. All items of a loop share long lists, which are searched once. */
+/**
+ * Returns a function that says whether any input in a nested list passes the test. The lists must not grow afterwards,
+ * since answers are cached: all items of a loop share long lists, which are searched once.
+ */
 export function createInputTest(test: (input: Input) => boolean): (inputs: Inputs) => boolean {
   const answers = new WeakMap<Inputs, boolean>();
   return (inputs) => {
@@ -158,7 +183,7 @@ export function createInputTest(test: (input: Input) => boolean): (inputs: Input
   };
 }
 
-/** Whether a write only lasts if its destination is a folder. */
+/** Whether a later task has the same destination, so that this file only lasts if the destination is a folder. */
 export function liesBeside({ conditions }: FileWrite): boolean {
   return conditions.some(({ kind }) => kind === 'folder');
 }
@@ -173,8 +198,17 @@ export function withHoles(content: Content): Content {
   return ('withHoles' in content ? content.withHoles?.content : undefined) ?? content;
 }
 
-/** Also those of a content that fails only for undefined names. */
+/** What the segments of a content have read. A content that fails has none, unless it only lacks some names. */
 export function inputsOfContent(content: Content): Inputs {
   const shown = withHoles(content);
   return 'segments' in shown ? inputsOf(shown.segments) : [];
+}
+
+/** A map of the pairs that have a value, such as the arguments that are not `omit`. */
+export function definedEntries<Key, Value>(
+  pairs: Iterable<readonly [Key, Value | undefined]>,
+): Map<Key, Value> {
+  const map = new Map<Key, Value>();
+  for (const [key, value] of pairs) if (value !== undefined) map.set(key, value);
+  return map;
 }

@@ -1,6 +1,7 @@
 /**
- * Names the expression that fails, for the start of a reason. Reasons are published, so this quotes no code
- * from the value of a secret, and leaves out each string that might be one.
+ * Names the expression that fails, for the start of a message such as "in `port + 1` of `url`, a value has the wrong
+ * type". Messages are published, so this quotes no code from the value of a secret, and leaves out each string that
+ * might be one.
  */
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 import { findSecretsInString } from '../../base/secrecy/written-secrets.js';
@@ -16,11 +17,11 @@ export function nameCulprit(engine: Engine, { culprit, place }: FileFailure): st
   const code = text.slice(start, end);
   if (code === givenName) return '';
   const owner = engine.findOwner(text);
-  const isOwn = place?.text === text;
+  const isInRenderedText = place?.text === text;
   // Even the name of a variable may be computed from a secret.
   const isNamed =
     owner !== undefined &&
-    !isOwn &&
+    !isInRenderedText &&
     (engine.isWritten(owner.name) || place?.text.includes(owner.name) === true);
   if (owner?.isSecret === true)
     return isNamed ? `in the template of \`${owner.name}\`, ` : 'in the template of a secret, ';
@@ -44,6 +45,7 @@ export function showFailingCode(code: string): string {
   return shown.length > maxLength ? `${shown.slice(0, 25)}…${shown.slice(26 - maxLength)}` : shown;
 }
 
+/** Whether a variable of this name would count as a secret, if it had some plain text as its value. */
 function isSecretName(word: string): boolean {
   return isPlainSecret(word, { kind: 'string', value: 'string-1' });
 }
@@ -60,15 +62,21 @@ interface Neighbours {
   readonly namesSecret: boolean;
 }
 
-/** What comes before a string that names a key, an attribute or a plugin. */
+/**
+ * Matches the code before a string that names a key, an attribute or a plugin, such as `db[`, `map(` or `attribute=`.
+ */
 const beforeName =
   /(?:[\w\])]\[|\b(?:map|select|reject|selectattr|rejectattr|lookup|query|q)\(|\battribute=)\s*$/;
 
-/** A separator is harmless, and so is a word that names something. A word that is compared or tiny is, unless it may stand for a secret. */
+/** Whether a string in failing code may be shown, because it cannot be a secret. */
 function isHarmless(text: string, { before, after, namesSecret }: Neighbours): boolean {
+  // A separator, such as `', '`.
   if (/^\W{0,2}$/.test(text)) return true;
-  if (!/^[\w.-]{1,24}$/.test(text) || findSecretsInString(text).length > 0) return false;
+  const isShortWord = /^[\w.-]{1,24}$/.test(text);
+  if (!isShortWord || findSecretsInString(text).length > 0) return false;
+  // In `x in['a']`, the bracket starts a list, and the string is no key.
   if (beforeName.test(before) && !/\b(?:in|if|else|and|or)\[\s*$/.test(before)) return true;
+  // As in `'web' in groups`, `size > '10'` or `is version('2.4')`.
   const isCompared =
     /^\s*(?:(?:not\s+)?in\b|[<>])/.test(after) || /(?:[<>]=?|\bversion\()\s*$/.test(before);
   return !namesSecret && (text.length <= 2 || isCompared);

@@ -1,6 +1,11 @@
 /**
- * `set_fact` evaluates `{{ 100 | random }}` once, while a variable with that text gives each reader another number.
- * So the two get different formulas. For steady code, such as `{{ ansible_fqdn }}`, they keep the same.
+ * Lets `diff` tell a `set_fact` from a variable with the same *volatile* code, which gives another result each time:
+ *
+ *     - set_fact: {port: "{{ 100 | random }}"}    # all readers get one number
+ *     vars: {port: "{{ 100 | random }}"}          # each reader gets another
+ *
+ * The result of the `set_fact` is *pinned*: what it has read is wrapped in one more input. Steady code, such as `{{
+ * ansible_fqdn }}`, is left alone, so moving it into a `set_fact` is no change.
  */
 import {
   decisive,
@@ -15,7 +20,7 @@ import type { Engine } from './engine.js';
 const pinning = 'evaluate once';
 const label = decisive('the time at which it is evaluated', pinning);
 
-/** The templates of a `set_fact`. Those that are volatile tell their readers that they were evaluated once. */
+/** Wraps the templates of a `set_fact`, so that the results of volatile ones are pinned. */
 export function pinResults(engine: Engine, templates: Templates): Templates {
   if (!engine.isCompared) return templates;
   const resolve: Templates['resolve'] = (node, path) => {
@@ -24,7 +29,7 @@ export function pinResults(engine: Engine, templates: Templates): Templates {
     try {
       return templates.resolve(node, path);
     } finally {
-      // An unknown result is thrown.
+      // This is in `finally` because an unknown result is thrown.
       if (inputs.slice(length).some(isVolatile)) {
         const read = inputs.splice(length);
         inputs.push([read, label, formula(pinning, read)]);
@@ -36,7 +41,7 @@ export function pinResults(engine: Engine, templates: Templates): Templates {
 
 const answers = new WeakMap<Input | Inputs, boolean>();
 
-/** What an earlier `set_fact` has pinned is no longer volatile. */
+/** Whether the inputs include volatile code. What an earlier `set_fact` has pinned does not count. */
 function isVolatile(part: Input | Inputs): boolean {
   if ('kind' in part && part.parts === undefined) return part === volatile;
   const earlier = answers.get(part);
@@ -48,6 +53,7 @@ function isVolatile(part: Input | Inputs): boolean {
   return answer;
 }
 
+/** The inputs inside a part that decide its value. In a list with a formula, only that formula does. */
 function listDeciding(part: Input | Inputs): Inputs {
   if ('kind' in part) return part.text === pinning ? [] : (part.parts ?? []);
   const last = part.findLast((input) => 'kind' in input && input.kind === 'formula');

@@ -1,6 +1,8 @@
-/** The items of a loop as values with holes. Each stays lazy, so that one secret does not hide a list. */
+/**
+ * Evaluates the loop of a task into *passes*, one for each item. Each item stays lazy, so that one secret does not hide
+ * the whole list. If only a run knows the items, one pass with an unknown item stands for them, and has a `doubt`.
+ */
 import { once } from '../../base/data/memo.js';
-import type { Node } from '../../formats/yaml/node.js';
 import { dictOf, list, type Raw, type Value } from '../../formats/jinja/expressions.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import {
@@ -15,17 +17,15 @@ import { textOf } from '../playbooks/fields.js';
 import { findLoop, listLoopVariables } from '../playbooks/tasks.js';
 import { listPasses, type Pass } from '../plays/loops.js';
 import { variablesAt } from '../plays/read.js';
-import type { Viewpoint, TaskStep } from '../plays/trace.js';
+import type { TaskStep } from '../plays/trace.js';
 import { deferred, unknownFor } from '../templates/convert-value.js';
 import type { TemplateScope } from '../templates/scopes.js';
-import { givenName, type Engine } from './engine.js';
+import { type Engine, givenTemplate } from './engine.js';
+import type { Tracer } from './trace-writers.js';
 
 export interface LoopReader {
   readonly engine: Engine;
-  readonly scopes: {
-    readonly open: (viewpoint: Viewpoint) => TemplateScope;
-    readonly traceValue: (scope: TemplateScope, name: string, node: Node) => Inputs;
-  };
+  readonly scopes: Pick<Tracer, 'open' | 'traceValue'>;
 }
 
 export interface Items {
@@ -47,6 +47,7 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
       // The engine resolves a placeholder that a placeholder returns.
       return raw as Value;
     });
+  // What an unknown item depends on, and why it is unknown. `listItems` may find more precise answers.
   let trace = once(() => scopes.traceValue(scope, 'the loop', loop.value));
   let unknown = unknownFor('run-time', 'only a run knows the items of the loop');
   let failure: FileFailure | undefined;
@@ -68,6 +69,7 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
         trace = () => [
           result.inputs,
           listHiddenInputs(plugin?.replace('community.general.', '') ?? 'list'),
+          // `with_items` and `loop` count as the same.
           decisive('', plugin?.replace('items', 'list') ?? 'list'),
         ];
       }
@@ -80,7 +82,7 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
     map: dictOf,
   });
   const failingCode = failure && !isRedacted(loop.value) ? textOf(loop.value) : undefined;
-  // As a place, the loop's own template is not taken for that of the loop variable.
+  // Without a place, the message would call the template of the loop that of the loop variable.
   if (failure && failingCode !== undefined)
     failure = { ...failure, place: failure.place ?? { name: '', text: failingCode, offset: 0 } };
   const doubtful = passes.filter(({ doubt }) => doubt);
@@ -90,8 +92,8 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
 }
 
 /**
- * What the passes depend on that stand for an unknown item each. In `with_items: [git, "{{ found }}"]`, an edit of `git`
- * does not change the second pass. Undefined if only the whole loop can tell.
+ * What the unknown items of a loop depend on, if each has a pass of its own. In `with_items: [git, "{{ found }}"]`, an
+ * edit of `git` does not change the second pass. Undefined if only the whole loop can tell.
  */
 function traceItems(
   engine: Engine,
@@ -102,22 +104,18 @@ function traceItems(
   for (const { doubt, locals } of passes) {
     if (doubt !== 'any') return undefined;
     const [item] = locals.values();
-    const result = engine.leniently(() =>
-      engine.render(scope, { name: '', text: `{{ ${givenName} }}` }, 'argument', item),
-    );
+    const result = engine.leniently(() => engine.renderText(scope, givenTemplate, item));
     if ('kind' in result) return undefined;
     inputs.push(inputsOf(result));
   }
   return inputs;
 }
 
+const readsOnlyTerms =
+  /^(?:items|list|dict|nested|subelements|flattened|together|sequence|indexed_items)$/;
+
 /** What the lookup behind `with_PLUGIN` may read beside its terms. */
 function listHiddenInputs(plugin: string): Inputs {
-  if (
-    /^(?:items|list|dict|nested|subelements|flattened|together|sequence|indexed_items)$/.test(
-      plugin,
-    )
-  )
-    return [];
+  if (readsOnlyTerms.test(plugin)) return [];
   return [plugin === 'file' || plugin === 'fileglob' ? anyPlainFile : anything];
 }

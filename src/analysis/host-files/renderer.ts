@@ -1,4 +1,10 @@
-/** Opens what a task needs to evaluate its templates on one host, and keeps the traces of tasks for the later ones that read their results. */
+/**
+ * Opens a `Renderer`: all that one task needs to evaluate its templates.
+ *
+ * A template may read what an earlier task has set or registered. If only a run knows that value, its *trace* takes its
+ * place: all that the earlier task depends on. This file caches those traces, since many later tasks may read the same
+ * one.
+ */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { anything, type Inputs } from '../../formats/jinja/template-files.js';
 import type { ByHost } from '../plays/by-host.js';
@@ -8,11 +14,13 @@ import type { PlayRun, Step, Viewpoint } from '../plays/trace.js';
 import type { Engine } from './engine.js';
 import { createScopes, type Scopes } from './scopes.js';
 
-/** What is needed to render for one host. */
 export interface Renderer {
+  /** Which files may be read. */
   readonly access: Access;
   readonly engine: Engine;
+  /** The variables. */
   readonly scopes: Scopes;
+  /** Finds and reads files such as templates, and remembers which. */
   readonly sources: Sources;
 }
 
@@ -27,7 +35,10 @@ export function openRenderer(access: Access, engine: Engine, step: Step): Render
   return { access, engine, scopes, sources };
 }
 
-/** An include has the time of the tasks in a file that writes nothing. */
+/**
+ * Whether a step runs before another. The tasks of an included file may have the same time as their include, so the
+ * chain of includes counts too.
+ */
 function isBefore(writer: Step, reader: Step): boolean {
   return writer.time < reader.time || (writer !== reader && listChain(reader).includes(writer));
 }
@@ -42,9 +53,10 @@ interface SharedTrace {
 const maxLength = 12;
 const tooLong: SharedTrace = { inputs: [anything], length: 0 };
 
-/** The traces of one catalog. */
+/** The cached traces of one catalog. */
 interface Traces {
-  readonly of: (step: Step) => Map<string | undefined, ByHost<SharedTrace>>;
+  /** The traces of a task, by the name of the variable that it sets. */
+  readonly ofStep: (step: Step) => Map<string | undefined, ByHost<SharedTrace>>;
   /** The engines that are not in use. A trace takes one, so that the evaluation of its first reader cannot affect it. */
   readonly spares: (run: PlayRun) => Engine[];
   /** For each trace that is being computed, the longest chain that it has read so far. */
@@ -52,18 +64,21 @@ interface Traces {
 }
 
 const tracesOf = oncePerObject((_access: Access): Traces => ({
-  of: oncePerObject((_step: Step) => new Map<string | undefined, ByHost<SharedTrace>>()),
+  ofStep: oncePerObject((_step: Step) => new Map<string | undefined, ByHost<SharedTrace>>()),
   spares: oncePerObject((_run: PlayRun): Engine[] => []),
   longest: [],
 }));
 
-/** The trace of a task is the same for all later ones, so it is computed once, and for all hosts that are alike. */
+/**
+ * What a task depends on, or with `fact` only that variable of it. This is the same for all later tasks, so it is
+ * computed once, and for all hosts that are alike.
+ */
 export function traceShared(
   { access, engine }: Pick<Renderer, 'access' | 'engine'>,
   { step, host }: Viewpoint,
   fact: string | undefined,
 ): Inputs {
-  const { of, spares, longest } = tracesOf(access);
+  const { ofStep, spares, longest } = tracesOf(access);
   const trace = (anyHost: string): SharedTrace => {
     const spare = spares(step.run).pop() ?? engine.createTwin();
     longest.push(0);
@@ -77,9 +92,8 @@ export function traceShared(
       spares(step.run).push(spare);
     }
   };
-  const { inputs, length } = memo(of(step), fact, () => step.run.interpreter.sharing.share(trace))(
-    host,
-  );
+  const sharedTrace = memo(ofStep(step), fact, () => step.run.interpreter.sharing.share(trace));
+  const { inputs, length } = sharedTrace(host);
   if (longest.length > 0) longest.push(Math.max(longest.pop() ?? 0, length));
   return inputs;
 }

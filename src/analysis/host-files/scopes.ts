@@ -1,7 +1,11 @@
-/** What the templates of a task can read on a host: its variables, those of other hosts, and the groups. */
+/**
+ * Opens the *scopes* of a task: the names that its templates can read on a host. The values come from the interpreter
+ * of plays, so they include the variables of plays and roles, and what earlier tasks have set. A value that only a run
+ * decides becomes a hole (`undecided.ts`), and each name that nothing sets is recorded.
+ */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { rawOfNode } from '../../inventory/expr/convert.js';
-import { stopAt, type Raw } from '../../formats/jinja/expressions.js';
+import type { Raw } from '../../formats/jinja/expressions.js';
 import { decisive } from '../../formats/jinja/template-files.js';
 import { textOf } from '../playbooks/fields.js';
 import { findLoop } from '../playbooks/tasks.js';
@@ -15,7 +19,7 @@ import { readMagic } from '../plays/ranks.js';
 import { read, readDefault, readFromKeyword } from '../plays/read.js';
 import { outsideRoles } from '../plays/sources.js';
 import type { Step, Viewpoint } from '../plays/trace.js';
-import { deferred, unknownFor } from '../templates/convert-value.js';
+import { deferred, unknownFor, stopFor } from '../templates/convert-value.js';
 import { namesPlayHosts } from '../templates/magic-variables.js';
 import { isCommonFact, isInjectedFact } from '../templates/run-time-names.js';
 import type { TemplateScope } from '../templates/scopes.js';
@@ -28,8 +32,6 @@ import { listUnread } from './unread.js';
 
 /** Use them within one computation for one host, since they remember what they have read. */
 export interface Scopes extends Tracer {
-  /** `locals` beat all variables. */
-  readonly open: (viewpoint: Viewpoint, locals?: ReadonlyMap<string, Raw>) => TemplateScope;
   /** The names that a step has read so far, and that nothing sets. */
   readonly unsetAt: (step: Step) => Set<string>;
   /** Whether a template of the step has read `hostvars` so far, on any host. */
@@ -39,21 +41,21 @@ export interface Scopes extends Tracer {
 /** `finderOf` gives the files that the lookups of a step read. */
 export function createScopes(
   engine: Engine,
-  finderOf: Context['finderOf'],
+  finderOf: ScopeContext['finderOf'],
   findShared: SharedTraces = () => undefined,
 ): Scopes {
-  const plain = new Map<Step, Map<string, TemplateScope>>();
-  const ofItems = new Map<Step, Map<string, Lookups>>();
+  const plainScopes = new Map<Step, Map<string, TemplateScope>>();
+  const lookupsOfLoops = new Map<Step, Map<string, WrittenValues>>();
   const open: Scopes['open'] = (viewpoint, locals) => {
     const { step, host } = viewpoint;
     if (locals === undefined && !(viewpoint.ignoresKeywords && hasKeywordVariables(step)))
       return memo(
-        memo(plain, step, () => new Map()),
+        memo(plainScopes, step, () => new Map()),
         host,
         () => openTask(context, viewpoint, new Map(), openLookups(viewpoint)),
       );
     const lookups = memo(
-      memo(ofItems, step, () => new Map<string, Lookups>()),
+      memo(lookupsOfLoops, step, () => new Map<string, WrittenValues>()),
       host,
       () => openLookups(viewpoint),
     );
@@ -64,31 +66,32 @@ export function createScopes(
   const unsetAt: Scopes['unsetAt'] = (step) =>
     memo(unset, findOuterLoop(step) ?? step, () => new Set());
   const hasReadHostvars = (step: Step): boolean => hostvarsOf(engine).has(step);
-  const context: Context = {
+  const context: ScopeContext = {
     engine,
     finderOf,
-    scopes: { ...createTracer(engine, open, findShared), open, unsetAt, hasReadHostvars },
+    scopes: { ...createTracer(engine, open, findShared), unsetAt, hasReadHostvars },
   };
   return context.scopes;
 }
 
+/** The outermost task with a loop on the way to a step, which may be the step itself. */
 const findOuterLoop = oncePerObject((step: Step) =>
   listChain(step).find(({ task }) => task && findLoop(task)),
 );
 
-interface Context {
+interface ScopeContext {
   readonly finderOf: (step: Step) => HostVariables['openFinder'];
   readonly engine: Engine;
   readonly scopes: Scopes;
 }
 
 /** The values as they are written. They do not depend on an item, so all items of a loop share them. */
-interface Lookups {
+interface WrittenValues {
   readonly valueOf: (name: string) => Value;
   readonly magicOf: (name: string) => Value | undefined;
 }
 
-function openLookups(viewpoint: Viewpoint): Lookups {
+function openLookups(viewpoint: Viewpoint): WrittenValues {
   const values = new Map<string, Value>();
   const magic = new Map<string, Value | undefined>();
   return {
@@ -98,10 +101,10 @@ function openLookups(viewpoint: Viewpoint): Lookups {
 }
 
 function openTask(
-  context: Context,
+  context: ScopeContext,
   viewpoint: Viewpoint,
   locals: ReadonlyMap<string, Raw>,
-  { valueOf, magicOf }: Lookups,
+  { valueOf, magicOf }: WrittenValues,
 ): TemplateScope {
   const { engine, scopes } = context;
   const raws = new Map<string, Raw | undefined>();
@@ -118,18 +121,18 @@ function openTask(
     members: membersAt(step),
     openOthers: () => memo(hostvarsOf(engine), step, () => openHostvars(context, step, scope)),
     get: (name) => nodeOf(valueOf(name)),
-    facts: listGivenFacts(viewpoint.step),
+    facts: listGivenFacts(step),
     lacks: (name) => magicOf(name) === notSet,
     replacesMagic: (name) => magicOf(name) === undefined,
-    openFinder: context.finderOf(viewpoint.step),
+    openFinder: context.finderOf(step),
     getRaw(name) {
-      if (isOfMembers(name)) return locals.get(name);
+      // The evaluator builds these two itself.
+      if (name === 'groups' || name === 'hostvars') return locals.get(name);
       const raw = locals.has(name) ? locals.get(name) : memo(raws, name, findRaw);
       if (raw !== undefined || nodeOf(valueOf(name)) !== undefined) return raw;
-      scopes.unsetAt(viewpoint.step).add(name);
-      noteMissedFact(engine, name);
+      scopes.unsetAt(step).add(name);
       // A file that was not read is not taken to set a fact such as `ansible_os_family`.
-      engine.noteUnset({ kind: 'unset', name, text: '' }, () =>
+      noteUnset(engine, name, '', () =>
         isCommonFact(name) ? [] : listUnread(viewpoint, name, true),
       );
       return undefined;
@@ -141,43 +144,45 @@ function openTask(
 /** The input that tells the hole of `ansible_os_family` from that of `ansible_facts.os_family`, if `inject_facts_as_vars` is off. */
 export const missedFact = decisive('what it gets for a fact', 'a fact that is no variable');
 
-function noteMissedFact(engine: Engine, name: string): void {
+/** Records that a template has missed a name. `otherHost` is empty unless it was read through `hostvars`. */
+function noteUnset(
+  engine: Engine,
+  name: string,
+  otherHost: string,
+  listSetters: () => Inputs,
+): void {
   if (!engine.controller.injectsFacts && isInjectedFact(name)) engine.note(missedFact);
+  engine.noteUnset({ kind: 'unset', name, text: otherHost }, listSetters);
 }
 
-/** The evaluator answers for these itself. */
-function isOfMembers(name: string): boolean {
-  return name === 'groups' || name === 'hostvars';
-}
-
-/** The names of hosts, groups and folders are no secrets, and so no inputs. */
+/**
+ * Converts the value of a magic variable. A known one is not recorded as an input, since the names of hosts, groups and
+ * folders are no secrets.
+ */
 function findMagic(
   engine: Engine,
   { step, host }: Viewpoint,
   name: string,
   value: Value | undefined,
 ): Raw | undefined {
+  if (value === undefined) return undefined;
+  if (value.kind === 'known') return value.node && rawOfNode(value.node);
   const { hosts, sharing } = step.run.interpreter;
-  const listGroups = (): readonly string[] =>
-    name === 'group_names' && engine.isCompared
-      ? [sharing.ask((one) => hosts.listGroups(one).join(), host)]
-      : [];
-  const node = value && nodeOf(value);
-  if (value?.kind === 'known') return node && rawOfNode(node);
-  const reason =
-    name === 'group_names' ? 'a play may add the host to groups' : 'only a run sets it';
-  return (
-    value &&
-    holeOf(engine, reason, [
-      decisive(name, name + (value.kind === 'unknown' ? listGroups().join() : keyOf(value))),
-    ])
-  );
+  const isGroupNames = name === 'group_names';
+  // Two unknown lists of groups are equal only if the inventory puts the host into the same groups.
+  const describeGroups = (): string =>
+    isGroupNames && engine.isCompared
+      ? sharing.ask((anyHost) => hosts.listGroups(anyHost).join(), host)
+      : '';
+  return holeOf(engine, isGroupNames ? 'a play may add the host to groups' : 'only a run sets it', [
+    decisive(name, name + (value.kind === 'unknown' ? describeGroups() : keyOf(value))),
+  ]);
 }
 
 function holeOf(engine: Engine, reason: string, inputs: Inputs): Raw {
   return deferred(() => {
     engine.note(inputs);
-    return stopAt(unknownFor('run-time', reason));
+    return stopFor('run-time', reason);
   });
 }
 
@@ -188,10 +193,10 @@ function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | 
   const { step } = viewpoint;
   const { project } = step.run.interpreter;
   const ofKeyword = readFromKeyword(viewpoint, name);
-  if (ofKeyword !== undefined)
-    return textOf(nodeOf(ofKeyword)) ?? unknownFor('run-time', 'only a run sets it');
-  if (name === 'ansible_host')
-    return textOf(readDefault(viewpoint, name)) ?? unknownFor('run-time', 'only a run sets it');
+  if (ofKeyword !== undefined || name === 'ansible_host') {
+    const node = ofKeyword ? nodeOf(ofKeyword) : readDefault(viewpoint, name);
+    return textOf(node) ?? unknownFor('run-time', 'only a run sets it');
+  }
   if (name === 'ansible_managed') {
     const text = project.files.all.config().get(managed)?.value ?? 'Ansible managed';
     return /[{%]/.test(text)
@@ -209,7 +214,7 @@ const hostvarsOf = oncePerObject((_engine: Engine) => new Map<Step, OtherVariabl
 
 /** A host in `hostvars` has the variables of the inventory, and those that tasks have set. */
 function openHostvars(
-  { engine, scopes, finderOf }: Context,
+  { engine, scopes, finderOf }: ScopeContext,
   step: Step,
   reader: TemplateScope,
 ): OtherVariables {
@@ -234,11 +239,8 @@ function openHostvars(
       getRaw(name) {
         if (name === 'groups') return undefined;
         const raw = memo(raws, name, findRaw);
-        if (raw === undefined) noteMissedFact(engine, name);
         if (raw === undefined)
-          engine.noteUnset({ kind: 'unset', name, text: host }, () =>
-            listUnread(viewpoint, name, false),
-          );
+          noteUnset(engine, name, host, () => listUnread(viewpoint, name, false));
         return raw;
       },
     };

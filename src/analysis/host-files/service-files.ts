@@ -1,4 +1,7 @@
-/** The configs, unit files and drop-ins of the services of a typed inventory. They need no playbook. */
+/**
+ * Renders the files that the services of a typed inventory write on a host: their configs, and the unit files and
+ * drop-ins of systemd. They need no playbook, so their templates see the variables of an empty play.
+ */
 import { dirname, resolve } from 'node:path';
 import { memo } from '../../base/data/memo.js';
 import { pathFrom } from '../../base/source/path-from.js';
@@ -15,7 +18,14 @@ import { endOf } from '../traces/steps.js';
 import { copyFile, renderTemplate, renderTemplateAt } from './contents.js';
 import type { Renderer } from './renderer.js';
 import type { Engine } from './engine.js';
-import { knownText, notRendered, type Content, type FileWrite, type Segment } from './model.js';
+import {
+  knownText,
+  notRendered,
+  type Content,
+  type FileWrite,
+  type Segment,
+  definedEntries,
+} from './model.js';
 import { createScopes } from './scopes.js';
 import { notReadable, openSources, type Access } from '../plays/sources.js';
 
@@ -44,7 +54,7 @@ export function openConfigWriter(
     const folders = listIncludeFolders(template, { inventoryFolder, playbookFolder });
     const locate = (_subfolder: string, name: string): string | undefined =>
       folders
-        .flatMap((one) => [resolve(one, 'files', name), resolve(one, name)])
+        .flatMap((base) => [resolve(base, 'files', name), resolve(base, name)])
         .find((path) => project.files.system.kindOf(path));
     return sharing.share((host) => {
       const sources = openSources(access, { locate, home: undefined }, engine.note);
@@ -62,38 +72,39 @@ export function openConfigWriter(
   };
 }
 
+/** A config with its destination, and the units that it restarts or reloads. */
 interface PlacedConfig extends Pick<FileWrite, 'name' | 'path' | 'source' | 'notifies'> {
   readonly config: Config;
 }
 
+/** All files of a service. One whose destination is not known is left out. */
 export function placeConfigs(
   service: string,
   { configs, processes }: Components,
 ): readonly PlacedConfig[] {
   const place = (
-    config: Config,
+    config: Config | undefined,
     path: string | undefined,
-    notifies: readonly string[],
+    notifies: readonly string[] = [],
   ): PlacedConfig | [] => {
+    if (config === undefined || path === undefined) return [];
     const file = config.template?.file ?? config.copy;
     const source = file && pathFrom(file.span.source, file.value);
-    return path === undefined ? [] : { config, path, source, notifies, name: `service ${service}` };
+    return { config, path, source, notifies, name: `service ${service}` };
   };
-  const listUnits = ({ name }: Config): readonly string[] =>
-    processes.flatMap(({ unit, restartOn, reloadOn }) =>
-      [...restartOn, ...reloadOn].some((one) => one.name === `config.${name}`)
-        ? (unit?.value ?? [])
-        : [],
-    );
+  const listNotifiedUnits = ({ name }: Config): readonly string[] =>
+    processes
+      .filter(({ restartOn, reloadOn }) =>
+        [...restartOn, ...reloadOn].some((trigger) => trigger.name === `config.${name}`),
+      )
+      .flatMap(({ unit }) => unit?.value ?? []);
   return [
-    ...configs.flatMap((config) => place(config, config.path?.value, listUnits(config))),
+    ...configs.map((config) => place(config, config.path?.value, listNotifiedUnits(config))),
     ...processes.flatMap(({ unit, unitFile, overrides }) => [
-      ...(unitFile ? [place(unitFile, unit && unitFilePath(unit.value), [])].flat() : []),
-      ...overrides.flatMap((config) =>
-        place(config, unit && overridePath(unit.value, config.name), []),
-      ),
+      place(unitFile, unit && unitFilePath(unit.value)),
+      ...overrides.map((config) => place(config, unit && overridePath(unit.value, config.name))),
     ]),
-  ];
+  ].flat();
 }
 
 function writeConfig(
@@ -124,21 +135,18 @@ function writeConfig(
     );
   };
   const { owner, group, sensitive, mode = sensitive ? '0600' : undefined } = config;
-  const attributes = (
-    [
-      ['mode', mode?.padStart(4, '0')],
-      ['owner', owner?.value],
-      ['group', group?.value],
-    ] as const
-  ).flatMap(([key, text]) =>
-    text === undefined ? [] : [[key, [{ kind: 'text', text }] as readonly Segment[]] as const],
-  );
+  const toSegments = (text: string | undefined): readonly Segment[] | undefined =>
+    text === undefined ? undefined : [{ kind: 'text', text }];
   return {
     ...placed,
     target: undefined,
     span: config,
     content: engine.evaluate(render) ?? notRendered('only Ansible can render it', []),
-    attributes: new Map(attributes),
+    attributes: definedEntries([
+      ['mode', toSegments(mode?.padStart(4, '0'))],
+      ['owner', toSegments(owner?.value)],
+      ['group', toSegments(group?.value)],
+    ] as const),
     conditions: [],
     isPrivate: hidesContent(config),
     isSensitive: hidesContent(config),
@@ -147,15 +155,10 @@ function writeConfig(
   };
 }
 
-/** Unlike Ansible, the role never drops the last newline of a template. */
+/** Restores the last newline of a template. Our role for services never drops it, unlike Ansible's `template`. */
 function withNewline(content: Content, template: string): Content {
-  const text = content.kind === 'text' ? knownText(content.segments) : undefined;
-  if (
-    content.kind !== 'text' ||
-    text === undefined ||
-    /[\r\n]$/.test(text) ||
-    !template.endsWith('\n')
-  )
-    return content;
+  if (content.kind !== 'text' || !template.endsWith('\n')) return content;
+  const text = knownText(content.segments);
+  if (text === undefined || /[\r\n]$/.test(text)) return content;
   return { ...content, segments: [...content.segments, { kind: 'text', text: '\n' }] };
 }

@@ -1,4 +1,8 @@
-/** The files that one `template` or `copy` task writes for a host. */
+/**
+ * Lists the files that one `template` or `copy` task writes for a host, each with its destination, attributes and
+ * content. There are several if `src` is a folder, or if it has a part that only a run knows, as `{{ ansible_os_family
+ * }}.conf.j2` does, and several files fit.
+ */
 import { basename, isAbsolute, posix, relative } from 'node:path';
 import { relativePath } from '../../base/source/relative-path.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -21,7 +25,13 @@ import type { Step, TaskStep } from '../plays/trace.js';
 import { unknownFor } from '../templates/convert-value.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { segmentsOf, isOn, textOfArgument } from './arguments.js';
-import { copyFile, traceWords, nameOf, renderArgument, renderTemplateAt } from './contents.js';
+import {
+  copyFile,
+  traceWords,
+  nameOf,
+  renderTemplateAt,
+  renderContentArgument,
+} from './contents.js';
 import type { Renderer } from './renderer.js';
 import {
   knownText,
@@ -31,6 +41,8 @@ import {
   type FileWrite,
   type OpenCondition,
   type Segment,
+  definedEntries,
+  type Input,
 } from './model.js';
 import { notReadable } from '../plays/sources.js';
 
@@ -41,95 +53,88 @@ export function writesFiles(step: Step): step is TaskStep {
   return step.task?.action === 'template' || step.task?.action === 'copy';
 }
 
-/** One pass through the task, whose arguments and keywords are evaluated. */
+/** The task for one item of its loop, with its arguments and keywords already evaluated. */
 export interface WriteJob
-  extends Renderer, Pick<FileWrite, 'conditions' | 'notifies' | 'isPrivate' | 'isUnlogged'> {
+  extends Renderer, Pick<FileWrite, 'conditions' | 'notifies' | 'isPrivate'> {
   readonly step: TaskStep;
   readonly host: string;
   readonly scope: TemplateScope;
   /** The variables that beat all others in `scope`. */
   readonly locals: Map<string, Raw>;
   readonly args: ReadonlyMap<string, Argument>;
-  readonly target: readonly Segment[] | undefined;
+  readonly keywords: ReadonlyMap<string, Argument>;
   /** Why the loop of the task fails. */
-  readonly loopFailure: string | undefined;
-  readonly isWanted: FileFilter;
+  readonly loopFailure?: string | undefined;
+  /** Without it, all files are rendered. */
+  readonly isWanted?: FileFilter | undefined;
 }
 
 export function listWrites(job: WriteJob): readonly FileWrite[] {
   const {
     step: { node, task },
     args,
-    target,
+    keywords,
     loopFailure: message,
   } = job;
+  const target = segmentsOf(keywords.get('delegate_to')) ?? [];
   const dest = segmentsOf(args.get('dest'));
-  const src = segmentsOf(args.get('src'));
+  const src = segmentsOf(args.get('src')) ?? [];
   if (dest === undefined || isOn(args.get('remote_src')) === 'yes') return [];
   const isKept = args.has('force') && isOn(args.get('force')) !== 'yes';
   const conditions = [
     ...job.conditions,
     ...(isKept ? [{ kind: 'kept', written: 'it does not exist yet', inputs: [] } as const] : []),
   ];
-  const attributes = new Map(
-    (['mode', 'owner', 'group'] as const).flatMap((key) => {
-      const segments = segmentsOf(args.get(key));
-      if (segments === undefined || knownText(segments) === '') return [];
-      return [[key, key === 'mode' ? asMode(segments) : segments] as const];
+  const attributes = definedEntries(
+    (['mode', 'owner', 'group'] as const).map((key) => {
+      const segments = segmentsOf(args.get(key)) ?? [];
+      if (knownText(segments) === '') return [key, undefined];
+      return [key, key === 'mode' ? asMode(segments) : segments];
     }),
   );
-  const readWith = ({ source, read }: Origin): Content => {
+  const readWith = ({ source, read }: Candidate): Content => {
     if (message !== undefined)
       return { kind: 'fails', message, inputs: conditions.map(({ inputs }) => inputs) };
-    if (task.action === 'template') setTemplateNames(job.locals, source, src ?? [], dest);
+    if (task.action === 'template') setTemplateNames(job.locals, source, src, dest);
     return read();
   };
-  const wanted = listOrigins(job, nameOf(dest), src).filter(({ path, source }) =>
-    job.isWanted(path, source),
+  const wanted = listCandidates(job, nameOf(dest), src).filter(
+    ({ path, source }) => job.isWanted?.(path, source) !== false,
   );
-  return wanted.map((origin) => ({
-    path: origin.path,
+  return wanted.map((candidate) => ({
+    path: candidate.path,
     dest,
-    target: target === undefined || knownText(target) === '' ? undefined : nameOf(target),
+    target: knownText(target) === '' ? undefined : nameOf(target),
     span: node,
     name: textOf(nodeAt(node, 'name')),
-    source: origin.source,
-    content: readWith(origin),
+    source: candidate.source,
+    content: readWith(candidate),
     attributes,
-    conditions: origin.condition ? [...conditions, origin.condition] : conditions,
+    conditions: candidate.condition ? [...conditions, candidate.condition] : conditions,
     notifies: job.notifies,
     isPrivate: job.isPrivate,
-    isUnlogged: job.isUnlogged === true,
+    isUnlogged: isOn(keywords.get('no_log')) !== 'no',
     used: job.sources.used,
-    inputs: inputsOf([...dest, ...(target ?? [])].filter((part) => !('text' in part))),
+    inputs: inputsOf([...dest, ...target].filter((part) => !('text' in part))),
   }));
 }
 
+/** Adds the variables that the module `template` gives its file. */
 function setTemplateNames(
   locals: Map<string, Raw>,
   source: string | undefined,
   src: readonly Segment[],
   dest: readonly Segment[],
 ): void {
-  const names = {
-    template_path: knownText(src),
-    template_fullpath: source,
-    template_destpath: knownText(dest),
-  };
-  for (const key of [
-    ...Object.keys(names),
-    'template_host',
-    'template_uid',
-    'template_run_date',
-    'template_mtime',
-  ])
-    locals.set(
-      key,
-      names[key as keyof typeof names] ?? unknownFor('run-time', 'only a run knows it'),
-    );
+  const unknown = unknownFor('run-time', 'only a run knows it');
+  locals.set('template_path', knownText(src) ?? unknown);
+  locals.set('template_fullpath', source ?? unknown);
+  locals.set('template_destpath', knownText(dest) ?? unknown);
+  for (const name of ['template_host', 'template_uid', 'template_run_date', 'template_mtime'])
+    locals.set(name, unknown);
 }
 
-/** YAML has read `0644` as a number. */
+/** Writes a numeric mode as four octal digits. YAML has read an unquoted `0644` as the number 420. */
 export function asMode(segments: readonly Segment[]): readonly Segment[] {
   const [only, second] = segments;
   const isNumber = only?.kind === 'value' && typeof only.value === 'bigint' && second === undefined;
@@ -139,8 +144,8 @@ export function asMode(segments: readonly Segment[]): readonly Segment[] {
     : segments;
 }
 
-/** One file that an iteration may write. */
-interface Origin {
+/** One file that the task may write. Its content is read only if it is wanted. */
+interface Candidate {
   readonly path: string;
   readonly source?: string | undefined;
   readonly condition?: OpenCondition | undefined;
@@ -150,55 +155,44 @@ interface Origin {
 /** Destinations that are folders on any host, even without a `/` at their end. */
 const usualFolder = /(?:\/|\.d|\/s?bin|\/system|^\/(?:etc|tmp|root|opt))$/;
 
-function listOrigins(
+function listCandidates(
   job: WriteJob,
   dest: string,
-  src: readonly Segment[] | undefined,
-): readonly Origin[] {
+  src: readonly Segment[],
+): readonly Candidate[] {
   const { step, sources, access } = job;
-
   const path = posix.normalize(dest);
-  if (src === undefined || knownText(src) === '')
-    return [
-      {
-        path,
-        read: () => readContent(job),
-      },
-    ];
+  if (knownText(src) === '') return [{ path, read: () => readContent(job) }];
   const isTemplate = step.task.action === 'template';
+  // The text of `src`, with a template in place of each hole and secret.
   const name = nameOf(src, (written) => `{{ ${written.replaceAll(/\W/g, '_')} }}`);
   const isKnown = name === knownText(src);
   const inFolder = (source: string): string =>
     usualFolder.test(path) ? posix.join(path, basename(source)) : path;
-  const located = locateSource(job, src, name);
+  const located = isKnown ? locateSource(step, name) : guessSources(job, src, name);
   const paths = located.filter(sources.mayRead);
   if (paths.length === 0) {
-    const isMissing =
+    // A path that starts with `~` or `$`, or that leaves the repository, may exist where Ansible runs.
+    const isAbsent =
       isKnown &&
       located.length === 0 &&
       !/^[~$]/.test(name) &&
       !leavesCheckout(placeOf(step), subfolderOf(step), name);
     const reason = isKnown ? notReadable : 'only a run knows its source';
+    const mayRead = isTemplate ? anything : anyPlainFile;
     const read = (): Content =>
-      isMissing
-        ? describeAbsent(step, name)
-        : notRendered(reason, inputsOf(src), isTemplate ? anything : anyPlainFile);
+      isAbsent ? describeAbsent(step, name, mayRead) : notRendered(reason, inputsOf(src), mayRead);
     return [{ path: inFolder(nameOf(src)), read }];
   }
-  return paths.flatMap((source): readonly Origin[] => {
+  return paths.flatMap((source): Candidate | readonly Candidate[] => {
     const written = `its source is ${relativePath(access.root, source)}`;
     const condition = isKnown
       ? undefined
       : ({ kind: 'choice', written, inputs: inputsOf(src) } as const);
+    const read = (): Content => (isTemplate ? renderSource(job, source) : copyFile(job, source));
     if (access.files.system.kindOf(source) === 'file')
-      return [
-        {
-          path: inFolder(source),
-          source,
-          condition,
-          read: () => (isTemplate ? renderSource(job, source) : copyFile(job, source)),
-        },
-      ];
+      return { path: inFolder(source), source, condition, read };
+    // With a `/` at its end, only the content of a folder is copied.
     const folder = name.endsWith('/') ? path : posix.join(path, basename(source));
     return sources.listBelow(source).map((file) => ({
       path: posix.join(folder, relative(source, file)),
@@ -209,41 +203,38 @@ function listOrigins(
   });
 }
 
-/** A source that Git ignores is unknown, and not missing. */
-function describeAbsent(step: TaskStep, path: string): Content {
+/** A source that Git ignores is unknown, and not missing. `mayRead` stands for what it may then read. */
+function describeAbsent(step: TaskStep, path: string, mayRead: Input): Content {
   const place = placeOf(step);
-  const name = isAbsolute(path) ? relativePath(place.project.root, path) : path;
-  const meant = findMeantSource(step, name);
-  if (!mayBeIgnored(place.project, listBases(place, subfolderOf(step), path), path))
-    return { kind: 'missing', message: `\`${name}\` does not exist`, meant, inputs: [] };
-  const unread = step.task.action === 'template' ? anything : anyPlainFile;
-  return { ...notRendered(`Git ignores \`${name}\``, [], unread), ignoredName: name };
+  const { project } = place;
+  const name = isAbsolute(path) ? relativePath(project.root, path) : path;
+  const bases = listBases(place, subfolderOf(step), path);
+  if (mayBeIgnored(project, bases, path))
+    return { ...notRendered(`Git ignores \`${name}\``, [], mayRead), ignoredName: name };
+  // Only a name that is written out can have a typo. A computed one, such as that of a host, has similar ones on purpose.
+  const isWrittenOut = textOf(nodeAt(step.task.args, 'src')) === name;
+  const meant = isWrittenOut ? findNearPath(project.files, bases, name)?.name : undefined;
+  return { kind: 'missing', message: `\`${name}\` does not exist`, meant, inputs: [] };
 }
 
-/** The file that `src` names, or its candidates. `name` is its text, with a template for each hole. */
-function locateSource(
+function locateSource(step: TaskStep, name: string): readonly string[] {
+  return locate(placeOf(step), subfolderOf(step), name).paths;
+}
+
+/** The files that a `src` with holes may name. `name` is its text, with a template for each hole. */
+function guessSources(
   { step, host }: WriteJob,
   src: readonly Segment[],
   name: string,
 ): readonly string[] {
-  const isKnown = name === knownText(src);
-  const possible = isKnown ? undefined : listPossibleSources(step, host);
+  const possible = listPossibleSources(step, host);
   if (possible !== undefined)
     return possible.filter((path) => mayNamePath(name, path, (folder) => folder));
-  return isKnown || isWorthSearching(src, name)
-    ? locate(placeOf(step), subfolderOf(step), name).paths
-    : [];
+  return isWorthSearching(src, name) ? locateSource(step, name) : [];
 }
 
 function subfolderOf({ task }: TaskStep): string {
   return task.action === 'template' ? 'templates' : 'files';
-}
-
-/** Only for a name that is written out. A computed one, such as that of a host, has neighbours on purpose. */
-function findMeantSource(step: TaskStep, name: string): string | undefined {
-  if (textOf(nodeAt(step.task.args, 'src')) !== name) return undefined;
-  const place = placeOf(step);
-  return findNearPath(place.project.files, listBases(place, subfolderOf(step), name), name)?.name;
 }
 
 /** The files that fit a name are its candidates only if it has fixed text, or if a fact is all that it lacks. */
@@ -257,21 +248,25 @@ function isWorthSearching(src: readonly Segment[], name: string): boolean {
 function readContent(job: WriteJob): Content {
   const written = nodeAt(job.step.task.args, 'content');
   if (written !== undefined && written.kind !== 'null')
-    return renderArgument(job, job.scope, 'content', written);
+    return renderContentArgument(job, job.scope, written);
   const segments = segmentsOf(job.args.get('content'));
   return segments ? { kind: 'text', segments } : notRendered('it has no source', []);
 }
 
 function renderSource(job: WriteJob, source: string): Content {
   const { args, scope } = job;
-  const odd = ['newline_sequence', 'output_encoding'].find((key) => args.has(key));
+  const unsupportedOption = ['newline_sequence', 'output_encoding'].find((key) => args.has(key));
   const content = job.sources.read(source);
-  if (odd !== undefined && content.unknown === undefined)
-    return notRendered(`\`${odd}\` is not supported`, traceWords(job, scope, content.text));
+  if (unsupportedOption !== undefined && content.unknown === undefined)
+    return notRendered(
+      `\`${unsupportedOption}\` is not supported`,
+      traceWords(job, scope, content.text),
+    );
   const options = new Map<string, string | boolean | undefined>();
   for (const [key, value] of args) {
     const text = textOfArgument(value);
     if (isTemplateOption(key))
+      // `trim_blocks` and `lstrip_blocks` are booleans.
       options.set(key, text && key.endsWith('_blocks') ? isOn(value) === 'yes' : text);
   }
   return renderTemplateAt(job, scope, source, options);

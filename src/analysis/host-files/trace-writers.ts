@@ -1,4 +1,15 @@
-/** The formula of a variable that only a run decides: the values and tasks that may set it, in order, each with its conditions. */
+/**
+ * Works out what a variable depends on whose value only a run decides, so that `diff` can tell whether it may have
+ * changed.
+ *
+ *     - command: cat {{ path }}
+ *       register: out
+ *       when: enabled
+ *
+ * The *trace* of `out` is a list of inputs: the module `command`, its argument, the value of `path`, and the condition.
+ * In general, it has the written values and the tasks that may set the variable, in order, each with its conditions.
+ * `decisive(label, text)` makes one input, of which only the text is compared.
+ */
 import { basename } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -40,22 +51,23 @@ import { unknownFor } from '../templates/convert-value.js';
 import type { TemplateScope } from '../templates/scopes.js';
 
 export interface Tracer {
-  /** A value that the interpreter does not know whole. Without a recipe, it is one hole. */
+  /** The scope of a step on a host. `locals` beat all variables. */
+  readonly open: (viewpoint: Viewpoint, locals?: ReadonlyMap<string, Raw>) => TemplateScope;
+  /** Converts a value that the interpreter of plays does not know whole. If no part of it is known, it is one hole. */
   readonly readUndecided: (viewpoint: Viewpoint, name: string, value: Value) => Raw;
-  /** A value as it is written, and all that its templates read. */
+  /** The trace of a written value, with all that its templates read. `name` only labels it. */
   readonly traceValue: (scope: TemplateScope, name: string, node: Node) => Inputs;
-  /** The same for a task, with its conditions. Names and spelling do not count, nor the other facts beside `fact`. */
+  /** The trace of the template `{{ name }}`. */
+  readonly traceName: (scope: TemplateScope, name: string) => Inputs;
+  /** The trace of a task, with its conditions. Its name and spelling do not count, nor the facts that it sets beside `fact`. */
   readonly traceTask: (viewpoint: Viewpoint, fact?: string) => Inputs;
-  /** True or false, or else what each open operand of `and` depends on. */
+  /** Whether a condition holds. If only a run decides, this gives the trace of each open operand of `and`. */
   readonly decide: (scope: TemplateScope, condition: Node) => boolean | Inputs;
-  /** The same with the variables of a step, such as an include around the task. */
+  /** Like `decide`, with the variables of a step, such as an include around the task. */
   readonly decideAt: (viewpoint: Viewpoint, condition: Node) => boolean | Inputs;
 }
 
-export interface Tools extends Tracer {
-  readonly open: (viewpoint: Viewpoint, locals?: ReadonlyMap<string, Raw>) => TemplateScope;
-}
-
+/** Maps the first input in the trace of a task to that task. */
 const producers = new WeakMap<Input, Step>();
 
 /** The tasks whose registered results some inputs have read. */
@@ -64,88 +76,95 @@ export function listProducers(inputs: Inputs): readonly Step[] {
 }
 
 /** The keywords that can change what a task gives. */
-const keywords = ['delegate_to', 'become', 'become_user', 'environment', 'run_once', 'args'];
+const resultChangingKeywords = [
+  'delegate_to',
+  'become',
+  'become_user',
+  'environment',
+  'run_once',
+  'args',
+];
 
-export function traceTask(tools: Tools, viewpoint: Viewpoint, fact: string | undefined): Inputs {
+export function traceTask(tracer: Tracer, viewpoint: Viewpoint, fact: string | undefined): Inputs {
   const { step } = viewpoint;
   if (step.task === undefined) return [];
   const mapLoop = findMapLoop(step, viewpoint.host);
   if (fact !== undefined && mapLoop?.keys.has(fact) === true)
-    return traceKey(tools, viewpoint, mapLoop, fact);
+    return traceKey(tracer, viewpoint, mapLoop, fact);
   const { node, action } = step.task;
   const { module, entries, freeForm } = readCall(node, findModule(node));
   const assignment = action === 'set_fact' ? findAssignment(viewpoint, entries, fact) : undefined;
+  // `cmd` and `file` are the same as the free form, so these keys do not count.
   const args = assignment
     ? [{ ...assignment, key: '' }]
-    : entries.map((one) => (/^(?:cmd|file)$/.test(one.key) ? { ...one, key: '' } : one));
+    : entries.map((entry) => (/^(?:cmd|file)$/.test(entry.key) ? { ...entry, key: '' } : entry));
   const loop = findLoop(step.task);
-  const code = textOf(listRegistered(node).find(({ name }) => name === fact)?.expression);
+  const runsModule = isWork(step);
   const parts = [
     { key: '', value: freeForm },
     ...args.toSorted((left, right) => byCodePoint(left.key, right.key)),
     { key: loop?.key.replace('with_items', 'loop') ?? '', value: loop?.value },
-    ...(isWork(step) ? keywords : []).map((key) => ({ key, value: findKeyword(step, key) })),
+    ...(runsModule ? resultChangingKeywords : []).map((key) => ({
+      key,
+      value: findKeyword(step, key),
+    })),
   ];
+  const trace = (name: string, value: Node): Inputs =>
+    tracer.traceValue(tracer.open(viewpoint), name, value);
+  const tracePart = (key: string, value: Node): Inputs =>
+    traceSearch(tracer, viewpoint, value) ??
+    trace(assignment?.key ?? '', runsModule ? withPlainSpelling(value, key) : value);
   const start = decisive('', `${module.replace(/^.*\./, '')} ${countEarlierRepeats(step)}`);
-  if (isWork(step)) producers.set(start, step);
+  if (runsModule) producers.set(start, step);
+  // With `register: {code: _task.result.rc}`, an expression gives the variable its value.
+  const code = textOf(listRegistered(node).find(({ name }) => name === fact)?.expression);
   return [
     start,
-    ...parts.map(({ key, value }) =>
-      value
-        ? [
-            decisive('', key),
-            traceSearch(tools, viewpoint, value) ??
-              tools.traceValue(
-                tools.open(viewpoint),
-                assignment?.key ?? '',
-                isWork(step) ? spelled(value, key) : value,
-              ),
-          ]
-        : [],
-    ),
-    code === undefined
-      ? []
-      : tools.traceValue(tools.open(viewpoint), fact ?? '', templateAt(node, `{{ ${code} }}`)),
-    ...traceConditions(tools, viewpoint),
+    ...parts.map(({ key, value }) => (value ? [decisive('', key), tracePart(key, value)] : [])),
+    code === undefined ? [] : trace(fact ?? '', templateAt(node, `{{ ${code} }}`)),
+    ...traceConditions(tracer, viewpoint),
   ];
 }
 
 /** If `lookup('first_found', …)` chooses the file of an include, it depends only on its terms and on the files that fit them. */
-function traceSearch(tools: Tools, viewpoint: Viewpoint, written: Node): Inputs | undefined {
+function traceSearch(tracer: Tracer, viewpoint: Viewpoint, written: Node): Inputs | undefined {
   const { step } = viewpoint;
   if (step.task?.action.startsWith('include_') !== true) return undefined;
   const search = findSearch(step, variablesAt(viewpoint), textOf(written) ?? '');
   if (search === undefined) return undefined;
   return [
-    search.terms.map((term) => tools.traceValue(tools.open(viewpoint), '', term)),
+    search.terms.map((term) => tracer.traceValue(tracer.open(viewpoint), '', term)),
     search.paths.map((path) => decisive('', basename(path))),
   ];
 }
 
-/** A fact that a loop makes from one key of a map depends on what chooses the map, but not on its other keys. */
-function traceKey(tools: Tools, viewpoint: Viewpoint, loop: MapLoop, fact: string): Inputs {
+/**
+ * For a `set_fact` that loops over a map and makes a variable of each key. Such a variable depends on its own key and
+ * on what chooses the map, but not on the other keys.
+ */
+function traceKey(tracer: Tracer, viewpoint: Viewpoint, loop: MapLoop, fact: string): Inputs {
   const key = loop.keys.get(fact) ?? '';
   const item = dictOf([
     ['key', key],
     ['value', unknownFor('run-time', 'only a run decides its value')],
   ]);
-  const ofItem = tools.open(viewpoint, new Map([[loop.itemName, item]]));
+  const ofItem = tracer.open(viewpoint, new Map([[loop.itemName, item]]));
   const decideAt: Tracer['decideAt'] = (reader, condition) =>
     reader.step === viewpoint.step
-      ? tools.decide(ofItem, condition)
-      : tools.decideAt(reader, condition);
+      ? tracer.decide(ofItem, condition)
+      : tracer.decideAt(reader, condition);
   return [
-    traceWrites(tools, viewpoint, loop.holder),
+    traceWrites(tracer, viewpoint, loop.holder),
     ...loop.maps.map((map) => {
       const file = basename(map.source.path);
       const value = findEntry(map, key)?.value;
       return [
         decisive('', file),
-        value ? tools.traceValue(tools.open(viewpoint), `${key} in ${file}`, value) : [],
+        value ? tracer.traceValue(tracer.open(viewpoint), `${key} in ${file}`, value) : [],
       ];
     }),
-    tools.traceValue(ofItem, fact, loop.assignment.value),
-    ...traceConditions({ ...tools, decideAt }, viewpoint),
+    tracer.traceValue(ofItem, fact, loop.assignment.value),
+    ...traceConditions({ ...tracer, decideAt }, viewpoint),
   ];
 }
 
@@ -169,8 +188,8 @@ export function countEarlierRepeats(step: Step): number {
 const indexRepeats = oncePerObject(({ steps }: PlayRun): ReadonlyMap<Step, number> => {
   const files = groupedBy(steps, ({ task, parent }) => nodeAt(task?.node, 'register') && parent);
   const textOfCall = ({ task }: Step): string => {
-    const own = task && findModule(task.node);
-    return own ? own.key.replace(/^.*\./, '') + keyOfValue(own.value) : '';
+    const call = task && findModule(task.node);
+    return call ? call.key.replace(/^.*\./, '') + keyOfValue(call.value) : '';
   };
   const repeats = [...files.values()].flatMap((inFile) => [
     ...groupedBy(inFile, textOfCall).values(),
@@ -179,7 +198,7 @@ const indexRepeats = oncePerObject(({ steps }: PlayRun): ReadonlyMap<Step, numbe
 });
 
 /** To a module, `yes` and `true` are the same argument, and so are `80` and `"80"`. */
-function spelled(node: Node, key: string): Node {
+function withPlainSpelling(node: Node, key: string): Node {
   if (key === 'mode' && node.kind === 'int')
     return textAt(node, node.value.toString(8).padStart(4, '0'));
   if (isSensitive(node) || !/^(?:bool|int|string)$/.test(node.kind) || !('value' in node))
@@ -194,28 +213,36 @@ export function spellingOf(text: string): string {
   return /^(?:no|false|off)$/i.test(text) ? 'false' : text;
 }
 
-/** Whether a task runs for a host. The answer is kept, since each later task that reads what it sets asks again. */
+/**
+ * The conditions of a task that only a run decides, or undefined if the host skips it. They are cached, since each
+ * later task that reads what it sets asks again.
+ */
 const doubtsOf = oncePerObject((step: Step) =>
   step.run.interpreter.sharing.share((host) => findTaskDoubts(step as TaskStep, host)),
 );
 
-/** Also those of the includes around it. */
-function traceConditions(tools: Tools, viewpoint: Viewpoint): Inputs {
+/** The trace of the open conditions of a task, and of the includes around it. */
+function traceConditions(tracer: Tracer, viewpoint: Viewpoint): Inputs {
   const { step, host } = viewpoint;
   const doubts = doubtsOf(step)(host);
   if (doubts === undefined) return [decisive('', 'skipped')];
   return describeDoubts(viewpoint, doubts).flatMap(({ written, when, include }): Inputs => {
     if (when === undefined)
-      return [decisive('', written), include ? tools.traceTask({ step: include, host }) : []];
-    const verdict = tools.decideAt({ step: when.step, host }, when.node);
-    return verdict === true ? [] : verdict || [decisive('', 'skipped')];
+      return [decisive('', written), include ? tracer.traceTask({ step: include, host }) : []];
+    const verdict = tracer.decideAt({ step: when.step, host }, when.node);
+    if (verdict === true) return [];
+    return verdict || [decisive('', 'skipped')];
   });
 }
 
-/** Of the hosts that may run a task for all, this many are followed. */
+/** If one host runs a task for all, as with `run_once`, at most this many of the hosts that may do so are traced. */
 export const maxRunners = 4;
 
-export function traceVariable(tools: Tools, viewpoint: Viewpoint, name: string): Inputs {
+/**
+ * The trace of a variable: its written values from the last one that certainly applies, the tasks that may set it, and
+ * the loops around the task that bind it.
+ */
+export function traceVariable(tracer: Tracer, viewpoint: Viewpoint, name: string): Inputs {
   const { step, host } = viewpoint;
   const { below, above } = listLayers(step, host, [name]).possible;
   const layers = [...below, ...askView(viewpoint, (view) => view.listLayers(name)), ...above];
@@ -228,57 +255,63 @@ export function traceVariable(tools: Tools, viewpoint: Viewpoint, name: string):
     .slice(0, -1)
     .filter(({ task }) => task && listLoopNames(task).includes(name));
   return [
-    ...layers.slice(Math.max(winner, 0)).map((layer) => traceLayer(tools, viewpoint, name, layer)),
-    ...traceWrites(tools, viewpoint, name),
-    ...loops.map((loop) => tools.traceTask({ step: loop, host })),
+    ...layers.slice(Math.max(winner, 0)).map((layer) => traceLayer(tracer, viewpoint, name, layer)),
+    ...traceWrites(tracer, viewpoint, name),
+    ...loops.map((loop) => tracer.traceTask({ step: loop, host })),
+    // A task may set a variable whose name it computes.
     layers.length === 0 && mayBeComputed(step, name)
       ? [anything, listComputingTasks(step).map((node) => decisive('', keyOfValue(node)))]
       : [],
   ];
 }
 
-/** The earliest write comes first. If each reads the one before it, as when a loop builds a list, that one is then traced already. */
-function traceWrites(tools: Tools, viewpoint: Viewpoint, name: string): Inputs {
+/**
+ * The traces of the tasks that may have set a variable, the earliest first. If each reads the one before it, as when a
+ * loop builds a list, that one is then traced already.
+ */
+function traceWrites(tracer: Tracer, viewpoint: Viewpoint, name: string): Inputs {
   const { step, host } = viewpoint;
-  return listWrites(viewpoint, name)
+  return listSetters(viewpoint, name)
     .toReversed()
     .map(({ step: writer, isShared }) => {
-      if (!isShared) return tools.traceTask({ step: writer, host }, name);
+      if (!isShared) return tracer.traceTask({ step: writer, host }, name);
       return step.run.interpreter.sharing.apart(() => {
         const { hosts } = findFirstHosts(writer);
         const traces = hosts
           .slice(0, maxRunners)
-          .map((one) => tools.traceTask({ step: writer, host: one }, name));
+          .map((runner) => tracer.traceTask({ step: writer, host: runner }, name));
         return [traces, hosts.length > maxRunners ? anything : []];
       });
     });
 }
 
-function traceLayer(tools: Tools, viewpoint: Viewpoint, name: string, layer: PlayLayer): Inputs {
+/** The trace of a variable in one layer, such as a file of `group_vars`. What tasks set is left to `traceWrites`. */
+function traceLayer(tracer: Tracer, viewpoint: Viewpoint, name: string, layer: PlayLayer): Inputs {
   const { kind, vars, condition, holds = [], isUnread } = layer;
   if (kind === 'set_fact' || kind === 'register' || isUnread === true) return [];
   const { files } = viewpoint.step.run.interpreter.project;
-  const own = findEntry(vars, name)?.value;
+  const written = findEntry(vars, name)?.value;
   const prompts =
     kind === 'vars_prompt'
       ? mapsOf(nodeAt(viewpoint.step.play.node, kind)).filter(({ start }) => start === vars.start)
       : [];
+  // The keys of a prompt, such as `default` and `encrypt`, count. Its question does not.
   const settings = prompts.flatMap(({ entries }) =>
     entries.flatMap(({ key, value }) => (key === 'prompt' ? [] : value)),
   );
   const nodes = [
-    own ?? [],
+    written ?? [],
     settings,
     holds.flatMap((path) => files.parseIf(path).root ?? []),
   ].flat();
   // A fact chooses among groups, or among files such as `Debian.yml`, by their names.
   const isChosen = condition !== undefined && /^(?:include_vars|vars_files|host)$/.test(kind);
   return [
-    own === undefined || own.kind === 'unknown' ? decisive('', name) : [],
+    written === undefined || written.kind === 'unknown' ? decisive('', name) : [],
     ...nodes.map((node) => {
       const file = basename(node.source.path);
       const label = isChosen ? `${name} in ${file}` : name;
-      const traced = tools.traceValue(tools.open(viewpoint), label, node);
+      const traced = tracer.traceValue(tracer.open(viewpoint), label, node);
       // Beside a formula, the written text decides nothing. It only names what has changed.
       const labelled = [decisive(label, keyOfValue(node)), traced, formula('', [traced])];
       const chosen = (kind === 'host' ? layer.name : undefined) ?? file.replace(/\.ya?ml$/, '');
@@ -288,9 +321,10 @@ function traceLayer(tools: Tools, viewpoint: Viewpoint, name: string, layer: Pla
 }
 
 /** The tasks that may have set a variable, the latest first, back to one that certainly has. */
-function listWrites(viewpoint: Viewpoint, name: string): readonly Write<unknown>[] {
+function listSetters(viewpoint: Viewpoint, name: string): readonly Write<unknown>[] {
   const { facts } = viewpoint.step.run.state;
   const writes: (Write<unknown> & { isCertain: boolean })[] = [];
+
   for (const write of listWritesOf(viewpoint.step, name).toReversed()) {
     visitChanges([write], viewpoint, (change, isCertain) => {
       const sets =

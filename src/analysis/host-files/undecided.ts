@@ -1,8 +1,9 @@
 /**
- * What a value depends on that only a run decides: the values that it may have, and the tasks that may
- * set it, with all that these read. As long as these stay the same, so does the value.
+ * Creates the `Tracer`, which handles the values and conditions that only a run decides. It gives their *traces*: lists
+ * of all the inputs that they depend on. As long as its trace stays the same, so does a value. This file traces written
+ * values and conditions, and limits the depth; `trace-writers.ts` traces tasks and variables.
  */
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject, once } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { listParts } from '../../formats/yaml/walk.js';
@@ -14,13 +15,18 @@ import {
   type Expression,
 } from '../../formats/jinja/expressions.js';
 import { inputsOf, anything, formula, decisive } from '../../formats/jinja/template-files.js';
-import { keyOfValue } from '../playbooks/nodes.js';
+import { keyOfValue, templateAt } from '../playbooks/nodes.js';
 import { optionsOf, type Value } from '../playbooks/value.js';
 import { hasFlag } from '../plays/conditions.js';
-import { recipeOf, type Recipe } from '../plays/recipes.js';
+import { recipeOf } from '../plays/recipes.js';
 import type { Step, Viewpoint } from '../plays/trace.js';
 import { deferred, unknownFor, containsTemplate, isTemplate } from '../templates/convert-value.js';
-import { decideCondition, dependsOnTypes, parseWhen } from '../templates/decide-condition.js';
+import {
+  decideCondition,
+  dependsOnTypes,
+  parseWhen,
+  negationOf,
+} from '../templates/decide-condition.js';
 import { isOldCoreNote } from '../templates/notes.js';
 import { dependsOnGroupOrder, findUnorderedGroup } from '../templates/result-order.js';
 import { asUnlogged } from '../templates/origin.js';
@@ -29,9 +35,12 @@ import type { Engine } from './engine.js';
 import { knownText, type Inputs } from './model.js';
 import { pinResults } from './pinned-results.js';
 import { readItems, type LoopReader } from './read-items.js';
-import { traceTask, traceVariable, type Tools, type Tracer } from './trace-writers.js';
+import { traceTask, traceVariable, type Tracer } from './trace-writers.js';
+import { nowhere } from '../../base/source/source.js';
 
-/** Each task behind a value takes two levels. Deeper ones may read anything. */
+/**
+ * The deepest nesting of traces. Each task behind a value takes two levels. A deeper trace counts as reading anything.
+ */
 const maxDepth = 12;
 
 /** Gives the trace of a task that all its readers share. Undefined for a task that may read what the reader sets. */
@@ -41,31 +50,6 @@ export type SharedTraces = (viewpoint: Viewpoint, fact: string | undefined) => I
 const decidedLoops = oncePerObject((_engine: Engine) =>
   oncePerObject((_step: Step) => new Map<string, boolean | Inputs>()),
 );
-
-interface Depth {
-  /** Without a number, the depth stays as it is. */
-  readonly atDepth: <T>(depth: number | undefined, action: () => T) => T;
-  readonly descend: <T>(action: () => T) => T;
-  readonly isTooDeep: () => boolean;
-}
-
-function createDepth(): Depth {
-  let depth = 0;
-  const atDepth: Depth['atDepth'] = (own, action) => {
-    const outer = depth;
-    depth = own ?? outer;
-    try {
-      return action();
-    } finally {
-      depth = outer;
-    }
-  };
-  return {
-    atDepth,
-    descend: (action) => atDepth(depth + 1, action),
-    isTooDeep: () => depth >= maxDepth,
-  };
-}
 
 function traceOnce<T>(traces: Map<string, T | Inputs>, key: string, trace: () => T): T | Inputs {
   const earlier = traces.get(key);
@@ -85,26 +69,39 @@ function traceOnce<T>(traces: Map<string, T | Inputs>, key: string, trace: () =>
 
 export function createTracer(
   engine: Engine,
-  open: Tools['open'],
+  open: Tracer['open'],
   findShared: SharedTraces,
 ): Tracer {
   const traced = new Map<Step, Map<string, Inputs>>();
-
-  const { atDepth, descend, isTooDeep } = createDepth();
+  let depth = 0;
+  const atDepth = <T>(inner: number, action: () => T): T => {
+    const outer = depth;
+    depth = inner;
+    try {
+      return action();
+    } finally {
+      depth = outer;
+    }
+  };
   const tracer: Tracer = {
+    open,
     traceValue: (scope, name, node) =>
-      isTooDeep()
+      depth >= maxDepth
         ? [decisive(name, keyOfValue(node)), anything]
-        : descend(() => traceValue(engine, scope, name, node)),
+        : atDepth(depth + 1, () => traceValue(engine, scope, name, node)),
+    traceName: (scope, name) =>
+      tracer.traceValue(scope, name, templateAt(nowhere, `{{ ${name} }}`)),
     decide: (scope, condition) =>
       decide(engine, scope, condition) ?? [[tracer.traceValue(scope, '', condition), anything]],
     decideAt(viewpoint, condition) {
-      const own = (): boolean | Inputs => tracer.decide(open(viewpoint), condition);
-      // Only the condition of an include with a loop is judged at the start of a file or role.
-      if (viewpoint.step.task || !engine.isCompared) return own();
-      const host = viewpoint.step.run.interpreter.sharing.ask(String, viewpoint.host);
-      return traceOnce(decidedLoops(engine)(viewpoint.step), `${host} ${condition.start}`, () =>
-        atDepth(0, own),
+      const { step } = viewpoint;
+      const decideHere = (): boolean | Inputs => tracer.decide(open(viewpoint), condition);
+      // Only the condition of an include with a loop is judged at a step that is no task.
+      if (step.task || !engine.isCompared) return decideHere();
+      // Asking for the name tells the interpreter that the result depends on the host.
+      const host = step.run.interpreter.sharing.ask(String, viewpoint.host);
+      return traceOnce(decidedLoops(engine)(step), `${host} ${condition.start}`, () =>
+        atDepth(0, decideHere),
       );
     },
     traceTask: (viewpoint, fact) =>
@@ -112,23 +109,19 @@ export function createTracer(
       traceOnce(
         memo(traced, viewpoint.step, () => new Map<string, Inputs>()),
         `${viewpoint.host}\n${fact ?? ''}`,
-        () => (isTooDeep() ? [anything] : traceTask({ ...tracer, open }, viewpoint, fact)),
+        () => (depth >= maxDepth ? [anything] : traceTask(tracer, viewpoint, fact)),
       ),
     readUndecided(viewpoint, name, value) {
-      const recipe = value.kind === 'unknown' || !engine.isOldCore ? recipeOf(value) : undefined;
-      const followed =
-        recipe &&
-        followRecipe({ engine, scopes: { ...tracer, open } }, recipe, viewpoint.host, name);
+      const followed = followRecipe({ engine, scopes: tracer }, value, viewpoint.host, name);
       if (followed !== undefined) return followed;
-      const options = optionsOf(value).map((one) =>
-        decisive(name, one && !containsTemplate(one) ? keyOfValue(one) : ''),
+      const options = optionsOf(value).map((option) =>
+        decisive(name, option && !containsTemplate(option) ? keyOfValue(option) : ''),
       );
-      let inputs: Inputs | undefined;
+      const trace = once(() =>
+        engine.isCompared ? atDepth(depth + 1, () => traceVariable(tracer, viewpoint, name)) : [],
+      );
       return deferred(() => {
-        inputs ??= engine.isCompared
-          ? descend(() => traceVariable({ ...tracer, open }, viewpoint, name))
-          : [];
-        engine.note([inputs, options]);
+        engine.note([trace(), options]);
         return stopAt(toUnknown(value));
       });
     },
@@ -147,22 +140,20 @@ function traceValue(engine: Engine, scope: TemplateScope, name: string, node: No
       ...listParts(node).map((part) => traceValue(engine, scope, name, part)),
     ];
   }
-  const result = engine.leniently(() =>
-    engine.render(scope, { name: '', text: node.value }, 'argument'),
-  );
+  const result = engine.leniently(() => engine.renderText(scope, node.value));
   if ('kind' in result) return [decisive(name, node.value), anything];
-  const text = result.every(
-    (one) => one.kind !== 'value' || typeof one.value === 'string' || result.length > 1,
-  )
-    ? knownText(result)
-    : undefined;
+  // A template that is one expression keeps the type of its result.
+  const [only, second] = result;
+  const isOtherType =
+    only?.kind === 'value' && second === undefined && typeof only.value !== 'string';
+  const text = isOtherType ? undefined : knownText(result);
   // A text is the same whether it is written or computed.
   return text === undefined
     ? inputsOf(result)
     : [inputsOf(result), formula('', [decisive(name, keyOfValue({ ...node, value: text }))])];
 }
 
-/** Undefined if the condition cannot be evaluated. */
+/** Whether a condition holds, or else the trace of each open operand of `and`. Undefined if it cannot be evaluated. */
 function decide(
   engine: Engine,
   scope: TemplateScope,
@@ -175,6 +166,7 @@ function decide(
     if ('kind' in result) return undefined;
     if (result.unknown) return result.inputs;
     const { value, inputs } = result;
+    // A real run may decide otherwise, through the order of a group or the types of an older Ansible.
     const mayDiffer = [...notes.values()].some((note) => {
       const group = findUnorderedGroup(note);
       if (group !== undefined) return dependsOnGroupOrder(expression.node, group);
@@ -187,6 +179,7 @@ function decide(
       typeof value === 'boolean' ? decisive('', String(value)) : anything,
     ];
   };
+  /** The trace of the whole condition, which is tested first. */
   let whole: Inputs | undefined;
   // `decideCondition` asks for the negation of each part, which is always a boolean.
   const negations = new Map<Expression['node'], ReturnType<typeof test>>();
@@ -203,33 +196,32 @@ function decide(
   if (!engine.isCompared || isTemplate(condition)) return [whole];
   const inputs = whole;
   return listOperands(parsed.node, 'and').flatMap((operand) => {
-    const node = {
-      start: operand.start,
-      end: operand.end,
-      type: 'unary',
-      operator: 'not',
-      operand,
-    } as const;
-    const result = memo(negations, operand, () => test({ ...parsed, node }));
+    const result = memo(negations, operand, () => test(negationOf(parsed, operand)));
+    // If its negation is false, the operand holds.
     return result === false
       ? []
       : [typeof result === 'object' ? result : [inputs, decisive('', parsed.text)]];
   });
 }
 
+/**
+ * The *recipe* of a value names the `set_fact` or the loop that it comes from. This evaluates that again, so that only
+ * the unknown parts of the value are holes. Undefined if there is no recipe to follow.
+ */
 function followRecipe(
   reader: LoopReader,
-  recipe: Recipe,
+  value: Value,
   host: string,
   name: string,
 ): Raw | undefined {
+  const { engine, scopes } = reader;
+  const recipe = value.kind === 'unknown' || !engine.isOldCore ? recipeOf(value) : undefined;
+  if (recipe === undefined) return undefined;
   const { step } = recipe;
-  if (recipe.kind === 'fact')
-    return reader.engine.convert(
-      hasFlag(step, 'no_log') ? asUnlogged(recipe.node) : recipe.node,
-      [name],
-      pinResults(reader.engine, reader.scopes.open({ step, host })),
-    );
+  if (recipe.kind === 'fact') {
+    const node = hasFlag(step, 'no_log') ? asUnlogged(recipe.node) : recipe.node;
+    return engine.convert(node, [name], pinResults(engine, scopes.open({ step, host })));
+  }
   return readItems(reader, step, host)
     .passes.find(({ index, doubt }) => index === recipe.index && doubt === undefined)
     ?.locals.get(name);

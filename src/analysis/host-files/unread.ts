@@ -1,4 +1,7 @@
-/** What may set a name that nothing visible sets: a file that was not read, a missing role, or an earlier run. */
+/**
+ * A name that nothing visible sets may still be defined in a run. This file lists what may set it: a file that could
+ * not be read, a missing role, a module or plugin that returns facts, or an earlier run.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -18,9 +21,15 @@ import { listAssigned } from '../playbooks/tasks.js';
 import { askView } from '../plays/membership.js';
 import { listLayers } from '../plays/read.js';
 import type { Inputs } from './model.js';
+import { askShared } from './ask-shared.js';
 
+/** Stands for a possible setter whose text we do not have. */
 const unseen: Input = { kind: 'unread', name: '', text: '' };
 
+/**
+ * The possible setters of a name, as inputs. Empty if it is certainly undefined. `isTask` is false for a read through
+ * `hostvars`, which does not see the files that a play loads.
+ */
 export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean): Inputs {
   const { step } = viewpoint;
   const isAllSeen = step.run.interpreter.hosts.isComplete && !mayBeSetUnseen(step, name);
@@ -42,17 +51,24 @@ function listUnreadFiles(viewpoint: Viewpoint, isTask: boolean): Inputs {
     };
   };
   return [
-    ...askView(viewpoint, (view) => view.listUnread())
-      .split('\n')
-      .filter(Boolean)
-      .map(describe),
+    ...listUnreadInInventory(viewpoint).map(describe),
     ...ofPlays.map(({ kind, span }) =>
       kind === 'encrypted' ? describe(span.source.path) : unseen,
     ),
   ];
 }
 
-/** What a host's plays could not read so far. All steps of a run share the answer, until a postponed file adds a gap. */
+/** The paths of a host's files in `group_vars` and `host_vars` that could not be read. */
+export function listUnreadInInventory(viewpoint: Viewpoint): readonly string[] {
+  return askView(viewpoint, (view) => view.listUnread())
+    .split('\n')
+    .filter(Boolean);
+}
+
+/**
+ * The *gaps* that a host has met so far: the roles and files that its plays could not read. All steps of a run share
+ * the answer, until a file that is parsed later adds a gap.
+ */
 function listMetGaps(run: PlayRun, host: string): readonly Gap[] {
   const { keep, sharing } = run.interpreter;
   const { runs } = run.state;
@@ -80,36 +96,42 @@ function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
   return [...below, ...above].flatMap(({ gap }) => gap ?? []);
 }
 
-/** No variable has it, so only the layers that cannot be read may set it. */
+/** No variable has this name, so only the layers that cannot be read may set it. */
 const noName = '\0';
 
 /** Whether a run may have the name from elsewhere: from a module or plugin, from a cache, or from a playbook that imports this one. */
 function mayBeSetUnseen({ run, time }: Step, name: string): boolean {
   const { project, flags, keep } = run.interpreter;
+  // If the user has named the playbooks and flags, nothing runs before them, and only the cache of facts is left.
   const isWholeRun = project.isNamed && flags !== undefined;
   const setters = listSetters(project).get(name) ?? [];
   if (setters.some(({ task }) => !isWholeRun || flagOf(nodeAt(task.args, 'cacheable')) === true))
     return true;
-  const own = listOwnPlugins(project);
+  const plugins = listOwnPlugins(project);
   const returnsFacts = ({ task }: Step): boolean => {
     const module = (task && findModule(task.node)?.key.split('.').at(-1)) ?? '';
     const builtIn = factOfModule.get(task?.action === 'include_vars' ? task.action : module);
     if (builtIn !== undefined) return builtIn === name;
-    return /_(?:facts|vars)$/.test(module) || own.modules.has(module) || own.actions.has(module);
+    return (
+      /_(?:facts|vars)$/.test(module) || plugins.modules.has(module) || plugins.actions.has(module)
+    );
   };
-  const findFirst = (one: PlayRun): number =>
+  const findFirst = (earlier: PlayRun): number =>
     keep(
-      one,
+      earlier,
       `returns ${name}`,
-      () => listSteps(one.steps, () => true).find(returnsFacts)?.time ?? Infinity,
+      () => listSteps(earlier.steps, () => true).find(returnsFacts)?.time ?? Infinity,
     );
   return (
-    own.hasVarsPlugin ||
-    run.state.runs.some((one) => one.index <= run.index && findFirst(one) <= time)
+    plugins.hasVarsPlugin ||
+    run.state.runs.some((earlier) => earlier.index <= run.index && findFirst(earlier) <= time)
   );
 }
 
-/** These modules set no other variable without `ansible_` in its name, or none that we do not follow. */
+/**
+ * The built-in modules whose names end in `_facts` or `_vars`, each with the one variable without `ansible_` that it
+ * sets. The name is empty if there is none, or if the interpreter follows the module itself.
+ */
 const factOfModule: ReadonlyMap<string, string> = new Map([
   ['package_facts', 'packages'],
   ['service_facts', 'services'],
@@ -131,17 +153,18 @@ const listSetters = oncePerObject((project: Project) => {
 /** The paths of the encrypted files of variables that a host has loaded at a step. */
 export function listVaultsAt(viewpoint: Viewpoint): readonly string[] {
   const { files } = viewpoint.step.run.interpreter.project;
-  const ofInventory = askView(viewpoint, (view) => view.listUnread()).split('\n');
+
   return [
-    ...ofInventory,
+    ...listUnreadInInventory(viewpoint),
     ...listUnreadLayers(viewpoint).map(({ span }) => span.source.path),
-  ].filter((path) => path !== '' && files.readIf(path, isVaultText));
+  ].filter((path) => files.readIf(path, isVaultText));
 }
 
 /** Whether a host has a missing role or an unread file at a step. */
 export function hasUnread(step: Step, host: string): boolean {
-  const { keep, sharing } = step.run.interpreter;
-  return keep(step, hasUnread, () =>
-    sharing.share((member) => listUnreadFiles({ step, host: member }, true).length > 0),
-  )(host);
+  return askShared(
+    { step, host },
+    hasUnread,
+    (anyHost) => listUnreadFiles({ step, host: anyHost }, true).length > 0,
+  );
 }

@@ -1,7 +1,10 @@
 /**
- * A template that reads one key of an entry of `hostvars` evaluates only that variable. If Ansible has to keep the whole
- * entry, it evaluates all variables of that host. This file finds such entries in a value, and the undefined names in them.
- * It may find too few: only the variables that the inventory gives a host are looked at, and only so many for each task.
+ * Finds the whole entries of `hostvars` in a value, and the undefined names in their variables. `hostvars.db1.port`
+ * evaluates only that variable. But if Ansible has to keep all of `hostvars.db1`, as the item of a loop or as an
+ * argument, it evaluates all variables of that host, and any of them may fail.
+ *
+ * It may find too few: only the variables that the inventory gives a host are looked at, and only so many for each
+ * task.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Raw, Value } from '../../formats/jinja/expressions.js';
@@ -15,11 +18,12 @@ import {
   templateOf,
   type FoundTemplate,
 } from '../templates/convert-value.js';
-import { hostsOfEntries } from '../templates/scopes.js';
+import { hostsOfEntries, type TemplateScope } from '../templates/scopes.js';
 import { describeFailure, keepWrittenNames } from './contents.js';
 import type { Renderer } from './renderer.js';
 import { createEngine, givenExpression, type Engine } from './engine.js';
 import { createScopes } from './scopes.js';
+import type { FileFailure } from '../../formats/jinja/template-files.js';
 
 /** A variable of a host whose template needs something undefined. */
 export interface BrokenEntry {
@@ -107,10 +111,8 @@ function listBrokenOf(
   const reader = createScopes(engine, () => undefined).open(viewpoint);
   const scope = engine.scopeInHostvars(host, reader);
   const broken = templates.slice(0, search.templatesLeft).flatMap((template) => {
-    const result = engine.evaluate(() =>
-      engine.capture(scope, givenExpression, engine.convert(template.node, template.path, scope)),
-    );
-    if (result === undefined || !('kind' in result) || result.kind !== 'undefined') return [];
+    const result = findUndefinedIn(engine, scope, template);
+    if (result === undefined) return [];
     const withEngine = { ...renderer, engine };
     const names = result.subject === undefined ? [] : [result.subject];
     const variable = `\`${String(template.path[2])}\` of \`${host}\``;
@@ -122,4 +124,16 @@ function listBrokenOf(
   });
   search.templatesLeft -= templates.length;
   return broken;
+}
+
+/** Evaluates a template, and gives its failure if it needs something undefined. */
+export function findUndefinedIn(
+  engine: Engine,
+  scope: TemplateScope,
+  { node, path }: FoundTemplate,
+): FileFailure | undefined {
+  const result = engine.evaluate(() =>
+    engine.capture(scope, givenExpression, engine.convert(node, path, scope)),
+  );
+  return result && 'kind' in result && result.kind === 'undefined' ? result : undefined;
 }

@@ -5,7 +5,10 @@ import { sameValue } from '../../inventory/resolve/node-differences.js';
 import { containsTemplate, type Path } from './convert-value.js';
 import type { Evaluation } from './template-inventory.js';
 
-/** Visits each part that both values have, if either has a template in it. Only public maps are split into their keys. */
+/**
+ * Walks two values side by side, and visits each pair of parts in which either has a template. Two maps are split into
+ * the keys that both have, unless one of them is a secret.
+ */
 export function visitTemplatePairs(
   path: Path,
   left: Node | undefined,
@@ -14,8 +17,8 @@ export function visitTemplatePairs(
 ): void {
   if (left === undefined || right === undefined) return;
   if (!containsTemplate(right) && !containsTemplate(left)) return;
-  const isOpen = !isSensitive(left) && !isSensitive(right);
-  if (left.kind !== 'map' || right.kind !== 'map' || !isOpen) visit(path, left, right);
+  const isPublic = !isSensitive(left) && !isSensitive(right);
+  if (left.kind !== 'map' || right.kind !== 'map' || !isPublic) visit(path, left, right);
   else
     for (const { key, value } of right.entries)
       visitTemplatePairs([...path, key], findEntry(left, key)?.value, value, visit);

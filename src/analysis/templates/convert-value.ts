@@ -1,6 +1,7 @@
 /**
- * Converts a value for the engine. Templates and secrets in it become placeholders that are resolved
- * when an expression reads them, so that `db.host` depends neither on `db.password` nor on `db.url`.
+ * Converts the YAML nodes of a variable into a value for the Jinja engine. Templates and secrets in it become
+ * *placeholders*, which are resolved only when an expression reads them. So `db.host` depends neither on `db.password`
+ * nor on `db.url`.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -15,20 +16,29 @@ import {
 } from '../../formats/yaml/node.js';
 import { plainType } from '../../formats/yaml/read/plain-scalars.js';
 import { convertKey, rawOfNode } from '../../inventory/expr/convert.js';
-import { list, type Raw, type Unknown, type Value } from '../../formats/jinja/expressions.js';
+import {
+  list,
+  type Raw,
+  type Unknown,
+  type Value,
+  stopAt,
+} from '../../formats/jinja/expressions.js';
 import type { Obstacle } from './template-inventory.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 import { originOfResult, type Origin } from './origin.js';
+import { listParts } from '../../formats/yaml/walk.js';
 
 /** The keys and list indexes that lead to a value, beginning with the variable. */
 export type Path = readonly (string | number)[];
 
-type Flag = 'isSecret' | 'hasPassword' | 'readsHidden';
+/** The field of an `Evaluation` that becomes true when a value is read. */
+type SecrecyFlag = 'isSecret' | 'hasPassword' | 'readsHidden';
 
-export interface Placeholders {
+/** What the placeholders call when an expression reads them. */
+export interface ReadListeners {
   /** Called whenever an expression reads a sensitive value or an unencrypted secret. */
-  readonly mark: (flag: Flag) => void;
+  readonly mark: (flag: SecrecyFlag) => void;
   readonly decrypt: (ciphertext: string) => Value;
   readonly isPasswordName: (path: Path) => boolean;
   /** Called whenever an expression reads a value that a task has computed. */
@@ -56,14 +66,15 @@ export function isTemplate(node: Node): node is StringNode {
 
 /** Whether a value is a template or has one inside. */
 export function containsTemplate(node: Node): boolean {
-  return node.kind === 'map' || node.kind === 'list' ? hasTemplateInside(node) : isTemplate(node);
+  return isListOrMap(node) ? hasTemplateInside(node) : isTemplate(node);
 }
 
-const hasTemplateInside = /* @__PURE__ */ oncePerObject(
-  (node: Extract<Node, { kind: 'map' | 'list' }>): boolean =>
-    node.kind === 'map'
-      ? node.entries.some(({ value }) => containsTemplate(value))
-      : node.items.some(containsTemplate),
+export function isListOrMap(node: Node): boolean {
+  return node.kind === 'map' || node.kind === 'list';
+}
+
+const hasTemplateInside = /* @__PURE__ */ oncePerObject((node: Node): boolean =>
+  listParts(node).some(containsTemplate),
 );
 
 export interface FoundTemplate {
@@ -85,11 +96,19 @@ export function unknownBecause(obstacle: Obstacle): Unknown {
   return { kind: 'unknown', reason: obstacle.message, from: obstacle };
 }
 
+/** Ends the evaluation, whose result is then unknown. */
+export function stopFor(kind: Obstacle['kind'], message: string): never {
+  return stopAt(unknownFor(kind, message));
+}
+
 export function unknownFor(kind: Obstacle['kind'], message: string): Unknown {
   return unknownBecause({ kind, message });
 }
 
-/** A value that is computed each time an expression reads it. `text` is its template, if the task itself could evaluate that. */
+/**
+ * A placeholder: a value that is computed each time an expression reads it. `text` is the template that it stands for,
+ * or empty if a task could not evaluate that text itself.
+ */
 export function deferred(
   resolve: () => Value,
   mayFail = (): boolean => false,
@@ -98,10 +117,10 @@ export function deferred(
   return { kind: 'template', text, resolve, mayFail };
 }
 
-/** Maps the conversion of a computed value back to that value. */
+/** Maps the placeholder for a value that a task has computed, as `set_fact` does, back to the node of that value. */
 export const computedNodes = /* @__PURE__ */ new WeakMap<object, Node>();
 
-/** Returns a function that tests once for each key whether it may hold a password. */
+/** Returns a function that says whether the last key of a path is a name for a password. It tests each key once. */
 export function createPasswordTest(): (path: Path) => boolean {
   const answers = new Map<unknown, boolean>();
   const test = (key: unknown): boolean => isPlainSecret(String(key), { kind: 'int' });
@@ -109,10 +128,11 @@ export function createPasswordTest(): (path: Path) => boolean {
 }
 
 /** Lists and maps without templates are converted once for all hosts. */
-export function createConverter(placeholders: Placeholders): Converter {
-  const { decrypt, isPasswordName, noteRead } = placeholders;
-  const keep = createKeeper(noteRead !== undefined);
-  const convertPublic: PartConverter = (node, shown, path, templates) => {
+export function createConverter(listeners: ReadListeners): Converter {
+  const { decrypt, isPasswordName, noteRead } = listeners;
+  const byNode = new WeakMap<Node, Raw>();
+  const byPath = oncePerObject((_node: Node) => new Map<string, Raw>());
+  const convertByKind: PartConverter = (node, shown, path, templates) => {
     if (node.kind !== 'unset' && node.pythonType !== undefined)
       return convertPythonValue(node, node.pythonType);
     const convertPart = (part: Node, index: number, key: string | number): Raw =>
@@ -134,10 +154,9 @@ export function createConverter(placeholders: Placeholders): Converter {
       case 'vault':
         return deferred(() => decrypt(node.value));
       case 'unknown':
-        return unknownBecause({
-          kind: node.obstacle === undefined ? 'upstream' : 'input',
-          message: node.obstacle ?? unknownText(node).slice(1, -1),
-        });
+        return node.obstacle === undefined
+          ? unknownFor('upstream', unknownText(node).slice(1, -1))
+          : unknownFor('input', node.obstacle);
       case 'list':
         return list(node.items.map((item, index) => convertPart(item, index, index)));
       case 'map':
@@ -146,37 +165,38 @@ export function createConverter(placeholders: Placeholders): Converter {
         return rawOfNode(node);
     }
   };
-  const convertAny: PartConverter = (node, shown, path, templates) => {
-    const raw = convertPublic(node, shown, path, templates);
-    return watchReads(
-      placeholders,
-      raw,
-      { node, path },
-      findFlag(node, shown, path, isPasswordName),
-    );
+  const convert: PartConverter = (node, shown, path, templates) => {
+    const compute = (): Raw =>
+      watchReads(
+        listeners,
+        convertByKind(node, shown, path, templates),
+        { node, path },
+        findSecrecyFlag(node, shown, path, isPasswordName),
+      );
+    const isComputedByTask = originOfResult(node) !== undefined && shown === node;
+    const isConstantContainer = isListOrMap(node) && !containsTemplate(node);
+    // A scalar is converted each time, because the key under which it is read decides whether it is a secret.
+    if (!isComputedByTask && !isConstantContainer) return compute();
+    // `noteRead` gets the path, so with it a value is converted again under another name.
+    return noteRead ? memo(byPath(node), path.join('\n'), compute) : memo(byNode, node, compute);
   };
-  // Whether a scalar is a secret depends on the key under which it is read.
-  const convert: PartConverter = (node, shown, path, templates) =>
-    (originOfResult(node) !== undefined && shown === node) ||
-    ((node.kind === 'map' || node.kind === 'list') && !containsTemplate(node))
-      ? keep(node, path, () => convertAny(node, shown, path, templates))
-      : convertAny(node, shown, path, templates);
   return (node, path, templates) => convert(node, hidePlainSecrets(node, path), path, templates);
 }
 
-/** Makes a converted value tell its reader what it is, or what it was computed from. */
+/**
+ * Wraps a converted value in a placeholder that tells the listeners when it is read. Returns `raw` itself if there is
+ * nothing to tell.
+ */
 function watchReads(
-  { mark, noteRead, noteOrigin }: Placeholders,
+  { mark, noteRead, noteOrigin }: ReadListeners,
   raw: Raw,
   { node, path }: { readonly node: Node; readonly path: Path },
-  flag: Flag | undefined,
+  flag: SecrecyFlag | undefined,
 ): Raw {
   const origin = originOfResult(node);
   // A template is noted when it is evaluated.
-  const note =
-    flag || (node.kind !== 'map' && node.kind !== 'list' && !isTemplate(node))
-      ? noteRead
-      : undefined;
+  const isPlainScalar = !isListOrMap(node) && !isTemplate(node);
+  const note = flag || isPlainScalar ? noteRead : undefined;
   if (flag === undefined && note === undefined && origin === undefined) return raw;
   const read = (): Value => {
     if (origin?.inputs === undefined) note?.(node, path);
@@ -195,21 +215,14 @@ export function templateOf(raw: Raw): string {
   return typeof raw === 'object' && raw?.kind === 'template' ? raw.text : '';
 }
 
-/** With `byPath`, a value is converted again under another name. */
-function createKeeper(byPath: boolean): (node: Node, path: Path, convert: () => Raw) => Raw {
-  const [shared, named] = [new WeakMap<Node, Raw>(), oncePerObject(() => new Map<string, Raw>())];
-  return (node, path, convert) =>
-    byPath ? memo(named(node), path.join('\n'), convert) : memo(shared, node, convert);
-}
-
-function findFlag(
+function findSecrecyFlag(
   node: Node,
   shown: Node,
   path: Path,
-  isPasswordName: Placeholders['isPasswordName'],
-): Flag | undefined {
+  isPasswordName: ReadListeners['isPasswordName'],
+): SecrecyFlag | undefined {
   if (isSensitive(node)) return node.kind === 'unknown' ? undefined : 'isSecret';
-  if (shown === node || node.kind === 'map' || node.kind === 'list') return undefined;
+  if (shown === node || isListOrMap(node)) return undefined;
   const isPassword = isPasswordName(path) && isPlainSecret(String(path.at(-1)), node);
   return isPassword ? 'hasPassword' : 'readsHidden';
 }
@@ -227,25 +240,25 @@ function convertPythonValue(node: Node, pythonType: string): Raw {
     pythonType === 'datetime'
       ? 'unquoted timestamps are not supported'
       : `values of the type \`${pythonType}\` are not supported`;
-  return unknownBecause({ kind: 'unsupported', message });
+  return unknownFor('unsupported', message);
 }
 
 function convertMap(node: MapNode, convertValue: (entry: Entry, index: number) => Raw): Raw {
   const entries = new Map<ReturnType<typeof convertKey>['hash'], { key: Value; value: Raw }>();
   for (const [index, entry] of node.entries.entries()) {
-    if (isInDoubt(entry))
-      return unknownBecause({
-        kind: 'unsupported',
-        message: `the key \`${entry.key}\` may not be a string for Ansible`,
-      });
+    if (hasDoubtfulKey(entry))
+      return unknownFor('unsupported', `the key \`${entry.key}\` may not be a string for Ansible`);
     const { key, hash } = convertKey(entry);
     entries.set(hash, { key, value: convertValue(entry, index) });
   }
   return { kind: 'dict', entries };
 }
 
-/** The engine has no dates as keys, and an `80` that is not written in quotes may have been a number. */
-function isInDoubt(entry: Entry): boolean {
+/**
+ * Whether we cannot give the engine the key that Ansible has. The engine has no dates or infinite numbers as keys, and
+ * an `80` that is not written in quotes may have been a number.
+ */
+function hasDoubtfulKey(entry: Entry): boolean {
   const { key, keyType } = entry;
   if (keyType !== undefined)
     return keyType === 'date' || (keyType === 'float' && !Number.isFinite(Number(key)));
@@ -260,13 +273,16 @@ export interface Container {
   readonly parts: readonly (readonly [key: string, Raw])[];
 }
 
-/** Undefined for a scalar, for a map that is read lazily, such as `hostvars`, and for one with other keys than texts. */
+/**
+ * The parts of a list or map. Undefined for a scalar, for a map that is read lazily, such as `hostvars`, and for a map
+ * with keys that are not texts.
+ */
 export function openContainer(value: Value): Container | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   if (value.kind === 'list' || value.kind === 'tuple')
     return { kind: 'list', parts: value.items.map((item) => ['', item]) };
-  const isMap: boolean = value.kind === 'dict' && value.entries instanceof Map;
-  if (value.kind !== 'dict' || !isMap) return undefined;
+  const isLoaded: boolean = value.kind === 'dict' && value.entries instanceof Map;
+  if (value.kind !== 'dict' || !isLoaded) return undefined;
   const parts = [...value.entries.values()].flatMap(({ key, value: part }) =>
     typeof key === 'string' ? [[key, part] as const] : [],
   );

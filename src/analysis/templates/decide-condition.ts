@@ -1,4 +1,7 @@
-/** The one meaning of a condition such as `when`. Its caller says only how an expression is evaluated. */
+/**
+ * Decides a condition such as `when`, even if a part of it is not known: `false and x` is false, whatever `x` is. The
+ * caller supplies the function that evaluates one expression.
+ */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -17,8 +20,11 @@ import { isTemplate } from './convert-value.js';
 type ExpressionTest = (expression: Expression) => boolean | undefined;
 
 /**
- * Undefined if only a run decides. `a and b` is false if either is, even if the other is not known. A result that
- * is no boolean counts by its truth, since the versions of Ansible that refuse it do not go on, unless the task `ignoresErrors`.
+ * Whether the condition holds. Undefined if only a run decides.
+ *
+ * A result that is no boolean, such as a list, counts by its truth. The versions of Ansible that refuse such a result
+ * stop the host, so the answer does not matter for them. If the task `ignoresErrors`, the host goes on, and only a
+ * boolean counts.
  */
 export function decideCondition(
   condition: Node,
@@ -32,11 +38,10 @@ export function decideCondition(
   if (isTemplate(condition) || ignoresErrors) return test(parsed);
   const decide = (node: ExpressionNode): boolean | undefined => {
     if (node.type === 'unary' && node.operator === 'not') return invert(decide(node.operand));
-    const { start, end } = node;
-    const whole = invert(
-      test({ ...parsed, node: { type: 'unary', operator: 'not', operand: node, start, end } }),
-    );
+    // The negation of any value is a boolean.
+    const whole = invert(test(negationOf(parsed, node)));
     if (whole !== undefined || node.type !== 'logic') return whole;
+    // One true operand decides an `or`, and one false operand an `and`.
     const deciding = node.operator === 'or';
     return listOperands(node, node.operator).some((part) => decide(part) === deciding)
       ? deciding
@@ -45,23 +50,35 @@ export function decideCondition(
   return decide(parsed.node);
 }
 
+/** The expression `not operand`, for an operand that is a part of `expression`. */
+export function negationOf(expression: Expression, operand: ExpressionNode): Expression {
+  const { start, end } = operand;
+  return { ...expression, node: { type: 'unary', operator: 'not', operand, start, end } };
+}
+
 function invert(result: boolean | undefined): boolean | undefined {
   return result === undefined ? undefined : !result;
 }
 
-/** Ansible also accepts a condition that is enclosed in `{{ }}` as a whole. */
+/**
+ * The expression of a condition, which Ansible also accepts enclosed in `{{ }}` as a whole. Undefined for a secret, for
+ * a syntax error, and for a condition with other templates in it.
+ */
 export const parseWhen = /* @__PURE__ */ oncePerObject(
   (condition: Node): Expression | undefined => {
     if (condition.kind !== 'string' || isSensitive(condition)) return undefined;
     const code = condition.value.replace(/^\s*\{\{([^{}]*)\}\}\s*$/, '$1');
     const text = `{% set _ = ${code} %}`;
     const parsed = holdsTemplate(code) ? undefined : parseVariable(text);
-    const [only, other] = parsed && 'template' in parsed ? parsed.template.statements : [];
-    return only?.type === 'set' && other === undefined ? { text, node: only.value } : undefined;
+    const [only, second] = parsed && 'template' in parsed ? parsed.template.statements : [];
+    return only?.type === 'set' && second === undefined ? { text, node: only.value } : undefined;
   },
 );
 
-/** Whether a condition can tell a number from its text, which ansible-core up to 2.18 gives in its place. */
+/**
+ * Whether a condition may tell the number `80` from the text `'80'`. That matters up to ansible-core 2.18, where a
+ * template gives the text.
+ */
 export function dependsOnTypes(node: ExpressionNode): boolean {
   if (node.type === 'filter' || node.type === 'test')
     return !/^(?:bool|int|float|string|defined|undefined)$/.test(shortName(node.name));

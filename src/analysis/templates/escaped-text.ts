@@ -21,37 +21,44 @@ interface EscapedUse {
   readonly occurs: boolean;
 }
 
-const escaping = new Set(['e', 'escape', 'forceescape', 'safe', 'tojson']);
-const sensitive = new Set(
+const escapingFilters = new Set(['e', 'escape', 'forceescape', 'safe', 'tojson']);
+/** The filters and tests that give another result for escaped text than for plain text. */
+const pluginsThatNoticeEscaping = new Set(
   'e escape escaped format sum truncate type_debug wordwrap xmlattr'.split(' '),
 );
 /** The most common filters whose result is never escaped text. */
-const plain = new Set(
+const plainTextFilters = new Set(
   'b64encode bool float from_json from_yaml hash int join length quote replace to_json'.split(' '),
 );
-/** These take the name of another filter or test. */
-const applying = new Set(['map', 'select', 'reject', 'selectattr', 'rejectattr']);
+/** The filters that take the name of another filter or test, as in `map('escape')`. */
+const applyingFilters = new Set(['map', 'select', 'reject', 'selectattr', 'rejectattr']);
 
-/** With `inVariables`, any variable may hold escaped text. */
+/** How the statements of a template use escaped text. With `inVariables`, any variable may hold some. */
 export function findEscapedUse(statements: readonly Statement[], inVariables: boolean): EscapedUse {
-  let [matters, occurs, inNames] = [false, inVariables, inVariables];
+  let matters = false;
+  let occurs = inVariables;
+  /** Becomes true once a statement such as `set` may have given escaped text a name. */
+  let isInNames = inVariables;
   const mayBeEscaped = (node: ExpressionNode): boolean => {
-    const parts = partsOf(node).map(mayBeEscaped);
-    const isInParts = parts.includes(true);
+    // Every part is visited, since the visit also sets `matters` and `occurs`.
+    const isInParts = partsOf(node).map(mayBeEscaped).includes(true);
     const names = listPlugins(node);
-    matters ||= isInParts && (isSensitiveOperation(node) || names.some((n) => sensitive.has(n)));
-    if (names.some((name) => escaping.has(name))) return (occurs = true);
-    if (node.type === 'name') return inNames;
+    matters ||=
+      isInParts &&
+      (noticesEscaping(node) || names.some((name) => pluginsThatNoticeEscaping.has(name)));
+    if (names.some((name) => escapingFilters.has(name))) return (occurs = true);
+    if (node.type === 'name') return isInNames;
     if (node.type === 'concat' || node.type === 'compare' || node.type === 'test') return false;
-    return isInParts && !plain.has(names[0] ?? '');
+    return isInParts && !plainTextFilters.has(names[0] ?? '');
   };
+  /** Whether the statements may output escaped text. */
   const visit = (body: readonly Statement[]): boolean => {
     const outputs = body.map((statement) => {
       const isEscaped = expressionsOf(statement).map(mayBeEscaped).includes(true);
       if (statement.type === 'output') return isEscaped;
-      inNames ||= isEscaped && statement.type !== 'if';
+      isInNames ||= isEscaped && statement.type !== 'if';
       const isInBody = visit(bodiesOf(statement));
-      inNames ||= isInBody && statement.type === 'set block';
+      isInNames ||= isInBody && statement.type === 'set block';
       return isInBody;
     });
     return outputs.includes(true);
@@ -60,7 +67,7 @@ export function findEscapedUse(statements: readonly Statement[], inVariables: bo
   return { matters, isReturned, occurs };
 }
 
-function isSensitiveOperation(node: ExpressionNode): boolean {
+function noticesEscaping(node: ExpressionNode): boolean {
   return node.type === 'call' || (node.type === 'binary' && /[+%]/.test(node.operator));
 }
 
@@ -68,7 +75,7 @@ function isSensitiveOperation(node: ExpressionNode): boolean {
 function listPlugins(node: ExpressionNode): readonly string[] {
   if (node.type !== 'filter' && node.type !== 'test') return [];
   const name = shortName(node.name);
-  const applied = applying.has(name)
+  const applied = applyingFilters.has(name)
     ? node.args.positional[name.endsWith('attr') ? 1 : 0]
     : undefined;
   return applied?.type === 'constant' ? [name, shortName(String(applied.value))] : [name];

@@ -11,6 +11,7 @@ import type { Evaluator } from './evaluator.js';
 import type { TemplateScope } from './scopes.js';
 import type { Evaluation, Obstacle } from './template-inventory.js';
 import type { ResultNote } from './notes.js';
+import { mapParts } from '../../formats/yaml/walk.js';
 
 export interface EvaluatedValue {
   /** Undefined if the whole value is `omit`. */
@@ -34,7 +35,7 @@ export function evaluateValue(
   const notes = new Map<string, ResultNote>();
   const evaluate = (node: Node, path: Path): Node | undefined => {
     const evaluation = evaluator.evaluate(scope, node, path);
-    if (evaluation.isSecret && !reveals) return hiddenAt(node);
+    if (evaluation.isSecret && !reveals) return { ...spanOf(node), kind: 'null', sensitive: true };
     for (const note of notesOf(evaluation)) notes.set(note.text, note);
     if (evaluation.kind !== 'unknown')
       return evaluation.kind === 'omit' ? undefined : evaluation.value;
@@ -58,15 +59,12 @@ export function evaluateValue(
   return { value: visit(start.node, start.path), obstacles, notes: [...notes.values()] };
 }
 
-/** The notes that are worth showing: an unknown result assumes nothing. */
+/** The notes that are worth showing. An unknown result rests on no assumption, so those notes are left out for it. */
 export function notesOf({ kind, notes }: Evaluation): readonly ResultNote[] {
   return kind === 'unknown' ? notes.filter((note) => note.kind !== 'assumption') : notes;
 }
 
-function hiddenAt(node: Node): Node {
-  return { ...spanOf(node), kind: 'null', sensitive: true };
-}
-
+/** An unknown value in the place of `node`. `message` says why it is not known. */
 export function unknownAt(node: Node, message: string): UnknownNode {
   return {
     ...spanOf(node),
@@ -85,9 +83,5 @@ export function unknownAt(node: Node, message: string): UnknownNode {
 
 /** Removes `!unsafe` marks, which only matter to Ansible. The result must not be evaluated again. */
 export function withoutUnsafeMarks(node: Node): Node {
-  if (node.kind === 'unsafe') return { ...node, kind: 'string' };
-  if (node.kind === 'list') return { ...node, items: node.items.map(withoutUnsafeMarks) };
-  if (node.kind !== 'map') return node;
-  const entries = node.entries.map((entry) => withValue(entry, withoutUnsafeMarks(entry.value)));
-  return { ...node, entries };
+  return node.kind === 'unsafe' ? { ...node, kind: 'string' } : mapParts(node, withoutUnsafeMarks);
 }

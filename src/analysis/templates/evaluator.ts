@@ -16,6 +16,7 @@ import {
   createPasswordTest,
   type Converter,
   type Path,
+  stopFor,
 } from './convert-value.js';
 import { checkUnmodelled } from './assess.js';
 import type { OldCore } from './controller.js';
@@ -30,6 +31,7 @@ import {
   inheritOrigin,
   hasSameMarks,
   type Frame,
+  innermost,
 } from './frames.js';
 import {
   describeCycle,
@@ -45,8 +47,8 @@ import { createScopes, findHidden, type TemplateScope, type Scopes, type Trial }
 import {
   createTemplateReader,
   type NamedPaths,
-  type ParsedTemplate,
   type ParsedTemplates,
+  type TemplateReader,
 } from './parse-template.js';
 import type { Evaluation, Lookup, TemplateInventory } from './template-inventory.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
@@ -56,8 +58,10 @@ export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'>
   readonly inventory: TemplateInventory;
   /** Evaluates a value of a host with all its templates. `path` names it in the chain of a cycle. */
   readonly evaluate: (scope: TemplateScope, node: Node, path: Path) => Evaluation;
-  /** Evaluates an expression, such as a condition. Its result gets the position `span`.
-   * With `asksInventory`, a name such as `environment` is the host's variable even though Ansible would hide it. */
+  /**
+   * Evaluates an expression, such as a condition. Its result gets the position `span`. With `asksInventory`, a name
+   * such as `environment` is the host's variable even though Ansible would hide it.
+   */
   readonly evaluateExpression: (
     scope: TemplateScope,
     expression: Expression,
@@ -66,17 +70,19 @@ export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'>
   ) => Evaluation;
   /** What a template has looked up when it was evaluated in this scope, in order. */
   readonly listLookups: (scope: TemplateScope, node: StringNode) => readonly Lookup[];
+  /** The names that the text of a template reads. It is not evaluated. */
   readonly listPaths: (text: string) => NamedPaths;
   /** Whether a name is written in a template that was evaluated, and so not computed from a value. */
   readonly isWritten: (name: string) => boolean;
   readonly parts: EvaluatorParts;
 }
 
-/** For a caller that drives the interpreter itself, as the renderer of files does. */
-interface EvaluatorParts
-  extends Pick<State, 'stack' | 'parse' | 'interpreter'>, Pick<Scopes, 'lookUp'> {
-  readonly convert: Converter;
-  /** Runs the action as one evaluation, whose result gets the position `span`. The others work only during it. */
+/** For a caller that drives the Jinja interpreter itself, as the renderer of files does. */
+interface EvaluatorParts extends Pick<
+  State,
+  'stack' | 'parse' | 'interpreter' | 'convert' | 'lookUp'
+> {
+  /** Runs the action as one evaluation, whose result gets the position `span`. The other parts work only during it. */
   readonly finish: (span: Span, action: () => Raw) => Evaluation;
 }
 
@@ -85,20 +91,19 @@ export interface EvaluatorOptions extends SecretOptions {
   readonly interpreter?: FileInterpreter | undefined;
   /** Pass the same to evaluators that read the same templates. */
   readonly parsed?: ParsedTemplates | undefined;
-  /** True if only results matter, and not whether an old core fails on a part of a variable that is not read. */
+  /** True if only results matter, and not whether ansible-core before 2.19 fails on an unread part of a variable. */
   readonly isForNames?: boolean;
   /** Learns of each value and template that is read. With it, no result is reused for another scope. */
   readonly noteRead?: (node: Node, path: Path, scope?: TemplateScope) => void;
 }
 
-interface State {
+interface State extends Scopes, TemplateReader {
   readonly interpreter: FileInterpreter;
-  readonly parse: (text: string) => ParsedTemplate;
-  readonly scopes: Scopes;
-  readonly isWritten: (name: string) => boolean;
+  readonly convert: Converter;
   readonly isPasswordName: (path: Path) => boolean;
   readonly readSecret: () => void;
   readonly oldCore: OldCore | undefined;
+  /** Finds out whether a template fails. Undefined in the second evaluator, which does that work. */
   readonly trial: Trial | undefined;
   /** The first frame stands for the caller. */
   readonly stack: Frame[];
@@ -111,98 +116,44 @@ export function createEvaluator(
   options: EvaluatorOptions = {},
 ): Evaluator {
   const parsed = options.parsed ?? { trees: new Map(), paths: new Map() };
-  const trial = createTrial(inventory, (own) => openEvaluator(own, { parsed }, undefined));
-  const own = options.isForNames === true ? { ...trial, failsAsWhole: () => false } : trial;
-  return openEvaluator(inventory, { ...options, parsed }, own);
+  const trial = createTrial(inventory, (withoutNotes) => openEvaluator(withoutNotes, { parsed }));
+  return openEvaluator(
+    inventory,
+    { ...options, parsed },
+    options.isForNames === true ? { ...trial, failsAsWhole: () => false } : trial,
+  );
 }
+
+type OptionsWithCache = EvaluatorOptions & { readonly parsed: ParsedTemplates };
 
 function openEvaluator(
   inventory: TemplateInventory,
-  {
-    interpreter = createFileInterpreter(),
-    parsed,
-    noteRead,
-    ...options
-  }: EvaluatorOptions & { readonly parsed: ParsedTemplates },
-  trial: Trial | undefined,
+  options: OptionsWithCache,
+  trial?: Trial,
 ): Evaluator {
-  const stack: Frame[] = [];
-  const current = (): Frame => stack.at(-1) ?? createFrame([], undefined);
-  const isPasswordName = createPasswordTest();
-  const { readSecret, ...marks } = createSecretReader(current, options);
-  const convert = createConverter({
-    isPasswordName,
-    ...marks,
-    noteRead,
-    noteOrigin: (origin) => {
-      inheritOrigin(current(), origin);
-    },
-  });
-  const scopes = createScopes(inventory, {
-    current,
-    convert,
-    trial,
-    spend: interpreter.spend,
-    resolve: (scope, node, path) => {
-      noteRead?.(node, path, scope);
-      return readResult(state, scope, node, path);
-    },
-  });
-  const { parse, listPaths, noteWritten, isWritten } = createTemplateReader(parsed);
-  const state: State = {
-    interpreter,
-    parse,
-    isWritten,
-    scopes,
-    isPasswordName,
-    readSecret,
-    oldCore: inventory.controller?.oldCore,
-    trial,
-    stack,
-    latest: noteRead ? undefined : new Map(),
-  };
-
-  const parts = { stack, parse, convert, interpreter, lookUp: scopes.lookUp };
-  return present(inventory, state, parts, { listPaths, noteWritten });
-}
-
-function present(
-  inventory: TemplateInventory,
-  state: State,
-  parts: Omit<EvaluatorParts, 'finish'>,
-  {
-    listPaths,
-    noteWritten,
-  }: Pick<ReturnType<typeof createTemplateReader>, 'listPaths' | 'noteWritten'>,
-): Evaluator {
-  const { scopes, isWritten, interpreter } = state;
-  const { convert } = parts;
+  const state = createState(inventory, options, trial);
+  const { interpreter, stack, lookUp, openScope, scopeInHostvars, listPaths, isWritten } = state;
   return {
     inventory,
-    openScope: scopes.openScope,
-    scopeInHostvars: scopes.scopeInHostvars,
+    openScope,
+    scopeInHostvars,
     listPaths,
     isWritten,
-    parts: { ...parts, finish: (span, action) => finish(state, span, action) },
+    parts: { ...state, finish: (span, action) => finish(state, span, action) },
     listLookups: (scope, node) => {
       const { lookups = [], indirect = [] } = scope.frames.get(node) ?? {};
       return [...lookups, ...indirect];
     },
-    evaluate: (scope, node, path) => {
-      const evaluation = isTemplate(node)
-        ? evaluateTemplate(state, scope, node, path)
-        : finish(state, node, () => convert(node, path, scope));
-      return complete(state, evaluation, { scope, node, path });
-    },
+    evaluate: (scope, node, path) => evaluateNode(state, scope, node, path),
     evaluateExpression: (scope, { text, node }, span, asksInventory = false) => {
-      noteWritten(text);
+      state.noteWritten(text);
       return finish(state, span, () =>
         interpreter.render(
           { text, statements: [{ type: 'output', value: node }] },
           {
             lookUp: (name) =>
-              scopes.lookUp(scope, name, asksInventory ? findHidden(scope, name) : undefined),
-            finder: finderOf(state.stack, scope),
+              lookUp(scope, name, asksInventory ? findHidden(scope, name) : undefined),
+            finder: finderOf(stack, scope),
           },
         ),
       );
@@ -210,25 +161,64 @@ function present(
   };
 }
 
-/** Adds what only shows in the whole variable. An old core evaluates all of it to read any part. */
-function complete(
-  { oldCore, trial }: State,
-  evaluation: Evaluation,
-  {
-    scope,
-    node,
-    path,
-  }: { readonly scope: TemplateScope; readonly node: Node; readonly path: Path },
-): Evaluation {
+function createState(
+  inventory: TemplateInventory,
+  options: OptionsWithCache,
+  trial: Trial | undefined,
+): State {
+  const { interpreter = createFileInterpreter(), noteRead } = options;
+  const stack: Frame[] = [];
+  const current = (): Frame => innermost(stack);
+  const isPasswordName = createPasswordTest();
+  const secrets = createSecretReader(current, options);
+  const convert = createConverter({
+    ...secrets,
+    isPasswordName,
+    noteRead,
+    noteOrigin: (origin) => {
+      inheritOrigin(current(), origin);
+    },
+  });
+  const state: State = {
+    ...createTemplateReader(options.parsed),
+    ...createScopes(inventory, {
+      current,
+      convert,
+      trial,
+      spend: interpreter.spend,
+      resolve: (scope, node, path) => {
+        noteRead?.(node, path, scope);
+        return readResult(state, scope, node, path);
+      },
+    }),
+    interpreter,
+    convert,
+    isPasswordName,
+    readSecret: secrets.readSecret,
+    oldCore: inventory.controller?.oldCore,
+    trial,
+    stack,
+    latest: noteRead ? undefined : new Map(),
+  };
+  return state;
+}
+
+function evaluateNode(state: State, scope: TemplateScope, node: Node, path: Path): Evaluation {
+  const { oldCore, trial } = state;
+  const evaluation = isTemplate(node)
+    ? evaluateTemplate(state, scope, node, path)
+    : finish(state, node, () => state.convert(node, path, scope));
   if (evaluation.kind === 'unknown')
     return evaluation.obstacle === tooDeep
       ? { ...evaluation, obstacle: findEndlessValue(scope, node, path) ?? tooDeep }
       : evaluation;
+  // Before 2.19, Ansible evaluates a whole variable to read any part of it.
   return oldCore !== undefined && trial?.failsAsWhole(scope, String(path[0])) === true
     ? { ...evaluation, notes: addOldCoreNote(evaluation.notes, oldCore) }
     : evaluation;
 }
 
+/** Keeps the result in the frame of the template, so that hosts which share the frame share the result too. */
 function evaluateTemplate(
   state: State,
   scope: TemplateScope,
@@ -248,12 +238,13 @@ function evaluateTemplate(
   return isLimited ? evaluation : (frame.evaluation ??= evaluation);
 }
 
+/** Runs `start` as one evaluation, resolves all placeholders in its value, and describes the outcome. */
 function finish(
   { interpreter, stack, isWritten, oldCore }: State,
   span: Span,
   start: () => Raw,
 ): Evaluation {
-  const caller = createFrame([], undefined);
+  const caller = createFrame();
   while (stack.length > 0) stack.pop();
   stack.push(caller);
   const result = interpreter.finish(start);
@@ -283,11 +274,12 @@ function finish(
 /** Evaluates a template for the innermost frame. Templates inside its value stay placeholders. */
 function resolve(state: State, scope: TemplateScope, node: StringNode, path: Path): Value {
   const { stack } = state;
-  const reader = stack.at(-1) ?? createFrame([], undefined);
+  const reader = innermost(stack);
   let frame = scope.frames.get(node);
   if (frame === undefined || (frame.value === undefined && !stack.includes(frame)))
-    frame = evaluateFrame(state, scope, node, { path, reader });
+    frame = evaluateFrame(state, scope, node, path);
   else if (frame.value === undefined) {
+    // The template is still being evaluated, so it reads itself.
     const chain = stack.slice(stack.indexOf(frame));
     reader.isSecret ||= chain.some(({ isSecret }) => isSecret);
     return stopAt(unknownBecause(describeCycle(chain)));
@@ -302,24 +294,27 @@ function resolve(state: State, scope: TemplateScope, node: StringNode, path: Pat
   return unknown === undefined ? value : stopAt(unknown);
 }
 
-/** For a template that another reads. Its name may make its result a secret, and so may the text around its outputs. */
+/**
+ * Evaluates a template that another one reads, and tells the reader if the result looks like a secret. The name of the
+ * variable may make it one, and so may its text, as in `"https://bob:{{ word }}@host"`.
+ */
 function readResult(state: State, scope: TemplateScope, node: StringNode, path: Path): Value {
   const value = resolve(state, scope, node, path);
-  const [reader, frame] = [state.stack.at(-1), scope.frames.get(node)];
-  if (typeof value !== 'string' || reader === undefined || frame === undefined) return value;
+  const frame = scope.frames.get(node);
+  if (typeof value !== 'string' || frame === undefined) return value;
   const result = { kind: 'unsafe', value, source: node.source, start: node.start, end: node.end };
-  reader.readsHidden ||= frame.isHidden ??= hidePlainSecrets(result, path) !== result;
+  innermost(state.stack).readsHidden ||= frame.isHidden ??=
+    hidePlainSecrets(result, path) !== result;
   return value;
 }
 
-/** After an exceeded limit the frame has no value, and is evaluated again when it is next read. */
-function evaluateFrame(
-  state: State,
-  scope: TemplateScope,
-  node: StringNode,
-  { path, reader }: { readonly path: Path; readonly reader: Frame },
-): Frame {
+/**
+ * Evaluates a template in a new frame, or reuses its last frame if this host gives it the same values. After an
+ * exceeded limit the frame has no value, and is evaluated again when it is next read.
+ */
+function evaluateFrame(state: State, scope: TemplateScope, node: StringNode, path: Path): Frame {
   const { interpreter, stack, latest } = state;
+  const reader = innermost(stack);
   const frame = createFrame(path, scope.isTask ? undefined : scope.host);
   scope.frames.set(node, frame);
   const depth = stack.push(frame) - 1;
@@ -347,16 +342,15 @@ function evaluateFrame(
 
 /** Repeats the lookups of an earlier evaluation, until one gives another value. */
 function hasSameInput(
-  { scopes, oldCore }: State,
+  { lookUp, oldCore }: State,
   scope: TemplateScope,
   frame: Frame,
   earlier: Frame,
 ): boolean {
-  // For an old core, it matters whether a copied number or null is written or comes from a template.
+  // Before 2.19, it matters whether a copied number or null is written or comes from a template.
   if (oldCore !== undefined && earlier.lookups.length === 1 && isNumberOrNull(earlier.value))
     return false;
-  for (const { name, value } of earlier.lookups)
-    if (scopes.lookUp(scope, name) !== value) return false;
+  for (const { name, value } of earlier.lookups) if (lookUp(scope, name) !== value) return false;
   return !frame.isSecret && hasSameMarks(frame, earlier);
 }
 
@@ -366,7 +360,7 @@ function render(state: State, scope: TemplateScope, node: StringNode, frame: Fra
   if (parsed.usesSets) addNotes(frame, [setOrderNote]);
   frame.ignoresGroupOrder = parsed.ignoresGroupOrder;
   const lookUp = (name: string): Raw | undefined =>
-    state.scopes.lookUp(scope, name, node.variables?.get(name));
+    state.lookUp(scope, name, node.variables?.get(name));
   const asked: LookedUp[] = [];
   const readVariable = (name: string, hasDefault: boolean): Raw | undefined => {
     const raw = lookUp(name);
@@ -379,7 +373,7 @@ function render(state: State, scope: TemplateScope, node: StringNode, frame: Fra
     finder: finderOf(state.stack, scope),
   });
   if (parsed.inspectsTypes && frame.hasOpaqueType)
-    stopAt(unknownBecause({ kind: 'unsupported', message: 'only Ansible knows this type' }));
+    stopFor('unsupported', 'only Ansible knows this type');
   checkUnmodelled(frame, { scope, node, template: parsed.template, value, asked }, state.oldCore);
   return value;
 }

@@ -1,6 +1,9 @@
-/** Gives the lookups of a template the files of its scope, and tells the frame of the template what they have read. */
+/**
+ * Lets lookups such as `lookup('file', 'motd')` find files as the task around them would. Each search is recorded in
+ * the frame of the template that makes it, since the same template may find another file in another role.
+ */
 import type { Finder } from '../../formats/jinja/template-files.js';
-import { createFrame, type Frame } from './frames.js';
+import { type Frame, innermost, addInput } from './frames.js';
 import type { TemplateScope } from './scopes.js';
 
 /** Undefined if the scope is not that of a task. */
@@ -9,11 +12,11 @@ export function finderOf(
   { variables: { openFinder } }: TemplateScope,
 ): Finder | undefined {
   if (openFinder === undefined) return undefined;
-  const current = (): Frame => stack.at(-1) ?? createFrame([], undefined);
+
   const open = (): Finder => {
-    current().hasSearched = true;
+    innermost(stack).hasSearched = true;
     return openFinder((inputs) => {
-      (current().inputs ??= []).push(inputs);
+      addInput(innermost(stack), inputs);
     });
   };
   return {
@@ -22,7 +25,7 @@ export function finderOf(
       const file = open().load(use, name);
       // Up to 2.18, the lookup turns a result that looks like JSON into a map or list.
       if (use === 'template')
-        current().readsDiffering ||= /^\s*(?:\[|\{(?![{%#]))/.test(file?.text ?? '');
+        innermost(stack).readsDiffering ||= /^\s*(?:\[|\{(?![{%#]))/.test(file?.text ?? '');
       return file;
     },
   };

@@ -1,6 +1,7 @@
 /**
- * The templates that are being evaluated, innermost last. Each frame collects what its template
- * reads, and passes its secrecy and its notes on to the template that reads it.
+ * A *frame* is the record of one evaluation of a template: what it has read, whether any of that is secret, and its
+ * result. The evaluator keeps a stack of frames, innermost last. For `url: "https://{{ host }}"` and `host: "{{ name
+ * }}.org"`, the frame of `host` lies above that of `url`, and passes its secrecy and its notes on to it.
  */
 import type { Input, Inputs, Raw, Unknown, Value } from '../../formats/jinja/expressions.js';
 import type { Path } from './convert-value.js';
@@ -17,8 +18,9 @@ export interface Frame {
   lookups: { readonly name: string; readonly value: Raw | undefined }[];
   /** What it has read from `hostvars`, `groups` and `vars`. */
   indirect: Lookup[] | undefined;
-  /** Only for template files: all that it has read, also through other templates. */
+  /** All that it has read, also through other templates. Only the engine of `../host-files/` collects these. */
   inputs: (Input | Inputs)[] | undefined;
+  /** These three have the same meaning as in an `Evaluation`. */
   isSecret: boolean;
   hasPassword: boolean;
   readsHidden: boolean;
@@ -32,15 +34,18 @@ export interface Frame {
   hasOpaqueType: boolean;
   /** True if its own text only sorts or counts the hosts of groups. */
   ignoresGroupOrder: boolean;
-  /** Whether a template that it has read may return escaped text, and whether it may itself. */
+  /** True if a template that it has read may return text from a filter such as `escape`. */
   readsEscaped: boolean;
+  /** True if it may return such text itself. */
   isEscaped: boolean;
-  /** Whether the installed old core may evaluate what it has read differently, or the template itself. */
+  /** True if the installed ansible-core is older than 2.19, and may evaluate something that it has read differently. */
   readsDiffering: boolean;
+  /** True if that version may evaluate the template itself differently. */
   differs: boolean;
   notes: readonly ResultNote[];
   /** Undefined until the template is evaluated. Templates inside the value are still placeholders. */
   value: Value | undefined;
+  /** Set if the result is not known. */
   unknown: Unknown | undefined;
   /** The complete result, once it was asked for. */
   evaluation: Evaluation | undefined;
@@ -51,7 +56,7 @@ const noNotes: readonly ResultNote[] = [];
 /** More notes than this help nobody, and would make `hostvars` of many hosts quadratic. */
 const maxNotes = 20;
 
-export function createFrame(path: Path, host: string | undefined): Frame {
+export function createFrame(path: Path = [], host?: string): Frame {
   return {
     path,
     host,
@@ -77,6 +82,16 @@ export function createFrame(path: Path, host: string | undefined): Frame {
   };
 }
 
+/** The frame of the template that is being evaluated. Outside an evaluation, it is one that nobody reads. */
+export function innermost(stack: readonly Frame[]): Frame {
+  return stack.at(-1) ?? createFrame();
+}
+
+/** Records that the template of the frame has read something. */
+export function addInput(frame: Frame, input: Input | Inputs | undefined): void {
+  if (input !== undefined) (frame.inputs ??= []).push(input);
+}
+
 export function addNotes(frame: Frame, notes: readonly ResultNote[]): void {
   if (notes.length === 0 || notes === frame.notes) return;
   if (frame.notes.length === 0) frame.notes = notes;
@@ -84,6 +99,7 @@ export function addNotes(frame: Frame, notes: readonly ResultNote[]): void {
     frame.notes = distinctNotes([...frame.notes, ...notes]);
 }
 
+/** Passes the secrecy, notes and inputs of a template on to the template that reads it. */
 export function inherit(reader: Frame, read: Frame): void {
   reader.isSecret ||= read.isSecret;
   reader.hasPassword ||= read.hasPassword;
@@ -93,7 +109,7 @@ export function inherit(reader: Frame, read: Frame): void {
   reader.readsEscaped ||= read.isEscaped;
   reader.readsDiffering ||= read.readsDiffering || read.differs;
   addNotes(reader, read.notes);
-  if (read.inputs !== undefined) (reader.inputs ??= []).push(read.inputs);
+  addInput(reader, read.inputs);
 }
 
 /** Reading a computed value counts as reading what it was made from. */
@@ -101,7 +117,7 @@ export function inheritOrigin(reader: Frame, { inputs, readsHidden, notes }: Ori
   reader.readsHidden ||= readsHidden;
   reader.readsDiffering ||= notes.some(isOldCoreNote);
   addNotes(reader, notes);
-  if (inputs !== undefined) (reader.inputs ??= []).push(inputs);
+  addInput(reader, inputs);
 }
 
 /** Whether two evaluations pass the same secrecy and notes on to their readers. */

@@ -1,4 +1,7 @@
-/** A result that was computed from a hidden value is hidden too. */
+/**
+ * For output that tends to be published: an evaluator whose results count as secret if they have read an unencrypted
+ * secret, such as a plain `db_password`.
+ */
 import type { Evaluator } from './evaluator.js';
 
 export function hidingResults(evaluator: Evaluator): Evaluator {

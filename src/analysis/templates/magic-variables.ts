@@ -1,7 +1,7 @@
 /**
- * The table of the variables that Ansible sets itself, as far as they are known before a run. Every reader of
- * templates gets them here. `members.ts` has `groups` and `hostvars`, and `../layers/own-names.ts` says which
- * values of a project replace them.
+ * Ansible's magic variables, such as `inventory_hostname` and `role_path`, as far as their values are known before a
+ * run. This is one table from each name to the function that computes its value. `members.ts` has `groups` and
+ * `hostvars`, and `ansible/layers/own-names.ts` says when a variable of the project replaces a magic one.
  */
 import { dirname } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -11,8 +11,8 @@ import type { ReadInventory } from '../../ansible/output/read-back.js';
 import type { TemplateInventory } from './template-inventory.js';
 
 /**
- * Where a template is read. Each member is undefined if it is not known there. `Names` is the form in which
- * the reader has the lists that may be long or undecided.
+ * Where a template is read. Each field is undefined if it is not known there. `Names` is the caller's type for a list
+ * of hosts or groups, which may be long or only partly known.
  */
 export interface Situation<Names> {
   readonly host: () => string | undefined;
@@ -54,7 +54,7 @@ type MagicValue<Names> = Names | readonly string[] | string | boolean | null | u
 type MagicVariable = <Names>(situation: Situation<Names>) => MagicValue<Names>;
 
 /** The variables that `hostvars` has too. */
-const ofHost: Readonly<Record<string, MagicVariable>> = {
+const variablesInHostvars: Readonly<Record<string, MagicVariable>> = {
   inventory_hostname: ({ host }) => host(),
   inventory_hostname_short: ({ host }) => {
     const name = host();
@@ -79,7 +79,7 @@ const playHosts = [
 ];
 const readPlayHosts: MagicVariable = ({ play }) => play?.hosts();
 
-const ofTask: Readonly<Record<string, MagicVariable>> = {
+const variablesOfTasks: Readonly<Record<string, MagicVariable>> = {
   role_path: ({ role }) => role?.path,
   role_name: ({ role }) => role?.name,
   ansible_collection_name: ({ role }) => role?.collection,
@@ -91,18 +91,18 @@ const ofTask: Readonly<Record<string, MagicVariable>> = {
 };
 
 export const magicVariables: ReadonlyMap<string, MagicVariable> = new Map(
-  Object.entries({ ...ofHost, ...ofTask }),
+  Object.entries({ ...variablesInHostvars, ...variablesOfTasks }),
 );
 
 export function isInHostvars(name: string): boolean {
-  return Object.hasOwn(ofHost, name);
+  return Object.hasOwn(variablesInHostvars, name);
 }
 
 export function namesPlayHosts(name: string): boolean {
   return playHosts.includes(name);
 }
 
-/** The value for a host before any play. */
+/** The value of a magic variable for a host, before any play has run. */
 export function findMagicValue(
   inventory: TemplateInventory,
   host: string,
@@ -114,11 +114,14 @@ export function findMagicValue(
     inventoryFiles: inventory.files,
     playbookDir: inventory.playbookDir,
   });
-  // Only a command line gives a boolean or null.
+  // Only the flags of a command line give a boolean or null, and there are none here.
   return typeof value === 'boolean' ? undefined : (value ?? undefined);
 }
 
-/** With several files, it is not known which of them first defines a host. */
+/**
+ * The path that all items have, or undefined if they differ. With several inventory files, it is not known which of
+ * them first defines a host.
+ */
 function commonValue([first, ...others]: readonly string[]): string | undefined {
   return others.every((other) => other === first) ? first : undefined;
 }

@@ -1,6 +1,7 @@
 /**
- * `groups` and `hostvars`, for every reader of templates. They have the groups and hosts of the inventory.
- * What a task may have added to these is unknown, and never missing or empty.
+ * Builds the values of `groups` and `hostvars` for the Jinja engine. They have the groups and hosts of the inventory.
+ * If a task such as `add_host` may have added to them, reading that part ends the evaluation as unknown, so that it
+ * never looks missing or empty.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
@@ -8,15 +9,17 @@ import { lazyDict, list, stopAt, type Input, type Raw } from '../../formats/jinj
 import { decisive } from '../../formats/jinja/template-files.js';
 import { countOrderedHosts, hasFixedOrder } from '../../ansible/output/group-order.js';
 import type { ReadInventory } from '../../ansible/output/read-back.js';
-import { deferred, unknownBecause } from './convert-value.js';
-import { addNotes, type Frame } from './frames.js';
+import { deferred, unknownBecause, stopFor } from './convert-value.js';
+import { addNotes, type Frame, addInput } from './frames.js';
 import { assumption, type ResultNote } from './notes.js';
 import { groupOrderNote } from './result-order.js';
 import type { Members, Obstacle } from './template-inventory.js';
 
-/** The evaluation that reads them. */
+/** The evaluation that reads `groups` or `hostvars`. */
 interface Reader {
+  /** The frame of the template that is being evaluated. */
   readonly current: () => Frame;
+  /** Counts work towards the limits of the engine. */
   readonly spend: (steps: number) => void;
 }
 
@@ -38,8 +41,8 @@ export const gainedHosts: Obstacle = {
   message: 'a play may add hosts to the group',
 };
 
-/** What all steps with the same inventory share. The inputs let `diff` compare two results that are not known. */
-const sharedOf = oncePerObject((_inventory: ReadInventory) => ({
+/** The values that all tasks with the same inventory share. */
+const cachesOf = oncePerObject((_inventory: ReadInventory) => ({
   lists: new Map<string, ReturnType<typeof list>>(),
   notes: new Map<string, ResultNote>(),
   inputs: new Map<string, Input>(),
@@ -59,12 +62,15 @@ export function createGroups(members: Members, reader: Reader): Raw {
       noteInput(inventory, reader, 'groups', () =>
         names.map((group) => [group, inventory.membersOf(group)]).join(),
       );
-      return stopAtRunTime('a play may add groups');
+      return stopFor('run-time', 'a play may add groups');
     },
   );
 }
 
-/** A group of the inventory certainly exists, so a doubt about its hosts counts only once these are read. */
+/**
+ * The value of `groups[group]`. A group of the inventory certainly exists, so `'web' in groups` is known even if a task
+ * may add hosts to `web`.
+ */
 function findGroup(members: Members, reader: Reader, group: string): Raw | undefined {
   const inventory = members.read();
   const exists = inventory.groups.has(group);
@@ -82,9 +88,9 @@ function findGroup(members: Members, reader: Reader, group: string): Raw | undef
       addNotes(reader.current(), [assumption(group, `no play creates the group \`${group}\``)]);
     return undefined;
   }
-  const hosts = memo(sharedOf(inventory).lists, group, () => list(inventory.membersOf(group)));
+  const hosts = memo(cachesOf(inventory).lists, group, () => list(inventory.membersOf(group)));
   if (reader.current().ignoresGroupOrder || hasFixedOrder(inventory, group)) return hosts;
-  const note = memo(sharedOf(inventory).notes, group, () =>
+  const note = memo(cachesOf(inventory).notes, group, () =>
     groupOrderNote({ name: group, orderedHosts: countOrderedHosts(inventory, group) }),
   );
   return deferred(() => {
@@ -103,8 +109,8 @@ export function createHostvars(
     (host) => {
       if (members.read().hosts.has(host)) return variablesOf(host);
       if (controllerNames.has(host))
-        stopAtRunTime('the implicit `localhost` only exists while a play runs');
-      if (members.mayHaveMore('host')) stopAtRunTime('only a run has this host');
+        stopFor('run-time', 'the implicit `localhost` only exists while a play runs');
+      if (members.mayHaveMore('host')) stopFor('run-time', 'only a run has this host');
       if (members.isBeforePlays === true)
         addNotes(reader.current(), [assumption(host, `no play adds the host \`${host}\``)]);
       return undefined;
@@ -114,22 +120,21 @@ export function createHostvars(
       reader.spend(inventory.hosts.size);
       if (!members.mayHaveMore('host')) return [...inventory.hosts];
       noteInput(inventory, reader, 'hostvars', () => [...inventory.hosts].join());
-      return stopAtRunTime('a play may add hosts');
+      return stopFor('run-time', 'a play may add hosts');
     },
   );
   return { ...dict, listKnownValues: () => Array.from(members.read().hosts, variablesOf) };
 }
 
+/** Records the members that are known, so that `diff` can compare two results that are not. */
 function noteInput(
   inventory: ReadInventory,
   { current }: Reader,
   name: string,
   describe: () => string,
 ): void {
-  const input = memo(sharedOf(inventory).inputs, name, () => decisive(name, describe()));
-  (current().inputs ??= []).push(input);
-}
-
-export function stopAtRunTime(message: string): never {
-  return stopAt(unknownBecause({ kind: 'run-time', message }));
+  addInput(
+    current(),
+    memo(cachesOf(inventory).inputs, name, () => decisive(name, describe())),
+  );
 }

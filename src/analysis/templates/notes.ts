@@ -1,4 +1,7 @@
-/** Notes on what could make a play see another result of a template. */
+/**
+ * A result of a template is computed without running the plays, so a real run may get another. A *note* is a sentence
+ * that tells the user why, such as "the result assumes that `port` is not defined".
+ */
 
 export type ResultNote = { readonly text: string } & (
   | {

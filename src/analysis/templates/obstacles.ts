@@ -1,4 +1,7 @@
-/** Says in words why the result of a template is not known. */
+/**
+ * An *obstacle* is the reason why the result of a template is not known, such as "`port` is not defined". This file
+ * words the obstacles for the errors of the Jinja engine and for cycles, and removes from them what may be a secret.
+ */
 import { nameChain } from '../../base/text/name-chain.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -21,7 +24,7 @@ export const encryptedWithSops: Obstacle = {
 
 export const tooDeep: Obstacle = { kind: 'limit', message: 'the templates are nested too deeply' };
 
-const tooMuchWork: Obstacle = {
+export const tooMuchWork: Obstacle = {
   kind: 'limit',
   message: 'it exceeds the limits on the work and size of templates',
 };
@@ -35,8 +38,8 @@ const withoutValues: Partial<Record<Obstacle['kind'], string>> = {
 };
 
 /**
- * For a template that has read a password. Even the name of a variable or a filter may be computed
- * from it, so a message stays only if it quotes one name that is written in a template.
+ * The obstacle to show for a template that has read a password. Even the name of a variable or a filter may be computed
+ * from the password, so a message stays only if it quotes one name that is written in a template.
  */
 export function hideValues(obstacle: Obstacle, isWritten: (text: string) => boolean): Obstacle {
   const { kind, subject } = obstacle;
@@ -45,7 +48,10 @@ export function hideValues(obstacle: Obstacle, isWritten: (text: string) => bool
   return replacement === undefined ? obstacle : { kind, message: replacement };
 }
 
-/** A variable such as `vault_password` is not known to be missing while its host has an unread file. */
+/**
+ * Softens the message for an undefined variable if a file of the host was not read, since that may set
+ * `vault_password`, for example.
+ */
 export function allowForUnread(obstacle: Obstacle, hasUnreadFiles: boolean): Obstacle {
   return obstacle.kind === 'undefined' && hasUnreadFiles
     ? {
@@ -69,6 +75,7 @@ export function describeFailure(result: EvalResult): Obstacle {
     : { kind: 'error', message: `the template fails: ${message}` };
 }
 
+/** The obstacle that we have given an unknown value, or else one in the engine's words. */
 export function obstacleOf({ from, reason, subject, isUndecided }: Unknown): Obstacle {
   return (
     (from as Obstacle | undefined) ?? {
@@ -79,15 +86,15 @@ export function obstacleOf({ from, reason, subject, isUndecided }: Unknown): Obs
   );
 }
 
-/** The engine's reasons and advice are for `compose`, and would mislead here. */
+/** Removes the engine's advice, which is meant for `compose` in a typed inventory and would mislead here. */
 function withoutAdvice(reason: string): string {
   return reason.replace(/ is not (?:available|supported)\b.*/s, ' is only evaluated by Ansible');
 }
 
-type Link = Pick<Frame, 'path' | 'host'>;
+type ChainLink = Pick<Frame, 'path' | 'host'>;
 
 /** `chain` begins with the template that the last one reads again. */
-export function describeCycle(chain: readonly Link[]): Obstacle {
+export function describeCycle(chain: readonly ChainLink[]): Obstacle {
   const names = [...chain, ...chain.slice(0, 1)].map(({ path, host }) =>
     pathText(host === undefined ? path : ['hostvars', host, ...path]),
   );
@@ -105,7 +112,7 @@ export function findEndlessValue(
   start: Node,
   startPath: Path,
 ): Obstacle | undefined {
-  const chain: (Link & { readonly node: Node })[] = [];
+  const chain: (ChainLink & { readonly node: Node })[] = [];
   const seen = new Set<Node>();
   const visit = (value: Node | undefined, from: Path): Obstacle | undefined => {
     for (const { node, path } of value === undefined ? [] : listTemplates(value, from)) {

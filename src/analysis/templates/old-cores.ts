@@ -1,6 +1,7 @@
 /**
- * Which results ansible-core up to 2.18 may give differently. There, a template produces text, which is
- * then read as a Python literal if it looks like one. This does not compute those results.
+ * Finds the templates for which an *old core*, ansible-core up to 2.18, may give another result than ours. There, a
+ * template produces text, which is then read as a Python literal if it looks like one: `"{{ 40 + 40 }}"` gives the text
+ * `80`, and `"[{{ 1 }}]"` gives a list. Such results only get a note, and are not computed.
  */
 import type { StringNode } from '../../formats/yaml/node.js';
 import {
@@ -18,8 +19,9 @@ import { isTemplate } from './convert-value.js';
 import type { Frame } from './frames.js';
 import { globalNames, type TemplateScope } from './scopes.js';
 import { isOldCoreNote, type ResultNote } from './notes.js';
+import { findSoleOutput } from './parse-template.js';
 
-/** The note is the same for all results of a command. */
+/** Adds the note that an old core may give another result, unless it is there already. */
 export function addOldCoreNote(
   notes: readonly ResultNote[],
   { version }: OldCore,
@@ -39,23 +41,27 @@ export interface LookedUp {
   readonly hasDefault: boolean;
 }
 
+/** A template with its result. */
 export interface Rendered {
   readonly scope: TemplateScope;
   readonly node: StringNode;
   readonly template: TemplateText;
   readonly value: Value;
+  /** What its calls of the lookup `vars` have found. */
   readonly asked: readonly LookedUp[];
 }
 
-/** Looks at one template, and not at those that it reads. */
+/**
+ * Whether an old core may give another result for this template. The templates that it reads are judged on their own.
+ */
 export function differsOn(core: OldCore, rendered: Rendered, { lookups }: Frame): boolean {
   const { template, value } = rendered;
-  const mayLack = lookups.some((read) =>
+  const mayReadUndefined = lookups.some((read) =>
     read.value === undefined ? !globalNames.has(read.name) : isKind(read.value, 'dict'),
   );
   if (isKind(value, 'undefined')) return false;
   if (rendered.asked.some(failsAtOnce)) return true;
-  if (mayLack && guardsFilter(template)) return true;
+  if (mayReadUndefined && hasLateGuard(template)) return true;
   if (/\|\s*type_debug\b/.test(template.text)) return true;
   // Up to 2.18, `bool` returns null as it is.
   if (lookups.some((read) => read.value === null) && /\|\s*bool\b/.test(template.text)) return true;
@@ -75,48 +81,59 @@ function isKind(value: Raw | undefined, kind: string): boolean {
   return typeof value === 'object' && value?.kind === kind;
 }
 
+/** Matches the methods and filters that give tuples, which an old core prints as `(1, 2)`. */
 const makesTuples = /\b(?:items|dictsort|groupby|zip\w*|product|subelements|regex_findall)\b/;
 
-/** Whether a text may include `omit`, or a tuple that is now printed as a list. */
+/** Whether the resulting text may include `omit` or a tuple, which an old core prints in another way. */
 function printsDifferently({ text, statements }: TemplateText, result: string): boolean {
   const isJoined = statements.length > 1 || statements[0]?.type === 'for';
   if (result.includes('<<Omit>>')) return true;
   return isJoined && (/\bomit\b/.test(text) || (makesTuples.test(text) && /\[['\d]/.test(result)));
 }
 
-/** `{{ name }}` keeps a number or null, unless that comes from another template. */
+/**
+ * Whether the template is just `{{ name }}`, and that variable is no template. An old core then keeps a number or null.
+ */
 function copiesWrittenValue({ scope, node }: Rendered): boolean {
   const name = /^\{\{\s*(\w+)\s*\}\}$/.exec(node.value)?.[1];
   const written = name === undefined ? undefined : scope.variables.get(name);
   return written !== undefined && !isTemplate(written);
 }
 
-/** It may accept too much, such as brackets that do not match. */
+/**
+ * Whether an old core may read the text as a Python literal, such as `[1, 'a']` or `True`. It may accept too much, such
+ * as brackets that do not match.
+ */
 function isLiteral(text: string, { isNative }: OldCore): boolean {
   if (!isNative && !/^(?:[[{]|True$|False$)/.test(text)) return false;
+  // The text without its strings and comments.
   const rest = text.replace(/'(?:[^'\\]|\\.)*'?|"(?:[^"\\]|\\.)*"?|#.*/gs, ' ');
   const words = rest.split(/[\s[\]{}(),:]+/).filter((word) => word !== '');
   const isEnclosed = /^[[{(]/.test(rest) && /[\]}),]$/.test(rest.trimEnd());
-  return (
-    (isEnclosed || (words.length > 0 && !/[:[{]/.test(rest))) &&
-    words.every((word) =>
-      /^(?:[Tt]rue|[Ff]alse|None|null|[bru]|[-+]?(?:0[xob]\w+|[\d_]+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?)$/.test(
-        word,
-      ),
-    )
-  );
+  const isBare = words.length > 0 && !/[:[{]/.test(rest);
+  return (isEnclosed || isBare) && words.every((word) => literalWord.test(word));
 }
 
-/** Whether the template is one expression, whose last filter protects its text. */
-function endsAsText({ statements: [only, ...others] }: TemplateText, core: OldCore): boolean {
-  if (only?.type !== 'output' || others.length > 0) return false;
-  return only.value.type === 'filter' && core.textFilters.includes(shortName(only.value.name));
+/** Matches `True`, `None`, the prefix of a string such as `r`, and numbers such as `-1.5e3` or `0xff`. */
+const literalWord =
+  /^(?:[Tt]rue|[Ff]alse|None|null|[bru]|[-+]?(?:0[xob]\w+|[\d_]+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?)$/;
+
+/**
+ * Whether the template is one expression whose last filter, such as `to_json`, keeps the result from being read as a
+ * literal.
+ */
+function endsAsText(template: TemplateText, core: OldCore): boolean {
+  const output = findSoleOutput(template);
+  return output?.type === 'filter' && core.textFilters.includes(shortName(output.name));
 }
 
 const guards = new Set(['d', 'default', 'defined', 'undefined']);
 
-/** Whether it has a guard such as `x | upper | default('')`, which comes too late for an old core. */
-const guardsFilter = /* @__PURE__ */ oncePerObject(({ statements }: TemplateText): boolean => {
+/**
+ * Whether a template has a guard such as `x | upper | default('')`. An old core fails in `upper`, before it gets to the
+ * guard.
+ */
+const hasLateGuard = /* @__PURE__ */ oncePerObject(({ statements }: TemplateText): boolean => {
   const isGuard = (node: ExpressionNode): boolean =>
     (node.type === 'filter' || node.type === 'test') && guards.has(shortName(node.name));
   const isLate = (node: ExpressionNode): boolean => {

@@ -13,6 +13,7 @@ export async function withVault<T>(
   openKeyring: () => Keyring,
   attempt: (decrypt: Decrypt) => T,
 ): Promise<T> {
+  /** For each ciphertext, its plain text or why it cannot be read. */
   const answers = new Map<string, string | Obstacle>();
   const passwords: Decrypted[] = [];
   const wanted = new Set<string>();
@@ -35,8 +36,12 @@ export async function withVault<T>(
       if (tryPasswords(ciphertext) !== undefined) continue;
       const opened = await openKeyring().decrypt(ciphertext);
       if (opened.ok) passwords.push(opened.value);
-      const message = opened.ok ? '' : `${encrypted.message}, and ${opened.error.message}`;
-      answers.set(ciphertext, opened.ok ? opened.value.plaintext : { ...encrypted, message });
+      answers.set(
+        ciphertext,
+        opened.ok
+          ? opened.value.plaintext
+          : { ...encrypted, message: `${encrypted.message}, and ${opened.error.message}` },
+      );
     }
     wanted.clear();
   }

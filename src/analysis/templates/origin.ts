@@ -33,7 +33,7 @@ export function withOrigin(node: Node, origin: Origin): Node {
   );
 }
 
-/** For a list or map whose parts have origins of their own. */
+/** Gives only the node itself the origin. The parts of a list or map keep theirs. */
 export function withOwnOrigin(node: Node, origin: Origin): Node {
   const marks = { [originKey]: origin };
   return { ...node, ...marks };

@@ -1,7 +1,11 @@
 /** What the text of a template alone shows: its syntax tree, and the variables that it names. */
 import { memo } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
-import { expressionsIn, type TemplateText } from '../../formats/jinja/expressions.js';
+import {
+  expressionsIn,
+  type TemplateText,
+  type ExpressionNode,
+} from '../../formats/jinja/expressions.js';
 import { scanJinja } from '../../formats/jinja/scan-jinja.js';
 import { parseVariable, hasFilter } from '../../formats/jinja/template-files.js';
 import { listOpenReads } from '../jinja/open-reads.js';
@@ -10,17 +14,19 @@ import { listReadsOfText } from '../jinja/read-text.js';
 import { dependsOnGroupOrder, dependsOnSetOrder } from './result-order.js';
 import type { Obstacle } from './template-inventory.js';
 
-export type ParsedTemplate = {
-  /** True if the result may be in the order of a Python set, which differs between runs. */
-  readonly usesSets: boolean;
-  /** True if it asks for Python types, which differ for encrypted strings and `hostvars`. */
-  readonly inspectsTypes: boolean;
-  /** True if it only sorts or counts the hosts of groups. */
-  readonly ignoresGroupOrder: boolean;
-} & (
-  | { readonly template: TemplateText; readonly obstacle?: undefined }
+/** A syntax tree with what it shows, or the reason why the text cannot be parsed. */
+export type ParsedTemplate =
   | { readonly obstacle: Obstacle }
-);
+  | {
+      readonly obstacle?: undefined;
+      readonly template: TemplateText;
+      /** True if the result may be in the order of a Python set, which differs between runs. */
+      readonly usesSets: boolean;
+      /** True if it asks for Python types, which differ for encrypted strings and `hostvars`. */
+      readonly inspectsTypes: boolean;
+      /** True if it only sorts or counts the hosts of groups. */
+      readonly ignoresGroupOrder: boolean;
+    };
 
 /** The names that a template reads, each with the constant keys that follow it, such as `db.host`. */
 export type NamedPaths = ReadonlyMap<string, readonly (readonly string[])[]>;
@@ -31,16 +37,17 @@ export interface ParsedTemplates {
   readonly paths: Map<string, NamedPaths>;
 }
 
-/** Returns functions that read each text once. */
-export function createTemplateReader({ trees, paths }: ParsedTemplates): {
+export interface TemplateReader {
   readonly parse: (text: string) => ParsedTemplate;
   readonly listPaths: (text: string) => NamedPaths;
   /** Adds a text that is not parsed here to those that `isWritten` knows. */
   readonly noteWritten: (text: string) => void;
   /** Whether each part of a dotted name is a word in a text that was parsed or noted. */
   readonly isWritten: (name: string) => boolean;
-} {
-  const parsed = new Map<string, ParsedTemplate>();
+}
+
+/** Returns functions that read each text once. */
+export function createTemplateReader({ trees, paths }: ParsedTemplates): TemplateReader {
   const texts = new Set<string>();
   const words = new Set<string>();
   const noteWritten = (text: string): void => {
@@ -48,78 +55,83 @@ export function createTemplateReader({ trees, paths }: ParsedTemplates): {
     texts.add(text);
     for (const word of text.split(/\W+/)) if (word !== '') words.add(word);
   };
-  const noteAndParse = (text: string): ParsedTemplate => {
-    noteWritten(text);
-    return memo(trees, text, parse);
-  };
   return {
     noteWritten,
     isWritten: (name) => name.split('.').every((part) => words.has(part)),
-    parse: (text) => memo(parsed, text, noteAndParse),
+    parse(text) {
+      noteWritten(text);
+      return memo(trees, text, parse);
+    },
     listPaths: (text) => memo(paths, text, listPaths),
   };
 }
 
-/** For a template with statements. It fits `groups.all | first`, but not `groups.all | sort`. */
+/**
+ * Matches a use of `groups` that may depend on the order of the hosts: `groups.all | first`, but not `groups.all |
+ * sort`.
+ */
 const groupsInOrder =
   /\bgroups\b(?!(?:\.\w+|\[[^[\]]{1,200}\])\s*\|\s*(?:sort|length|count)\b(?!\s*\())/;
 
+/** Matches a filter that gives a Python set, as in `a | union(b)` or `map('difference', b)`. */
+const setFilter = /[|.'"]\s*(?:union|intersect|(?:symmetric_)?difference)\b/;
+
 function parse(text: string): ParsedTemplate {
-  const traits = {
-    usesSets: /[|.'"]\s*(?:union|intersect|(?:symmetric_)?difference)\b/.test(text),
-    ignoresGroupOrder: text.includes('groups') && !groupsInOrder.test(text),
-    inspectsTypes: /\b(?:type_debug|vault_encrypted)\b/.test(text),
-  };
   const parsed = parseVariable(text);
-  if ('template' in parsed) {
-    const { template } = parsed;
-    const usesSets =
-      traits.usesSets &&
-      (text.includes('{%') ||
-        expressionsIn(template.statements).some((node) => dependsOnSetOrder(node)));
-    const ignoresGroupOrder =
-      text.includes('groups') && !text.includes('{%')
-        ? !expressionsIn(template.statements).some((node) => dependsOnGroupOrder(node))
-        : traits.ignoresGroupOrder;
-    return { ...traits, usesSets, ignoresGroupOrder, template };
+  if ('error' in parsed) {
+    const { kind, message, unknownPlugin } = parsed.error;
+    const isInvalid = kind === 'syntax' && unknownPlugin === undefined;
+    return {
+      obstacle: isInvalid
+        ? { kind: 'error', message: `the template is invalid: ${message}`, isSyntaxError: true }
+        : { kind: kind === 'limit' ? kind : 'unsupported', message, subject: unknownPlugin?.name },
+    };
   }
-  const { kind, message, unknownPlugin } = parsed.error;
-  const isInvalid = kind === 'syntax' && unknownPlugin === undefined;
+  const { template } = parsed;
+  const hasExpression = (test: (node: ExpressionNode) => boolean): boolean =>
+    expressionsIn(template.statements).some((node) => test(node));
+  // The tree does not show where a value goes after `{% set %}` or `{% for %}`, so there the text decides.
+  const hasStatements = text.includes('{%');
+  const needsGroupOrder = (): boolean =>
+    hasStatements ? groupsInOrder.test(text) : hasExpression(dependsOnGroupOrder);
   return {
-    ...traits,
-    obstacle: isInvalid
-      ? { kind: 'error', message: `the template is invalid: ${message}`, isSyntaxError: true }
-      : { kind: kind === 'limit' ? kind : 'unsupported', message, subject: unknownPlugin?.name },
+    template,
+    usesSets: setFilter.test(text) && (hasStatements || hasExpression(dependsOnSetOrder)),
+    ignoresGroupOrder: text.includes('groups') && !needsGroupOrder(),
+    inspectsTypes: /\b(?:type_debug|vault_encrypted)\b/.test(text),
   };
 }
 
-/** The filter that we lack, if the whole result of a template passes through one. */
+/** The expression of a template that is one `{{ … }}` and nothing else. */
+export function findSoleOutput({ statements }: TemplateText): ExpressionNode | undefined {
+  const [only, second] = statements;
+  return only?.type === 'output' && second === undefined ? only.value : undefined;
+}
+
+/** The name of a filter that our engine does not have, if the whole result of a template passes through one. */
 export function findLackingFilter(parsed: ParsedTemplate): string | undefined {
-  const [only, second] = parsed.obstacle ? [] : parsed.template.statements;
-  if (only?.type !== 'output' || second !== undefined) return undefined;
-  for (let node = only.value; node.type === 'filter'; node = node.value)
+  const output = parsed.obstacle ? undefined : findSoleOutput(parsed.template);
+  for (let node = output; node?.type === 'filter'; node = node.value)
     if (!hasFilter(node.name)) return node.name;
   return undefined;
 }
 
-/** In a template that cannot be parsed, the tokens say which words are variables. */
 function listPaths(text: string): NamedPaths {
   const { statements } = parseText(text, 'value');
   const paths = new Map<string, (readonly string[])[]>();
   const add = (name = '', keys: readonly string[] = []): void =>
     void memo(paths, name, () => []).push(keys);
-  for (const { kind, text: name } of statements.length > 0 ? [] : scanJinja(text, 'template'))
-    if (kind === 'variable') add(name);
-  for (const { name, keys, through } of listReadsOfText({
-    value: text,
-    span: nowhere,
-    form: 'value',
-  }))
+  // In a template that cannot be parsed, the tokens say which words are variables.
+  const tokens = statements.length > 0 ? [] : scanJinja(text, 'template');
+  for (const token of tokens) if (token.kind === 'variable') add(token.text);
+  const reads = listReadsOfText({ value: text, span: nowhere, form: 'value' });
+  for (const { name, keys, through } of reads)
     if (through === 'name')
       add(
         name,
         keys.map(({ key }) => key),
       );
+  // A pattern of one part is a whole name, as in `lookup('vars', 'port')`.
   for (const { pattern } of listOpenReads(statements)) if (pattern.length === 1) add(pattern[0]);
   paths.delete('omit');
   return paths;

@@ -4,8 +4,7 @@
  * show in the results of other templates.
  */
 import { isSopsText } from '../../formats/yaml/read/sops-values.js';
-import { stopAt } from '../../formats/jinja/expressions.js';
-import { unknownBecause, type Placeholders } from './convert-value.js';
+import { unknownBecause, type ReadListeners, stopFor } from './convert-value.js';
 import type { Frame } from './frames.js';
 import { encrypted, encryptedWithSops } from './obstacles.js';
 import type { Obstacle } from './template-inventory.js';
@@ -19,12 +18,12 @@ export interface SecretOptions {
   readonly reveals?: boolean | undefined;
 }
 
-interface SecretReader extends Pick<Placeholders, 'mark' | 'decrypt'> {
-  /** Only during an evaluation, before the secret is used. */
+interface SecretReader extends Pick<ReadListeners, 'mark' | 'decrypt'> {
+  /**
+   * Marks the running evaluation as secret, and ends it unless secrets are revealed. Call it before the secret is used.
+   */
   readonly readSecret: () => void;
 }
-
-const readsSecret: Obstacle = { kind: 'encrypted', message: 'it reads a secret' };
 
 export function createSecretReader(
   current: () => Frame,
@@ -32,7 +31,7 @@ export function createSecretReader(
 ): SecretReader {
   const readSecret = (): void => {
     current().isSecret = true;
-    if (!reveals) stopAt(unknownBecause(readsSecret));
+    if (!reveals) stopFor('encrypted', 'it reads a secret');
   };
   return {
     readSecret,

@@ -1,10 +1,13 @@
 /**
- * The variables that the templates in a value read. For a known result, they are those that the
- * evaluation has read. For an unknown one, they include the rest of the template. For a secret one,
- * only the text of the template counts, because the branch that was taken would reveal the secret.
+ * Lists the variables that the templates in a value read, so that an explanation can show them: `"{{ db.host }}:{{ port
+ * }}"` reads `db.host` and `port`.
+ *
+ * For a known result, they are those that the evaluation has read. For an unknown one, they include the rest of the
+ * template. For a secret one, only the text of the template counts, because the branch that was taken would reveal the
+ * secret.
  */
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { isDerivedPath } from '../../inventory/resolve/control-path.js';
 import { listTemplates, type FoundTemplate, type Path } from './convert-value.js';
 import type { Evaluator } from './evaluator.js';
@@ -12,6 +15,7 @@ import { findMagicValue } from './magic-variables.js';
 import { gainedHosts } from './members.js';
 import { describeUnset, globalNames, isMagic, type TemplateScope } from './scopes.js';
 import type { Obstacle } from './template-inventory.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 export type Read = {
   /** The host whose variable it is. */
@@ -24,7 +28,7 @@ export type Read = {
   | { readonly kind: 'magic'; readonly value: string | readonly string[] }
   /** `hostvars`, `groups` or `vars`, where it is not known which entries `template` reads. */
   | { readonly kind: 'whole'; readonly template: Node }
-  /** Without an obstacle, it is not defined. */
+  /** It has no value before a run. `obstacle` says why; without one, it is not defined. */
   | { readonly kind: 'missing'; readonly obstacle: Obstacle | undefined }
 );
 
@@ -37,7 +41,7 @@ export function listReads(
   const reads = new Map<string, Read>();
   for (const template of listTemplates(value.node, value.path))
     for (const read of readsOf(evaluator, scope, template)) {
-      // The socket for a jump asks for each name of a setting, and a host has few of them.
+      // The template that we generate for the ssh socket of a jump host tries every alias of a setting. Most are not set.
       if (isDerivedPath(template.node) && read.kind !== 'variable') continue;
       const key = JSON.stringify([read.scope === scope || read.scope.host, read.path]);
       if (!reads.has(key)) reads.set(key, read);
@@ -53,9 +57,11 @@ function readsOf(
   const { kind, isSecret } = evaluator.evaluate(scope, node, path);
   const lookups = isSecret ? [] : evaluator.listLookups(scope, node);
   const paths = evaluator.listPaths(node.value);
+  // A known result has made all its lookups. Otherwise, the text supplies the rest.
   const isComplete = kind !== 'unknown' && !isSecret;
   const direct = lookups.filter(({ host, group }) => (host ?? group) === undefined);
   const names = new Set([...direct.map(({ name }) => name), ...(isComplete ? [] : paths.keys())]);
+  // What it has read through `groups` and `hostvars`.
   const indirect = lookups.flatMap(({ name, host, group }) => {
     if (group !== undefined) return readGroup(evaluator, scope, group);
     return host === undefined
@@ -65,19 +71,18 @@ function readsOf(
   const readName = (name: string, keys: readonly string[]): Read | readonly Read[] => {
     const isContainer = name === 'groups' || (scope.isTask && /^(?:host)?vars$/.test(name));
     if (!isContainer) return readPath(evaluator, scope, [name, ...keys]);
-    const isCovered = name === 'vars' || indirect.some((read) => isEntryOf(read, name));
-    if (isComplete && isCovered) return [];
+    const hasEntries =
+      name === 'vars' ||
+      indirect.some((read) => (read.path[0] === 'groups') === (name === 'groups'));
+    // The entries that were read stand for their container.
+    if (isComplete && hasEntries) return [];
     const entry = readEntry(evaluator, scope, [name, ...keys]);
     return entry ?? { kind: 'whole', scope, path: [name], template: node };
   };
-  const own = [...names]
+  const namedReads = [...names]
     .filter((name) => !globalNames.has(name) || scope.variables.get(name) !== undefined)
     .flatMap((name) => (paths.get(name) ?? [[]]).flatMap((keys) => readName(name, keys)));
-  return [...own, ...indirect];
-}
-
-function isEntryOf({ path }: Read, container: string): boolean {
-  return (path[0] === 'groups') === (container === 'groups');
+  return [...namedReads, ...indirect];
 }
 
 /** An entry of `groups` or `hostvars` that the text of a template names. */
@@ -95,7 +100,8 @@ function readEntry(
 }
 
 function readGroup({ inventory }: Evaluator, scope: TemplateScope, group: string): Read {
-  const [read, path] = [inventory.read(), ['groups', group]];
+  const read = inventory.read();
+  const path = ['groups', group];
   if (scope.variables.members?.mayHaveGained(group) === true)
     return { kind: 'missing', scope, path, obstacle: gainedHosts };
   return read.groups.has(group)
@@ -112,7 +118,7 @@ function readPath(
   const path: (string | number)[] = [name];
   const isOfAnsible = isMagic(scope, name);
   const magic =
-    listGiven(scope, name) ??
+    findValueInRun(scope, name) ??
     (isOfAnsible ? findMagicValue(inventory, scope.host, name) : undefined);
   let node =
     scope.variables.facts?.get(name) ?? (isOfAnsible ? undefined : scope.variables.get(name));
@@ -126,14 +132,14 @@ function readPath(
     const isIndex: boolean = node.kind === 'list' && /^\d+$/.test(key);
     if (isSensitive(node) || (node.kind !== 'map' && !isIndex)) break;
     path.push(isIndex ? Number(key) : key);
-    node = childOf(node, key);
+    node = node.kind === 'list' ? node.items[Number(key)] : nodeAt(node, key);
     if (node === undefined) return { kind: 'missing', scope, path, obstacle: undefined };
   }
   return { kind: 'variable', scope, path, node };
 }
 
-/** One of Ansible's own variables that only the run gives, such as `role_name`. */
-function listGiven(
+/** The value of a magic variable that only a task has, such as `role_name`. */
+function findValueInRun(
   { variables }: TemplateScope,
   name: string,
 ): string | readonly string[] | undefined {
@@ -142,9 +148,4 @@ function listGiven(
   return given?.kind === 'list'
     ? given.items.flatMap((item) => (item.kind === 'string' ? item.value : []))
     : undefined;
-}
-
-function childOf(node: Node, key: string): Node | undefined {
-  if (node.kind === 'map') return findEntry(node, key)?.value;
-  return node.kind === 'list' ? node.items[Number(key)] : undefined;
 }

@@ -1,4 +1,7 @@
-/** Presents resolved hosts to the evaluator. */
+/**
+ * Adapts a resolved inventory to the evaluator of templates: each host becomes a `HostVariables`, and the whole a
+ * `TemplateInventory`. Variables are merged only when a template reads them.
+ */
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { listFiles, type HostFiles } from '../../inventory/resolve/host-files.js';
@@ -20,7 +23,8 @@ import type { ResultNote } from './notes.js';
 /** Sentences about what a play may do to a variable, whose `value` is that of the host. */
 export type ListPlayNotes = (name: string, value: Node | undefined) => readonly ResultNote[];
 
-const rankNames = /* @__PURE__ */ oncePerObject(
+/** Maps the name of each variable to its position, by which a host finds its value. */
+const indexNames = /* @__PURE__ */ oncePerObject(
   (names: readonly string[]) => new Map(names.map((name, rank) => [name, rank])),
 );
 
@@ -32,26 +36,29 @@ export function variablesOfHost(
 ): HostVariables {
   const { inventory } = resolved;
   let merged: readonly Variable[] | undefined;
-  let own: ReadonlyMap<string, Node> | undefined;
+  let connectionAndComposed: ReadonlyMap<string, Node> | undefined;
   let generated: Map<string, Node | undefined> | undefined;
   let layers: readonly Layer[] | undefined;
   const listLayers = (): readonly Layer[] => (layers ??= layersOf(host, inventory));
   const findMerged = (name: string): Node | undefined => {
-    const rank = rankNames(resolved.names).get(name);
+    const rank = indexNames(resolved.names).get(name);
     return rank === undefined
       ? undefined
       : findVariable((merged ??= host.variables()), rank)?.value;
   };
   const get = (name: string): Node | undefined => {
     if (host.composed.length > 0 || name.startsWith('ansible_')) {
-      const value = (own ??= ownValues(host)).get(name);
+      const value = (connectionAndComposed ??= ownValues(host)).get(name);
       if (value !== undefined) return value;
     }
     const value = (host.variables.find ?? findMerged)(name);
     if (value !== undefined || !name.startsWith('inventory_')) return value;
+    // The variables that the inventory script generates are not among the merged ones.
     generated ??= new Map();
     return memo(generated, name, () =>
-      name === 'inventory_unknown' ? findAwaited(host, inventory) : foldValue(listLayers(), name),
+      name === 'inventory_unknown'
+        ? findInventoryUnknown(host, inventory)
+        : foldValue(listLayers(), name),
     );
   };
   const unread = host.files === undefined ? [] : describeUnread(host.files.sources);
@@ -71,10 +78,11 @@ export function variablesOfHost(
 }
 
 /**
- * `inventory_unknown` changes with the upstream's `apply`, like the values that it lists. So it is not known either,
- * and a review still shows the tasks that wait for it.
+ * The value of `inventory_unknown`, which lists the values that a host still awaits from another inventory. It changes
+ * when that inventory is applied, so it is unknown itself, and a review still shows the tasks that wait for it.
+ * Undefined if the host awaits nothing.
  */
-function findAwaited(
+function findInventoryUnknown(
   host: ResolvedHost,
   inventory: ResolvedInventory['inventory'],
 ): Node | undefined {
@@ -84,7 +92,7 @@ function findAwaited(
     .flatMap((gap) => gap.nodes)
     .filter(({ obstacle }) => obstacle === undefined);
   const references = new Map(
-    nodes.flatMap((node) => node.references).map((one) => [one.name, one]),
+    nodes.flatMap((node) => node.references).map((reference) => [reference.name, reference]),
   );
   const [first] = nodes;
   const text = [...references.keys()].join();
@@ -97,7 +105,7 @@ export function hasName(
   { variables, files }: ResolvedHost,
   name: string,
 ): boolean {
-  return variables.find && files ? files.names.has(name) : rankNames(resolved.names).has(name);
+  return variables.find && files ? files.names.has(name) : indexNames(resolved.names).has(name);
 }
 
 const describeUnread = /* @__PURE__ */ oncePerObject(

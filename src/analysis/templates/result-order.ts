@@ -1,4 +1,8 @@
-/** Whether a result depends on an order that differs between runs: that of a set filter, or of the hosts of nested groups. */
+/**
+ * Finds out whether the result of an expression depends on an order that differs between runs of Ansible. There are two
+ * such orders: that of a set filter, as in `a | union(b) | join`, and that of the hosts of nested groups, as in
+ * `groups.all | first`.
+ */
 import { partsOf, shortName, type ExpressionNode } from '../../formats/jinja/expressions.js';
 import type { ResultNote, UnorderedGroup } from './notes.js';
 
@@ -61,6 +65,7 @@ export function dependsOnSetOrder(node: ExpressionNode, readsSet = false): boole
  */
 export function dependsOnGroupOrder(node: ExpressionNode, group?: UnorderedGroup): boolean {
   return dependsOnOrder(node, (part) => {
+    // The first hosts of a group may have fixed positions, so that `groups.web[0]` is always the same.
     const position = findPickedHost(part)?.position ?? -1;
     if (position >= 0 && position < (group?.orderedHosts ?? 0)) return false;
     const read = readGroupName(part);
@@ -78,15 +83,17 @@ function dependsOnOrder(
   isShuffled: (part: ExpressionNode) => boolean | undefined,
 ): boolean {
   const depends = (part: ExpressionNode): boolean => dependsOnOrder(part, isShuffled);
-  const itemsDepend = (part: ExpressionNode): boolean =>
+  /** For a list whose own order does not matter: whether its items still depend on some order. */
+  const dependsApartFromOrder = (part: ExpressionNode): boolean =>
     isFilter(part, makesSet) || isFilter(part, treatsItemsAlike)
-      ? partsOf(part).some(itemsDepend)
+      ? partsOf(part).some(dependsApartFromOrder)
       : !isVariable(part) && depends(part);
   const parts = partsOf(node);
-  const isSearch =
+  const isMembershipTest =
     node.type === 'compare' && node.rest.every(({ operator }) => operator.endsWith('in'));
-  if (isSearch || node.type === 'test' || (isFilter(node, ignoresOrder) && parts.length === 1))
-    return parts.some(itemsDepend);
+  const dropsOrder = isFilter(node, ignoresOrder) && parts.length === 1;
+  if (isMembershipTest || node.type === 'test' || dropsOrder)
+    return parts.some(dependsApartFromOrder);
   return isShuffled(node) ?? parts.some(depends);
 }
 

@@ -1,13 +1,19 @@
 /**
- * Bounds the results that a command keeps or prints. The limits of the engine count a result that
- * many hosts share once, but it is printed for each.
+ * Limits the total size of the results that a command keeps or prints. The limits of the Jinja engine are not enough
+ * for that: they count a result that many hosts share once, but it is printed for each host.
  */
 import type { Node } from '../../formats/yaml/node.js';
 
-/** Deducts roughly the printed size of results. False if they do not fit, which uses up the room. */
+/**
+ * Subtracts roughly the printed size of the results from the room that is left. Returns false if they do not fit, and
+ * then no room is left.
+ */
 export type TakeRoom = (results: readonly Node[]) => boolean;
 
-/** Both sizes are in characters. Results up to the size `small` fit even after `shared` is used up. */
+/**
+ * `shared` is the room for all calls together. The results of one call may exceed what is left by `small`, so small
+ * ones always fit. Both are in characters.
+ */
 export function createRoom(shared: number, small: number): TakeRoom {
   let room = shared;
   return (results) => {

@@ -3,19 +3,21 @@ import { connectionPlugins, findAliases } from '../../inventory/model/connection
 import type { HostVariables, Obstacle } from './template-inventory.js';
 
 /** Settings that stay undefined in a task unless the user sets them. */
-const setting = new RegExp(
+const optionalSetting = new RegExp(
   '^ansible_(?:(?:ssh_)?(?:user|port|pass|password|private_key_file|(?:common|extra)_args)' +
     '|become(?:_\\w+)?|sudo_pass|\\w+_interpreter|network_os|group_priority|(?:winrm|psrp|httpapi)_\\w+)$',
 );
 
-const ofPlay = new RegExp(
+/** The variables that Ansible sets itself while a play runs, such as `item` and `ansible_play_hosts`. */
+const setByPlay = new RegExp(
   '^(?:item|environment|play_hosts|playbook_dir|role_(?:names?|path|uuid)|inventory_(?:dir|file)' +
     '|inventory_(?:service|secret)_\\w+' +
     '|ansible_(?:(?:check|diff)_mode|config_file|connection|forks|(?:ssh_)?host|index_var|inventory_sources|limit' +
     '|loop\\w*|managed|play_\\w+|playbook_python|\\w*role_\\w+|(?:run|skip)_tags|search_path|verbosity|version))$',
 );
 
-const fact =
+/** The starts of the names of facts. Many other names start with `ansible_` too. */
+const factPrefix =
   /^(?:ansible_|facter_|ohai_|getent_|discovered_interpreter_|gather_subset$|module_setup$)/;
 
 /** Gathered facts that inventories sometimes set too. The fact wins. */
@@ -23,29 +25,34 @@ const commonFact =
   /^ansible_(?:architecture|default_ipv[46]|distribution\w*|domain|fqdn|hostname|nodename|os_family|pkg_mgr|service_mgr|system)$/;
 
 /**
- * Why a name that the inventory does not set may still have a value in a play; undefined if it has
- * none. In a task, but not in `hostvars`, Ansible copies a connection setting to its other names.
+ * Why a name that the inventory does not set may still have a value in a play. Undefined if it has none.
+ *
+ * `taskVariables` is undefined for a read through `hostvars`. Only in a task does Ansible copy a connection setting to
+ * its aliases, such as `ansible_user` to `ansible_ssh_user`.
  */
 export function findRunTimeObstacle(
   name: string,
-  ofTask: HostVariables | undefined,
+  taskVariables: HostVariables | undefined,
 ): Obstacle | undefined {
-  const isCopied = ofTask !== undefined && hasAlias(name, ofTask);
-  if (!isCopied && setting.test(name)) return undefined;
-  if (ofTask === undefined && /^ansible_(?:(?:ssh_)?host|connection)$/.test(name)) return undefined;
-  if (isCopied || ofPlay.test(name))
+  const isCopied = taskVariables !== undefined && hasAlias(name, taskVariables);
+  if (!isCopied && optionalSetting.test(name)) return undefined;
+  if (taskVariables === undefined && /^ansible_(?:(?:ssh_)?host|connection)$/.test(name))
+    return undefined;
+  if (isCopied || setByPlay.test(name))
     return {
       kind: 'run-time',
       message: `\`${name}\` is only set while a play runs`,
       subject: name,
     };
-  return fact.test(name)
-    ? { kind: 'fact', message: `\`${name}\` is a fact`, subject: name }
-    : undefined;
+  return factPrefix.test(name) ? describeFact(name) : undefined;
+}
+
+export function describeFact(name: string): Obstacle {
+  return { kind: 'fact', message: `\`${name}\` is a fact`, subject: name };
 }
 
 export function isFact(name: string): boolean {
-  return fact.test(name) && !setting.test(name) && !ofPlay.test(name);
+  return factPrefix.test(name) && !optionalSetting.test(name) && !setByPlay.test(name);
 }
 
 /** Names that look like facts, but that Ansible or a connection sets. `ansible_local` is a variable with any setting. */
@@ -73,10 +80,10 @@ export function isCommonFact(name: string): boolean {
 
 /** Whether the name starts as those of facts do. It may still be a setting, or a variable of the project. */
 export function looksLikeFact(name: string): boolean {
-  return fact.test(name);
+  return factPrefix.test(name);
 }
 
 /** Whether Ansible sets the variable itself while a play runs. */
 export function isSetByPlay(name: string): boolean {
-  return ofPlay.test(name);
+  return setByPlay.test(name);
 }

@@ -1,6 +1,7 @@
 /**
- * The names that a template can read on a host: its variables, and Ansible's own, such as `groups`
- * and `hostvars`. Each lookup is recorded in the frame of the template that makes it.
+ * Resolves the names in a template. A *scope* is one host as a task or `hostvars` sees it: its variables, the facts
+ * that the user has given, and Ansible's magic variables, such as `groups`. Each lookup is recorded in the frame of the
+ * template that makes it (`frames.ts`).
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
@@ -15,12 +16,20 @@ import {
   type Converter,
   type Path,
   type Templates,
+  stopFor,
+  isListOrMap,
 } from './convert-value.js';
 import { addNotes, type Frame } from './frames.js';
 import { findMagicValue } from './magic-variables.js';
-import { createGroups, createHostvars, membersBeforePlays, stopAtRunTime } from './members.js';
+import { createGroups, createHostvars, membersBeforePlays } from './members.js';
 import { nameOfFact } from './fact-keys.js';
-import { findRunTimeObstacle, hasAlias, isCommonFact, isInjectedFact } from './run-time-names.js';
+import {
+  findRunTimeObstacle,
+  hasAlias,
+  isCommonFact,
+  isInjectedFact,
+  describeFact,
+} from './run-time-names.js';
 import type {
   HostVariables,
   Members,
@@ -34,26 +43,32 @@ import { assumption } from './notes.js';
 export interface TemplateScope extends Templates {
   readonly host: string;
   readonly variables: HostVariables;
-
+  /** The evaluation of each template that was read in this scope. */
   readonly frames: Map<Node, Frame>;
-  /** For each variable that it gets from a setting of Ansible, the key of that setting. */
+  /** For each connection variable whose default comes from a setting of Ansible, the key of that setting. */
   readonly fromSettings: ReadonlyMap<string, string> | undefined;
   /** False if facts are only in `ansible_facts`. */
   readonly injectsFacts: boolean;
-  /** Its lists and maps, and the dict of all its variables under the empty name. */
+  /**
+   * Caches its lists and maps in the form of the Jinja engine, by name. The empty name has the dict of all its
+   * variables.
+   */
   converted: Map<string, Raw> | undefined;
 }
 
 export interface Scopes {
   /** The scope of a task. */
   readonly openScope: (host: string, variables: HostVariables) => TemplateScope;
-  /** With `reader`, the host is as that task sees it. */
+  /** The scope of `hostvars[host]`. With `reader`, it includes what tasks have set before the task of that scope. */
   readonly scopeInHostvars: (host: string, reader?: TemplateScope) => TemplateScope;
-  /** Only during an evaluation. `embedded` takes the place of the host's variable. */
+  /** The value of a name. Call it only during an evaluation. `embedded` takes the place of the host's variable. */
   readonly lookUp: (scope: TemplateScope, name: string, embedded?: Node) => Raw | undefined;
 }
 
-/** Answers that leave no trace in the evaluation that asks. They are false if they are not known. */
+/**
+ * Tries templates in a second evaluator, which leaves no trace in the evaluation that asks. An answer that is not known
+ * is false.
+ */
 export interface Trial {
   readonly fails: (scope: TemplateScope, node: Node, path: Path) => boolean;
   /** Whether a variable is a list or map that reads itself, or of which any template fails. */
@@ -61,7 +76,7 @@ export interface Trial {
 }
 
 /** What the evaluator provides. */
-interface Machinery {
+interface EvaluatorHooks {
   readonly current: () => Frame;
   readonly convert: Converter;
   readonly spend: (steps: number) => void;
@@ -70,7 +85,7 @@ interface Machinery {
   readonly trial: Trial | undefined;
 }
 
-interface Context extends Machinery {
+interface ScopeContext extends EvaluatorHooks {
   readonly inventory: TemplateInventory;
   readonly groupsOf: (reader: TemplateScope) => Raw;
   readonly hostvarsOf: (reader: TemplateScope) => Raw;
@@ -81,15 +96,15 @@ export const globalNames: ReadonlySet<string> = new Set(
   'range dict undef lookup query q now lipsum cycler joiner namespace omit'.split(' '),
 );
 
-export function createScopes(inventory: TemplateInventory, machinery: Machinery): Scopes {
+export function createScopes(inventory: TemplateInventory, hooks: EvaluatorHooks): Scopes {
   const open = (host: string, variables: HostVariables, isTask: boolean): TemplateScope => {
     const scope: TemplateScope = {
       host,
       variables,
       isTask,
       frames: new Map(),
-      resolve: (node, path) => machinery.resolve(scope, node, path),
-      mayFail: (node, path) => machinery.trial?.fails(scope, node, path) ?? true,
+      resolve: (node, path) => hooks.resolve(scope, node, path),
+      mayFail: (node, path) => hooks.trial?.fails(scope, node, path) ?? true,
       fromSettings: isTask ? inventory.controller?.connectionDefaults : undefined,
       injectsFacts: inventory.controller?.injectsFacts !== false,
       converted: undefined,
@@ -101,39 +116,39 @@ export function createScopes(inventory: TemplateInventory, machinery: Machinery)
     const scopeOf = (host: string): TemplateScope =>
       memo(scopes, host, () => open(host, variablesOf(host), false));
     const entryOf = (host: string): Raw => allVariables(context, scopeOf(host));
-    return { scopeOf, dict: createHostvars(members, machinery, entryOf) };
+    return { scopeOf, dict: createHostvars(members, hooks, entryOf) };
   });
-  const openGroups = oncePerObject((members: Members) => createGroups(members, machinery));
+  const openGroups = oncePerObject((members: Members) => createGroups(members, hooks));
   const beforePlays: OtherVariables = {
     variablesOf: inventory.variablesOf,
     members: membersBeforePlays(inventory.read),
   };
-  const seenBy = (reader: TemplateScope | undefined): ReturnType<typeof openHostvars> =>
+  const hostvarsSeenBy = (reader: TemplateScope | undefined): ReturnType<typeof openHostvars> =>
     openHostvars(reader?.variables.openOthers?.() ?? beforePlays);
-  const context: Context = {
-    ...machinery,
+  const context: ScopeContext = {
+    ...hooks,
     inventory,
     groupsOf: (reader) => openGroups(reader.variables.members ?? beforePlays.members),
-    hostvarsOf: (reader) => seenBy(reader).dict,
+    hostvarsOf: (reader) => hostvarsSeenBy(reader).dict,
   };
   return {
     openScope: (host, variables) => open(host, variables, true),
-    scopeInHostvars: (host, reader) => seenBy(reader).scopeOf(host),
+    scopeInHostvars: (host, reader) => hostvarsSeenBy(reader).scopeOf(host),
     lookUp: (scope, name, embedded) => {
       // The name is recorded first, because evaluating its template may end the evaluation.
       const lookup: { name: string; value: Raw | undefined } = { name, value: undefined };
-      machinery.current().lookups.push(lookup);
-      machinery.spend(1);
+      hooks.current().lookups.push(lookup);
+      hooks.spend(1);
       return (lookup.value =
         embedded === undefined
           ? find(context, scope, name, true)
-          : machinery.convert(embedded, [name], scope));
+          : hooks.convert(embedded, [name], scope));
     },
   };
 }
 
 /** The variables that Ansible adds, which no variable of the user can replace. */
-function findMagic(context: Context, scope: TemplateScope, name: string): Raw | undefined {
+function findMagic(context: ScopeContext, scope: TemplateScope, name: string): Raw | undefined {
   const given = scope.variables.getMagic?.(name);
   if (given !== undefined) return context.convert(given, [name], scope);
   if (name === 'groups' || name === 'group_names')
@@ -149,8 +164,11 @@ function findMagic(context: Context, scope: TemplateScope, name: string): Raw | 
   return typeof magic === 'object' ? list(magic) : magic;
 }
 
-/** A given fact has both its spellings, unless `inject_facts_as_vars` is off. The other entries of `ansible_facts` stay unknown. */
-function findGivenFact(context: Context, scope: TemplateScope, name: string): Raw | undefined {
+/**
+ * A fact that the user has given. It is both `ansible_facts.os_family` and, unless `inject_facts_as_vars` is off,
+ * `ansible_os_family`. The other entries of `ansible_facts` stay unknown.
+ */
+function findGivenFact(context: ScopeContext, scope: TemplateScope, name: string): Raw | undefined {
   const { facts } = scope.variables;
   if (facts === undefined || facts.size === 0) return undefined;
   const convert = (fact: string): Raw | undefined => {
@@ -158,8 +176,7 @@ function findGivenFact(context: Context, scope: TemplateScope, name: string): Ra
     return node && context.convert(node, [fact], scope);
   };
   if (name !== 'ansible_facts') return scope.injectsFacts ? convert(name) : undefined;
-  const stop = (): never =>
-    stopAt(unknownBecause({ kind: 'fact', message: `\`${name}\` is a fact`, subject: name }));
+  const stop = (): never => stopAt(unknownBecause(describeFact(name)));
   return lazyDict((key) => (facts.has(nameOfFact(key)) ? convert(nameOfFact(key)) : stop()), stop);
 }
 
@@ -177,13 +194,17 @@ export function findHidden({ variables }: TemplateScope, name: string): Node | u
     : undefined;
 }
 
-/** With `isEager`, a variable that is a template is evaluated at once. */
+/**
+ * The value of a name, or undefined if it is not set. With `isEager`, a variable that is a template is evaluated at
+ * once.
+ */
 function find(
-  context: Context,
+  context: ScopeContext,
   scope: TemplateScope,
   name: string,
   isEager: boolean,
 ): Raw | undefined {
+  // Null is a value here, so `??` would be wrong.
   const raw = scope.variables.getRaw?.(name);
   const given = raw === undefined ? findGivenFact(context, scope, name) : raw;
   const magic = given === undefined ? findMagic(context, scope, name) : given;
@@ -197,7 +218,7 @@ function find(
   if (listNotes !== undefined) addNotes(frame, listNotes(name));
   noteReplacements(scope, name, frame);
   if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
-  if (node.kind !== 'map' && node.kind !== 'list') return context.convert(node, [name], scope);
+  if (!isListOrMap(node)) return context.convert(node, [name], scope);
   if (context.inventory.controller?.oldCore !== undefined)
     frame.readsDiffering ||= context.trial?.failsAsWhole(scope, name) === true;
   return memo((scope.converted ??= new Map<string, Raw>()), name, () =>
@@ -215,7 +236,8 @@ function noteReplacements(scope: TemplateScope, name: string, frame: Frame): voi
 }
 
 function findUnset(scope: TemplateScope, name: string, frame: Frame): string | undefined {
-  // The path of a socket is for the connection, which Ansible sets up before it fills in the settings that a host lacks.
+  // We generate a template for the path of the ssh socket of a jump host. Ansible evaluates it for the connection,
+  // before it fills in the connection variables that a host lacks.
   const variable = String(frame.path[0]);
   const isForSocket = isSocketVariable(variable) && isDerivedPath(scope.variables.get(variable));
   if (isForSocket && isConnectionVariable(name)) return undefined;
@@ -256,7 +278,7 @@ export function describeUnset(
 export const hostsOfEntries = /* @__PURE__ */ new WeakMap<object, string>();
 
 /** `vars`, or the entry of a host in `hostvars`. Its keys include facts, so it cannot be listed. */
-function allVariables(context: Context, scope: TemplateScope): Raw {
+function allVariables(context: ScopeContext, scope: TemplateScope): Raw {
   const host = scope.isTask ? undefined : scope.host;
   return memo((scope.converted ??= new Map<string, Raw>()), '', () => {
     const variables = lazyDict(
@@ -267,7 +289,7 @@ function allVariables(context: Context, scope: TemplateScope): Raw {
       () => {
         if (host !== undefined)
           (context.current().inputs ??= []).push(anything, decisive('', host));
-        return stopAtRunTime('the list of all variables of a host includes its facts');
+        return stopFor('run-time', 'the list of all variables of a host includes its facts');
       },
     );
     if (host !== undefined) hostsOfEntries.set(variables, host);

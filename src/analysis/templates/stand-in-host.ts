@@ -1,9 +1,12 @@
-/** What a template cannot know if the hosts of the inventory are made up. */
+/**
+ * For an inventory whose hosts are *stand-ins*: made-up hosts that take the place of real ones which could not be
+ * listed. A template that reads who these hosts are gets an unknown result.
+ */
 import { isStandInName } from '../../base/text/stand-in-names.js';
-import { stopAtRunTime } from './members.js';
 import type { HostVariables } from './template-inventory.js';
+import { stopFor } from './convert-value.js';
 
-/** Among stand-ins, a template cannot know the hosts and groups, nor the name of its own host. */
+/** Ends an evaluation that reads the hosts and groups, or the name of its own host if that is a stand-in. */
 export function withoutMembership(host: string): Pick<HostVariables, 'getRaw'> {
   const names = [
     'groups',
@@ -15,6 +18,6 @@ export function withoutMembership(host: string): Pick<HostVariables, 'getRaw'> {
   ];
   return {
     getRaw: (name) =>
-      names.includes(name) ? stopAtRunTime(`\`${name}\` needs the real hosts`) : undefined,
+      names.includes(name) ? stopFor('run-time', `\`${name}\` needs the real hosts`) : undefined,
   };
 }

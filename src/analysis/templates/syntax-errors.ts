@@ -1,4 +1,7 @@
-/** The words for a template that Jinja cannot parse. */
+/**
+ * Helps to word the message for a template that Jinja cannot parse. The text may be a Go template, or a password that
+ * happens to contain `{{`, which the message must not quote.
+ */
 
 /** `{{ .Name }}`, `{{ $value }}`, `{{ range .Items }}` and `{{ end }}` are not Jinja. */
 const goAction =
@@ -14,6 +17,7 @@ export function isGoAt(text: string, offset: number): boolean {
   return looksLikeGo(text.slice(text.lastIndexOf('\n', offset) + 1, end < 0 ? undefined : end));
 }
 
+/** Matches the keywords of Jinja, and common slips such as `elseif`. A message may quote these. */
 const keyword =
   /^(?:(?:end)?(?:if|for|set|raw|macro|block|filter)|el(?:se|if|seif|sif)|end|in|is|as|import|and|or|not)$/;
 
@@ -28,8 +32,8 @@ export function withoutQuotedWords(message: string): string {
 const maxTag = 400;
 
 /**
- * Whether an offset lies in a tag that is closed and has a space, as in `{{ name upper }}`, and not in a string of it.
- * Its words are code. Others may be parts of a password that happens to have `{{`.
+ * Whether the words at an offset are certainly code, and so safe to quote. They are if they lie in a tag that is closed
+ * and has a space, as in `{{ name upper }}`, and not in a string of it.
  */
 export function isInCode(text: string, offset: number): boolean {
   const before = text.slice(Math.max(0, offset - maxTag), offset);

@@ -1,4 +1,7 @@
-/** What the evaluation of templates needs from an inventory, and what it answers. */
+/**
+ * The types of the evaluator of templates (`evaluator.ts`): the inventory and the variables that it is given, and the
+ * `Evaluation` that it returns.
+ */
 import type { Node } from '../../formats/yaml/node.js';
 import type { Raw, Inputs } from '../../formats/jinja/expressions.js';
 import type { Finder } from '../../formats/jinja/template-files.js';
@@ -11,9 +14,9 @@ import type { ResultNote } from './notes.js';
 /** The variables of one host, under their names in Ansible. */
 export interface HostVariables {
   readonly get: (name: string) => Node | undefined;
-  /** Takes the place of Ansible's own variables, for a caller that knows what a run has made of them. */
+  /** Gives a magic variable such as `role_name`, for a caller that knows what a run has made of it. */
   readonly getMagic?: ((name: string) => Node | undefined) | undefined;
-  /** Takes the place of all else, for a value that is read lazily, such as the item of a loop. */
+  /** Is asked before all else. It gives values that are read lazily, such as the item of a loop. */
   readonly getRaw?: ((name: string) => Raw | undefined) | undefined;
   /** Whether Ansible certainly does not set one of its own variables, such as `ansible_limit`. */
   readonly lacks?: ((name: string) => boolean) | undefined;
@@ -29,7 +32,7 @@ export interface HostVariables {
   readonly listNotes?: ((name: string) => readonly ResultNote[]) | undefined;
   /** True if a variables file of the host was not read, so that any variable may be set. */
   readonly hasUnreadFiles?: boolean;
-  /** Whether a value takes the place of one that Ansible gives each host, such as `inventory_hostname`. */
+  /** Whether the host's variable of this name wins over the magic one, such as `inventory_hostname`. */
   readonly replacesMagic?: ((name: string) => boolean) | undefined;
   /** Where the values come from, for explanations. */
   readonly listLayers?: (name?: string) => readonly Layer[];
@@ -82,7 +85,10 @@ export type Evaluation = {
   readonly isSecret: boolean;
   /** True if an unencrypted secret of any form was read. Output that tends to be published hides the result. */
   readonly readsHidden: boolean;
-  /** True if its own key calls that secret a password. Such a result does not even decide what a play runs. */
+  /**
+   * True if that secret lies under a key that names a password. Such a result is not even used to decide which tasks
+   * run.
+   */
   readonly hasPassword: boolean;
   /** Sentences about what could make a play see another result. */
   readonly notes: readonly ResultNote[];

@@ -1,10 +1,11 @@
 /**
- * Finds out whether a template fails, where Ansible evaluates it although the result does not need it.
- * A second evaluator does that, so that its secrets, reads and work stay out of the result.
+ * Finds out whether a template fails, in the cases where Ansible evaluates it although the result does not need it.
+ * Before 2.19, for example, `{{ db.host }}` fails if the template of `db.url` does. A second evaluator tries these
+ * templates, so that their secrets, reads and work stay out of the result.
  */
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
-import { containsTemplate, listTemplates, type Path } from './convert-value.js';
+import { containsTemplate, listTemplates, type Path, isListOrMap } from './convert-value.js';
 import type { TemplateScope, Scopes, Trial } from './scopes.js';
 import type { Evaluation, Lookup, Obstacle, TemplateInventory } from './template-inventory.js';
 
@@ -15,7 +16,7 @@ interface SecondEvaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'> 
 
 const failures: ReadonlySet<Obstacle['kind']> = new Set(['undefined', 'error', 'cycle']);
 
-/** For each variable, the templates of other variables that are followed in search of a way back to it. */
+/** To find out whether a variable reads itself, at most this many templates of other variables are followed. */
 const maxFollowed = 100;
 
 export function createTrial(
@@ -29,25 +30,27 @@ export function createTrial(
       variablesOf: (host) => ({ get: inventory.variablesOf(host).get }),
     }),
   );
-  const mirror = oncePerObject(
+  const secondScopeOf = oncePerObject(
     ({ host, isTask, variables: { get, getMagic, replacesMagic, members } }: TemplateScope) =>
       isTask
         ? evaluator().openScope(host, { get, getMagic, replacesMagic, members })
         : evaluator().scopeInHostvars(host),
   );
   const fails: Trial['fails'] = (scope, node, path) => {
-    const result = evaluator().evaluate(mirror(scope), node, path);
+    const result = evaluator().evaluate(secondScopeOf(scope), node, path);
     return result.kind === 'unknown' && !result.isSecret && failures.has(result.obstacle.kind);
   };
   const failsAsWhole = (scope: TemplateScope, name: string): boolean => {
+    // The variable, and those that it reads. Iterating over a set includes the names that are added meanwhile.
     const names = new Set([name]);
     let followed = 0;
     for (const next of names) {
       const value = scope.variables.get(next);
       for (const { node, path } of value === undefined ? [] : listTemplates(value, [next])) {
         if (next !== name && ++followed > maxFollowed) return false;
+        // The template of another variable is tried too, since that records its lookups.
         if (fails(scope, node, path) && next === name) return true;
-        for (const read of evaluator().listLookups(mirror(scope), node)) {
+        for (const read of evaluator().listLookups(secondScopeOf(scope), node)) {
           if ((read.host ?? read.group) !== undefined) continue;
           if (read.name === name) return true;
           names.add(read.name);
@@ -61,7 +64,7 @@ export function createTrial(
     fails,
     failsAsWhole(scope, name) {
       const value = scope.variables.get(name);
-      if (value?.kind !== 'map' && value?.kind !== 'list') return false;
+      if (value === undefined || !isListOrMap(value)) return false;
       return containsTemplate(value) && memo(answers(scope), name, () => failsAsWhole(scope, name));
     },
   };

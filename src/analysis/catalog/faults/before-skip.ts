@@ -10,56 +10,62 @@ import type { TemplateScope } from '../../templates/scopes.js';
 import { readItems } from '../../host-files/read-items.js';
 import { listSections } from '../keywords.js';
 import type { Call } from '../model.js';
-import { findRefusedWhen, toRefusalFault } from '../refused-conditions.js';
+import { toRefusalFault, findRefusedCondition } from '../refused-conditions.js';
 import { delegatesFirst, findFailingKeyword } from './failing-keywords.js';
-import type { TaskJob } from './failing-conditions.js';
 import type { Fault } from './model.js';
 import { findUnknownModule } from './wrong-words.js';
+import type { TaskJob } from '../job.js';
+import type { OpenCondition } from '../../host-files/model.js';
 
 /**
- * The fields of the call that stands for such a task. `scope` has the item that is skipped, unless the task is skipped
- * for all of them, as `isWholeTask` says.
+ * If such a task fails, this gives the fields of the call that stands for the failure. `scope` has the item that is
+ * skipped, unless `isWholeTask` says that all items are.
  */
 export function failBeforeSkip(
-  job: TaskJob & { readonly host: string },
+  job: TaskJob,
   scope: TemplateScope,
   isWholeTask: boolean,
 ): Partial<Call> | undefined {
-  const { renderer, step, host } = job;
+  const { step, host } = job;
   const unknownModule = findUnknownModule(step);
-  const refusal = findRefusedWhen(renderer, scope, step);
+  const refusal = findRefusedCondition(job, scope);
   const mayDelegate = delegatesFirst(job) && !listTags(step).includes('never');
   if (unknownModule === undefined && refusal === undefined && !mayDelegate) return undefined;
-  // Without items, Ansible evaluates nothing.
-  const passes = readItems(renderer, step, host).passes.filter(({ doubt }) => doubt === undefined);
-  if (unknownModule === undefined && passes.length === 0) return undefined;
-  const findInDelegate = (): Fault | undefined => {
-    const [first] = passes;
-    const ofItem =
-      isWholeTask && first ? renderer.scopes.open({ step, host }, first.locals) : scope;
-    return findFailingKeyword(job, ofItem, ['delegate_to']);
-  };
-  const early = unknownModule ?? (mayDelegate ? findInDelegate() : undefined);
+  const firstPass = readItems(job, step, host).passes.find(({ doubt }) => doubt === undefined);
+  let early = unknownModule;
+  if (early === undefined) {
+    // Without items, Ansible evaluates nothing.
+    if (firstPass === undefined) return undefined;
+    if (mayDelegate)
+      early = findFailingKeyword(job, isWholeTask ? job.openScope(firstPass.locals) : scope, [
+        'delegate_to',
+      ]);
+  }
   if (early === undefined && refusal === undefined) return undefined;
-  const around = describeDoubts({ step, host }, findEntryDoubts(step, host) ?? []);
-  const conditions = [
-    ...around.map((doubt) => ({ ...doubt, inputs: [] })),
-    ...(early ? [] : (refusal?.open ?? [])),
-  ];
-  const fault = early ?? toRefusalFault(step, refusal);
+  const ofIncludes = describeDoubts(job, findEntryDoubts(step, host) ?? []).map((doubt) => ({
+    ...doubt,
+    inputs: [],
+  }));
+  const conditions = [...ofIncludes, ...(early ? [] : (refusal?.open ?? []))];
+  const fault = placeFault(early ?? toRefusalFault(step, refusal), step, conditions);
   return {
     isIdle: true,
     conditions,
     refusal: early ? undefined : refusal,
-    fault: fault && {
-      ...fault,
-      isConditional: conditions.length > 0,
-      isCaught: mayGoOn(step) && unknownModule === undefined,
-    },
+    // Nothing catches an unknown module, since Ansible refuses it when it loads the task.
+    fault: fault && unknownModule ? { ...fault, isCaught: false } : fault,
   };
 }
 
-/** Whether `ignore_errors` or a `rescue` may let the host go on after a task fails before its keywords are evaluated. */
-export function mayGoOn(step: Step): boolean {
-  return hasFlag(step, 'ignore_errors') || listSections(step).includes('rescued');
+/**
+ * Completes a fault that comes before the keywords of a step are evaluated: whether every run gets to it, and whether
+ * `ignore_errors` or a `rescue` may let the host go on.
+ */
+export function placeFault(
+  fault: Fault | undefined,
+  step: Step,
+  conditions: readonly OpenCondition[],
+): Fault | undefined {
+  const isCaught = hasFlag(step, 'ignore_errors') || listSections(step).includes('rescued');
+  return fault && { ...fault, isConditional: conditions.length > 0, isCaught };
 }

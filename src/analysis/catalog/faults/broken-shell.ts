@@ -2,7 +2,7 @@
 import { forEachChild, parse, type SyntaxNode } from 'unbash';
 import { textOfArgument, segmentsOf } from '../../host-files/arguments.js';
 import type { Call } from '../model.js';
-import { toFault, type Fault } from './model.js';
+import { type Fault, expressionFault } from './model.js';
 
 /** Stands for a part that only a run knows. It counts as one word. */
 export const shellHole = 'INVENTORY_SCRIPT_HOLE';
@@ -19,12 +19,15 @@ export function findBrokenShell({ module, args, span }: Call): Fault | undefined
     command,
     args.has('executable') ? (textOfArgument(args.get('executable')) ?? '') : undefined,
   );
-  return message === undefined
-    ? undefined
-    : toFault({ kind: 'expression', message }, span, { givesResult: true });
+  return message === undefined ? undefined : expressionFault(message, span, { givesResult: true });
 }
 
-/** A hole that starts a command may be a keyword such as `for`, and one in a `case` a whole branch, so both excuse every error. */
+/**
+ * Why the shell cannot parse a command. Undefined if it can, or if the shell is not `sh`, `bash`, `dash` or `ash`.
+ *
+ * A `shellHole` that starts a command may be a keyword such as `for`, and one in a `case` a whole branch, so both
+ * excuse every error.
+ */
 export function findShellError(command: string, executable = 'sh'): string | undefined {
   if (!/(?:^|\/)(?:ba|da|a)?sh$/.test(executable) || command.length > maxLength) return undefined;
   // Ansible continues a line even if blanks follow its backslash.
@@ -34,6 +37,7 @@ export function findShellError(command: string, executable = 'sh'): string | und
   const visit = (node: SyntaxNode): void => {
     if (node.type === 'Script')
       for (const { message, pos } of node.errors ?? [])
+        // A here-document without its end is no error for the shell.
         if (!/here/i.test(message)) offsets.push(pos);
     if (node.type === 'Command') names.push(node.name?.text ?? '');
     forEachChild(node, visit);

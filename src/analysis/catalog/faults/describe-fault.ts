@@ -1,4 +1,7 @@
-/** The words for each kind of fault. They quote names and code, but no value. */
+/**
+ * Words the reason why a call fails, such as "the play has no handler `restart`". The messages quote names and code,
+ * but no value.
+ */
 import { didYouMean } from '../../../base/text/suggest.js';
 import { adviseOnWord, stateWrongWord } from '../../vocabulary/describe-word.js';
 import { showFailingCode } from '../../host-files/name-culprit.js';

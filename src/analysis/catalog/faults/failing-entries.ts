@@ -20,13 +20,14 @@ import {
   listBrokenIn,
   listWholeEntries,
   type BrokenEntry,
+  findUndefinedIn,
 } from '../../host-files/whole-entries.js';
 import type { Entry } from '../model.js';
 import { describeFault } from './describe-fault.js';
-import type { TaskJob } from './failing-conditions.js';
-import { toFault, type Fault } from './model.js';
-
-type Job = TaskJob & { readonly host: string };
+import { type Fault, expressionFault } from './model.js';
+import type { TaskJob } from '../job.js';
+import { isNewCore } from '../../templates/controller.js';
+import { addIfNew } from '../../../base/data/arrays.js';
 
 /**
  * What a broken entry does to a loop. An entry of `hostvars` is broken if one of its variables needs something
@@ -45,26 +46,29 @@ const evaluatesTerms: ReadonlySet<string> = new Set(['nested', 'together']);
  * known to be 2.19 or later.
  */
 export function findFailingEntry(job: TaskJob, entries: readonly Value[]): Fault | undefined {
-  if (!isNewCore(job)) return undefined;
-  const [broken] = entries.flatMap((entry) => listBrokenIn(job.renderer, job.step, entry));
+  if (!isNewCore(job.engine.controller)) return undefined;
+  const [broken] = entries.flatMap((entry) => listBrokenIn(job, job.step, entry));
   return broken && toEntryFault(job, broken);
 }
 
 /** Looks for the first pass whose item holds a broken entry. */
-export function findEntryInLoop(job: Job, passes: readonly Pass<Raw>[]): EntryInLoop | undefined {
-  const { renderer, step } = job;
+export function findEntryInLoop(
+  job: TaskJob,
+  passes: readonly Pass<Raw>[],
+): EntryInLoop | undefined {
+  const { step } = job;
   const loop = findLoop(step.task);
   if (loop === undefined) return undefined;
   const mayHoldEntries =
-    renderer.scopes.hasReadHostvars(step) ||
+    job.scopes.hasReadHostvars(step) ||
     listTemplates(loop.value, []).some(({ node }) => node.value.includes('hostvars'));
-  const failsAtOnce =
-    isNewCore(job) || evaluatesTerms.has(shortPluginName(loop.key.slice('with_'.length)));
+  const isNew = isNewCore(job.engine.controller);
+  const failsAtOnce = isNew || evaluatesTerms.has(shortPluginName(loop.key.slice('with_'.length)));
   if (!mayHoldEntries || (!failsAtOnce && loop.key !== 'loop')) return undefined;
   const failsInTask = createTaskTest(job);
   for (const pass of passes) {
     const candidates = pass.doubt ? [] : listBrokenInItem(job, pass);
-    const broken = isNewCore(job) ? candidates[0] : candidates.find(failsInTask);
+    const broken = isNew ? candidates[0] : candidates.find(failsInTask);
     if (broken === undefined) continue;
     const fault = toEntryFault(job, broken);
     if (failsAtOnce) return { kind: 'loop fails', fault };
@@ -87,51 +91,41 @@ export function explainByEntry(entry: Entry, faultOfHostvars: Fault): Entry {
   return { ...entry, fault: { ...entry.fault, message: describeFault(faultOfHostvars) } };
 }
 
-function isNewCore({ renderer }: TaskJob): boolean {
-  const { oldCore, version } = renderer.engine.controller;
-  return oldCore === undefined && Boolean(version);
-}
-
 function toEntryFault({ step }: TaskJob, { message, missingNames }: BrokenEntry): Fault {
-  return toFault({ kind: 'expression', message }, step.node, { missingNames });
+  return expressionFault(message, step.node, { missingNames });
 }
 
-function listBrokenInItem({ renderer, step, host }: Job, pass: Pass<Raw>): readonly BrokenEntry[] {
-  const { engine, scopes } = renderer;
+function listBrokenInItem(job: TaskJob, pass: Pass<Raw>): readonly BrokenEntry[] {
+  const { engine } = job;
   const [item = null] = pass.locals.values();
   const open = (raw: Raw): Value => {
-    const result = engine.capture(scopes.open({ step, host }), givenExpression, raw);
+    const result = engine.capture(job.openScope(), givenExpression, raw);
     return 'value' in result ? result.value : null;
   };
   const entries = engine.evaluate(() => listWholeEntries(item, open)) ?? [];
-  return entries.flatMap((entry) => listBrokenIn(renderer, step, entry));
+  return entries.flatMap((entry) => listBrokenIn(job, job.step, entry));
 }
 
 /** Returns a function that tests once for each template whether the variables of the task leave it undefined too. */
-function createTaskTest({ renderer, step, host }: Job): (broken: BrokenEntry) => boolean {
-  const { engine, scopes } = renderer;
+function createTaskTest({ engine, step, openScope }: TaskJob): (broken: BrokenEntry) => boolean {
   const tested = new Set<object>();
-  return ({ template: { node, path }, missingNames }) => {
-    if (tested.has(node) || missingNames.some((name) => listLoopNames(step.task).includes(name)))
-      return false;
-    tested.add(node);
-    const scope = scopes.open({ step, host });
-    const result = engine.evaluate(() =>
-      engine.capture(scope, givenExpression, engine.convert(node, path, scope)),
-    );
-    return result !== undefined && 'kind' in result && result.kind === 'undefined';
-  };
+  return ({ template, missingNames }) =>
+    !missingNames.some((name) => listLoopNames(step.task).includes(name)) &&
+    addIfNew(tested, template.node) &&
+    findUndefinedIn(engine, openScope(), template) !== undefined;
 }
 
 /**
  * Replaces the item of a pass by the failing template, so that `default` and `is defined` guard it as they do in
  * Ansible.
  */
-function undefineItem(job: Job, pass: Pass<Raw>, { template }: BrokenEntry): Pass<Raw> {
-  const { renderer, step, host } = job;
+function undefineItem(
+  { engine, step, openScope }: TaskJob,
+  pass: Pass<Raw>,
+  { template }: BrokenEntry,
+): Pass<Raw> {
   const [name = 'item'] = listLoopVariables(step.task);
-  const scope = renderer.scopes.open({ step, host });
-  const item = renderer.engine.convert(template.node, template.path, scope);
+  const item = engine.convert(template.node, template.path, openScope());
   return { ...pass, locals: new Map(pass.locals).set(name, item) };
 }
 
@@ -139,10 +133,10 @@ function undefineItem(job: Job, pass: Pass<Raw>, { template }: BrokenEntry): Pas
  * Whether the label of a pass fails on its undefined item. Without a `label`, it does, since the whole item is the
  * label.
  */
-function failsInLabel({ renderer, step, host }: Job, { locals }: Pass<Raw>): boolean {
-  const label = nodeAt(step.node, 'loop_control', 'label');
+function failsInLabel(job: TaskJob, { locals }: Pass<Raw>): boolean {
+  const label = nodeAt(job.step.node, 'loop_control', 'label');
   if (label === undefined) return true;
-  const { read, failures } = openArguments(renderer, renderer.scopes.open({ step, host }, locals));
-  renderer.engine.evaluate(() => read(label, ['label']));
+  const { read, failures } = openArguments(job, job.openScope(locals));
+  job.engine.evaluate(() => read(label, ['label']));
   return failures.length > 0;
 }

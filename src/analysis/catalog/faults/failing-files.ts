@@ -1,52 +1,52 @@
-/** The fault of a call whose source is missing, or whose template file cannot be rendered. */
+/**
+ * Finds out whether a `template` or `copy` fails because its source is missing, or because its template file cannot be
+ * rendered.
+ */
 import { lineOf } from '../../playbooks/model.js';
-import type { Controller } from '../../templates/controller.js';
+import { type Controller, isNewCore } from '../../templates/controller.js';
 import type { Call } from '../model.js';
-import { toFault, type Fault } from './model.js';
+import { toFault, type Fault, expressionFault } from './model.js';
 
-/** Before ansible-core 2.19, `failed_when` also judges an error in the source of a file. */
-export function givesResultForFiles({ oldCore, version }: Controller): boolean {
-  return oldCore !== undefined || !version;
-}
-
-/** Of several candidates for the source, all must fail. */
+/**
+ * If only a run chooses among several templates, all of them must fail. `controller` is left out for the config of a
+ * service.
+ */
 export function findFailingFile(
   { files, module, span, unset }: Pick<Call, 'files' | 'module' | 'span' | 'unset'>,
   controller?: Controller,
 ): Fault | undefined {
   const content = files[0]?.content;
   if (content === undefined) return undefined;
-  const givesResult = controller !== undefined && givesResultForFiles(controller);
+  // Before 2.19, `failed_when` also judges an error in the source of a file.
+  const givesResult = controller !== undefined && !isNewCore(controller);
   if ('segments' in content) {
     const { ignoredName } = content;
     if (ignoredName === undefined) return undefined;
     const message = `\`${ignoredName}\` is not in Git`;
-    const cause = { kind: 'missing source', message, meant: undefined, ignoredName } as const;
+    const cause = { kind: 'missing source', message, ignoredName } as const;
     return toFault(cause, span, { isCertain: false, givesResult });
   }
   if (content.kind === 'missing') {
     // A build or an earlier task often creates what `copy` sends, but hardly ever a template.
     const isTemplate = module !== 'copy';
-    const cause = {
-      kind: 'missing source',
-      message: content.message,
-      meant: content.meant,
-    } as const;
-    return toFault(cause, span, { isCertain: isTemplate, givesResult: givesResult || isTemplate });
+    const { message, meant } = content;
+    return toFault({ kind: 'missing source', message, meant }, span, {
+      isCertain: isTemplate,
+      givesResult: givesResult || isTemplate,
+    });
   }
   if (!files.every((write) => write.content.kind === 'fails' && write.content.isLimited !== true))
     return undefined;
   const message = (content.span ? `${lineOf(content.span)}: ` : '') + content.message;
-  const missingNames = listMissingInFiles(files).filter((name) => unset?.has(name));
-  return toFault({ kind: 'expression', message }, content.span ?? span, {
-    missingNames,
+  return expressionFault(message, content.span ?? span, {
+    missingNames: listMissingInFiles(files, unset),
     givesResult,
   });
 }
 
-/** The names and keys that the templates of a call lack. */
-export function listMissingInFiles(files: Call['files']): readonly string[] {
-  return files.flatMap(({ content }) =>
-    content.kind === 'fails' ? (content.missingNames ?? []) : [],
-  );
+/** The variables that the templates of a call lack. `unset` tells these from missing keys. */
+export function listMissingInFiles(files: Call['files'], unset: Call['unset']): readonly string[] {
+  return files
+    .flatMap(({ content }) => (content.kind === 'fails' ? (content.missingNames ?? []) : []))
+    .filter((name) => unset?.has(name));
 }

@@ -12,17 +12,19 @@ import { isInclude } from '../../playbooks/tasks.js';
 import { findKeyword } from '../../plays/conditions.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { openArguments } from '../../host-files/arguments.js';
-import { keepUndefined, type TaskJob } from './failing-conditions.js';
-import { toFault, type Fault } from './model.js';
+import { keepUndefined } from './failing-conditions.js';
+import { type Fault, expressionFault } from './model.js';
+import type { TaskJob } from '../job.js';
+import { isNewCore } from '../../templates/controller.js';
 
 /** The keywords that Ansible evaluates for every call. Others, such as `listen`, it reads later or never. */
 const evaluatedKeywords = ['delegate_to', 'become_user', 'environment', 'notify'];
 
 /** Whether Ansible evaluates a template in `delegate_to` before the conditions of this task. */
-export function delegatesFirst({ renderer, step }: TaskJob): boolean {
-  const { oldCore, version } = renderer.engine.controller;
-  const isNewCore = Boolean(version) && oldCore === undefined;
-  return isNewCore && isTemplated(textOf(findKeyword(step, 'delegate_to')) ?? '');
+export function delegatesFirst({ engine, step }: TaskJob): boolean {
+  return (
+    isNewCore(engine.controller) && isTemplated(textOf(findKeyword(step, 'delegate_to')) ?? '')
+  );
 }
 
 export function findFailingKeyword(
@@ -30,18 +32,18 @@ export function findFailingKeyword(
   scope: TemplateScope,
   keywords: readonly string[] = evaluatedKeywords,
 ): Fault | undefined {
-  const { renderer, step } = job;
+  const { engine, step } = job;
   if (isInclude(step.task) || step.task.action === 'meta') return undefined;
-  const { read, failures } = openArguments(renderer, scope);
+  const { read, failures } = openArguments(job, scope);
   for (const key of keywords) {
     const node = findKeyword(step, key);
     if (node === undefined) continue;
-    const { excused } = renderer.engine.observe(() => read(node, [key]));
+    const { excused } = engine.observe(() => read(node, [key]));
     const [message] = failures;
     if (message === undefined) continue;
     const code = isRedacted(node) ? undefined : textOf(node);
     const missingNames = keepUndefined(job, [...excused]);
-    return toFault({ kind: 'expression', message }, step.node, { code, missingNames });
+    return expressionFault(message, step.node, { code, missingNames });
   }
   return undefined;
 }

@@ -1,72 +1,86 @@
 /**
- * Chooses the fault of a call: the first certain one in the order in which Ansible gets to the parts of a task, or else
- * the first uncertain one. Also decides whether the host goes on.
+ * Chooses the *fault* of a call, the one reason why it fails: the first certain one in the order in which Ansible gets
+ * to the parts of a task, or else the first uncertain one. Also decides whether the host goes on after it.
  */
 import { oncePerObject } from '../../../base/data/memo.js';
 import { obstacleOf } from '../../templates/obstacles.js';
-import type { Controller } from '../../templates/controller.js';
+import { type Controller, isNewCore } from '../../templates/controller.js';
 import { hasWord } from '../../playbooks/word-search.js';
 import { isOn, listLeaves } from '../../host-files/arguments.js';
 import type { FileWrite, Segment } from '../../host-files/model.js';
 import { hasUnread } from '../../host-files/unread.js';
 import { listSections } from '../keywords.js';
-import type { Call } from '../model.js';
+import type { Call, RefusedCondition } from '../model.js';
 import { findBrokenShell } from './broken-shell.js';
-import { findFailingFile, givesResultForFiles } from './failing-files.js';
+import { findFailingFile } from './failing-files.js';
 import { findMissingHandler } from './missing-handlers.js';
 import { toFault, type Fault } from './model.js';
+import type { TaskJob } from '../job.js';
+import { toRefusalFault } from '../refused-conditions.js';
+import { assertionsOf } from '../result-scope.js';
+import { itemsOf } from '../../playbooks/fields.js';
+import type { WriteJob } from '../../host-files/task-files.js';
+import { keepUndefined } from './failing-conditions.js';
+import { listWrongWords } from './wrong-words.js';
+import type { TemplateScope } from '../../templates/scopes.js';
+import { fromWhen } from '../../plays/open-conditions.js';
 
-/** What was found while the parts of a call were evaluated. */
-interface Signs {
-  /** A fault of `delegate_to`, the loop or the first open `when`. Ansible meets it whatever the other conditions say. */
-  readonly beforeConditions: Fault | undefined;
-  /** That of a condition which gives no boolean. */
-  readonly refusal: Fault | undefined;
-  /** That of an argument or a keyword. */
+/** A task for one item of its loop, with what its loop and conditions have shown. */
+export interface CallPass extends Pick<
+  WriteJob,
+  'scope' | 'locals' | 'conditions' | 'loopFailure'
+> {
+  /** Set if a `when` gives no boolean. */
+  readonly refusal?: RefusedCondition | undefined;
+  /** A fault of the module's name, `delegate_to`, the loop or the first open `when`. Ansible meets it whatever the other conditions say. */
+  readonly earlyFault?: Fault | undefined;
+  /** The undefined variables that the loop and the open conditions need. */
+  readonly listNeededNames?: () => readonly string[];
+}
+
+/** What has gone wrong while the arguments, keywords and files of a call were evaluated. */
+export interface ArgumentProblems {
+  /** The fault of an argument or a keyword. */
   readonly inArguments: Fault | undefined;
-  readonly wrongWords: readonly Fault[];
-  /** False if the files say nothing, because the loop may fail first. */
-  readonly countsFiles: boolean;
-  /** The conditions of `assert` that are false. */
-  readonly falseAssertions: readonly string[];
-  /** The undefined variables that any part needs. */
-  readonly neededNames: readonly string[];
+  /** The undefined variables that any of them needs. */
+  readonly lackedNames: readonly string[];
 }
 
 export function findFault(
+  job: TaskJob,
+  pass: CallPass,
   call: Call,
-  host: string,
-  controller: Controller,
-  signs: Signs,
+  { inArguments, lackedNames }: ArgumentProblems,
 ): Fault | undefined {
+  const { controller } = job.engine;
+  const falseAssertion = findFalseAssertion(job, pass.scope, call);
+  const neededNames = [...lackedNames, ...keepUndefined(job, pass.listNeededNames?.() ?? [])];
   const candidates = [
-    signs.beforeConditions,
-    signs.refusal,
-    signs.inArguments,
-    signs.countsFiles ? findFailingFile(call, controller) : undefined,
+    pass.earlyFault,
+    toRefusalFault(job.step, call.refusal),
+    inArguments,
+    // The files say nothing if the loop may fail first.
+    pass.loopFailure === undefined ? findFailingFile(call, controller) : undefined,
     findBrokenVariable(call, controller),
-    ...signs.wrongWords,
+    ...listWrongWords(job.step, call),
     findBrokenShell(call),
-    findFalseAssertion(call, host, signs.falseAssertions),
+    falseAssertion,
     findMissingHandler(call),
-    signs.neededNames.length === 0
+    neededNames.length === 0
       ? undefined
       : toFault({ kind: 'needed name' }, call.span, { isCertain: false }),
   ].filter((candidate) => candidate !== undefined);
   const fault = candidates.find(({ isCertain }) => isCertain) ?? candidates[0];
   if (fault === undefined) return undefined;
+  const isRefusedAtLoad = fault.kind === 'wrong word' && fault.word.kind === 'module';
   return {
     ...fault,
-    neededNames: [...new Set([...fault.missingNames, ...signs.neededNames])],
+    neededNames: [...new Set([...fault.missingNames, ...neededNames])],
     isConditional: call.conditions.length > 0,
     isCaught:
-      !isRefusedAtLoad(fault) &&
+      !isRefusedAtLoad &&
       (mayIgnoreFailure(call) || (fault.givesResult && call.keywords.has('failed_when'))),
   };
-}
-
-function isRefusedAtLoad(fault: Fault): boolean {
-  return fault.kind === 'wrong word' && fault.word.kind === 'module';
 }
 
 /** Whether `ignore_errors` or a `rescue` may let the host go on after any failure of a task. */
@@ -74,7 +88,7 @@ export function mayIgnoreFailure({ keywords, step }: Pick<Call, 'keywords' | 'st
   return isOn(keywords.get('ignore_errors')) !== 'no' || listSections(step).includes('rescued');
 }
 
-/** In an argument, or in the only file of the call. */
+/** The fault of a call that reads a variable which Jinja cannot parse, in an argument or in its only file. */
 function findBrokenVariable(
   { args, files, span }: Call,
   controller: Controller,
@@ -85,11 +99,12 @@ function findBrokenVariable(
   const [only, second] = files;
   const reader = inArgument ?? (only && !second ? findBrokenInFile(only.content) : undefined);
   if (reader === undefined) return undefined;
-  const givesResult = inArgument === undefined && givesResultForFiles(controller);
+  // Before 2.19, `failed_when` also judges an error in a template file.
+  const givesResult = inArgument === undefined && !isNewCore(controller);
   return toFault({ kind: 'broken variable', reader }, span, { givesResult });
 }
 
-/** Hosts share a content, which may be long. */
+/** This is cached because hosts share a content, which may be long. */
 const findBrokenInFile = oncePerObject((content: FileWrite['content']) =>
   content.kind === 'text' ? findBrokenRead(content.segments) : undefined,
 );
@@ -101,14 +116,23 @@ function findBrokenRead(segments: readonly Segment[]): string | undefined {
   return undefined;
 }
 
-/** A name counts as undefined only by assumption if something unread may set it. */
+/**
+ * The fault of an `assert` with a false condition. There is none if the host has an unread file, which may set what it
+ * tests.
+ */
 function findFalseAssertion(
-  { step, span, unset = new Set() }: Call,
-  host: string,
-  assertions: readonly string[],
+  { scopes, step, host }: TaskJob,
+  scope: TemplateScope,
+  { span, unset = new Set() }: Call,
 ): Fault | undefined {
+  const assertions = itemsOf(assertionsOf(step.task))
+    .filter((condition) => scopes.decide(scope, condition) === false)
+    .map((condition) => fromWhen(condition, step).written);
   if (assertions.length === 0 || hasUnread(step, host)) return undefined;
   const missingNames = [...unset].filter((name) => assertions.some((code) => hasWord(code, name)));
-  const more = { code: assertions[0], missingNames, givesResult: true };
-  return toFault({ kind: 'false assertion', assertions }, span, more);
+  return toFault({ kind: 'false assertion', assertions }, span, {
+    code: assertions[0],
+    missingNames,
+    givesResult: true,
+  });
 }

@@ -1,4 +1,7 @@
-/** The fault of a call that stands for a role or file which is not there. */
+/**
+ * Judges a role or file that a play names, and that is not there. Such a *gap* gets a made-up call in the catalog, and
+ * this gives that call its fault.
+ */
 import { basename } from 'node:path';
 import { textAt } from '../../../base/source/source.js';
 import { isTemplated } from '../../jinja/name-pattern.js';
@@ -12,7 +15,7 @@ import type { Call } from '../model.js';
 import { mayIgnoreFailure } from './find-fault.js';
 import { toFault, type Fault } from './model.js';
 
-/** It is never certain, since a role may only not be installed, and a file may be kept out of Git. */
+/** The fault is never certain, since a role may only not be installed, and a file may be kept out of Git. */
 export function findMissingPart(call: Call, gap: Gap): Fault | undefined {
   if (gap.kind !== 'missing-role' && gap.kind !== 'missing-file') return undefined;
   const { step, conditions } = call;

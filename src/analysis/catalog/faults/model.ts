@@ -19,12 +19,14 @@ type Cause =
   | {
       readonly kind: 'missing source';
       readonly message: string;
-      readonly meant: string | undefined;
+      /** The existing source that was probably meant. */
+      readonly meant?: string | undefined;
       /** Set if Git ignores the source, which may then exist where Ansible runs. */
       readonly ignoredName?: string;
     }
   /** The conditions of `assert` that are false, as they are written. */
   | { readonly kind: 'false assertion'; readonly assertions: readonly string[] }
+  /** The task names a module, argument, choice, filter or test that ansible-core does not have. */
   | { readonly kind: 'wrong word'; readonly word: WrongWord }
   /** The task always reports a change, and its play has no handler of a name that it notifies. */
   | { readonly kind: 'missing handler'; readonly name: string }
@@ -38,9 +40,11 @@ export type Fault = Cause & {
   readonly span: Span;
   /** The condition, loop or keyword that fails, as it is written. An argument that fails has its code in a hole. */
   readonly code: string | undefined;
-  /** The variables for whose lack it fails. */
+  /** The undefined variables that make it fail. */
   readonly missingNames: readonly string[];
-  /** These, and the variables that other parts of the call lack. A run needs those too if it gets that far. */
+  /**
+   * The `missingNames`, and the variables that other parts of the call lack. A run needs those too if it gets that far.
+   */
   readonly neededNames: readonly string[];
   /** False if Ansible may get to it and not fail, as when a build creates the missing source. */
   readonly isCertain: boolean;
@@ -51,6 +55,8 @@ export type Fault = Cause & {
   /** True if `ignore_errors`, a `rescue` or `failed_when` may let the host go on. */
   readonly isCaught: boolean;
 };
+
+type FaultDetails = Partial<Omit<Fault, 'kind'>>;
 
 /** Whether the call fails in every run. The host may still go on. */
 export function alwaysFails(fault: Fault | undefined): boolean {
@@ -63,7 +69,7 @@ export function endsRun(fault: Fault | undefined): boolean {
 }
 
 /** A certain fault that nothing catches, unless `more` says otherwise. */
-export function toFault(cause: Cause, span: Span, more: Partial<Omit<Fault, 'kind'>> = {}): Fault {
+export function toFault(cause: Cause, span: Span, more: FaultDetails = {}): Fault {
   return {
     ...cause,
     span,
@@ -76,4 +82,8 @@ export function toFault(cause: Cause, span: Span, more: Partial<Omit<Fault, 'kin
     isCaught: false,
     ...more,
   };
+}
+
+export function expressionFault(message: string, span: Span, more: FaultDetails): Fault {
+  return toFault({ kind: 'expression', message }, span, more);
 }

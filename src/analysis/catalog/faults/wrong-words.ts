@@ -1,4 +1,7 @@
-/** The faults of a call whose module, arguments, choices or filters ansible-core does not have. */
+/**
+ * Finds the *wrong words* of a task: a module, argument, choice, filter or test that the installed ansible-core does
+ * not have, as in `state: restart` or `{{ port | itn }}`. Each gives the call a fault.
+ */
 import { oncePerObject } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
@@ -15,9 +18,10 @@ import type { WrongWord } from '../../vocabulary/model.js';
 import { isForOtherVersion } from '../../vocabulary/version-guards.js';
 import { listLeaves, textOfArgument } from '../../host-files/arguments.js';
 import { holdsSecret, type Argument } from '../../host-files/model.js';
-import { callOf, resultKeywords } from '../keywords.js';
+import { callOf } from '../keywords.js';
 import type { Call } from '../model.js';
 import { toFault, type Fault } from './model.js';
+import { listChecks } from '../result-scope.js';
 
 const vocabularyOf = oncePerObject(({ project, controller }: Interpreter) =>
   openVocabulary(project, controller?.version),
@@ -36,36 +40,31 @@ export function listWrongWords(step: TaskStep, call: Call): readonly Fault[] {
       listValues: (key) => listLiterals(call.args.get(key)),
     }),
   ];
-  return words.flatMap((word) => {
-    if (!isWrongAt(step, word)) return [];
-    const givesResult = 'module' in word && !pureActions.test(word.module);
-    return toFault({ kind: 'wrong word', word }, step.node, {
-      isCertain: isCertain(word),
-      givesResult,
-    });
-  });
+  return words.flatMap((word) => toWordFault(step, word) ?? []);
 }
 
 /** Ansible resolves a module when it loads the task, so no condition or tag spares it. */
-export const findUnknownModule = oncePerObject((step: TaskStep): Fault | undefined => {
-  const word = checkAt(step, { keys: [], listValues: () => [] }).find(isCertain);
-  return isWrongAt(step, word) ? toFault({ kind: 'wrong word', word }, step.node) : undefined;
-});
+export const findUnknownModule = oncePerObject((step: TaskStep): Fault | undefined =>
+  toWordFault(step, checkAt(step, { keys: [], listValues: () => [] }).find(isCertain)),
+);
 
 /** The first condition of a task that Ansible evaluates may name a filter that it lacks. */
 export function findWrongInCondition(step: TaskStep, condition: Node): Fault | undefined {
-  const word = findWrongInText(step, condition, 'expression');
-  if (!isWrongAt(step, word)) return undefined;
-  return toFault({ kind: 'wrong word', word }, step.node, { isCertain: isCertain(word) });
+  return toWordFault(step, findWrongInText(step, condition, 'expression'));
 }
 
-function isWrongAt({ run, node }: TaskStep, word: WrongWord | undefined): word is WrongWord {
-  return word !== undefined && !isForOtherVersion(run.interpreter.project, word, node);
+/** Undefined if the task is meant for another version of ansible-core, which has the word. */
+function toWordFault({ run, node }: TaskStep, word: WrongWord | undefined): Fault | undefined {
+  if (word === undefined || isForOtherVersion(run.interpreter.project, word, node))
+    return undefined;
+  const givesResult = 'module' in word && !pureActions.test(word.module);
+  return toFault({ kind: 'wrong word', word }, node, { isCertain: isCertain(word), givesResult });
 }
 
 /**
- * A plugin that we cannot see may have a short name, though hardly that of a test as a filter. `copy` and `template`
- * check their arguments only if the content of the file changes.
+ * Whether Ansible certainly refuses the word. A name without a collection may be that of a plugin that we cannot see,
+ * unless it is a known test that is used as a filter, or the like. `copy` and `template` check their arguments only if
+ * the content of the file changes.
  */
 function isCertain(word: WrongWord): boolean {
   if ('isShort' in word) return !word.isShort || word.isOfOtherKind;
@@ -88,33 +87,35 @@ function checkAt(step: TaskStep, args: CheckedCall['args']): readonly WrongWord[
   });
 }
 
-/** A value that only a run knows as a whole may be `omit`. */
+/**
+ * Whether the module certainly gets an argument of this name. A value that only a run knows as a whole may be `omit`.
+ */
 function isPassed(key: string, value: Argument): boolean {
   const isOneHole = value.kind === 'leaf' && value.segments.every((part) => !('text' in part));
   return !isTemplated(key) && !isOneHole;
 }
 
+/** The texts of an argument, or of the items of its list, that are known and no secrets. */
 function listLiterals(value: Argument | undefined): readonly string[] {
-  return (value === undefined || value.kind === 'map' ? [] : listLeaves(value)).flatMap(
-    (segments) =>
-      segments.some((part) => part.kind === 'value' && holdsSecret(part.inputs))
-        ? []
-        : (textOfArgument({ kind: 'leaf', segments })?.trim() ?? []),
-  );
+  if (value === undefined || value.kind === 'map') return [];
+  return listLeaves(value)
+    .filter(
+      (segments) => !segments.some((part) => part.kind === 'value' && holdsSecret(part.inputs)),
+    )
+    .flatMap((segments) => textOfArgument({ kind: 'leaf', segments })?.trim() ?? []);
 }
 
-/** In the arguments, and in the first condition of `assert` and of each keyword that judges the result. */
+/**
+ * A wrong filter or test in the arguments, or in the first condition of `assert` and of each keyword that judges the
+ * result.
+ */
 const findWrongInTask = oncePerObject((step: TaskStep): WrongWord | undefined => {
-  const { task, node } = step;
-  const { entries, freeForm } = callOf(task);
+  const { entries, freeForm } = callOf(step.task);
   const values = [
     ...entries.filter(({ key }) => key !== 'that').map(({ value }) => value),
     freeForm ?? [],
   ];
-  const checks = [
-    ...resultKeywords.map((key) => nodeAt(node, key)),
-    task.action === 'assert' ? nodeAt(task.args, 'that') : undefined,
-  ].flatMap((conditions) => itemsOf(conditions).slice(0, 1));
+  const checks = listChecks(step).flatMap((conditions) => conditions.slice(0, 1));
   return [
     ...collectFromNodes(values.flat(), (value) => findWrongInText(step, value, 'value')),
     ...checks.flatMap((check) => findWrongInText(step, check, 'expression') ?? []),
@@ -130,7 +131,10 @@ function findWrongInText(
   return findWrongPlugin(vocabularyOf(step.run.interpreter), node.value, form);
 }
 
-/** Other delimiters would make other code of the file. */
+/**
+ * A wrong filter or test in the only template file of a call. A call with other delimiters, as from
+ * `variable_start_string`, is not checked.
+ */
 function findWrongInTemplate(step: TaskStep, { module, files, args }: Call): WrongWord | undefined {
   const [{ source } = {}, second] = module === 'template' ? files : [];
   if (source === undefined || second || [...args.keys()].some((key) => key.endsWith('_string')))
