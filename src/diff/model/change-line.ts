@@ -62,6 +62,10 @@ export function contrast(old: string, current: string): readonly [string, string
   return cutAround([old, current], 3);
 }
 
+/**
+ * Keeps the text around the first difference of two strings, and calls itself for up to `maxPlaces` differences in
+ * all.
+ */
 function cutAround(texts: readonly [string, string], maxPlaces: number): readonly [string, string] {
   const [old, current] = texts;
   let commonLength = 0;

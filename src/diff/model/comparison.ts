@@ -121,7 +121,7 @@ export type Doubt =
       readonly reason: SourceReason;
       readonly help?: string | undefined;
     }
-  /** The hosts are not known, so stand-ins were compared. `isAccepted` is true for `--without-hosts`. */
+  /** The hosts are not known, so made-up ones were compared. `isAccepted` is true with `--without-hosts`. */
   | {
       readonly kind: 'unknown-hosts';
       /** Empty if the project has no inventory. */
@@ -132,7 +132,10 @@ export type Doubt =
   | { readonly kind: 'private-source'; readonly name: string }
   /** The repository whose revisions were compared, which is not that of the working directory. */
   | { readonly kind: 'other-repository'; readonly name: string }
-  /** A group or host whose variables the change may concern, and that got no stand-in because there are too many. */
+  /**
+   * A group or host whose variables the change may concern, and for which no made-up host was compared, because
+   * there are too many.
+   */
   | { readonly kind: 'left-out-guest'; readonly name: string }
   /** A warning that values are missing, as for a file that cannot be decrypted. */
   | {
@@ -153,7 +156,10 @@ export type Doubt =
   | { readonly kind: 'unread-reader'; readonly name: string }
   /** An encrypted file of variables, which is taken to override no visible value. */
   | { readonly kind: 'unread-vault'; readonly name: string; readonly isGitCrypt: boolean }
-  /** The place of a task that seems unchanged, and takes a name for undefined that something unread may set. */
+  /**
+   * A task that seems unchanged only if a variable is undefined, which something unread may set. `name` is its
+   * place.
+   */
   | { readonly kind: 'assumed-undefined'; readonly name: string };
 
 export interface RoleOffPath {
@@ -201,11 +207,14 @@ export function toComparison(diff: Diff, names: Both<SideName>): Comparison {
   };
 }
 
-/** One of the chosen inventories. `Result` is its comparison, or its review. */
+/** One of the inventories that the command was asked to compare. `Result` is its comparison, or later its review. */
 export interface InventoryEntry<Result> {
   /** The display name of the inventory. */
   readonly file: string;
-  /** The changed files that the inventory depends on, with their roles. */
+  /**
+   * The changed files that the inventory depends on. `role` says what a file is to the inventory, such as
+   * `variables`.
+   */
   readonly causes: readonly { readonly file: string; readonly role: string }[];
 
   /** True if a changed file reaches it only through its plays, or through a variable that names the file. */

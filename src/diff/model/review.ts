@@ -1,6 +1,8 @@
 /**
- * What the printers get: plain data that `publish/` has made from a `Comparison`. It has no function, no syntax
- * node, no text of a file, and no secret that its audience may not see.
+ * A `Review` is what the printers get. `publish/` makes it from the comparisons, as plain data: it has no function,
+ * no syntax node, no whole text of a file, and no secret that its audience may not see. The `Shown…` types are the
+ * published forms of the types of a comparison. The printers may not import those, so this file also passes on the
+ * few helpers that they need.
  */
 import type { Runs } from './runs.js';
 import type { UpstreamJson } from '../../query/explain/explain-json.js';
@@ -196,7 +198,8 @@ export interface ItemChange extends Both<string | undefined> {
 /** The items or lines that only one side has. If there are none, only the order differs. */
 export interface PartDifference {
   readonly unit: 'items' | 'lines';
-  readonly counts: readonly [number, number];
+  /** The number of items or lines on the old side. */
+  readonly oldCount: number;
   readonly removed: readonly string[];
   readonly added: readonly string[];
 }

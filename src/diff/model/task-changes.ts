@@ -82,7 +82,10 @@ type Uncertainty =
 
   /** It looks the same, but an unknown part reads something that has changed. */
   | { readonly kind: 'changed inputs' }
-  /** It stands for the hosts that a limit on the work has left out. For a gate, `gate` says whether it has seen them. */
+  /**
+   * It stands for the hosts that a limit on the work has left out. With `--fail-on`, `gate` says whether they were
+   * still checked for failures.
+   */
   | { readonly kind: 'over limit'; readonly gate?: 'checked' | 'gave up' | undefined }
   | UnreadPart;
 
@@ -131,7 +134,7 @@ interface Recipients {
   /** Display names. Empty for a service. */
   readonly playbooks: readonly string[];
   readonly hosts: readonly string[];
-  /** The pattern of a play without hosts, for which a host stood in. */
+  /** Set for a play that matches no host, and was compared for a made-up one: its `hosts` pattern. */
   readonly standIn?: string | undefined;
   /** The changed variables and files that it reads. */
   readonly causes: readonly string[];

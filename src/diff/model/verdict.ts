@@ -78,6 +78,7 @@ export function weigh(doubt: Doubt, { comparesTasks, doubts }: Remainder): Weigh
   }
 }
 
+/** The parts of a comparison that count for the verdict. */
 type Findings = Pick<
   WordedComparison,
   | 'changes'
@@ -107,6 +108,7 @@ export function judge(comparison: Remainder & Findings, failOn?: GateLevel): Ver
     comparison.mayReachCreatedHosts !== true;
   const withoutDifferences = isNoteworthy ? 'noteworthy' : 'equal';
   const unknownHosts = doubts.find((doubt) => doubt.kind === 'unknown-hosts');
+  // A source of hosts is missing, and `--without-hosts` has not accepted that.
   const lacksSource =
     unknownHosts?.isAccepted === false && !areSourcesSkipped(unknownHosts.sources);
   const diffExitCode = isDifferent ? 1 : 0;

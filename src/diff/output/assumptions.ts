@@ -8,7 +8,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { listSome } from '../model/change-line.js';
 import type { RoleOffPath, ShownDoubt, ShownRemainder, UnreadSource } from '../model/review.js';
 import type { Quote } from '../model/host-words.js';
-import { selectDoubts, unite, listNames } from './pool.js';
+import { selectDoubts, unite, listNames } from './merged-review.js';
 import { plural } from '../../base/text/counted.js';
 
 type Kind = ShownDoubt['kind'];

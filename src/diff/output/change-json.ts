@@ -2,8 +2,6 @@
  * Turns one change of an inventory into its object in the JSON of `diff` and `apply`. A secret is `"<redacted>"`,
  * and is marked with `redacted`.
  */
-import { oncePerObject } from '../../base/data/memo.js';
-import { isStandInName } from '../../base/text/stand-in-names.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 import type {
   Cause,
@@ -15,21 +13,11 @@ import type {
 } from '../model/review.js';
 import { written, unlessEmpty } from './json-text.js';
 
-/** Returns the index of a list of hosts in `host_sets`, where the JSON writes each list once. */
-export type SetNumbers = (hosts: readonly string[]) => number;
+/** Gives the fields `host_count` and `host_set`, by which an entry refers to its hosts. */
+export type HostFields = (hosts: readonly string[]) => object;
 
-/** The made-up hosts that stand in for unknown ones do not count. */
-const countHosts = oncePerObject(
-  (hosts: readonly string[]): number => hosts.filter((host) => !isStandInName(host)).length,
-);
-
-/** The fields by which an entry refers to its hosts. */
-export function hostFields(hosts: readonly string[], numberOf: SetNumbers): object {
-  return { host_count: countHosts(hosts), host_set: numberOf(hosts) };
-}
-
-/** Changes of exports have no hosts, and need no `numberOf`. */
-export function changeData(change: ListedChange, numberOf: SetNumbers = () => 0): object {
+/** Changes of exports have no hosts, and need no `hostFields`. */
+export function changeData(change: ListedChange, hostFields?: HostFields): object {
   const { subject, action, name, keys, old, new: current, hosts, cause, switched } = change;
   return {
     subject,
@@ -49,8 +37,8 @@ export function changeData(change: ListedChange, numberOf: SetNumbers = () => 0)
       reference,
       place: placeData(place),
     })),
-    ...(hosts && hostFields(hosts, numberOf)),
-    derived: change.derived?.map((value) => derivedData(value, numberOf)),
+    ...(hosts && hostFields?.(hosts)),
+    derived: change.derived?.map((value) => derivedData(value, hostFields)),
   };
 }
 
@@ -70,7 +58,7 @@ function causeData({ kind, name, order, reason, over, plays }: Cause): object {
 
 function derivedData(
   { name, keys, isConnection, results, notes }: ListedDerived,
-  numberOf: SetNumbers,
+  hostFields: HostFields | undefined,
 ): object {
   return {
     name,
@@ -80,7 +68,7 @@ function derivedData(
     results: results.map(({ old, new: current, hosts }) => ({
       old: resultData(old),
       new: resultData(current),
-      ...hostFields(hosts, numberOf),
+      ...hostFields?.(hosts),
     })),
   };
 }

@@ -9,25 +9,25 @@ import { joinWithAnd } from '../../base/text/some-names.js';
 import type { SideName } from '../model/review.js';
 import { wordAssumption } from './assumptions.js';
 import { nameSome, joinSentences } from './page.js';
-import { selectDoubts, unite, type Pool, listNames } from './pool.js';
+import { selectDoubts, unite, type MergedReview, listNames } from './merged-review.js';
 import type { Quote } from '../model/host-words.js';
 
-export function describeRest(pool: Pool, quote: Quote): string {
-  const { reviews, isUnfolded } = pool;
+export function describeRest(merged: MergedReview, quote: Quote): string {
+  const { reviews, isVerbose } = merged;
   const assumptions = ['other-repository', 'private-source', 'guessed-role'] as const;
   return joinSentences([
-    describeSides(pool, quote),
+    describeSides(merged, quote),
     // With `-v`, the section "Not known" lists these.
 
-    ...(isUnfolded
+    ...(isVerbose
       ? []
       : [
-          ...assumptions.map((kind) => wordAssumption(pool, kind, quote)),
-          nameSome(listUnreadValues(pool).map(quote)),
-          describeGaps(pool),
+          ...assumptions.map((kind) => wordAssumption(merged, kind, quote)),
+          nameSome(listUnreadValues(merged).map(quote)),
+          describeGaps(merged),
         ]),
-    describeOtherFiles(pool, quote),
-    explainHidden(pool),
+    describeOtherFiles(merged, quote),
+    explainHidden(merged),
     ...unite(reviews, ({ changes: { note } }) => (note ? `Note: ${note}` : [])),
     reviews.some(({ omitsLines }) => omitsLines) &&
       `${quote('--tasks')} shows the arguments and lines that are left out`,
@@ -37,9 +37,10 @@ export function describeRest(pool: Pool, quote: Quote): string {
 }
 
 /** Such as "Compared main with the working tree in hosts.ini". An inventory that both sides share is named once. */
-function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): string {
+function describeSides({ reviews: [review], isVerbose }: MergedReview, quote: Quote): string {
   if (review === undefined) return '';
   const { old, new: current } = review.names;
+  /** The revision or folder of a side. */
   const nameVersion = ({ kind, name, commit = '' }: SideName): string => {
     if (kind === 'working tree') return 'the working tree';
     // If folders with several inventories are compared, the path of the first inventory gives the folder.
@@ -48,7 +49,7 @@ function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): s
     // A job in CI names revisions by their whole hashes.
     if (name === commit) return quote(commit.slice(0, 10));
     const base = name.includes('...') ? 'the merge base of ' : '';
-    return base + quote(name) + (isUnfolded && commit ? ` (${commit.slice(0, 10)})` : '');
+    return base + quote(name) + (isVerbose && commit ? ` (${commit.slice(0, 10)})` : '');
   };
   const nameInventory = (side: SideName): string => {
     const { kind, path, exists, isSearchedFolder, otherSources = 0 } = side;
@@ -67,25 +68,25 @@ function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): s
     : `Compared ${nameSide(old)} with ${nameSide(current)}`;
 }
 
-function describeOtherFiles(pool: Pool, quote: Quote): string {
-  const files = selectDoubts(pool, 'other-file').map(({ file, ownerless }) => {
+function describeOtherFiles(merged: MergedReview, quote: Quote): string {
+  const files = selectDoubts(merged, 'other-file').map(({ file, ownerless }) => {
     if (ownerless === undefined) return quote(file);
     const { owner, similar } = ownerless;
     const advice = similar === undefined ? '' : `; did you mean ${quote(similar)}?`;
     return `${quote(file)} (no ${owner} has this name${advice})`;
   });
-  return files.length === 0 ? '' : `Also changed: ${nameSome(files, pool.isUnfolded ? 100 : 3)}`;
+  return files.length === 0 ? '' : `Also changed: ${nameSome(files, merged.isVerbose ? 100 : 3)}`;
 }
 
 /** Counts the vaults, roles and plugins that were not read, and about which the review has had to assume something. */
-function describeGaps(pool: Pool): string {
-  const missing = selectDoubts(pool, 'missing-code').filter(
+function describeGaps(merged: MergedReview): string {
+  const missing = selectDoubts(merged, 'missing-code').filter(
     ({ weight }) => weight === 'assumption',
   );
   const gaps = [
-    [selectDoubts(pool, 'unread-vault'), 'vault', 'vaults'],
-    [[...missing, ...selectDoubts(pool, 'unread-reader')], 'role or file', 'roles or files'],
-    [selectDoubts(pool, 'own-lookup'), 'lookup plugin', 'lookup plugins'],
+    [selectDoubts(merged, 'unread-vault'), 'vault', 'vaults'],
+    [[...missing, ...selectDoubts(merged, 'unread-reader')], 'role or file', 'roles or files'],
+    [selectDoubts(merged, 'own-lookup'), 'lookup plugin', 'lookup plugins'],
   ] as const;
   const counts = gaps.flatMap(([doubts, singular, several]) =>
     doubts.length === 0 ? [] : counted(listNames(doubts).length, singular, several),
@@ -93,7 +94,7 @@ function describeGaps(pool: Pool): string {
   return counts.length === 0 ? '' : `Not read: ${joinWithAnd(counts)}`;
 }
 
-function explainHidden({ reviews }: Pool): string {
+function explainHidden({ reviews }: MergedReview): string {
   const sides = unite(reviews, ({ redactedSides }) => redactedSides).join(' and ');
   return sides && `Some ${sides} values are hidden because they may be the plain text of a secret`;
 }
@@ -102,7 +103,7 @@ function explainHidden({ reviews }: Pool): string {
  * The warnings about unread sources of values, such as a vars plugin that was not run. Encrypted files are left to
  * "Not known", and unknown hosts to the first line.
  */
-function listUnreadValues(pool: Pool): readonly string[] {
-  const doubts = pool.areHostsKnown ? selectDoubts(pool, 'unread-values') : [];
+function listUnreadValues(merged: MergedReview): readonly string[] {
+  const doubts = merged.areHostsKnown ? selectDoubts(merged, 'unread-values') : [];
   return unite(doubts, ({ isEncrypted, warning }) => (isEncrypted ? [] : warning));
 }

@@ -16,7 +16,7 @@ import { describeInventories, describeInventory } from './inventories.js';
 import { listInventorySections } from './inventory-sections.js';
 import { listTaskNotices } from './notice-entries.js';
 import { keepFirst, row, section, toFindOut, type Entry, type Page } from './page.js';
-import { openPool, selectDoubts, type Pool } from './pool.js';
+import { mergeReviews, selectDoubts, type MergedReview } from './merged-review.js';
 import { listRunSections } from './run-section.js';
 import { listAssumptions, listUnknowns, listAssumption } from './unknowns.js';
 import { listWarningEntries } from './warning-entries.js';
@@ -34,56 +34,56 @@ interface PageOptions {
 }
 
 export function composePage(review: Review, options: PageOptions = {}): Page {
-  const { isUnfolded = false, listsInventories = false, ignoredPassword } = options;
+  const { isUnfolded: isVerbose = false, listsInventories = false, ignoredPassword } = options;
   const { inventories, verdict } = review;
   const reviews = inventories.flatMap((inventory) => {
     const result = resultOf(inventory);
     return result ? { ...result, inventories: inventories.length > 1 ? [inventory.file] : [] } : [];
   });
-  const whole = openPool(reviews, review.rest, isUnfolded);
-  const pool = isUnfolded ? whole : withoutEchoes(whole);
-  const unusedFiles = new Set(selectDoubts(pool, 'other-file').map(({ file }) => file));
+  const whole = mergeReviews(reviews, review.rest, isVerbose);
+  const merged = isVerbose ? whole : withoutEchoes(whole);
+  const unusedFiles = new Set(selectDoubts(merged, 'other-file').map(({ file }) => file));
   // A file that a compared inventory includes or reads is no separate inventory.
   const unfound = options.unfoundInventories?.filter((name) => unusedFiles.has(name)) ?? [];
   const lacking = inventories.filter(isLacking);
-  const unknowns = listUnknowns(pool);
+  const unknowns = listUnknowns(merged);
   const notKnown = [
     ...lacking.map((entry) => describeInventory('?', entry)),
     ...unfound.map(describeUnfound),
     ...unknowns,
   ];
-  const leftOut = selectDoubts(pool, 'left-out-source').map(({ file }) => file);
+  const leftOut = selectDoubts(merged, 'left-out-source').map(({ file }) => file);
   const uncompared = [...lacking.map(({ file }) => file), ...unfound, ...leftOut];
-  const idleEdits = isUnfolded || verdict.outcome !== 'different' ? pool.idleEdits : [];
+  const idleEdits = isVerbose || verdict.outcome !== 'different' ? merged.idleEdits : [];
 
   const sections = [
-    ...section(titleOfFailures(pool), listFailures(pool)),
-    ...section('Warnings', listWarningEntries(pool)),
-    ...describeInventories(review, isUnfolded || listsInventories),
-    ...listInventorySections(pool),
-    ...section('Roles', listAssumption(pool, 'regained-role', '+')),
-    ...listHostSections(pool),
+    ...section(titleOfFailures(merged), listFailures(merged)),
+    ...section('Warnings', listWarningEntries(merged)),
+    ...describeInventories(review, isVerbose || listsInventories),
+    ...listInventorySections(merged),
+    ...section('Roles', listAssumption(merged, 'regained-role', '+')),
+    ...listHostSections(merged),
     ...section('Edits that change no task', [
-      ...listTaskNotices(pool),
+      ...listTaskNotices(merged),
       ...listIdleEdits(
-        pool,
+        merged,
         idleEdits.filter(({ place }) => !unusedFiles.has(place.file)),
       ),
     ]),
     ...section('Not known', [
-      ...keepFirst(notKnown, isUnfolded ? Infinity : maxUnknowns),
-      ...(isUnfolded ? listAssumptions(pool) : []),
-      ...(ignoredPassword && (isUnfolded || showsVault(pool))
+      ...keepFirst(notKnown, isVerbose ? Infinity : maxUnknowns),
+      ...(isVerbose ? listAssumptions(merged) : []),
+      ...(ignoredPassword && (isVerbose || showsVault(merged))
         ? [[row('?', [ignoredPassword])]]
         : []),
     ]),
-    ...listRunSections(pool, lacking.length > 0),
+    ...listRunSections(merged, lacking.length > 0),
   ];
   return {
     verdict: (quote) =>
-      describeVerdict(pool, verdict, { unknowns: unknowns.length, uncompared }, quote),
+      describeVerdict(merged, verdict, { unknowns: unknowns.length, uncompared }, quote),
     sections,
-    closing: (quote) => describeRest(pool, quote),
+    closing: (quote) => describeRest(merged, quote),
   };
 }
 
@@ -100,9 +100,9 @@ function describeUnfound(name: string): Entry {
 const maxUnknowns = 40;
 
 /** Whether an entry of "Not known" is about a vault. */
-function showsVault(pool: Pool): boolean {
+function showsVault(merged: MergedReview): boolean {
   return (
-    pool.tasks.some(({ kind }) => kind === 'vault') ||
-    selectDoubts(pool, 'unread-values').some(({ isEncrypted }) => isEncrypted)
+    merged.tasks.some(({ kind }) => kind === 'vault') ||
+    selectDoubts(merged, 'unread-values').some(({ isEncrypted }) => isEncrypted)
   );
 }

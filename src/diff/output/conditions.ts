@@ -12,7 +12,7 @@ import {
 import { nameHosts } from '../model/host-words.js';
 import type { ShownFile, ShownTask } from '../model/review.js';
 import { nameSome } from './page.js';
-import { unite, type Group, splitBy } from './pool.js';
+import { unite, type Group, splitBy } from './merged-review.js';
 
 /** One way to a task or file. `guards` are those of its `conditions` that the project has written as `when`. */
 type Guarded = Pick<ShownFile, 'hosts' | 'conditions' | 'guards' | 'labels'> & {
@@ -29,15 +29,15 @@ const maxLength = 80;
  */
 export function describeWays(
   ways: Group<Guarded>,
-  isUnfolded: boolean,
+  isVerbose: boolean,
   edited = '',
 ): readonly [label: string, condition: string] {
   const labels = [
     ...(ways[0].isHandler ? ['handler'] : []),
-    ...(isUnfolded || edited !== '' ? [] : listLabels(ways)),
+    ...(isVerbose || edited !== '' ? [] : listLabels(ways)),
   ];
   const label = labels.length === 0 ? '' : `(${labels.join(', ')})`;
-  const describe = (some: readonly Guarded[]): string => describeAny(some, isUnfolded, edited);
+  const describe = (some: readonly Guarded[]): string => describeAny(some, isVerbose, edited);
   const visits =
     ways.length > 1 ? ways.flatMap((way) => way.hosts.map((host) => ({ host, way }))) : [];
   const ofHosts = splitBy(visits, ({ host }) => host).map((ofHost) => ({
@@ -52,7 +52,7 @@ export function describeWays(
     .map(([words, alike]) => `on ${nameHosts(alike.map(({ host }) => host))} only ${words}`);
   return [
     label,
-    limits.length > 3 && !isUnfolded ? 'under conditions that -v lists' : limits.join('; '),
+    limits.length > 3 && !isVerbose ? 'under conditions that -v lists' : limits.join('; '),
   ];
 }
 
@@ -64,15 +64,13 @@ export function listLabels(ways: readonly Guarded[]): readonly string[] {
 }
 
 /** The condition under which at least one of the ways is taken. Empty if the task runs in any case. */
-function describeAny(ways: readonly Guarded[], isUnfolded: boolean, edited: string): string {
+function describeAny(ways: readonly Guarded[], isVerbose: boolean, edited: string): string {
   const all = joinConditions(ways.map(({ conditions }) => conditions));
   const guards = joinConditions(ways.map((way) => way.guards));
-  // A handler always has the condition that it is notified.
+  // Whether there are conditions beside `when`. The one that every handler has, that it is notified, does not count.
   const hasOthers = all.length > guards.length + Number(ways[0]?.isHandler === true);
-  const unedited = (isUnfolded && hasOthers ? all : guards).filter(
-    (text) => !edited.includes(text),
-  );
-  let room = isUnfolded ? Infinity : maxLength;
+  const unedited = (isVerbose && hasOthers ? all : guards).filter((text) => !edited.includes(text));
+  let room = isVerbose ? Infinity : maxLength;
   const fitting = unedited.filter(({ length }) => (room -= length) >= 0);
   const [words] = describeConditions(fitting, Infinity);
 

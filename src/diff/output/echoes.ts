@@ -16,30 +16,33 @@ import {
 } from '../model/review.js';
 import { listFailing, isFailing } from './failures.js';
 import { listEffects } from './host-sections.js';
-import { type Pool, listHostChanges } from './pool.js';
+import { type MergedReview, listHostChanges } from './merged-review.js';
 import { isUnknown } from './unknowns.js';
 import { listVariables } from './variable-entries.js';
 
-export function withoutEchoes(whole: Pool): Pool {
-  const pool = foldAddedHosts(whole);
+export function withoutEchoes(whole: MergedReview): MergedReview {
+  const merged = foldAddedHosts(whole);
   const undefinedNames = new Set(
-    listFailing(pool).map((failing) => findMissingName(failing)?.name),
+    listFailing(merged).map((failing) => findMissingName(failing)?.name),
   );
-  const unloadedFiles = new Set(pool.loadFailures.map(({ name }) => name));
-  const unreadNames = new Set(pool.tasks.filter(isUnknown).map(({ name }) => name));
-  const mayBeRead = pool.tasks.flatMap(
+  const unloadedFiles = new Set(merged.loadFailures.map(({ name }) => name));
+  const unreadNames = new Set(merged.tasks.filter(isUnknown).map(({ name }) => name));
+  const mayBeRead = merged.tasks.flatMap(
     (task) => findUncertainty(task, 'unread part')?.mayRead ?? [],
   );
   // The files that a failure or an unread task names already.
   const named = new Set([...unloadedFiles, ...mayBeRead]);
-  const isOfConnection = createConnectionTest(pool);
-  const hasEffects = listEffects(pool).some((effect) => !('kind' in effect && isSpecCheck(effect)));
-  // The tasks and files show what becomes of the values that read a host or group.
+  const isOfConnection = createConnectionTest(merged);
+  const hasEffects = listEffects(merged).some(
+    (effect) => !('kind' in effect && isSpecCheck(effect)),
+  );
+  // If tasks or files change, they show the effect of a changed host or group, so the results of templates are not
+  // needed.
   const withoutDerived = <Item>(item: Item): Item =>
     hasEffects ? { ...item, derived: undefined } : item;
   return {
-    ...pool,
-    reviews: pool.reviews.map((review) => ({
+    ...merged,
+    reviews: merged.reviews.map((review) => ({
       ...review,
       changes: {
         ...withoutRemovals(review.changes, undefinedNames, unloadedFiles),
@@ -51,13 +54,13 @@ export function withoutEchoes(whole: Pool): Pool {
           .map(withoutDerived),
       },
     })),
-    tasks: pool.tasks.filter(
+    tasks: merged.tasks.filter(
       (task) =>
         !isOfConnection(task) &&
         !(isUnknown(task) && unloadedFiles.has(task.name ?? '')) &&
         !(hasEffects && isSpecCheck(task)),
     ),
-    doubts: pool.doubts.filter(
+    doubts: merged.doubts.filter(
       (doubt) => doubt.kind !== 'uncompared-file' || !named.has(doubt.uncompared.file),
     ),
   };
@@ -89,9 +92,9 @@ function withoutRemovals(
 }
 
 /** Returns a test for the entries of plays that only repeat the change of a variable such as `ansible_host`. */
-function createConnectionTest(pool: Pool): (task: ShownTask) => boolean {
+function createConnectionTest(merged: MergedReview): (task: ShownTask) => boolean {
   const shown = new Set(
-    listVariables(pool)
+    listVariables(merged)
       .flatMap(({ change, hosts }) => [
         { name: change.name, hosts },
         ...(change.derived?.results ?? []),
@@ -110,13 +113,13 @@ function createConnectionTest(pool: Pool): (task: ShownTask) => boolean {
 }
 
 /** Gives each added or removed host one row with its plays, and takes it out of all other entries, except failures. */
-function foldAddedHosts(pool: Pool): Pool {
+function foldAddedHosts(merged: MergedReview): MergedReview {
   const addedOrRemoved = new Set(
-    listHostChanges(pool)
+    listHostChanges(merged)
       .filter(comesOrGoes)
       .map(({ name }) => name),
   );
-  if (addedOrRemoved.size === 0) return pool;
+  if (addedOrRemoved.size === 0) return merged;
   const keepOtherHosts = <Item extends { readonly hosts: readonly string[] | undefined }>(
     item: Item,
   ): readonly Item[] => {
@@ -126,7 +129,7 @@ function foldAddedHosts(pool: Pool): Pool {
   };
   const unlessFailing = <Item extends ShownTask | ShownFile>(item: Item): readonly Item[] =>
     isFailing(item) ? [item] : keepOtherHosts(item);
-  const reviews = pool.reviews.map((review) => {
+  const reviews = merged.reviews.map((review) => {
     const { hosts, notices, variables } = review.changes;
     const listPlays = (head: ChangeHead): readonly string[] =>
       notices.flatMap((notice) =>
@@ -136,16 +139,16 @@ function foldAddedHosts(pool: Pool): Pool {
       ...review.changes,
       hosts: hosts.map((group) => ({ ...group, plays: listPlays(group.changes[0]) })),
       notices: notices.flatMap(keepOtherHosts),
-      // Without plays, the values are all that there is to say of a host.
+      // If no tasks are compared, the variables are all that there is to say of a new host.
       variables: review.comparesTasks ? variables.flatMap(keepOtherHosts) : variables,
     };
     return { ...review, changes };
   });
   return {
-    ...pool,
+    ...merged,
     reviews,
-    tasks: pool.tasks.flatMap(unlessFailing),
-    files: pool.files.flatMap(unlessFailing),
+    tasks: merged.tasks.flatMap(unlessFailing),
+    files: merged.files.flatMap(unlessFailing),
   };
 }
 

@@ -5,15 +5,15 @@
 import { shorten } from '../../base/text/shorten.js';
 import type { ShownEdit } from '../model/review.js';
 import { at, nameSome, row, type Entry } from './page.js';
-import { selectDoubts, unite, type Pool, splitBy } from './pool.js';
+import { selectDoubts, unite, type MergedReview, splitBy } from './merged-review.js';
 
 /**
  * Edited keys share an entry if they are in one file. Whole files, which have no key, share one if they have the
  * same reason.
  */
-export function listUnexplainedEdits(pool: Pool): readonly Entry[] {
-  const groups = splitBy(selectDoubts(pool, 'unexplained-edit'), (edit) =>
-    pool.isUnfolded ? edit : (edit.key && edit.place.file) || edit.reason,
+export function listUnexplainedEdits(merged: MergedReview): readonly Entry[] {
+  const groups = splitBy(selectDoubts(merged, 'unexplained-edit'), (edit) =>
+    merged.isVerbose ? edit : (edit.key && edit.place.file) || edit.reason,
   );
   return groups.map((group) => {
     const [{ key, place }] = group;
@@ -29,8 +29,11 @@ export function listUnexplainedEdits(pool: Pool): readonly Entry[] {
 }
 
 /** The edits of one file with the same reason share an entry. */
-export function listIdleEdits({ isUnfolded }: Pool, edits: readonly ShownEdit[]): readonly Entry[] {
-  const groups = splitBy(edits, (edit) => (isUnfolded ? edit : edit.place.file + edit.reason));
+export function listIdleEdits(
+  { isVerbose }: MergedReview,
+  edits: readonly ShownEdit[],
+): readonly Entry[] {
+  const groups = splitBy(edits, (edit) => (isVerbose ? edit : edit.place.file + edit.reason));
   return groups.map((group) => {
     const [{ key, reason, place }] = group;
     return [row(' ', [nameSome(group.map(nameOf)), reason, key === '' ? '' : at(place)])];

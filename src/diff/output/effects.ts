@@ -5,7 +5,7 @@
  */
 import { counted } from '../../base/text/counted.js';
 import { aside, nameSome, row, extendEntry, type Entry, type Sign } from './page.js';
-import { joinScopes, unite, type Group, type Scope, splitBy } from './pool.js';
+import { joinScopes, unite, type Group, type Scope, splitBy } from './merged-review.js';
 
 /** An entry of the page, with the hosts that get it. */
 export interface Effect extends Scope {
@@ -25,7 +25,7 @@ export interface Effect extends Scope {
 /** The number of variants that are shown in full. */
 const maxVariants = 2;
 /** Additions and removals are folded after this many rows. */
-export const maxLoneRows = 30;
+export const maxAddedRows = 30;
 /** Changes that only follow from an edit elsewhere are folded after this many rows. */
 const maxFollowingRows = 300;
 
@@ -51,6 +51,7 @@ function foldVariants(effects: readonly Effect[]): readonly Effect[] {
     const [next, ...others] = all
       .toSorted((left, right) => right.rows.length - left.rows.length)
       .slice(maxVariants);
+    // Folding a single variant would save nothing.
     if (next === undefined || others.length === 0) return withoutSharedLines(all);
     const folded = new Set([next, ...others]);
     const rest = join([next, ...others]);
@@ -64,13 +65,14 @@ function foldVariants(effects: readonly Effect[]): readonly Effect[] {
 
 /** Replaces the effects beyond the limits on rows with one row for each kind and set of hosts. */
 function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
-  const room = { lone: maxLoneRows, following: maxFollowingRows };
+  const room = { addedOrRemoved: maxAddedRows, following: maxFollowingRows };
   const overflow = new Set<Effect>();
   const editsFirst = effects.toSorted(
     (left, right) => Number(right.isEdited) - Number(left.isEdited),
   );
   for (const effect of editsFirst) {
-    const kind = effect.sign === '+' || effect.sign === '-' ? 'lone' : 'following';
+    const kind = effect.sign === '+' || effect.sign === '-' ? 'addedOrRemoved' : 'following';
+    // What the user has edited is never folded, except for added or removed tasks.
     if (effect.isEdited && (kind === 'following' || effect.noun === 'variable')) continue;
     if (room[kind] <= 0) overflow.add(effect);
     room[kind] -= effect.rows.length;

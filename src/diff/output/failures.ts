@@ -25,54 +25,54 @@ import {
   selectDoubts,
   unite,
   type Group,
-  type Pool,
-  type Pooled,
+  type MergedReview,
+  type WithInventories,
   splitBy,
   listNames,
-} from './pool.js';
+} from './merged-review.js';
 import { countPlaces, titleOf } from './task-entries.js';
 
-type Failing = Pooled<ShownTask> | Pooled<ShownFile>;
+type Failing = WithInventories<ShownTask> | WithInventories<ShownFile>;
 
 /** A variable that the play expects from `-e` is undefined on purpose, so that is no failure. */
 export function isFailing(entry: ShownTask | ShownFile): boolean {
   return entry.status === 'fails' && entry.missingName?.isExpected !== true;
 }
 
-export function listFailing({ tasks, files }: Pool): readonly Failing[] {
+export function listFailing({ tasks, files }: MergedReview): readonly Failing[] {
   return [...tasks, ...files].filter(isFailing);
 }
 
 /** The title is "Fails" only if something in the section would stop `--fail-on failure`. */
-export function titleOfFailures(pool: Pool): string {
+export function titleOfFailures(merged: MergedReview): string {
   const isSure =
-    listFailing(pool).some(isNewFailure) ||
-    pool.loadFailures.length + selectDoubts(pool, 'lost-role').length > 0;
+    listFailing(merged).some(isNewFailure) ||
+    merged.loadFailures.length + selectDoubts(merged, 'lost-role').length > 0;
   return isSure ? 'Fails' : 'May fail';
 }
 
-export function listFailures(pool: Pool): readonly Entry[] {
-  const byCause = splitBy(listFailing(pool), (failing) => {
+export function listFailures(merged: MergedReview): readonly Entry[] {
+  const byCause = splitBy(listFailing(merged), (failing) => {
     const missingName = findMissingName(failing);
     return missingName
       ? (missingName.loss ?? missingName.name)
       : failing.place.text + reasonOf(failing);
   });
   const entries = byCause.map((group) =>
-    findMissingName(group[0]) ? describeMissing(pool, group) : describeOther(pool, group),
+    findMissingName(group[0]) ? describeMissing(merged, group) : describeOther(merged, group),
   );
-  const unloaded = pool.loadFailures.map((failure) => [
+  const unloaded = merged.loadFailures.map((failure) => [
     row('x', [
       failure.reason,
-      failure.hosts.length > 0 ? `on ${describeScope(pool, failure)}` : '',
+      failure.hosts.length > 0 ? `on ${describeScope(merged, failure)}` : '',
       at(failure.place),
     ]),
   ]);
-  return [...listLostRoles(pool), ...unloaded, ...entries];
+  return [...listLostRoles(merged), ...unloaded, ...entries];
 }
 
-function listLostRoles(pool: Pool): readonly Entry[] {
-  const lost = selectDoubts(pool, 'lost-role');
+function listLostRoles(merged: MergedReview): readonly Entry[] {
+  const lost = selectDoubts(merged, 'lost-role');
   const names = listNames(lost);
   if (lost.length === 0) return [];
   const advice = adviseOnSettings(
@@ -99,12 +99,12 @@ function nameOf(failing: Failing): string {
 }
 
 /** The lines with the changed arguments of a task, if the user has edited it or asks for `-v`. */
-function listEdits(pool: Pool, [first]: Group<Failing>): Entry {
-  return 'path' in first || !(first.isEdited || pool.isUnfolded) ? [] : first.lines.map(showLine);
+function listEdits(merged: MergedReview, [first]: Group<Failing>): Entry {
+  return 'path' in first || !(first.isEdited || merged.isVerbose) ? [] : first.lines.map(showLine);
 }
 
 /** A task, file or playbook that fails for another reason than an undefined name. */
-function describeOther(pool: Pool, group: Group<Failing>): Entry {
+function describeOther(merged: MergedReview, group: Group<Failing>): Entry {
   const [first] = group;
   const playbooks = unite(group, (failing) => ('path' in failing ? [] : failing.playbooks));
   const title = 'path' in first ? nameSome(group.map(nameOf)) : titleOf(first);
@@ -112,7 +112,7 @@ function describeOther(pool: Pool, group: Group<Failing>): Entry {
   return [
     row('x', [
       isPlaybook ? `${plural(playbooks.length, 'playbook')} ${nameSome(playbooks)}` : title,
-      ...describeWhere(pool, group),
+      ...describeWhere(merged, group),
       at(first.place),
     ]),
     ...first.lines.map(showLine),
@@ -120,11 +120,11 @@ function describeOther(pool: Pool, group: Group<Failing>): Entry {
   ];
 }
 
-function describeWhere(pool: Pool, group: Group<Failing>): readonly string[] {
+function describeWhere(merged: MergedReview, group: Group<Failing>): readonly string[] {
   const tags = 'path' in group[0] ? undefined : group[0].onlyWith;
   return [
-    `on ${describeScope(pool, joinScopes(group))}`,
-    ...describeWays(group, pool.isUnfolded),
+    `on ${describeScope(merged, joinScopes(group))}`,
+    ...describeWays(group, merged.isVerbose),
     tags ? `only with --tags ${tags.join(',')}` : '',
   ];
 }
@@ -133,34 +133,34 @@ function describeWhere(pool: Pool, group: Group<Failing>): readonly string[] {
  * The undefined names, and then their *users*: the tasks and files that need them. Edited users are listed, and the
  * others counted.
  */
-function describeMissing(pool: Pool, group: Group<Failing>): Entry {
+function describeMissing(merged: MergedReview, group: Group<Failing>): Entry {
   const missing = group.flatMap((failing) => findMissingName(failing) ?? []);
   // A user may have several findings, since hosts and playbooks may reach it in several ways.
   const users = splitBy(group, ({ place }) => place.text);
   const isListed = (ways: Group<Failing>): boolean =>
-    pool.isUnfolded || users.length === 1 || listEdits(pool, ways).length > 0;
+    merged.isVerbose || users.length === 1 || listEdits(merged, ways).length > 0;
   const listed = users
     .filter(isListed)
     .flatMap((ways) => [
-      detail(' ', [nameSome(ways.map(nameOf)), ...describeWhere(pool, ways), at(ways[0].place)]),
-      ...listEdits(pool, ways),
+      detail(' ', [nameSome(ways.map(nameOf)), ...describeWhere(merged, ways), at(ways[0].place)]),
+      ...listEdits(merged, ways),
     ]);
   return [
-    ...describeNames(missing, pool.isUnfolded),
+    ...describeNames(missing, merged.isVerbose),
     ...listed,
-    ...countUsers(pool, users.filter((ways) => !isListed(ways)).flat()),
+    ...countUsers(merged, users.filter((ways) => !isListed(ways)).flat()),
   ];
 }
 
-function describeNames(missing: readonly MissingName[], isUnfolded: boolean): Entry {
+function describeNames(missing: readonly MissingName[], isVerbose: boolean): Entry {
   const names = listNames(missing);
   const places = unite(missing, ({ wasAt }) => wasAt ?? []);
-  const subject = `${nameSome(names, isUnfolded ? Infinity : 3)} ${plural(names.length, 'is', 'are')}`;
+  const subject = `${nameSome(names, isVerbose ? Infinity : 3)} ${plural(names.length, 'is', 'are')}`;
   const loss = missing[0]?.loss;
   if (loss !== undefined)
     return [
       row('x', [`${subject} no longer defined: ${loss}`]),
-      remark(`set at ${nameSome(places, isUnfolded ? Infinity : 1)}`),
+      remark(`set at ${nameSome(places, isVerbose ? Infinity : 1)}`),
     ];
   if (places.length > 0)
     return [row('x', [`${subject} no longer defined (it was at ${nameSome(places)})`])];
@@ -168,12 +168,12 @@ function describeNames(missing: readonly MissingName[], isUnfolded: boolean): En
 }
 
 /** Such as `3 tasks on shop[1:2], such as "Fetch prices"`. */
-function countUsers(pool: Pool, users: readonly Failing[]): Entry {
+function countUsers(merged: MergedReview, users: readonly Failing[]): Entry {
   const [example] = users;
   if (example === undefined) return [];
   const byNoun = groupedBy(users, (user) => ('path' in user ? 'file' : 'task'));
   const counts = Array.from(byNoun, ([noun, alike]) => counted(countPlaces(alike), noun));
-  const where = describeScope(pool, joinScopes(users));
+  const where = describeScope(merged, joinScopes(users));
   return [
     detail(' ', [
       `${joinWithAnd(counts)} on ${where}, such as ${nameOf(example)}`,

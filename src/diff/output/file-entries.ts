@@ -9,32 +9,38 @@
 import type { ShownFile } from '../model/review.js';
 import { describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, type Effect } from './effects.js';
-import { aside, detail, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';
-import { joinScopes, unite, type Group, type Pool, type Pooled, splitBy } from './pool.js';
+import { aside, detail, nameSome, remark, row, showLine, type Entry, signs } from './page.js';
+import {
+  joinScopes,
+  unite,
+  type Group,
+  type MergedReview,
+  type WithInventories,
+  splitBy,
+} from './merged-review.js';
 import { describeExpected } from './task-entries.js';
 import { showsHole } from '../../analysis/host-files/model.js';
 
-type File = Pooled<ShownFile>;
+type File = WithInventories<ShownFile>;
 
 /** In the order of the output. */
-const signs: Readonly<Record<ShownFile['status'], Sign>> = {
-  changed: '~',
-  added: '+',
-  'no longer written': '-',
-  'may change': '?',
-  fails: '?',
-};
+const order: readonly ShownFile['status'][] = [
+  'changed',
+  'added',
+  'no longer written',
+  'may change',
+  'fails',
+];
 
-export function listFileEffects(pool: Pool, files: readonly File[]): readonly Effect[] {
-  const order = Object.keys(signs);
-  return splitBy(files, (file) => keyOfResult(pool, file))
+export function listFileEffects(merged: MergedReview, files: readonly File[]): readonly Effect[] {
+  return splitBy(files, (file) => keyOfResult(merged, file))
     .flatMap(splitOverlapping)
     .sort(([left], [right]) => order.indexOf(left.status) - order.indexOf(right.status))
     .map((group) => {
       const [{ status, path, lines, source = path }] = group;
       return {
         ...joinScopes(group),
-        rows: describeFiles(pool, group),
+        rows: describeFiles(merged, group),
         sign: signs[status],
         noun: 'file',
         causes: unite(group, ({ causes }) => causes),
@@ -47,9 +53,9 @@ export function listFileEffects(pool: Pool, files: readonly File[]): readonly Ef
 }
 
 /** Equal for the files that may share an entry. */
-function keyOfResult({ isUnfolded }: Pool, file: File): string {
+function keyOfResult({ isVerbose }: MergedReview, file: File): string {
   const { status, notifies, remarks, lines, place } = file;
-  const conditions = isUnfolded ? file.conditions : [file.guards, file.labels];
+  const conditions = isVerbose ? file.conditions : [file.guards, file.labels];
   if (status === 'no longer written') return keyOfScope(file);
   return JSON.stringify([status, notifies, remarks, lines, conditions, place.text]);
 }
@@ -65,11 +71,11 @@ function splitOverlapping(group: Group<File>): readonly Group<File>[] {
   return new Set(hosts).size === hosts.length ? [group] : parts;
 }
 
-function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
+function describeFiles({ isVerbose }: MergedReview, group: Group<File>): Entry {
   const [{ status, lines, remarks, missingName }] = group;
   const paths = nameSome(
     group.map(({ path }) => path),
-    isUnfolded || group.length <= 8 ? Infinity : 3,
+    isVerbose || group.length <= 8 ? Infinity : 3,
   );
   if (status === 'no longer written')
     return [row('-', [paths, status]), ...unite(group, (file) => file.remarks).map(remark)];
@@ -78,14 +84,14 @@ function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
     status === 'added' || (status !== 'fails' && remarks.length === 1 && lines.length === 0);
   // The source tells files apart whose destination only a run knows.
   const sources = group.flatMap(({ source, path, causes }) =>
-    source && (isUnfolded || showsHole(path)) && !causes.includes(source) ? source : [],
+    source && (isVerbose || showsHole(path)) && !causes.includes(source) ? source : [],
   );
   const below = missingName?.isExpected ? [describeExpected(missingName.name)] : remarks;
   return [
     row(signs[status], [
       paths,
       isBrief ? remarks.join(', ') : '',
-      ...describeWays([group[0]], isUnfolded),
+      ...describeWays([group[0]], isVerbose),
       describeNotified(group),
       aside(sources.length === 0 ? '' : `source ${nameSome(sources)}`),
     ]),

@@ -20,12 +20,12 @@ import {
   unite,
   joinScopes,
   gather,
-  type Pool,
+  type MergedReview,
   type Scope,
   listNames,
   listHostChanges,
   selectReviews,
-} from './pool.js';
+} from './merged-review.js';
 import { listVariables } from './variable-entries.js';
 
 /** What stands under "Not known". */
@@ -37,31 +37,33 @@ interface Unknowns {
 }
 
 export function describeVerdict(
-  pool: Pool,
+  merged: MergedReview,
   verdict: Verdict,
   { unknowns, uncompared }: Unknowns,
   quote: Quote,
 ): string {
+  // The *gate* is `--fail-on`. Its verdict does not count if the command fails with 2.
   const passes = verdict.gate === 'passes' && verdict.exitCode !== 2;
   const warnings = unite(
-    pool.warnings,
+    merged.warnings,
     ({ code, subject, place }) => `${code} ${subject ?? place.text}`,
   ).length;
-  const regained = listNames(selectDoubts(pool, 'regained-role')).length;
-  const unseen = describeUnseenHosts(pool);
+  const regained = listNames(selectDoubts(merged, 'regained-role')).length;
+  const unseen = describeUnseenHosts(merged);
   const findings = [
-    ...describeFailures(pool, quote),
+    ...describeFailures(merged, quote),
     warnings > 0 && `${counted(warnings, 'new warning stops', 'new warnings stop')} the gate`,
     regained > 0 && `${counted(regained, 'role is', 'roles are')} now found`,
-    describeHostChanges(pool),
-    describeEffects(pool, quote),
-    (unseen !== '' || listEffects(pool).length === 0) &&
-      describeInventoryChanges(pool, verdict, quote),
+    describeHostChanges(merged),
+    describeEffects(merged, quote),
+    (unseen !== '' || listEffects(merged).length === 0) &&
+      describeInventoryChanges(merged, verdict, quote),
   ].filter(Boolean);
-  const unread = selectDoubts(pool, 'unknown-hosts').flatMap(({ sources }) => sources);
-  const knowsOthers = pool.reviews.some(
+  const unread = selectDoubts(merged, 'unknown-hosts').flatMap(({ sources }) => sources);
+  const knowsOthers = merged.reviews.some(
     (review) => review.verdict.areHostsKnown || review.names.new.otherSources,
   );
+  // The sentences about what is not known, which end the line.
   const gaps = [
     unseen,
     !verdict.areHostsKnown &&
@@ -76,29 +78,29 @@ export function describeVerdict(
       : 'no differences';
     return gaps.some(Boolean) ? joinSentences([same, ...gaps]) : same;
   }
-  const nothing = findings.length === 0 && describeNoFindings(pool, verdict);
+  const nothing = findings.length === 0 && describeNoFindings(merged, verdict);
   return joinSentences([passes && 'The gate passes', ...findings, nothing, ...gaps]);
 }
 
 /** Empty unless a limit on the work has stopped the comparison. */
-function describeUnseenHosts(pool: Pool): string {
-  const { length } = unite(pool.tasks, (task) => {
+function describeUnseenHosts(merged: MergedReview): string {
+  const { length } = unite(merged.tasks, (task) => {
     const limit = findUncertainty(task, 'over limit');
     return limit && limit.gate !== 'checked' ? task.hosts : [];
   });
-  const noun = pool.areHostsKnown
+  const noun = merged.areHostsKnown
     ? counted(length, 'host was', 'hosts were')
     : counted(length, 'group or host was', 'groups or hosts were');
   return length === 0 ? '' : `${noun} not compared in full`;
 }
 
 /** Such as "1 role fails to load" and "Fails on 2 of 3 hosts (web[1:2])". */
-function describeFailures(pool: Pool, quote: Quote): readonly string[] {
-  const failing = listFailing(pool);
+function describeFailures(merged: MergedReview, quote: Quote): readonly string[] {
+  const failing = listFailing(merged);
   const verb = failing.some(isNewFailure) ? 'Fails' : 'May fail';
   const unloaded = [
-    ...selectDoubts(pool, 'lost-role').map(({ name }) => ({ name, isRole: true })),
-    ...pool.loadFailures,
+    ...selectDoubts(merged, 'lost-role').map(({ name }) => ({ name, isRole: true })),
+    ...merged.loadFailures,
   ];
   const byNoun = groupedBy(unloaded, ({ isRole }) => (isRole ? 'role' : 'file'));
   return [
@@ -106,29 +108,32 @@ function describeFailures(pool: Pool, quote: Quote): readonly string[] {
       const count = listNames(alike).length;
       return `${counted(count, `${noun} fails`, `${noun}s fail`)} to load`;
     }),
-    failing.length > 0 ? `${verb} on ${countHosts(pool, joinScopes(failing), quote)}` : '',
+    failing.length > 0 ? `${verb} on ${countHosts(merged, joinScopes(failing), quote)}` : '',
   ];
 }
 
 /** What can be said if the review has found no change. */
-function describeNoFindings(pool: Pool, { outcome, isExhaustive, exitCode }: Verdict): string {
-  if (
-    outcome === 'different' ||
-    exitCode === 2 ||
-    (outcome !== 'equal' && pool.reviews.length === 0)
-  )
+function describeNoFindings(
+  merged: MergedReview,
+  { outcome, isExhaustive, exitCode }: Verdict,
+): string {
+  const lacksInventory = outcome !== 'equal' && merged.reviews.length === 0;
+  if (outcome === 'different' || exitCode === 2 || lacksInventory)
     return 'Cannot tell what changes';
-  if (!comparesAllTasks(pool)) return 'The compared values are the same';
+  if (!comparesAllTasks(merged)) return 'The compared values are the same';
   return isExhaustive ? 'No task or file changes' : 'No task is known to change';
 }
 
-function comparesAllTasks({ comparesTasks, reviews }: Pool): boolean {
+function comparesAllTasks({ comparesTasks, reviews }: MergedReview): boolean {
   return comparesTasks && reviews.every((review) => review.comparesTasks);
 }
 
 /** Such as "2 hosts are added and 1 host is disabled". */
-function describeHostChanges(pool: Pool): string {
-  const byWord = groupedBy(listHostChanges(pool), ({ action, switched }) => switched?.to ?? action);
+function describeHostChanges(merged: MergedReview): string {
+  const byWord = groupedBy(
+    listHostChanges(merged),
+    ({ action, switched }) => switched?.to ?? action,
+  );
   const counts = Array.from(byWord, ([word, alike]) =>
     word === 'moved'
       ? 'the order of hosts changes'
@@ -138,13 +143,13 @@ function describeHostChanges(pool: Pool): string {
 }
 
 /** Such as `Changes 2 of 13 hosts (web[1:2]), and notifies "Restart nginx"`. */
-function describeEffects(pool: Pool, quote: Quote): string {
-  const effects = listEffects(pool);
+function describeEffects(merged: MergedReview, quote: Quote): string {
+  const effects = listEffects(merged);
   if (effects.length === 0) return '';
   const scope = joinScopes(effects);
   const certain = unite(effects.filter(isCertain), ({ hosts }) => hosts);
   const extent =
-    certain.length < scope.hosts.length && pool.areHostsKnown ? 'Changes up to' : 'Changes';
+    certain.length < scope.hosts.length && merged.areHostsKnown ? 'Changes up to' : 'Changes';
   const verb = effects.every(({ status }) => status === 'may change' || status === 'fails')
     ? 'May change'
     : extent;
@@ -155,21 +160,28 @@ function describeEffects(pool: Pool, quote: Quote): string {
     handlers.length === 0
       ? ''
       : `, and notifies ${nameSome(handlers.map((name) => quote(`"${name}"`)))}`;
-  return `${verb} ${countHosts(pool, scope, quote)}${notified}`;
+  return `${verb} ${countHosts(merged, scope, quote)}${notified}`;
 }
 
 /** Such as "2 variables and 1 tag change on 1 of 3 hosts (web1), but no task or file changes". */
-function describeInventoryChanges(pool: Pool, { isExhaustive }: Verdict, quote: Quote): string {
+function describeInventoryChanges(
+  merged: MergedReview,
+  { isExhaustive }: Verdict,
+  quote: Quote,
+): string {
   const changes = [
-    ...gather(pool.reviews, (review) => review.changes.others),
-    ...listVariables(pool).map(({ change, ...scope }) => ({ ...change, ...scope })),
+    ...gather(merged.reviews, (review) => review.changes.others),
+    ...listVariables(merged).map(({ change, ...scope }) => ({ ...change, ...scope })),
   ];
   const named = [
     ...changes.map(({ subject, name }) => ({
       noun: subject === 'file' ? 'unreadable file' : subject.replace('_', ' '),
       name,
     })),
-    ...selectDoubts(pool, 'version-change').map(({ name }) => ({ noun: 'required version', name })),
+    ...selectDoubts(merged, 'version-change').map(({ name }) => ({
+      noun: 'required version',
+      name,
+    })),
   ];
   if (named.length === 0) return '';
   const counts = Array.from(
@@ -177,10 +189,10 @@ function describeInventoryChanges(pool: Pool, { isExhaustive }: Verdict, quote: 
     ([noun, alike]) => counted(listNames(alike).length, noun),
   );
   const scope = joinScopes(changes.map(({ hosts = [], inventories }) => ({ hosts, inventories })));
-  const where = scope.hosts.length === 0 ? '' : ` on ${countHosts(pool, scope, quote)}`;
+  const where = scope.hosts.length === 0 ? '' : ` on ${countHosts(merged, scope, quote)}`;
   const changesNoTask =
-    comparesAllTasks(pool) &&
-    pool.reviews.every(({ tasks, files }) => tasks.length + files.length === 0);
+    comparesAllTasks(merged) &&
+    merged.reviews.every(({ tasks, files }) => tasks.length + files.length === 0);
   const spared = isExhaustive
     ? ', but no task or file changes'
     : ', and no task is known to change';
@@ -192,20 +204,18 @@ function describeInventoryChanges(pool: Pool, { isExhaustive }: Verdict, quote: 
  * Such as "2 of 13 hosts (web[1:2] in production)". Made-up hosts, and those that the inventories lack, are named
  * but not counted.
  */
-function countHosts(pool: Pool, scope: Scope, quote: Quote): string {
-  const reviews = selectReviews(pool, scope);
+function countHosts(merged: MergedReview, scope: Scope, quote: Quote): string {
+  const reviews = selectReviews(merged, scope);
   const { length } = scope.hosts;
-  const names = describeScope(pool, scope, quote);
+  const names = describeScope(merged, scope, quote);
   const isOutside = (host: string): boolean =>
     isStandInName(host) || reviews.some(({ outsideHosts }) => outsideHosts.includes(host));
   if (length === 0 || scope.hosts.some(isOutside)) return names;
   // Several inventories may have the same host, so they have no total.
   const [review, other] = reviews;
-  const total =
-    review &&
-    !other &&
-    review.verdict.areHostsKnown &&
-    Math.max(review.hosts.old, review.hosts.new, length);
-  const count = total ? `${length} of ${counted(total, 'host')}` : counted(length, 'host');
+  const count =
+    review?.verdict.areHostsKnown && !other
+      ? `${length} of ${counted(Math.max(review.hosts.old, review.hosts.new, length), 'host')}`
+      : counted(length, 'host');
   return names.startsWith('all ') ? names : `${count} (${names})`;
 }

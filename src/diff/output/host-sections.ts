@@ -11,7 +11,12 @@ import { isFailing } from './failures.js';
 import { listFileEffects } from './file-entries.js';
 import { createPlayTest } from './notice-entries.js';
 import { section, extendEntry, aside, type Section, type Entry } from './page.js';
-import { describeScope, joinScopes, type Pool, type Pooled } from './pool.js';
+import {
+  describeScope,
+  joinScopes,
+  type MergedReview,
+  type WithInventories,
+} from './merged-review.js';
 import { listTaskEffects } from './task-entries.js';
 import { isUnknown } from './unknowns.js';
 import {
@@ -25,11 +30,14 @@ import { listVersionEffects } from './version-entries.js';
 /** So many causes are named beside an effect. */
 const maxCauses = 4;
 
-/** The tasks and files that change or may change, without those that fail or could not be read. */
+/**
+ * The *effects* of a change: the tasks and files that change or may change, without those that fail or could not be
+ * read.
+ */
 export function listEffects({
   tasks,
   files,
-}: Pool): readonly (Pooled<ShownTask> | Pooled<ShownFile>)[] {
+}: MergedReview): readonly (WithInventories<ShownTask> | WithInventories<ShownFile>)[] {
   return [...tasks.filter((task) => !isUnknown(task)), ...files].filter(
     (entry) => !isFailing(entry),
   );
@@ -39,25 +47,25 @@ export function listEffects({
  * The first section has no title. It has the entries for the hosts that the first line of the review names. An entry
  * that would be alone in its section stands there too, and names its hosts itself.
  */
-export function listHostSections(pool: Pool): readonly Section[] {
-  const isUnderPlays = createPlayTest(pool);
-  const entries = listEffects(pool);
+export function listHostSections(merged: MergedReview): readonly Section[] {
+  const isUnderPlays = createPlayTest(merged);
+  const entries = listEffects(merged);
   const all = [
-    ...listVersionEffects(pool),
+    ...listVersionEffects(merged),
     ...listTaskEffects(
-      pool,
+      merged,
       entries.filter((entry) => 'kind' in entry).filter((task) => !isUnderPlays(task)),
     ),
     ...listFileEffects(
-      pool,
+      merged,
       entries.filter((entry) => 'path' in entry),
     ),
   ];
-  const shown = pool.isUnfolded ? all : foldEffects(all);
-  const { unnamed, withCauses } = openCauses(pool, shown);
+  const shown = merged.isVerbose ? all : foldEffects(all);
+  const { unnamed, withCauses } = matchCauses(merged, shown);
   const effects = [...shown, ...unnamed];
   // The first line names the hosts of all tasks and files, or else those of all variables.
-  const inFirstLine = pool.isUnfolded
+  const inFirstLine = merged.isVerbose
     ? ''
     : keyOfScope(joinScopes(entries.length > 0 ? entries : effects));
   const byScope = groupedBy(
@@ -72,14 +80,17 @@ export function listHostSections(pool: Pool): readonly Section[] {
       ...alone.map((effect) =>
         withCauses({
           ...effect,
-          rows: extendEntry(effect.rows, `on ${describeScope(pool, effect)}`),
+          rows: extendEntry(effect.rows, `on ${describeScope(merged, effect)}`),
         }),
       ),
     ]),
     ...others
       .filter(({ length }) => length > 1)
       .flatMap((ofHosts) =>
-        section((quote) => `On ${describeScope(pool, ofHosts[0], quote)}`, ofHosts.map(withCauses)),
+        section(
+          (quote) => `On ${describeScope(merged, ofHosts[0], quote)}`,
+          ofHosts.map(withCauses),
+        ),
       ),
   ];
 }
@@ -96,8 +107,9 @@ interface Causes {
   readonly withCauses: (effect: Effect) => Entry;
 }
 
-function openCauses(pool: Pool, effects: readonly Effect[]): Causes {
-  const variables = listVariables(pool);
+/** Finds the changed variables behind the causes of each effect. */
+function matchCauses(merged: MergedReview, effects: readonly Effect[]): Causes {
+  const variables = listVariables(merged);
   const byName = groupedBy(variables, ({ change }) => change.keys[0]);
   const listCauses = oncePerObject((effect: Effect) => {
     const hosts = new Set(effect.hosts);
@@ -112,8 +124,8 @@ function openCauses(pool: Pool, effects: readonly Effect[]): Causes {
   const described = new Set<Variable>();
   return {
     unnamed: variables
-      .filter((variable) => pool.isUnfolded || !named.has(variable))
-      .map((variable) => toVariableEffect(pool, variable)),
+      .filter((variable) => merged.isVerbose || !named.has(variable))
+      .map((variable) => toVariableEffect(merged, variable)),
     withCauses: (effect) => {
       const causes = listCauses(effect).map(({ name, changes }) => {
         const isNews = changes.some((variable) => !described.has(variable));

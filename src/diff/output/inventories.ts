@@ -9,8 +9,9 @@ import { wordAssumption } from './assumptions.js';
 import { withoutEchoes } from './echoes.js';
 import { describeVerdict } from './first-line.js';
 import { nameSome, row, section, type Entry, type Section, type Sign } from './page.js';
-import { openPool, selectDoubts } from './pool.js';
+import { mergeReviews, selectDoubts } from './merged-review.js';
 import { listUnknowns } from './unknowns.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 
 type Inventory = InventoryEntry<InventoryReview>;
 
@@ -50,20 +51,13 @@ export function describeInventories(
   const listed = inventories.filter(
     (inventory) => !isLacking(inventory) && (listsAll || isOnOneSide(inventory)),
   );
-  const unaffected = listed
-    .filter((inventory) => statusOf(inventory) === 'unaffected')
-    .map(({ file }) => file);
-  return section(counted(inventories.length, 'inventory', 'inventories'), [
-    ...listed
-      .filter((inventory) => statusOf(inventory) !== 'unaffected')
-      .map((inventory) =>
-        describeInventory(
-          resultOf(inventory)?.verdict.outcome === 'different' ? '~' : ' ',
-          inventory,
-        ),
-      ),
-    ...(unaffected.length === 0 ? [] : [[row(' ', [`${nameSome(unaffected, 12)}: not affected`])]]),
-  ]);
+  const byAffected = groupedBy(listed, (inventory) => statusOf(inventory) !== 'unaffected');
+  const entries = (byAffected.get(true) ?? []).map((inventory) =>
+    describeInventory(resultOf(inventory)?.verdict.outcome === 'different' ? '~' : ' ', inventory),
+  );
+  const unaffected = byAffected.get(false)?.map(({ file }) => file);
+  if (unaffected) entries.push([row(' ', [`${nameSome(unaffected, 12)}: not affected`])]);
+  return section(counted(inventories.length, 'inventory', 'inventories'), entries);
 }
 
 function describeResult(inventory: Inventory): string {
@@ -76,11 +70,11 @@ function describeResult(inventory: Inventory): string {
   if (verdict.areHostsKnown && !names.old.exists) return `added with ${counted(hosts.new, 'host')}`;
   if (verdict.areHostsKnown && !names.new.exists)
     return `removed with ${counted(hosts.old, 'host')}`;
-  const pool = withoutEchoes(openPool([{ ...review, inventories: [] }], undefined, false));
+  const merged = withoutEchoes(mergeReviews([{ ...review, inventories: [] }], undefined, false));
   return describeVerdict(
-    pool,
+    merged,
     { ...verdict, gate: undefined },
-    { unknowns: listUnknowns(pool).length, uncompared: [] },
+    { unknowns: listUnknowns(merged).length, uncompared: [] },
     String,
   );
 }

@@ -6,7 +6,7 @@ import { namesText } from '../../base/text/fold-ranges.js';
 import { pathText } from '../../base/text/path-text.js';
 import { contrast } from '../model/change-line.js';
 import { describeHosts } from '../model/host-words.js';
-import type { ChangeHead, ShownChange, Subject } from '../model/review.js';
+import type { ChangeHead, ShownChange, Subject, ChangesForPeople } from '../model/review.js';
 import { causeText } from './cause-text.js';
 import { derivedRows } from './derived-rows.js';
 import { listPlayEntries } from './notice-entries.js';
@@ -23,10 +23,18 @@ import {
   type Entry,
   type Section,
   type Row,
+  signs,
 } from './page.js';
-import { gather, type Group, type Pool, type Pooled, splitBy, inInventories } from './pool.js';
+import {
+  gather,
+  type Group,
+  type MergedReview,
+  type WithInventories,
+  splitBy,
+  inInventories,
+} from './merged-review.js';
 import { pairRows } from './part-rows.js';
-import { signs, valueRows, valueText } from './value-rows.js';
+import { valueRows, valueText } from './value-rows.js';
 
 /** In the order of the output. */
 const titles: Readonly<Record<Exclude<Subject, 'variable'>, string>> = {
@@ -43,50 +51,39 @@ const titles: Readonly<Record<Exclude<Subject, 'variable'>, string>> = {
   play: 'Plays',
 };
 
-export function listInventorySections(pool: Pool): readonly Section[] {
-  return (Object.keys(titles) as (keyof typeof titles)[]).flatMap((subject) =>
-    listSectionsOn(pool, subject),
+export function listInventorySections({ reviews, isVerbose }: MergedReview): readonly Section[] {
+  const hosts = gather(reviews, ({ changes, isOrdinary }) =>
+    changes.hosts.map((group) => ({ ...group, noun: isOrdinary ? 'groups' : 'tags' })),
   );
+  const plays = gather(reviews, ({ changes }) => changes.notices);
+  const others = gather(reviews, ({ changes }) => changes.others);
+  return Object.entries(titles).flatMap(([subject, title]) => {
+    if (subject === 'host')
+      return byInventories(title, hosts, (alike) => alike.map(describeHostGroup));
+    if (subject === 'play')
+      return byInventories(title, plays, (alike) =>
+        keepFirst(listPlayEntries(alike), isVerbose ? Infinity : 12),
+      );
+    const changes = others.filter((change) => change.subject === subject);
+    return byInventories(title, changes, (alike) => alike.map(describeChange));
+  });
 }
 
-function listSectionsOn(
-  { reviews, isUnfolded }: Pool,
-  subject: keyof typeof titles,
-): readonly Section[] {
-  const title = titles[subject];
-
-  if (subject === 'host') {
-    const groups = gather(reviews, ({ changes, isOrdinary }) =>
-      changes.hosts.map((group) => ({ ...group, noun: isOrdinary ? 'groups' : 'tags' })),
-    );
-    return byInventories(title, groups, (alike) =>
-      alike.map(({ changes, derived, noun, plays = [] }) => [
-        ...extendEntry(
-          [describeHostChanges(changes, noun)],
-          plays.length === 0 ? '' : `in ${nameSome(plays)}`,
-        ),
-        ...derivedRows(derived),
-      ]),
-    );
-  }
-  if (subject === 'play') {
-    const notices = gather(reviews, ({ changes }) => changes.notices);
-    return byInventories(title, notices, (alike) =>
-      keepFirst(listPlayEntries(alike), isUnfolded ? Infinity : 12),
-    );
-  }
-  return byInventories(
-    title,
-    gather(reviews, ({ changes }) => changes.others.filter((change) => change.subject === subject)),
-    (alike) => alike.map(describeChange),
-  );
+function describeHostGroup({
+  changes,
+  derived,
+  noun,
+  plays = [],
+}: ChangesForPeople['hosts'][number] & { readonly noun: string }): Entry {
+  const inPlays = plays.length === 0 ? '' : `in ${nameSome(plays)}`;
+  return [...extendEntry([describeHostChanges(changes, noun)], inPlays), ...derivedRows(derived)];
 }
 
 /** One section for each set of inventories that have the same changes. */
 function byInventories<Item>(
   title: string,
-  items: readonly Pooled<Item>[],
-  describe: (alike: Group<Pooled<Item>>) => readonly Entry[],
+  items: readonly WithInventories<Item>[],
+  describe: (alike: Group<WithInventories<Item>>) => readonly Entry[],
 ): readonly Section[] {
   return splitBy(items, ({ inventories }) => inventories.join('\n')).flatMap((alike) => {
     const [{ inventories }] = alike;

@@ -11,7 +11,7 @@ import {
   type Place,
   type Review,
 } from '../model/review.js';
-import { unite, splitBy } from './pool.js';
+import { unite, splitBy } from './merged-review.js';
 
 /**
  * Returns the reviews with one name for each linked file. `follow` gives the absolute path and the display name of the
@@ -47,21 +47,22 @@ function rename(
   review: InventoryReview,
   targets: ReadonlyMap<string, Pick<Place, 'file' | 'path'>>,
 ): InventoryReview {
-  const renamePlace = <Finding extends { readonly place: Place }>(finding: Finding): Finding => {
-    const { place } = finding;
-    const target = targets.get(place.file);
-    if (target === undefined) return finding;
+  const renamePlace = <Finding extends { readonly place: Place | undefined } | undefined>(
+    finding: Finding,
+  ): Finding => {
+    const place = finding?.place;
+    const target = place && targets.get(place.file);
+    if (!target) return finding;
     const text = target.file + place.text.slice(place.file.length);
     return { ...finding, place: { ...place, ...target, text } };
   };
-  const renameSide = (side: ChangeHead['old']): ChangeHead['old'] =>
-    side?.place === undefined ? side : renamePlace({ ...side, place: side.place });
+
   const renamePlay = <Change extends ChangeHead>(change: Change): Change => {
     const file = (change.new ?? change.old)?.place?.file ?? '';
     const target = targets.get(file);
     if (target === undefined) return change;
     const name = change.name.replace(file, () => target.file);
-    return { ...change, name, old: renameSide(change.old), new: renameSide(change.new) };
+    return { ...change, name, old: renamePlace(change.old), new: renamePlace(change.new) };
   };
 
   return {

@@ -7,7 +7,7 @@ import { shorten } from '../../base/text/shorten.js';
 import { describeHosts } from '../model/host-words.js';
 import { type ChangeHead, type ShownTask, startsOrStops } from '../model/review.js';
 import { at, nameSome, row, type Entry } from './page.js';
-import { type Pool, splitBy, listNames } from './pool.js';
+import { type MergedReview, splitBy, listNames } from './merged-review.js';
 
 /** Plays that gain or lose the same hosts share an entry. */
 export function listPlayEntries(changes: readonly ChangeHead[]): readonly Entry[] {
@@ -35,8 +35,8 @@ function verbOf({ action, isUncertain, old, new: current }: ChangeHead, count: n
 }
 
 /** The tasks with the same reason share an entry. */
-export function listTaskNotices({ taskNotices, isUnfolded }: Pool): readonly Entry[] {
-  const groups = splitBy(taskNotices, (notice) => (isUnfolded ? notice : notice.reason));
+export function listTaskNotices({ taskNotices, isVerbose }: MergedReview): readonly Entry[] {
+  const groups = splitBy(taskNotices, (notice) => (isVerbose ? notice : notice.reason));
   return groups.map((alike) => {
     const [{ reason, place }] = alike;
     return [row('~', [nameSome(alike.map(({ name }) => shorten(name, 60))), reason, at(place)])];
@@ -46,7 +46,7 @@ export function listTaskNotices({ taskNotices, isUnfolded }: Pool): readonly Ent
 /**
  * Returns a test for the entries that only say that a play starts or stops, which the section "Plays" says already.
  */
-export function createPlayTest({ reviews }: Pool): (task: ShownTask) => boolean {
+export function createPlayTest({ reviews }: MergedReview): (task: ShownTask) => boolean {
   const plays = reviews.flatMap(({ changes }) => changes.notices);
   const places = new Set(plays.flatMap((play) => [play.old?.place?.text, play.new?.place?.text]));
   return (task) =>

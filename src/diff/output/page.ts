@@ -12,7 +12,7 @@
 import { counted } from '../../base/text/counted.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
 import type { ChangeLine } from '../model/change-line.js';
-import type { Place } from '../model/review.js';
+import type { Place, Action, ShownFile, ShownTask } from '../model/review.js';
 import type { Quote } from '../model/host-words.js';
 
 export interface Page {
@@ -30,9 +30,26 @@ export interface Section {
   readonly entries: readonly Entry[];
 }
 
+/** One finding: a first row, and its details. */
 export type Entry = readonly Row[];
 
 export type Sign = ChangeLine['sign'];
+
+/** The sign for what happens to a host, variable, task or file. */
+export const signs: Readonly<Record<Action | ShownTask['status'] | ShownFile['status'], Sign>> = {
+  changed: '~',
+  renamed: '~',
+  moved: '~',
+  added: '+',
+  joined: '+',
+  'works again': '+',
+  removed: '-',
+  left: '-',
+  'no longer run': '-',
+  'no longer written': '-',
+  'may change': '?',
+  fails: '?',
+};
 
 export interface Row {
   readonly sign: Sign;
@@ -46,7 +63,7 @@ export interface Cell {
   readonly text: string;
 }
 
-/** A string stands for words. Empty cells are left out. */
+/** A string stands for a cell of `words`. Empty cells are left out. */
 export type Cells = readonly (Cell | string | undefined)[];
 
 export function row(sign: Sign, cells: Cells): Row {

@@ -49,9 +49,9 @@ export function pairRows(
       ];
 }
 
-function removedAndAddedRows({ unit, counts, removed, added }: PartDifference): Entry {
+function removedAndAddedRows({ unit, oldCount, removed, added }: PartDifference): Entry {
   if (removed.length + added.length === 0)
-    return [remark(`same ${counts[0]} ${unit} in a different order`)];
+    return [remark(`same ${oldCount} ${unit} in a different order`)];
   const rest = Math.max(0, removed.length - maxParts) + Math.max(0, added.length - maxParts);
   const [before, after] = [removed.slice(0, maxParts), added.slice(0, maxParts)];
   return [

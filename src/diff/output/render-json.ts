@@ -26,10 +26,11 @@ import {
   type ShownFile,
 } from '../model/review.js';
 import { wordAssumptions } from './assumptions.js';
-import { changeData, hostFields, placeData, type SetNumbers } from './change-json.js';
+import { changeData, placeData, type HostFields } from './change-json.js';
 import { statusOf, explainStatus } from './inventories.js';
 import { written, jsonLines, jsonLine, unlessEmpty } from './json-text.js';
-import { selectDoubts, unite, splitBy } from './pool.js';
+import { selectDoubts, unite, splitBy } from './merged-review.js';
+import { oncePerObject } from '../../base/data/memo.js';
 
 type JsonReview = InventoryReview<ChangesForPrograms>;
 
@@ -60,6 +61,7 @@ export function renderReviewJson(
   return `${jsonLines(fields)}\n`;
 }
 
+/** One item of `inventories`. */
 function entryFields(entry: InventoryEntry<JsonReview>): object {
   const { file, causes } = entry;
   const review = resultOf(entry);
@@ -73,25 +75,26 @@ function entryFields(entry: InventoryEntry<JsonReview>): object {
   };
 }
 
+/** The fields for the review of one inventory. */
 function inventoryFields(review: JsonReview): object {
   const { names, hosts, verdict, changes } = review;
-  const setOf = hostSets();
+  const numberOf = hostSets();
   const sets: (readonly string[])[] = [];
-  const numberOf: SetNumbers = (members) => {
-    const number = setOf(members);
+  const hostFields = oncePerObject((members: readonly string[]) => {
+    const number = numberOf(members);
     sets[number] ??= members;
-    return number;
-  };
+    return { host_count: listRealHosts(members).length, host_set: number };
+  });
   // The hosts of the changes are numbered first, so that their numbers do not depend on the results of templates.
-  for (const change of changes.changes) if (change.hosts !== undefined) numberOf(change.hosts);
+  for (const change of changes.changes) if (change.hosts !== undefined) hostFields(change.hosts);
   return {
     ...verdictFields(verdict, [review]),
     old: sideData(names.old),
     new: sideData(names.new),
     hosts: { old: hosts.old, new: hosts.new, touched: hosts.touched },
-    changes: changes.changes.map((change) => changeData(change, numberOf)),
+    changes: changes.changes.map((change) => changeData(change, hostFields)),
     notices: unlessEmpty([
-      ...changes.notices.map((notice) => changeData(notice, numberOf)),
+      ...changes.notices.map((notice) => changeData(notice, hostFields)),
       ...review.taskNotices.map(({ name, place, reason }) => ({
         subject: 'task',
         action: 'changed',
@@ -101,9 +104,9 @@ function inventoryFields(review: JsonReview): object {
       })),
     ]),
     ...(review.comparesTasks && {
-      host_files: review.files.map((file) => fileData(file, numberOf)),
-      other_tasks: nameTasks(review.tasks, numberOf),
-      tasks: review.tasks.map((task) => taskData(task, numberOf)),
+      host_files: review.files.map((file) => fileData(file, hostFields)),
+      other_tasks: nameTasks(review.tasks, hostFields),
+      tasks: review.tasks.map((task) => taskData(task, hostFields)),
     }),
     runs: review.runs.list.map(
       ({ playbook, hosts: affected, limit = null, directory, command }) => ({
@@ -118,13 +121,13 @@ function inventoryFields(review: JsonReview): object {
     assumptions: wordAssumptions(review),
     not_compared: selectDoubts(review, 'uncompared-file').map(({ uncompared }) => ({
       ...uncomparedData(uncompared),
-      ...hostFields(uncompared.hosts, numberOf),
+      ...hostFields(uncompared.hosts),
     })),
     required_versions: unlessEmpty(
-      selectDoubts(review, 'version-change').map((change) => versionData(change, numberOf)),
+      selectDoubts(review, 'version-change').map((change) => versionData(change, hostFields)),
     ),
     own_lookups: unlessEmpty(selectDoubts(review, 'own-lookup').map(({ name }) => name)),
-    host_sets: sets.map((members) => members.filter((host) => !isStandInName(host))),
+    host_sets: sets.map(listRealHosts),
     host_patterns: verdict.areHostsKnown ? undefined : sets.map(listPatterns),
   };
 }
@@ -144,6 +147,11 @@ function verdictFields(
     warnings: failOn === 'warning' ? listDistinct(listWarnings) : undefined,
     hosts_known: areHostsKnown ? undefined : false,
   };
+}
+
+/** Leaves out the made-up hosts that stand in for unknown ones. */
+function listRealHosts(hosts: readonly string[]): readonly string[] {
+  return hosts.filter((host) => !isStandInName(host));
 }
 
 function listWarnings({ warnings }: JsonReview): readonly object[] {
@@ -191,7 +199,7 @@ function listUnexplained(rest: ShownRemainder): readonly object[] {
 }
 
 /** Each task once, with all its hosts. */
-function nameTasks(tasks: readonly ShownTask[], numberOf: SetNumbers): readonly object[] {
+function nameTasks(tasks: readonly ShownTask[], hostFields: HostFields): readonly object[] {
   const byTask = splitBy(
     tasks.filter(({ kind }) => kind !== 'play'),
     ({ place, name = '' }) => `${place.text} ${name}`,
@@ -201,15 +209,12 @@ function nameTasks(tasks: readonly ShownTask[], numberOf: SetNumbers): readonly 
     return {
       name,
       task: place.text,
-      ...hostFields(
-        unite(entries, ({ hosts }) => hosts),
-        numberOf,
-      ),
+      ...hostFields(unite(entries, ({ hosts }) => hosts)),
     };
   });
 }
 
-function fileData(file: ShownFile, numberOf: SetNumbers): object {
+function fileData(file: ShownFile, hostFields: HostFields): object {
   const { path, status, bumped, source, conditions, notifies, remarks, lines } = file;
   return {
     path,
@@ -218,7 +223,7 @@ function fileData(file: ShownFile, numberOf: SetNumbers): object {
     bumped,
     source,
     task: file.place.text,
-    ...hostFields(file.hosts, numberOf),
+    ...hostFields(file.hosts),
     conditions,
     notifies,
     remarks,
@@ -226,7 +231,7 @@ function fileData(file: ShownFile, numberOf: SetNumbers): object {
   };
 }
 
-function taskData(task: ShownTask, numberOf: SetNumbers): object {
+function taskData(task: ShownTask, hostFields: HostFields): object {
   const {
     status,
     name = null,
@@ -247,7 +252,7 @@ function taskData(task: ShownTask, numberOf: SetNumbers): object {
     role,
     task: place.text,
     playbooks,
-    ...hostFields(task.hosts, numberOf),
+    ...hostFields(task.hosts),
     stand_in: task.standIn,
     conditions,
     only_with_tags: task.onlyWith,
@@ -258,7 +263,7 @@ function taskData(task: ShownTask, numberOf: SetNumbers): object {
   };
 }
 
-function versionData(change: VersionChange, numberOf: SetNumbers): object {
+function versionData(change: VersionChange, hostFields: HostFields): object {
   const { type, name, file, versions, copy } = change;
   return {
     type,
@@ -269,7 +274,7 @@ function versionData(change: VersionChange, numberOf: SetNumbers): object {
     other_source: change.hasOtherSource,
     copy: copy.kind,
     ...(copy.kind === 'installed' && { installed: copy.version ?? null, fits: copy.fits }),
-    ...hostFields(change.hosts, numberOf),
+    ...hostFields(change.hosts),
     more_hosts_possible: change.mayHaveMoreHosts,
   };
 }

@@ -82,7 +82,7 @@ function fence({ title, ticks }: Block, lines: readonly string[]): string {
   return `${title}\n<details><summary>${lines.length} lines</summary>\n\n${code}\n</details>\n`;
 }
 
-/** As many lines of a section as fit. */
+/** Lays out as many lines of a section as fit into `room` characters, and counts the omitted ones. */
 function cut(block: Block, room: number): { readonly text: string; readonly omitted: number } {
   const { lines } = block;
   const whole = fence(block, lines);

@@ -6,18 +6,18 @@ import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
 import type { Run, Trap } from '../model/review.js';
 import { row, section, value, type Entry, type Section } from './page.js';
-import type { Pool } from './pool.js';
+import type { MergedReview } from './merged-review.js';
 
 const maxRuns = 10;
 
 /** `isLacking` is true if an affected inventory was not compared. */
 export function listRunSections(
-  { reviews, isUnfolded }: Pool,
+  { reviews, isVerbose }: MergedReview,
   isLacking: boolean,
 ): readonly Section[] {
   const entries = reviews.flatMap(({ runs }) => runs.list).map(describeRun);
   const isComplete = !isLacking && reviews.every(({ runs }) => runs.isComplete);
-  const rest = isUnfolded ? [] : entries.splice(maxRuns);
+  const rest = isVerbose ? [] : entries.splice(maxRuns);
   return section(
     `Affected runs (choose those that you mean to run${isComplete ? '' : '; the list may be incomplete'})`,
     [

@@ -17,7 +17,7 @@ import {
   type ShownTask,
 } from '../model/review.js';
 import { listLabels, describeNotified, describeWays } from './conditions.js';
-import { keyOfScope, maxLoneRows, type Effect } from './effects.js';
+import { keyOfScope, maxAddedRows, type Effect } from './effects.js';
 import {
   aside,
   at,
@@ -29,19 +29,20 @@ import {
   type Entry,
   type Sign,
   type Cell,
+  signs,
 } from './page.js';
 import {
   describeScope,
   joinScopes,
   unite,
   type Group,
-  type Pool,
-  type Pooled,
+  type MergedReview,
+  type WithInventories,
   splitBy,
-} from './pool.js';
+} from './merged-review.js';
 import { keepShared } from '../../query/render/describe-conditions.js';
 
-type Task = Pooled<ShownTask>;
+type Task = WithInventories<ShownTask>;
 
 /**
  * All findings with the same task and result. Its `ways` are these findings, which differ in hosts, playbooks or
@@ -53,24 +54,14 @@ type Joined = Task & {
   readonly movedFrom?: Joined | undefined;
 };
 
-const signs: Readonly<Record<ShownTask['status'], Sign>> = {
-  changed: '~',
-  moved: '~',
-  'may change': '?',
-  added: '+',
-  'no longer run': '-',
-  fails: '?',
-  'works again': '+',
-};
-
 /** A single line of arguments up to this length stands beside the name of its task. */
 const maxInline = 100;
 
-export function listTaskEffects(pool: Pool, tasks: readonly Task[]): readonly Effect[] {
+export function listTaskEffects(merged: MergedReview, tasks: readonly Task[]): readonly Effect[] {
   const byCause = splitBy(pairMoves(joinWays(tasks)), (task) =>
-    pool.isUnfolded ? task : keyOfCause(task),
+    merged.isVerbose ? task : keyOfCause(task),
   );
-  let room = maxLoneRows;
+  let room = maxAddedRows;
   const groups = byCause.flatMap((group): readonly Group<Joined>[] => {
     // The tasks of a newly written role each get an entry, as long as there is room for them.
     const size = group.reduce((sum, { lines }) => sum + 1 + lines.length, 0);
@@ -78,7 +69,7 @@ export function listTaskEffects(pool: Pool, tasks: readonly Task[]): readonly Ef
     room -= size;
     return group.map((task) => [task]);
   });
-  return groups.map((group) => toEffect(pool, group));
+  return groups.map((group) => toEffect(merged, group));
 }
 
 function isNewlyWritten({ status, isEdited, movedFrom }: Joined): boolean {
@@ -136,24 +127,29 @@ function keyOfCause(task: Joined): unknown {
   const inheritedCondition = startsOrStops(task) ? task.inheritedCondition : undefined;
   const key = (...parts: readonly unknown[]): string =>
     JSON.stringify([status, keyOfScope(task), parts]);
+  // Tasks that have moved together.
   if (movedFrom) return key(role, keyOfRun(movedFrom), task.playbooks);
+  // Unedited tasks that may change for the same reason.
   if (status === 'may change' && lines.length === 0 && !task.isEdited) return key(task.reason);
+  // Plays with the same changed keywords.
   if (kind === 'play' && lines.length > 0) return JSON.stringify([status, lines]);
+  // Tasks below the same edited `when`.
   if (inheritedCondition !== undefined) return key(role, inheritedCondition);
   if (!task.isOfRole || kind === 'play') return task;
+  // The tasks of a role that starts or stops, or that inherit the same keyword.
   return startsOrStops(task)
     ? JSON.stringify([status, role, isNewlyWritten(task)])
     : key(role, lines);
 }
 
-function toEffect(pool: Pool, group: Group<Joined>): Effect {
+function toEffect(merged: MergedReview, group: Group<Joined>): Effect {
   const [first] = group;
   const isSameRun = first.movedFrom && keyOfScope(first.movedFrom) === keyOfScope(first);
   const sign = isSameRun ? '~' : signs[first.status];
   const isSingle = group.length === 1;
   return {
     ...joinScopes(group),
-    rows: isSingle ? describeTask(pool, sign, first) : describeGroup(pool, sign, group),
+    rows: isSingle ? describeTask(merged, sign, first) : describeGroup(merged, sign, group),
     sign,
     noun: 'task',
     names: group.map(titleOf),
@@ -180,12 +176,12 @@ function countsAsTask({ kind }: ShownTask): boolean {
   return kind === 'task' || kind === 'vault' || kind === 'unread';
 }
 
-function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
+function describeTask(merged: MergedReview, sign: Sign, task: Joined): Entry {
   const { status, name, onlyWith, ways, lines } = task;
-  const shown = pool.isUnfolded ? lines : lines.slice(0, countShownLines(task));
+  const shown = merged.isVerbose ? lines : lines.slice(0, countShownLines(task));
   const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
   const editedWhen = lines.find(({ key }) => key === 'when')?.text;
-  const [label, condition] = describeWays(ways, pool.isUnfolded, editedWhen);
+  const [label, condition] = describeWays(ways, merged.isVerbose, editedWhen);
   const namesModule = name !== undefined && countsAsTask(task);
   const inline = inlineOf(shown);
   const remarks = [
@@ -193,13 +189,13 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
     explain(task),
     readers.length === 0
       ? ''
-      : `its result is read by ${nameSome(readers, pool.isUnfolded ? Infinity : 3)}`,
+      : `its result is read by ${nameSome(readers, merged.isVerbose ? Infinity : 3)}`,
   ];
   return [
     row(sign, [
       titleOf(task),
       namesModule ? nameModule(task).replace(/^.*\./, '') : '',
-      describeStatus(pool, [task]),
+      describeStatus(merged, [task]),
       inline,
       label,
       // "no longer runs  if x" would say that it still runs otherwise.
@@ -225,13 +221,14 @@ function countShownLines(task: Joined): number {
 }
 
 /** One entry for several tasks with the same cause. It counts them, and shows the lines that they share. */
-function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
+function describeGroup(merged: MergedReview, sign: Sign, group: Group<Joined>): Entry {
   const [first] = group;
   const roles = group.every(({ role }) => role) ? unite(group, ({ role = '' }) => role) : [];
   const count = counted(countPlaces(group), first.kind === 'play' ? 'play' : 'task');
   const names = group.map((task) =>
     task.name === undefined ? nameModule(task) : `"${shorten(task.name, 40)}"`,
   );
+  // Tasks that start or stop have different arguments, and share at most an edited `when`.
   const shared = startsOrStops(first)
     ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1)
     : first.lines;
@@ -242,7 +239,7 @@ function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
   return [
     row(sign, [
       roles.length === 0 ? count : `${nameSome(roles)} : ${count}`,
-      describeStatus(pool, group),
+      describeStatus(merged, group),
       inline,
       ...(first.status === 'added' && shared.length === 0
         ? describeWays([{ hosts: [], conditions: guards, guards, labels }], false)
@@ -262,24 +259,25 @@ export function countPlaces(tasks: readonly Pick<ShownTask, 'place'>[]): number 
 }
 
 /** What happens to the tasks, if their sign does not say it. */
-function describeStatus(pool: Pool, group: Group<Joined>): string {
+function describeStatus(merged: MergedReview, group: Group<Joined>): string {
   const [task] = group;
   const { status, movedFrom } = task;
   const runs = countPlaces(group) === 1 ? 'runs' : 'run';
   if (movedFrom !== undefined) {
     const hosts =
-      keyOfScope(movedFrom) === keyOfScope(task) ? [] : [describeScope(pool, movedFrom)];
+      keyOfScope(movedFrom) === keyOfScope(task) ? [] : [describeScope(merged, movedFrom)];
     const playbooks =
       movedFrom.playbooks.join() === task.playbooks.join() ? [] : [nameSome(movedFrom.playbooks)];
     return `moved here from ${[...hosts, ...playbooks].join(' in ')}`;
   }
-  if (
-    startsOrStops(task) &&
-    group.every(({ ways }) => ways.every((way) => startsOrStops(way) && way.isOfItems))
-  )
+  const isOfItems = group.every(({ ways }) =>
+    ways.every((way) => startsOrStops(way) && way.isOfItems),
+  );
+  if (isOfItems)
     return status === 'added' ? `${runs} for more items` : `no longer ${runs} for some items`;
+  const isRepeat = group.every((member) => startsOrStops(member) && member.isRepeat);
   if (status === 'no longer run')
-    return `no longer ${runs}${group.every((member) => startsOrStops(member) && member.isRepeat) ? ' in this play, but another play has the role' : ''}`;
+    return `no longer ${runs}${isRepeat ? ' in this play, but another play has the role' : ''}`;
   if (status === 'moved') return `${isCertain(task) ? runs : 'may run'} in another order`;
   if (status === 'may change' && explain(task) === '') return status;
   return status === 'works again' ? 'loads again' : '';

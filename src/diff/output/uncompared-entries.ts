@@ -9,12 +9,12 @@ import {
   joinScopes,
   selectDoubts,
   type Group,
-  type Pool,
-  type Pooled,
+  type MergedReview,
+  type WithInventories,
   splitBy,
-} from './pool.js';
+} from './merged-review.js';
 
-type File = Pooled<UncomparedFile>;
+type File = WithInventories<UncomparedFile>;
 
 /** With more files than this, those of one folder share an entry. */
 const maxSingle = 12;
@@ -22,12 +22,12 @@ const maxSingle = 12;
 /**
  * The files of a role share an entry, and so do those that the same file names. Files that reach no host come last.
  */
-export function listUncomparedFiles(pool: Pool): readonly Entry[] {
-  const files = selectDoubts(pool, 'uncompared-file')
+export function listUncomparedFiles(merged: MergedReview): readonly Entry[] {
+  const files = selectDoubts(merged, 'uncompared-file')
     .map(({ uncompared, inventories }) => ({ ...uncompared, inventories }))
     .filter(({ hasOnlyBumps }) => !hasOnlyBumps);
   const folderOf = ({ file, role, namedIn }: File): string => {
-    if (pool.isUnfolded) return file;
+    if (merged.isVerbose) return file;
     if (namedIn !== undefined) return '';
     if (role !== undefined && file.startsWith(`${role}/`)) return `${role}/`;
     return files.length > maxSingle ? file.slice(0, file.lastIndexOf('/') + 1) : file;
@@ -38,10 +38,10 @@ export function listUncomparedFiles(pool: Pool): readonly Entry[] {
     [folderOf(file), file.reason, file.isUncertain, file.namedIn].join(),
   );
   const groups = byFolder.sort((left, right) => rank(left) - rank(right));
-  return groups.map((group) => describeFiles(pool, group, folderOf(group[0])));
+  return groups.map((group) => describeFiles(merged, group, folderOf(group[0])));
 }
 
-function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
+function describeFiles(merged: MergedReview, group: Group<File>, folder: string): Entry {
   const [{ reason, isUncertain, namedIn, file: first }] = group;
   const start = group.every(({ file }) => file === first) ? '' : folder;
   const names = nameSome(group.map((file) => file.file.slice(start.length) + remarkOn(file)));
@@ -52,7 +52,7 @@ function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
   if (isUncertain) return entry('changed, but no play is known to load it');
   if (scope.hosts.length === 0) return entry('changed, but reaches no host');
   const chain = aside(namedIn === undefined ? '' : `a name in ${namedIn} may lead there`);
-  return entry(`cannot tell what this changes on ${describeScope(pool, scope)}`, chain);
+  return entry(`cannot tell what this changes on ${describeScope(merged, scope)}`, chain);
 }
 
 /** What happens to the file, in parentheses. Empty for an ordinary edit. */

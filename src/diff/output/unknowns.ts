@@ -21,16 +21,16 @@ import {
   selectDoubts,
   unite,
   type Group,
-  type Pool,
-  type Pooled,
+  type MergedReview,
+  type WithInventories,
   splitBy,
   listNames,
-} from './pool.js';
+} from './merged-review.js';
 import { countPlaces, titleOf } from './task-entries.js';
 import { listUncomparedFiles } from './uncompared-entries.js';
 import { listUnreadVersions } from './version-entries.js';
 
-type Task = Pooled<ShownTask>;
+type Task = WithInventories<ShownTask>;
 
 /**
  * Where each kind of doubt is printed, in the order of the output. A function makes its entries in this section. An
@@ -38,14 +38,17 @@ type Task = Pooled<ShownTask>;
  * first or the closing line.
  */
 const places: Readonly<
-  Record<ShownDoubt['kind'], ((pool: Pool) => readonly Entry[]) | 'assumption' | 'elsewhere'>
+  Record<
+    ShownDoubt['kind'],
+    ((merged: MergedReview) => readonly Entry[]) | 'assumption' | 'elsewhere'
+  >
 > = {
   'version-change': listUnreadVersions,
   'uncompared-file': listUncomparedFiles,
   'unexplained-edit': listUnexplainedEdits,
   'left-out-source': 'elsewhere',
-  'unread-values': (pool) => listUnreadValues(pool, true),
-  'left-out-guest': (pool) => listAssumption(pool, 'left-out-guest'),
+  'unread-values': (merged) => listUnreadValues(merged, true),
+  'left-out-guest': (merged) => listAssumption(merged, 'left-out-guest'),
   'unknown-hosts': listMissingSources,
   'guessed-role': 'assumption',
   'private-source': 'assumption',
@@ -61,27 +64,28 @@ const places: Readonly<
   'other-file': 'elsewhere',
 };
 
-export function listUnknowns(pool: Pool): readonly Entry[] {
-  const byCause = splitBy(pool.tasks.filter(isUnknown), (task) => {
-    if (pool.isUnfolded) return task;
+export function listUnknowns(merged: MergedReview): readonly Entry[] {
+  // All missing roles share an entry, and so do all unread files. Other tasks share one if they have the same reason.
+  const byCause = splitBy(merged.tasks.filter(isUnknown), (task) => {
+    if (merged.isVerbose) return task;
     const part = findUncertainty(task, 'unread part');
     return part?.absence ?? (part && task.kind === 'unread' ? task.kind : task.reason);
   });
   return [
-    ...byCause.map((group) => describeUnknownTasks(pool, group)),
-    ...listAddedRoles(pool),
-    ...Object.values(places).flatMap((place) => (typeof place === 'function' ? place(pool) : [])),
+    ...byCause.map((group) => describeUnknownTasks(merged, group)),
+    ...listAddedRoles(merged),
+    ...Object.values(places).flatMap((place) => (typeof place === 'function' ? place(merged) : [])),
   ];
 }
 
 /** The gaps that every review of the project has, and that only `-v` lists. */
-export function listAssumptions(pool: Pool): readonly Entry[] {
+export function listAssumptions(merged: MergedReview): readonly Entry[] {
   const kinds = Object.keys(places) as readonly ShownDoubt['kind'][];
   return [
-    ...kinds.flatMap((kind) => (places[kind] === 'assumption' ? listAssumption(pool, kind) : [])),
-    ...listOwnLookups(pool),
-    ...listUnreadValues(pool, false),
-    ...selectDoubts(pool, 'left-out-source').map(({ sentence, help }) => [
+    ...kinds.flatMap((kind) => (places[kind] === 'assumption' ? listAssumption(merged, kind) : [])),
+    ...listOwnLookups(merged),
+    ...listUnreadValues(merged, false),
+    ...selectDoubts(merged, 'left-out-source').map(({ sentence, help }) => [
       row('?', [sentence, toFindOut(help)]),
     ]),
   ];
@@ -89,11 +93,11 @@ export function listAssumptions(pool: Pool): readonly Entry[] {
 
 /** One entry with the sentence for all doubts of a kind, if there are any. */
 export function listAssumption(
-  pool: Pool,
+  merged: MergedReview,
   kind: ShownDoubt['kind'],
   sign: Sign = '?',
 ): readonly Entry[] {
-  const sentence = wordAssumption(pool, kind);
+  const sentence = wordAssumption(merged, kind);
   return sentence === undefined ? [] : [[row(sign, [sentence])]];
 }
 
@@ -106,15 +110,15 @@ export function isUnknown(task: ShownTask): boolean {
 }
 
 /** The tasks of a group are unknown for the same reason, such as roles that are not installed. */
-function describeUnknownTasks(pool: Pool, group: Group<Task>): Entry {
+function describeUnknownTasks(merged: MergedReview, group: Group<Task>): Entry {
   const [{ kind, reason = '', place, lines }] = group;
   const { absence, openSource } = findUncertainty(group[0], 'unread part') ?? {};
   const parts = group.flatMap((task) => findUncertainty(task, 'unread part') ?? []);
-  const where = `on ${describeScope(pool, joinScopes(group))}`;
+  const where = `on ${describeScope(merged, joinScopes(group))}`;
   const read = nameSome(unite(parts, ({ mayRead }) => mayRead));
   if (absence !== undefined) {
     const advice =
-      absence === 'not installed' ? adviseToInstall(pool, group) : 'git submodule update --init';
+      absence === 'not installed' ? adviseToInstall(merged, group) : 'git submodule update --init';
     return [
       row('?', [
         `${describeMissingRoles(group, absence)}, and may use ${read}`,
@@ -125,7 +129,7 @@ function describeUnknownTasks(pool: Pool, group: Group<Task>): Entry {
   }
   if (unreadKinds.has(kind)) {
     const advice =
-      kind === 'vault' ? 'add --vault-password-file FILE' : adviseToInstall(pool, group);
+      kind === 'vault' ? 'add --vault-password-file FILE' : adviseToInstall(merged, group);
     const names = listNames(group);
     const why =
       read && names.length > 1
@@ -153,32 +157,32 @@ function describeMissingRoles(roles: readonly Task[], absence: string): string {
  * One entry for the missing roles that the change adds or gives other parameters. The parameters are listed with
  * their hosts.
  */
-function listAddedRoles(pool: Pool): readonly Entry[] {
-  const roles = pool.tasks.filter(
+function listAddedRoles(merged: MergedReview): readonly Entry[] {
+  const roles = merged.tasks.filter(
     (task) => task.kind === 'role' && task.status !== 'no longer run' && !isUnknown(task),
   );
   if (roles.length === 0) return [];
-  const advice = toFindOut(adviseToInstall(pool, roles));
+  const advice = toFindOut(adviseToInstall(merged, roles));
   return [[row('?', [`${describeMissingRoles(roles, 'missing')}, so no tasks are shown`, advice])]];
 }
 
-function adviseToInstall(pool: Pool, roles: readonly Task[]): string {
+function adviseToInstall(merged: MergedReview, roles: readonly Task[]): string {
   const names = new Set(roles.map(({ name }) => name));
-  const files = unite(selectDoubts(pool, 'missing-code'), ({ name, requirements }) =>
+  const files = unite(selectDoubts(merged, 'missing-code'), ({ name, requirements }) =>
     requirements !== undefined && names.has(name) ? requirements : [],
   );
   return files.map((file) => `ansible-galaxy install -r ${file}`).join('; ');
 }
 
 /** The sources of values that could not be read: either the encrypted files, or the others, such as plugins. */
-function listUnreadValues(pool: Pool, areEncrypted: boolean): readonly Entry[] {
-  return selectDoubts(pool, 'unread-values')
+function listUnreadValues(merged: MergedReview, areEncrypted: boolean): readonly Entry[] {
+  return selectDoubts(merged, 'unread-values')
     .filter(({ isEncrypted }) => isEncrypted === areEncrypted)
     .map(({ warning, help }) => [row('?', [shorten(warning, 400), toFindOut(help)])]);
 }
 
-function listOwnLookups(pool: Pool): readonly Entry[] {
-  const names = listNames(selectDoubts(pool, 'own-lookup'));
+function listOwnLookups(merged: MergedReview): readonly Entry[] {
+  const names = listNames(selectDoubts(merged, 'own-lookup'));
   const subject = `the project's lookup ${plural(names.length, 'plugin')} ${nameSome(names)}`;
   return names.length === 0 ? [] : [[row('?', [`${subject} may read what changed`])]];
 }
@@ -187,8 +191,8 @@ function listOwnLookups(pool: Pool): readonly Entry[] {
  * An entry that explains the exit code 2 if a source of hosts is missing. The first line of the review names that
  * source.
  */
-function listMissingSources(pool: Pool): readonly Entry[] {
-  const open = selectDoubts(pool, 'unknown-hosts').filter(
+function listMissingSources(merged: MergedReview): readonly Entry[] {
+  const open = selectDoubts(merged, 'unknown-hosts').filter(
     ({ isAccepted, sources }) => !isAccepted && !areSourcesSkipped(sources),
   );
   if (open.length === 0) return [];

@@ -1,25 +1,19 @@
-/** The rows of one changed value: one if both sides are short, and otherwise one more for each side or differing part. */
+/**
+ * The rows for one changed value of the inventory. Short values take one row, as in `~ variable port  80 → 8080`.
+ * Long ones take a further row for each side, or for each item or line that differs.
+ */
 import { shorten } from '../../base/text/shorten.js';
 import { contrast, maxValueLength } from '../model/change-line.js';
-import type { Action, ShownAspect, ShownChange } from '../model/review.js';
-import { row, value, type Cells, type Entry, type Sign } from './page.js';
+import type { ShownAspect, ShownChange } from '../model/review.js';
+import { row, value, type Cells, type Entry, signs } from './page.js';
 import { pairRows, partRows } from './part-rows.js';
-
-export const signs: Readonly<Record<Action, Sign>> = {
-  added: '+',
-  joined: '+',
-  removed: '-',
-  left: '-',
-  changed: '~',
-  renamed: '~',
-  moved: '~',
-};
 
 /** `cells` follow the value in the first row. */
 export function valueRows(change: ShownChange, title: string, cells: Cells): Entry {
   const { action, old, new: current, isHidden, parts, reorders } = change;
   const whole = shorten(valueText(current ?? old), maxValueLength);
-  if ((action !== 'changed' && !reorders) || old === undefined || current === undefined)
+  const comparesValues = action === 'changed' || reorders !== undefined;
+  if (!comparesValues || !old || !current)
     return [row(signs[action], [title, value(whole), ...cells])];
   if (isHidden) return [row('~', [title, 'different value (not shown)', ...cells])];
   if (old.value !== undefined && old.value === current.value)

@@ -8,17 +8,17 @@ import type { HostGroup, ShownChange } from '../model/review.js';
 import { causeText, reachText } from './cause-text.js';
 import { resultRows } from './derived-rows.js';
 import type { Effect } from './effects.js';
-import { aside, at, remark, type Cells, type Entry } from './page.js';
-import { gather, type Pool, type Pooled } from './pool.js';
+import { aside, at, remark, type Cells, type Entry, signs } from './page.js';
+import { gather, type MergedReview, type WithInventories } from './merged-review.js';
 import { pairRows } from './part-rows.js';
-import { signs, valueRows } from './value-rows.js';
+import { valueRows } from './value-rows.js';
 
 /** One changed variable, with the hosts that get the change. */
-export type Variable = Pooled<
+export type Variable = WithInventories<
   Omit<HostGroup<ShownChange>, 'changes'> & { readonly change: ShownChange }
 >;
 
-export function listVariables({ reviews }: Pool): readonly Variable[] {
+export function listVariables({ reviews }: MergedReview): readonly Variable[] {
   return gather(reviews, (review) =>
     review.changes.variables.flatMap(({ changes, ...group }) =>
       changes.map((change) => ({ ...group, change })),
@@ -26,12 +26,12 @@ export function listVariables({ reviews }: Pool): readonly Variable[] {
   );
 }
 
-export function toVariableEffect(pool: Pool, variable: Variable): Effect {
+export function toVariableEffect(merged: MergedReview, variable: Variable): Effect {
   const { hosts, inventories, change } = variable;
   return {
     hosts,
     inventories,
-    rows: describeVariable(pool, variable),
+    rows: describeVariable(merged, variable),
     sign: signs[change.action],
     noun: 'variable',
     names: [change.name],
@@ -44,25 +44,22 @@ export function toVariableEffect(pool: Pool, variable: Variable): Effect {
  * If the value is a template, its old and new result are shown in place of its text. The text appears with `-v`, if
  * the results cannot be shown, or if only some items of a long value are edited.
  */
-function describeVariable({ isUnfolded, comparesTasks }: Pool, variable: Variable): Entry {
+function describeVariable({ isVerbose, comparesTasks }: MergedReview, variable: Variable): Entry {
   const { change, hosts } = variable;
   const { results = [], notes = [] } = change.derived ?? {};
   const title = `variable ${titleOfVariable(change)}`;
-  const cells = [
-    ...describeReach(variable, isUnfolded),
-    at(change.new?.place ?? change.old?.place),
-  ];
+  const cells = [...describeReach(variable, isVerbose), at(change.new?.place ?? change.old?.place)];
   const result = results.find(
     (other) => other.name === change.name && other.hosts.length === hosts.length,
   );
   const words =
-    isUnfolded || change.parts || typeof result?.words === 'string' ? undefined : result?.words;
+    isVerbose || change.parts || typeof result?.words === 'string' ? undefined : result?.words;
   return [
     ...(words ? pairRows(title, words, cells) : valueRows(change, title, cells)),
     ...results
       .filter((other) => !words || other !== result)
       .flatMap((other) => resultRows(other, hosts)),
-    ...(isUnfolded || !comparesTasks ? notes : []).map((note) => remark(`note: ${note}`)),
+    ...(isVerbose || !comparesTasks ? notes : []).map((note) => remark(`note: ${note}`)),
   ];
 }
 
@@ -75,7 +72,7 @@ function titleOfVariable({ name, old, reorders }: ShownChange): string {
 }
 
 /** The cells that say for which host the values are shown, and why the value changes. */
-function describeReach(variable: Variable, isUnfolded: boolean): Cells {
+function describeReach(variable: Variable, isVerbose: boolean): Cells {
   const { cause, change, differ } = variable;
   // A value that was simply edited or removed needs no explanation beside its place.
   const isPlain =
@@ -83,7 +80,7 @@ function describeReach(variable: Variable, isUnfolded: boolean): Cells {
       ? cause.kind !== 'upstream'
       : cause?.reason === 'silent' && change.action === 'removed';
   const reason =
-    cause && (isUnfolded || !isPlain) ? `because of ${causeText(cause)}${reachText(cause)}` : '';
+    cause && (isVerbose || !isPlain) ? `because of ${causeText(cause)}${reachText(cause)}` : '';
   return [
     differ === 'values'
       ? `on ${nameHosts(change.hosts?.slice(0, 1) ?? [])}; the others have other values`

@@ -5,14 +5,14 @@
 import type { VersionChange } from '../model/review.js';
 import type { Effect } from './effects.js';
 import { aside, remark, row, value, type Entry, type Row, type Sign } from './page.js';
-import { describeScope, selectDoubts, type Pool } from './pool.js';
+import { describeScope, selectDoubts, type MergedReview } from './merged-review.js';
 
 /**
  * The changes for which each side has its own copy of the role or collection, so that the review shows their
  * effects.
  */
-export function listVersionEffects(pool: Pool): readonly Effect[] {
-  return selectDoubts(pool, 'version-change')
+export function listVersionEffects(merged: MergedReview): readonly Effect[] {
+  return selectDoubts(merged, 'version-change')
     .filter(({ isCompared }) => isCompared)
     .map((change) => ({
       hosts: change.hosts,
@@ -27,15 +27,15 @@ export function listVersionEffects(pool: Pool): readonly Effect[] {
 }
 
 /** The changes whose two versions could not be compared, for the section "Not known". */
-export function listUnreadVersions(pool: Pool): readonly Entry[] {
-  return selectDoubts(pool, 'version-change')
+export function listUnreadVersions(merged: MergedReview): readonly Entry[] {
+  return selectDoubts(merged, 'version-change')
     .filter(({ isCompared }) => !isCompared)
     .map((change) => {
       const others = change.mayHaveMoreHosts ? ', and possibly on others' : '';
       const users =
         change.hosts.length === 0
           ? 'no host is known to use it'
-          : `used on ${describeScope(pool, change)}${others}`;
+          : `used on ${describeScope(merged, change)}${others}`;
       return [describeStep('?', change), remark(`${users}; ${describeCopy(change)}`)];
     });
 }

@@ -4,7 +4,13 @@
  */
 import type { ShownWarning } from '../model/review.js';
 import { aside, at, keepFirst, nameSome, remark, row, type Entry } from './page.js';
-import { unite, type Group, type Pool, type Pooled, splitBy } from './pool.js';
+import {
+  unite,
+  type Group,
+  type MergedReview,
+  type WithInventories,
+  splitBy,
+} from './merged-review.js';
 
 /** Without `-v`, the section has at most this many entries. */
 const maxEntries = 20;
@@ -12,30 +18,30 @@ const maxEntries = 20;
 const howToAccept =
   'to accept a warning, add `# inventory-script: ignore CODE` above its line of YAML, or `CODE = hint` below `[inventory_script_lint]` in ansible.cfg';
 
-export function listWarningEntries(pool: Pool): readonly Entry[] {
+export function listWarningEntries(merged: MergedReview): readonly Entry[] {
   const groups = splitBy(
-    pool.warnings,
+    merged.warnings,
     ({ code, subject = '', description }) => `${code} ${subject} ${description}`,
   );
-  const entries = groups.map((group) => describeWarning(pool, group));
+  const entries = groups.map((group) => describeWarning(merged, group));
   if (entries.length === 0) return [];
   return [
-    ...keepFirst(entries, pool.isUnfolded ? Infinity : maxEntries),
+    ...keepFirst(entries, merged.isVerbose ? Infinity : maxEntries),
     [row(' ', [howToAccept])],
   ];
 }
 
-function describeWarning(pool: Pool, group: Group<Pooled<ShownWarning>>): Entry {
+function describeWarning(merged: MergedReview, group: Group<WithInventories<ShownWarning>>): Entry {
   const [{ code, subject, suggestion, description, remark: more = '' }] = group;
   const inventories = unite(group, (warning) => warning.inventories);
-  const isInSome = inventories.length > 0 && inventories.length < pool.reviews.length;
+  const isInSome = inventories.length > 0 && inventories.length < merged.reviews.length;
   const places = group.map(({ place }) => at(place).text);
   const meant = suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
   return [
     row('?', [
       subject === undefined ? code + meant : `${code}: ${subject}${meant}`,
       isInSome ? `in ${nameSome(inventories)}` : '',
-      aside(nameSome(places, pool.isUnfolded ? Infinity : 3)),
+      aside(nameSome(places, merged.isVerbose ? Infinity : 3)),
     ]),
     remark(`${description} ${more}`.trim()),
   ];

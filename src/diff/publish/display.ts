@@ -108,6 +108,7 @@ export function displayNode(
   };
 }
 
+/** A value on one line, for people. Redacted parts are hidden, but the caller must have hidden the plain secrets. */
 export function wordsOf(node: Node): string {
   if (node.kind === 'unknown' || node.kind === 'unset') return nodeToJson(node, words, '');
   if (secrecyOf(node) === 'vault-text') return `!vault ${redacted}`;

@@ -18,12 +18,13 @@ import { splitLines, type ChangedLine, type FileLine, type Piece } from './file-
 
 import { losesSecret, splitWords, type Successor } from './lost-words.js';
 import { obstacleOf } from '../../analysis/templates/obstacles.js';
-import type { Publicity } from './publicity.js';
+import type { HidingRules } from './hiding-rules.js';
+import { itemAt } from '../../base/data/arrays.js';
 
 type Value = Extract<Segment, { kind: 'value' }>;
 
 /** The content of one side. */
-interface FileSide {
+export interface FileSide {
   readonly lines: readonly FileLine[];
   /** The texts of all values and files that it has read. */
   readonly read: () => ReadonlySet<string>;
@@ -41,30 +42,34 @@ export interface ShownLine {
 }
 
 /** Whether the text of a value may be shown on a line. */
-type ValueTest = (value: Value, piece: Piece) => boolean;
+export type ValueTest = (value: Value, piece: Piece) => boolean;
 
 /** Returns a function that gives the text of a changed line without its secrets. */
 export function createLinePrinter(
   sides: Both<FileSide>,
   changed: readonly ChangedLine[],
   shows: Both<ValueTest>,
-  { redactedSides, hideCopies, noteHidden }: Publicity,
+  { redactedSides, hideCopies, noteHidden }: HidingRules,
 ): (line: ChangedLine) => ShownLine {
   const successors = mapBoth(sides, ({ lines }, key) =>
     once(() => {
-      const ofSide = changed.flatMap((line) => (line.key === key ? (lines[line.index] ?? []) : []));
+      const ofSide = changed
+        .filter((line) => line.key === key)
+        .map(({ index }) => itemAt(lines, index));
       return toSuccessor(lines, ofSide, shows[key]);
     }),
   );
   return ({ key, index }) => {
-    const fileLine = sides[key].lines[index] ?? { text: '', pieces: [] };
+    const fileLine = itemAt(sides[key].lines, index);
+    const other = sides[otherOf(key)];
     const { text: withCopies, hidden } = hideValues(fileLine, shows[key]);
     const text = hideCopies[key](withCopies);
+    // A line is harmless if the other side has its template, or if it loses no word that may be a secret.
     const mayBeSecret =
       redactedSides.has(key) &&
       /\w/.test(fileLine.text) &&
-      !sides[otherOf(key)].outlines().has(outlineOf(fileLine)) &&
-      !onlyLacksValue(fileLine, sides[otherOf(key)]) &&
+      !other.outlines().has(outlineOf(fileLine)) &&
+      !onlyLacksValue(fileLine, other) &&
       losesSecret(withCopies.replaceAll(redacted, ''), successors[otherOf(key)]());
     if (mayBeSecret || text !== withCopies) noteHidden(key);
     if (mayBeSecret) return { key, text: redacted, hidden };
@@ -177,12 +182,12 @@ function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]
  * A value is hidden if it reads a secret. A side that may have the plain text of a secret also hides the values that
  * the `other` side does not read.
  */
-export function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): ValueTest {
+export function createValueTest(other: FileSide, key: SideKey, hiding: HidingRules): ValueTest {
   const isHidden = (input: Input): boolean =>
-    publicity.isSecret(input) ||
+    hiding.isSecret(input) ||
     (isWritten(input) &&
-      (publicity.hideCopies[key](input.text) !== input.text ||
-        (publicity.redactedSides.has(key) && !other.read().has(input.text))));
+      (hiding.hideCopies[key](input.text) !== input.text ||
+        (hiding.redactedSides.has(key) && !other.read().has(input.text))));
   const isShown = oncePerObject(
     (value: Value) => !readsSecret(value) && !listInputs(value.inputs).some(isHidden),
   );

@@ -58,6 +58,9 @@ export function hidePlainText({ changes, sides, exposedSides, replacedTexts }: D
 /** Hides something on one side of a change. Returns the same object if there is nothing to hide. */
 type Rule = (change: DisplayedChange) => DisplayedChange;
 
+/**
+ * The second rule: hides the values that have a copy of a replaced text, and the results of templates that read one.
+ */
 function createCopyRule(hide: HideCopies, key: SideKey): Rule {
   const hasCopy = (text: string): boolean => hide(text) !== text;
   const isCopy: SecretTest = (_path, { value }) => hasCopy(String(value));
@@ -92,6 +95,7 @@ export function listSuspectedTexts(diff: Diff): readonly ReplacedText[] {
   );
 }
 
+/** The first rule: hides whatever may be the plain text of a secret on an exposed side. */
 function createExposedRule(side: Side, key: SideKey): Rule {
   const keyedGroups = listKeyedGroups(side);
   const composed = new Set(side.resolved.inventory.ansible.compose.map(({ name }) => name));

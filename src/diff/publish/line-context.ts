@@ -4,7 +4,7 @@
  */
 import { showCondition } from '../../query/render/show-content.js';
 import type { FileLine } from './file-lines.js';
-import type { Publicity } from './publicity.js';
+import type { HidingRules } from './hiding-rules.js';
 import { shorten } from '../../base/text/shorten.js';
 
 /** The longest line that is printed. */
@@ -19,7 +19,7 @@ export interface Context {
 /** Returns a function that gives the context of the line at an index. Call it with rising indexes. */
 export function createContextFinder(
   lines: readonly FileLine[],
-  { namesBranches, redactedSides }: Publicity,
+  { namesBranches, redactedSides }: HidingRules,
 ): (index: number) => Context {
   const findHeading = createHeadingFinder(lines);
   const findBranch = createBranchFinder(lines);

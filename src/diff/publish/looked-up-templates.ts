@@ -16,7 +16,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { splitLines } from './file-lines.js';
-import type { Publicity } from './publicity.js';
+import type { HidingRules } from './hiding-rules.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';
 
 type Contents = Both<readonly Segment[]>;
@@ -49,22 +49,18 @@ const maxDepth = 4;
 const holdsRendering = createInputTest(({ kind }) => kind === 'rendered');
 
 /** Returns the contents as they are if nothing can be opened, or if the sides use different filters. */
-export function openTemplates(
-  contents: Contents,
-  publicity: Publicity,
-  depth = 0,
-): OpenedTemplates {
+export function openTemplates(contents: Contents, hiding: HidingRules, depth = 0): OpenedTemplates {
   const closed = { shown: contents, exact: contents, remarks: [] };
   if (depth === maxDepth) return closed;
+  // For each segment, what replaces it, if anything.
   const opened = mapBoth(contents, (segments) =>
     segments.map(
-      (segment) =>
-        openBlock(segment, segments, publicity) ?? openTemplate(segment, segments, publicity),
+      (segment) => openBlock(segment, segments, hiding) ?? openTemplate(segment, segments, hiding),
     ),
   );
   if (![...opened.old, ...opened.new].some(Boolean)) return closed;
   const filters = mapBoth(opened, (parts) => parts.map((part) => part?.filters ?? '').join(''));
-  // Against nothing, every line of a template would be a changed one.
+  // If one side is empty, every line of the template would count as changed.
   const isEmpty = [contents.old, contents.new].some(
     (segments) => splitLines(segments).length === 0,
   );
@@ -72,7 +68,7 @@ export function openTemplates(
   const shown = mapBoth(contents, (segments, key) =>
     segments.flatMap((segment, index) => opened[key][index]?.segments ?? segment),
   );
-  const inner = openTemplates(shown, publicity, depth + 1);
+  const inner = openTemplates(shown, hiding, depth + 1);
   const remarks = opened.new.some((part) => part?.isBlock && part.filters !== '')
     ? ['the lines of a block are shown without its filters']
     : inner.remarks;
@@ -99,13 +95,13 @@ const readsText = createInputTest(
 function openBlock(
   segment: Segment,
   all: readonly Segment[],
-  { isSecret }: Publicity,
+  { isSecret }: HidingRules,
 ): Opened | undefined {
   if (!('written' in segment) || segment.written.length > maxCode) return undefined;
   const [, word, filters = ''] = blockOutput.exec(segment.written) ?? [];
   if (word === undefined || !holdsRendering(segment.inputs)) return undefined;
   if (segment.kind === 'value' && !readsText(segment.inputs)) return undefined;
-  // Deeper inputs are those of a name that was set again, perhaps to the encoded text.
+  // Only direct inputs count. Deeper ones belong to a name that was set again, perhaps to an encoded text.
   const block = segment.inputs
     .filter((input) => 'kind' in input)
     .find(({ kind, name }) => kind === 'rendered' && name.split(' ')[0] === word);
@@ -120,7 +116,7 @@ function openBlock(
 function openTemplate(
   segment: Segment,
   all: readonly Segment[],
-  { isSecret }: Publicity,
+  { isSecret }: HidingRules,
 ): Opened | undefined {
   if (segment.kind !== 'value' && segment.kind !== 'hole') return undefined;
   const isVariable = /^[\w.]+$/.test(segment.written);

@@ -1,6 +1,6 @@
 /**
- * Compares two lists, or the lines of two strings, and returns the parts that only one of them has.
- * If there are none, only the order differs.
+ * Compares two long lists, or the lines of two long strings, so that a review shows only the items or lines that one
+ * of them lacks. If there are none, only the order differs.
  */
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import type { PartDifference } from '../model/review.js';
@@ -11,16 +11,15 @@ export function partDifference(
   old: DisplayValue,
   current: DisplayValue,
 ): PartDifference | undefined {
-  const [oldParts, newParts] = [splitValue(old), splitValue(current)];
+  const oldParts = splitValue(old);
+  const newParts = splitValue(current);
   if (oldParts === undefined || oldParts.unit !== newParts?.unit) return undefined;
   const [before, after] = [oldParts.texts, newParts.texts];
   if (before.length === after.length && before.every((text, index) => text === after[index]))
     return undefined;
   const [removed, added] = [without(before, after), without(after, before)];
   const isAlike = removed.length + added.length <= (before.length + after.length) / 2;
-  return isAlike
-    ? { unit: oldParts.unit, counts: [before.length, after.length], removed, added }
-    : undefined;
+  return isAlike ? { unit: oldParts.unit, oldCount: before.length, removed, added } : undefined;
 }
 
 /** The items of a list, or the lines of a text with several. Undefined if it holds an encrypted or sensitive value. */

@@ -27,7 +27,7 @@ import {
   type ChangeLine,
 } from '../model/change-line.js';
 import { nameOf } from '../../analysis/host-files/contents.js';
-import type { Publicity } from './publicity.js';
+import type { HidingRules } from './hiding-rules.js';
 import { publishLines } from './publish-lines.js';
 import { isUndefinedName } from './hide-lines.js';
 import { splitLines } from './file-lines.js';
@@ -72,8 +72,8 @@ function holdsCommand(key: string, value: Argument): boolean {
 }
 
 /** Tells the search for secrets whether an argument is shell code. */
-function forArgument(publicity: Publicity, key: string, value: Argument): Publicity {
-  return { ...publicity, isCommand: holdsCommand(key, value) };
+function forArgument(hiding: HidingRules, key: string, value: Argument): HidingRules {
+  return { ...hiding, isCommand: holdsCommand(key, value) };
 }
 
 /** A longer pair of values takes a line for each. */
@@ -83,12 +83,12 @@ const maxShort = 90;
 export function publishPart(
   calls: Both<Call>,
   change: PartChange,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): readonly ChangeLine[] {
   const { old, new: current, keys } = change;
   const label = keys.join('.').replace('_raw_params', '');
   const checks = mapBoth(calls, (call) => call.checks?.get(label) ?? []);
-  const ofChecks = publishChecks(label, checks, publicity);
+  const ofChecks = publishChecks(label, checks, hiding);
   if (ofChecks.length > 0) return ofChecks;
   const isSecret =
     (old !== undefined && secretsOf(calls.old).has(old)) ||
@@ -103,14 +103,14 @@ export function publishPart(
     return publishLeaves(
       label,
       { old: old.segments, new: current.segments },
-      forArgument(publicity, keys.join(), old),
+      forArgument(hiding, keys.join(), old),
     );
   return publishWholes(
     label,
     mapBoth(
       change,
       (part, key) =>
-        part && publishWhole(calls[key], part, key, forArgument(publicity, keys.join(), part)),
+        part && publishWhole(calls[key], part, key, forArgument(hiding, keys.join(), part)),
     ),
   );
 }
@@ -139,10 +139,10 @@ function isSameCode(...leaves: readonly (Argument | undefined)[]): boolean {
 function publishLeaves(
   label: string,
   leaves: Both<readonly Segment[]>,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): readonly ChangeLine[] {
-  const { shown, remarks } = openTemplates(mapBoth(leaves, asYaml), publicity);
-  const lines = publishOpened(label, leaves, shown, publicity);
+  const { shown, remarks } = openTemplates(mapBoth(leaves, asYaml), hiding);
+  const lines = publishOpened(label, leaves, shown, hiding);
   return lines.length === 0 ? [] : [...lines, ...remarks.map(remarkLine)];
 }
 
@@ -154,9 +154,9 @@ function publishOpened(
   label: string,
   leaves: Both<readonly Segment[]>,
   shown: Both<readonly Segment[]>,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): readonly ChangeLine[] {
-  const { lines, hiddenRemark } = publishLines(shown, publicity, maxValueLength);
+  const { lines, hiddenRemark } = publishLines(shown, hiding, maxValueLength);
   const types = mapBoth(leaves, typeOfLeaf);
 
   const [first, second, third] = lines;
@@ -201,20 +201,20 @@ function asYaml(segments: readonly Segment[]): readonly Segment[] {
 function publishOneSide(
   segments: readonly Segment[],
   key: SideKey,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): readonly ChangeLine[] {
-  return publishLines({ old: [], new: [], [key]: segments }, publicity).lines;
+  return publishLines({ old: [], new: [], [key]: segments }, hiding).lines;
 }
 
 /** A value that only one side has, on one line. */
-function publishWhole(call: Call, argument: Argument, key: SideKey, publicity: Publicity): string {
-  const inner = (part: Argument): string => publishWhole(call, part, key, publicity);
+function publishWhole(call: Call, argument: Argument, key: SideKey, hiding: HidingRules): string {
+  const inner = (part: Argument): string => publishWhole(call, part, key, hiding);
   if (argument.kind === 'list') return `[${argument.items.map(inner).join(', ')}]`;
   if (argument.kind === 'map')
     return `{${Array.from(argument.entries, ([name, part]) => `${name}: ${inner(part)}`).join(', ')}}`;
   const isUndefined = argument.segments.length === 1 && argument.segments.every(isUndefinedName);
   if (secretsOf(call).has(argument) && !isUndefined) return redacted;
-  const lines = publishOneSide(asYaml(argument.segments), key, publicity);
+  const lines = publishOneSide(asYaml(argument.segments), key, hiding);
   return lines.map(({ text }) => text.trim()).join(' ⏎ ') || '""';
 }
 
@@ -229,7 +229,7 @@ export function publishCall(
   call: Call,
   key: SideKey,
   { isEdited, fellow }: { readonly isEdited: boolean; readonly fellow: Call | undefined },
-  publicity: Publicity,
+  hiding: HidingRules,
 ): readonly ChangeLine[] {
   const { task } = call.step;
   const written = new Map(
@@ -237,6 +237,7 @@ export function publishCall(
       (entry) => [entry.key, entry.value],
     ),
   );
+  /** Whether an argument has a `{{ … }}`, and differs from that of the other item. */
   const isOfItem = (name: string, value: Argument): boolean => {
     const other = fellow && partsOfCall(fellow).args.get(name);
     const segments = listLeaves(value).flat();
@@ -249,15 +250,14 @@ export function publishCall(
   const script: ChangeLine[] = [];
   const texts = [...partsOfCall(call).args].flatMap(([name, value]) => {
     const isFreeForm = name === 'cmd' || name === '_raw_params';
-    const isShown = isEdited
-      ? task === undefined || isFreeForm || written.has(name)
-      : isInLoop && isOfItem(name, value);
+    const isWritten = task === undefined || isFreeForm || written.has(name);
+    const isShown = isEdited ? isWritten : isInLoop && isOfItem(name, value);
     if (!isShown) return [];
     const checks = call.checks
       ?.get(name)
-      ?.map((check) => publishCondition(check.written, key, publicity));
+      ?.map((check) => publishCondition(check.written, key, hiding));
     if (checks) return shorten(`${name}=[${checks.join(', ')}]`, 400);
-    const ofArgument = forArgument(publicity, name, value);
+    const ofArgument = forArgument(hiding, name, value);
     const mayBeScript = isFreeForm && value.kind === 'leaf' && !secretsOf(call).has(value);
     if (mayBeScript && splitLines(value.segments, true).length > 1) {
       pushAll(script, publishOneSide(value.segments, key, ofArgument));

@@ -8,7 +8,7 @@ import { showCode, showCondition } from '../../query/render/show-content.js';
 import { mapBoth, otherOf, type Both, keepUnshared } from '../model/both.js';
 import { contrast, line, type ChangeLine } from '../model/change-line.js';
 import type { SideKey } from '../model/model.js';
-import type { Publicity } from './publicity.js';
+import type { HidingRules } from './hiding-rules.js';
 import type { OpenCondition } from '../../analysis/host-files/model.js';
 
 const maxLength = 160;
@@ -22,7 +22,7 @@ const maxShort = 90;
 export function publishCondition(
   code: string,
   key: SideKey,
-  { redactedSides, hideCopies }: Publicity,
+  { redactedSides, hideCopies }: HidingRules,
 ): string {
   const shown = hideCopies[key](showCondition(code));
   return redactedSides.has(key) ? showCode(shown, true) : shown;
@@ -31,29 +31,27 @@ export function publishCondition(
 /** The conditions that only one side has. */
 function publishEdited(
   conditions: Both<readonly string[]>,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): Both<readonly string[]> {
   return mapBoth(keepUnshared(conditions), (codes, key) =>
-    codes.map((code) => publishCondition(code, key, publicity)),
+    codes.map((code) => publishCondition(code, key, hiding)),
   );
 }
 
 /** Says how the conditions under which a task runs have changed. Undefined if both sides have the same. */
 export function publishWhen(
   conditions: Both<readonly string[]>,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): string | undefined {
   // A string of a `when` may be the plain text of a secret only if a variable has taken its place.
   const words = keepUnshared<string>(
     mapBoth(conditions, (codes) => codes.join(' ').match(stringOrName) ?? []),
   );
   const redactedSides = new Set(
-    [...publicity.redactedSides].filter((key) =>
-      words[otherOf(key)].some((word) => /^\w/.test(word)),
-    ),
+    [...hiding.redactedSides].filter((key) => words[otherOf(key)].some((word) => /^\w/.test(word))),
   );
   const { old, new: current } = mapBoth(
-    publishEdited(conditions, { ...publicity, redactedSides }),
+    publishEdited(conditions, { ...hiding, redactedSides }),
     (codes) =>
       codes
         .map((code) => (codes.length > 1 && code.includes(' or ') ? `(${code})` : code))
@@ -73,7 +71,7 @@ export function publishWhen(
 export function publishChecks(
   label: string,
   checks: Both<readonly Check[]>,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): readonly ChangeLine[] {
   const codes = mapBoth(checks, (list) => list.map(({ written }) => written));
   const oldResults = new Map(checks.old.map(({ written, holds }) => [written, holds]));
@@ -81,10 +79,10 @@ export function publishChecks(
     const held = oldResults.get(written);
     const isNewlyViolated = label === 'that' && holds === false && held !== false;
     const hasTurned = holds !== undefined && held === !holds;
-    const code = shorten(publishCondition(written, 'new', publicity), maxLength);
+    const code = shorten(publishCondition(written, 'new', hiding), maxLength);
     return isNewlyViolated || hasTurned ? line(' ', [label, code, `is now ${String(holds)}`]) : [];
   });
-  return [...listEdits(label, publishEdited(codes, publicity)), ...results];
+  return [...listEdits(label, publishEdited(codes, hiding)), ...results];
 }
 
 function listEdits(

@@ -10,16 +10,16 @@
  * `hide-lines.ts` decides what is hidden.
  */
 import type { Segment } from '../../analysis/host-files/model.js';
-import { pushAll, addIfNew } from '../../base/data/arrays.js';
+import { pushAll, addIfNew, itemAt } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { inputsOf, listInputs } from '../../formats/jinja/template-files.js';
 import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import { contrast, type ChangeLine, listSome } from '../model/change-line.js';
-import { compareLines } from './file-lines.js';
+import { compareLines, type ChangedLine } from './file-lines.js';
 import { createContextFinder, maxWidth, type Context } from './line-context.js';
-import type { Publicity } from './publicity.js';
+import type { HidingRules } from './hiding-rules.js';
 import { listExposedSides } from './replaced-lines.js';
 import {
   createLinePrinter,
@@ -27,6 +27,8 @@ import {
   isWritten,
   openSide,
   type ShownLine,
+  type FileSide,
+  type ValueTest,
 } from './hide-lines.js';
 
 interface Published {
@@ -41,53 +43,45 @@ const maxLines = 40;
 /** A changed line that is longer than `maxWhole` is cut around its differences. */
 export function publishLines(
   contents: Both<readonly Segment[]>,
-  given: Publicity,
+  given: HidingRules,
   maxWhole = maxWidth,
 ): Published {
   const exposed = listExposedSides(mapBoth(contents, inputsOf));
-  const publicity = { ...given, redactedSides: new Set([...given.redactedSides, ...exposed]) };
-  const sides = mapBoth(contents, (segments) => openSide(segments, publicity.isCommand));
-  // Where a secret comes or goes, a line that only moves may hold its plain text.
+  const hiding = { ...given, redactedSides: new Set([...given.redactedSides, ...exposed]) };
+  const sides = mapBoth(contents, (segments) => openSide(segments, hiding.isCommand));
+  // Where a secret comes or goes, a line that only moves may hold its plain text, so moved lines are left out.
   const all = compareLines(
     mapBoth(sides, ({ lines }) => lines),
-    publicity.redactedSides.size > 0,
+    hiding.redactedSides.size > 0,
   );
-  const shows = mapBoth(sides, (_side, key) =>
-    createValueTest(sides[otherOf(key)], key, publicity),
-  );
+  const shows = mapBoth(sides, (_side, key) => createValueTest(sides[otherOf(key)], key, hiding));
 
-  const values = new Set<Segment>();
-  // If a hidden value fills several lines, only the first of them is kept.
-  const changed = all.filter(({ key, index }) => {
-    const [piece, other] = sides[key].lines[index]?.pieces ?? [];
-    if (piece?.segment.kind !== 'value' || other !== undefined || shows[key](piece.segment, piece))
-      return true;
-    return addIfNew(values, piece.segment);
-  });
-  const show = createLinePrinter(sides, all, shows, publicity);
-  const lines: ChangeLine[] = [];
-  const findContext = mapBoth(sides, ({ lines: ofSide }) => createContextFinder(ofSide, publicity));
+  const changed = collapseHiddenValues(all, sides, shows);
+  const show = createLinePrinter(sides, all, shows, hiding);
+  const findContext = mapBoth(sides, ({ lines: ofSide }) => createContextFinder(ofSide, hiding));
   const hiddenNames = new Set<string>();
   const noteHidden = ({ key, hidden }: ShownLine): void => {
     for (const { name, text } of listInputs(hidden.map(({ inputs }) => inputs)).filter(isWritten))
       if (name !== '' && !sides[otherOf(key)].read().has(text))
         hiddenNames.add(name.replace(/\[\d+\]$/, ''));
   };
+  const lines: ChangeLine[] = [];
   const joined = new Set<string>();
-  let before: Context = { text: '', isInBranch: false };
+  let previous: Context = { text: '', isInBranch: false };
   let shownCount = 0;
+  // A hunk is a run of changed lines with no unchanged line between them.
   for (const hunk of groupedBy(changed, (edited) => edited.hunk).values()) {
     if (lines.length >= maxLines) break;
     const context = findContext[hunk[0].key](hunk[0].index);
     // An ellipsis ends a branch, so that the lines after it do not seem to be in it.
-    if (context.text !== before.text && (context.text !== '' || before.isInBranch))
+    if (context.text !== previous.text && (context.text !== '' || previous.isInBranch))
       lines.push({ sign: ' ', text: escapeControls(context.text) || '…' });
-    before = context;
-    const first = sideKeys.flatMap((key) =>
+    previous = context;
+    const firstLines = sideKeys.flatMap((key) =>
       hunk.filter((edited) => edited.key === key).slice(0, maxLines / 2),
     );
-    shownCount += first.length;
-    const shown = joinAlike(first.map(show), joined, maxWhole, noteHidden);
+    shownCount += firstLines.length;
+    const shown = joinAlike(firstLines.map(show), joined, maxWhole, noteHidden);
     for (const sign of '-+~')
       pushAll(
         lines,
@@ -99,6 +93,20 @@ export function publishLines(
   const hiddenRemark =
     hiddenNames.size === 0 ? '' : `${listSome([...hiddenNames], 4)} changed (not shown)`;
   return { lines, hiddenRemark };
+}
+
+/** Of the lines that one hidden value fills alone, such as those of a key file, this keeps only the first. */
+function collapseHiddenValues(
+  changed: readonly ChangedLine[],
+  sides: Both<FileSide>,
+  shows: Both<ValueTest>,
+): readonly ChangedLine[] {
+  const seen = new Set<Segment>();
+  return changed.filter(({ key, index }) => {
+    const [piece, next] = itemAt(sides[key].lines, index).pieces;
+    if (piece?.segment.kind !== 'value' || next !== undefined) return true;
+    return shows[key](piece.segment, piece) || addIfNew(seen, piece.segment);
+  });
 }
 
 /**

@@ -7,21 +7,21 @@ import type { Argument } from '../../analysis/host-files/model.js';
 import { line, type ChangeLine } from '../model/change-line.js';
 import type { SideKey } from '../model/model.js';
 import { publishPart } from './publish-arguments.js';
-import type { Publicity } from './publicity.js';
+import type { HidingRules } from './hiding-rules.js';
 
 /** `key` is the side that has the role. A map or a list of maps takes a line for each value in it. */
 export function publishParameters(
   call: Call,
   key: SideKey,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): readonly ChangeLine[] {
   const publish = (keys: readonly string[], value: Argument): readonly ChangeLine[] => {
-    if (publicity.isSecret({ kind: 'string', name: keys.join('.'), text: 'value' }))
+    if (hiding.isSecret({ kind: 'string', name: keys.join('.'), text: 'value' }))
       return [line(' ', [keys[0] ?? '', '(not shown)'])];
     const inner = listInner(value);
     if (inner.length > 0) return inner.flatMap(([name, part]) => publish([...keys, name], part));
     const change = { old: undefined, new: undefined, [key]: value, keys, isKeyword: false };
-    return publishPart({ old: call, new: call }, change, publicity);
+    return publishPart({ old: call, new: call }, change, hiding);
   };
   return [...call.args].flatMap(([name, value]) => publish([name], value));
 }

@@ -21,7 +21,10 @@ import { unnamedLabel, type SecretPath } from '../model/secret-paths.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { namesFetchedSecret } from '../../base/secrecy/fetched-secrets.js';
 
-/** The variables whose values stand where a file has a secret, also after a label that is computed. */
+/**
+ * The variables whose values stand where the rendered text has a secret. It works on the result, so it also finds
+ * those after a label that a template computes.
+ */
 export function listRenderedSecrets(
   segments: readonly Segment[],
   isCommand = false,
@@ -68,47 +71,35 @@ export function listSecretsOfSecretFile(segments: readonly Segment[]): readonly 
   });
 }
 
-/** The variables in a value that is a secret as a whole. */
+/** The variables in a value that is a secret as a whole. The value is searched as if it followed `password: `. */
 export function listLabelledSecrets(segments: readonly Segment[]): readonly SecretPath[] {
   return listRenderedSecrets([{ kind: 'text', text: 'password: ' }, ...segments]);
 }
 
-/** Gives the destination of a file as it may be printed. */
-export type ShowPath = (write: FileWrite) => string;
-
-/** The destination of a task with `diff: false` shows no string that it reads. */
-export function createPathPrinter(isSecret: (input: Input) => boolean): ShowPath {
-  return (write) =>
-    publishPath(write, write.isPrivate ? ({ kind }) => kind === 'string' : isSecret);
-}
-
-/** The destination of a file, with the code in place of each value that reads a secret. With `no_log`, only its task is named. */
+/**
+ * The destination of a file as it may be printed. With `diff: false`, it shows no string that it reads. With
+ * `no_log`, only its task is named.
+ */
 export function publishPath(
-  { path, dest = [], isUnlogged, span }: FileWrite,
-  isSecret: (input: Input) => boolean,
+  { path, dest = [], isUnlogged, isPrivate, span }: FileWrite,
+  { isSecretInName }: { readonly isSecretInName: (input: Input) => boolean },
 ): string {
-  if (isUnlogged === true) return inBrackets(`no_log: dest of ${lineOf(span)}`);
-  return hideValues(path, dest, isSecret);
+  if (isUnlogged) return inBrackets(`no_log: dest of ${lineOf(span)}`);
+  return publishName(dest, isPrivate ? ({ kind }) => kind === 'string' : isSecretInName, path);
 }
 
-/** An attribute of a file, such as its owner, with the code in place of each value that reads a secret. */
+/** A destination or an attribute such as `owner`, with the code in place of each value that reads a secret. */
 export function publishName(
   segments: readonly Segment[],
   isSecret: (input: Input) => boolean,
-): string {
-  return hideValues(nameOf(segments), segments, isSecret);
-}
-
-function hideValues(
-  text: string,
-  segments: readonly Segment[],
-  isSecret: (input: Input) => boolean,
+  text = nameOf(segments),
 ): string {
   const values = segments.filter((segment) => segment.kind === 'value');
   let shown = text;
   for (const value of values) {
     if (value.text === '' || !listInputs(value.inputs).some(isSecret)) continue;
-    const [copies, code] = [findCopies(shown, value.text), inBrackets(value.written)];
+    const copies = findCopies(shown, value.text);
+    const code = inBrackets(value.written);
     // Where the template itself puts the value, the text around it says nothing about the value.
     const isOnlyInPlace = copies.length <= values.filter(({ text }) => text === value.text).length;
     shown = isOnlyInPlace

@@ -44,13 +44,14 @@ export function findSuspectedValues(
   const ofPlays = read(false);
   const readAll = once(() => mapBoth(read(true), (leaves, key) => [...leaves, ...ofPlays[key]]));
   return sideKeys.flatMap((side) => {
-    // A secret may only have moved from a role into the inventory.
+    // The second test rules out a secret that has only moved between a role and the inventory.
     const isExposedByPlays = lacksEncrypted(ofPlays, side) && lacksEncrypted(readAll(), side);
     const leaves = isExposedByPlays ? readAll()[side] : ofPlays[side];
+    // On a side that is not exposed, only the values that a reference to a secret replaces are suspected.
     const suspects =
       isExposedByPlays || exposed.includes(side)
         ? leaves
-        : keepFormerReferences(leaves, ofPlays[otherOf(side)], sides[otherOf(side)]);
+        : keepReplacedByReference(leaves, ofPlays[otherOf(side)], sides[otherOf(side)]);
     if (suspects.length === 0) return [];
     return listUnsharedValues(suspects, readAll()[otherOf(side)]).map((text): ReplacedText => ({
       text,
@@ -118,7 +119,7 @@ function holdsVariables(path: string, key: string): boolean {
 }
 
 /** Keeps the leaves in whose place the other side refers to a secret, as `{{ vault_token }}` does. */
-function keepFormerReferences(
+function keepReplacedByReference(
   leaves: readonly Leaf[],
   others: readonly Leaf[],
   { inventory }: PlaySide,

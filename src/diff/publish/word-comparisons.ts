@@ -2,7 +2,6 @@
  * Puts the changed tasks and files of several inventories into words that may be published. It first collects the
  * secrets of all of them, because a text that is hidden in one inventory must be hidden in the others too.
  */
-import { once } from '../../base/data/memo.js';
 import { type WordedComparison, noEntries } from '../model/comparison.js';
 import type { Findings } from '../compare/compare-sides.js';
 import { anyOf } from '../model/secret-paths.js';
@@ -18,24 +17,22 @@ interface Worded {
 
 /** Returns a function that words one of `compared`. */
 export function openWording(compared: readonly Findings[]): (findings: Findings) => Worded {
-  const hidden = once((): Hidden => {
-    const all = compared.map(collectSecrets);
-    return {
-      isSecret: anyOf(all.map(({ isSecret }) => isSecret)),
-      replacedTexts: all.flatMap(({ replacedTexts }) => replacedTexts),
-    };
-  });
-  return (findings) => word(findings, hidden());
-}
-
-function word({ comparison, calls, warnings: foundWarnings }: Findings, hidden: Hidden): Worded {
-  const general = { ...comparison, ...hidden };
-  if (calls === undefined) {
-    const { uncomparedTasks } = comparison;
-    const tasks = uncomparedTasks ? [describeUncomparedTasks(uncomparedTasks)] : [];
-    return { comparison: { ...general, ...noEntries, tasks }, namedHosts: new Set() };
-  }
-  const { namedHosts, ...entries } = wordCalls(calls, foundWarnings, hidden);
-  const warnings = [...(comparison.warnings ?? []), ...entries.warnings];
-  return { comparison: { ...general, ...entries, warnings }, namedHosts };
+  const secrets = compared.map(collectSecrets);
+  const hidden: Hidden = {
+    isSecret: anyOf(secrets.map(({ isSecret }) => isSecret)),
+    replacedTexts: secrets.flatMap(({ replacedTexts }) => replacedTexts),
+  };
+  return ({ comparison, calls, warnings: aboutPlays }) => {
+    if (calls === undefined) {
+      const { uncomparedTasks } = comparison;
+      const tasks = uncomparedTasks ? [describeUncomparedTasks(uncomparedTasks)] : [];
+      return {
+        comparison: { ...comparison, ...hidden, ...noEntries, tasks },
+        namedHosts: new Set(),
+      };
+    }
+    const { namedHosts, ...entries } = wordCalls(calls, aboutPlays, hidden);
+    const warnings = [...(comparison.warnings ?? []), ...entries.warnings];
+    return { comparison: { ...comparison, ...hidden, ...entries, warnings }, namedHosts };
+  };
 }

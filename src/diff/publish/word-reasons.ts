@@ -1,4 +1,7 @@
-/** Words the reasons that the comparison gives for its doubts, failures and warnings. */
+/**
+ * The sentences for the reasons that the comparison gives as data (`model/reasons.ts`). For example, `{ kind:
+ * "lost-role", role: "web" }` becomes "the role `web` is no longer found".
+ */
 import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
 import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
 import { someNames } from '../../base/text/some-names.js';

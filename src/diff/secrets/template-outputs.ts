@@ -37,7 +37,7 @@ export function readOutputs(text: string): TemplateOutputs {
     if (text[start + 1] === '%') locals = bind(code, locals);
     if (text[start + 1] !== '{') continue;
     filled += `Output${outputs.length}Z`;
-    outputs.push(once(() => listGiven(code, visible)));
+    outputs.push(once(() => listResultVariables(code, visible)));
   }
   filled += text.slice(offset);
   return {
@@ -73,7 +73,7 @@ const binding = /^\s*(?:for[\s(]+(?:\w+\s*,\s*)?(\w+)[\s)]+in\b|(?:set|with)\s+(
 function bind(statement: string, locals: Locals): Locals {
   const [head, item, name = item] = binding.exec(statement) ?? [];
   if (head === undefined || name === undefined) return locals;
-  const given = listGiven(statement.slice(head.length), locals).slice(0, maxFollowed);
+  const given = listResultVariables(statement.slice(head.length), locals).slice(0, maxFollowed);
   const paths = item === undefined ? given : given.map((keys) => [...keys, null]);
   return new Map([...locals].slice(-maxFollowed)).set(name, paths);
 }
@@ -85,7 +85,7 @@ const passesArguments = /^(?:default|d|ternary|format|combine|union)$/;
  * The variables whose values can become the result of an expression. Those that only choose it are
  * left out, such as `stage` in `keys[stage]`, in a condition, and in the arguments of a lookup.
  */
-function listGiven(code: string, locals: Locals): readonly ValueKeys[] {
+function listResultVariables(code: string, locals: Locals): readonly ValueKeys[] {
   const tokens = scanJinja(code, 'expression');
   const paths: ValueKeys[] = [];
   const outermost: Level = { gives: true, isCondition: false };
@@ -99,7 +99,9 @@ function listGiven(code: string, locals: Locals): readonly ValueKeys[] {
     // A string with keys names a variable or a part of one, as in `lookup('vars', 'name')`.
     const around = kind === 'string' ? (brackets.at(-2) ?? outermost) : level;
     if (keys === undefined || !isGiving(around)) continue;
+    // A later token of the same path, as in `db.pass`, has more keys and replaces it.
     if (kind !== 'variable' && paths.at(-1)?.[0] === keys[0]) paths.pop();
+    // A variable that is only compared or tested is not written.
     if (!/^(?:[=!]=|is|in)$/.test(tokens[index + 1]?.text ?? '')) paths.push(keys);
   }
   return paths.flatMap(

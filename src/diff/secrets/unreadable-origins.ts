@@ -78,7 +78,8 @@ function createFileTest(
     if (states.includes('filtered')) return true;
     if (states.includes('tracked')) return false;
     if (states.includes('untracked')) return isPublished || isExtra;
-    // The revisions may be those of the inventory's own repository, with the project around it.
+    // Git does not list the file. It is readable only if it is installed content, or belongs to a project that lies
+    // around the compared repository.
     const isInProject = !isWithin(repository.root, file) && isForeign?.(file) === false;
     return !isInProject && !isInstalled(file);
   };

@@ -15,8 +15,8 @@ import type { PlaySide } from '../../plays/play-side.js';
 import { describeChange, type Description } from './describe-change.js';
 import type { FileChange } from '../../model/file-changes.js';
 import type { WritePair } from '../../files/pair-files.js';
-import type { Publicity } from '../publicity.js';
-import type { ShowPath } from '../rendered-secrets.js';
+import type { HidingRules } from '../hiding-rules.js';
+import { publishPath } from '../rendered-secrets.js';
 import {
   keyOfFailure,
   listWrites,
@@ -58,7 +58,7 @@ const maxAsked = 20;
 export function describeWrites(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
-  tools: Publicity & { readonly digests: Digests; readonly showPath: ShowPath },
+  tools: HidingRules & { readonly digests: Digests },
   { findCauses, differences }: Pick<Presentation, 'findCauses'> & Pick<CatalogDiff, 'differences'>,
 ): { readonly files: readonly FileChange[]; readonly shownFailures: ReadonlySet<Failure> } {
   const { system } = sides.new.inventory.files;
@@ -85,7 +85,7 @@ export function describeWrites(
       : (failures.find(({ isNewFailure }) => isNewFailure) ?? failures[0]);
     const change = {
       ...(isOld ? asOldFault(description) : description),
-      path: tools.showPath(write),
+      path: publishPath(write, tools),
       notifies,
 
       ...publishGuards(write.conditions),
@@ -101,6 +101,7 @@ export function describeWrites(
       causes: [],
     }));
     entry.hosts.push(host);
+    // The hosts of this entry that the same edits reach.
     const alike = memo(askedHosts(entry), writers.map(({ causes }) => causes).join(), () => []);
     if (alike.push(host) <= maxAsked) pushAll(entry.causes, writers.flatMap(findCauses));
   }

@@ -12,7 +12,7 @@ import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { listExposedSides } from '../replaced-lines.js';
-import type { Publicity } from '../publicity.js';
+import type { HidingRules } from '../hiding-rules.js';
 import { pairBy } from '../../plays/pair-plays.js';
 import { openTemplates } from '../looked-up-templates.js';
 import { publishPath } from '../rendered-secrets.js';
@@ -60,7 +60,7 @@ export function describeDifference(
   difference: Difference,
   call: Call,
   isInFiles: boolean,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): CallDescription | undefined {
   const { old, new: current } = difference.calls;
   if (difference.move)
@@ -70,9 +70,9 @@ export function describeDifference(
     });
   const finding =
     old && current
-      ? comparePair(difference, { old, new: current }, isInFiles, publicity)
-      : describeLone(difference, call, isInFiles, publicity);
-  const whole = withFailure(difference, finding && withRefusal(difference, finding, publicity));
+      ? comparePair(difference, { old, new: current }, isInFiles, hiding)
+      : describeLone(difference, call, isInFiles, hiding);
+  const whole = withFailure(difference, finding && withRefusal(difference, finding, hiding));
   return whole && toDescription(difference, call, withSwitches(difference, call, whole));
 }
 
@@ -127,6 +127,7 @@ function toDescription(difference: Difference, call: Call, finding: Finding): Ca
   const open = conditions.filter(
     (doubt) => doubt.kind !== 'never' && (doubt.kind !== 'play' || difference.host !== otherHost),
   );
+  const mayHaveMoved = finding.status === 'moved' && difference.hasMoved === 'may';
   return {
     ...classifyCall(call),
     name: nameOfCall(call),
@@ -143,9 +144,7 @@ function toDescription(difference: Difference, call: Call, finding: Finding): Ca
     notifies: listNotifiedBy(call),
     ...finding,
     isOfRole: finding.isOfRole === true,
-    ...(finding.status === 'moved' &&
-      difference.hasMoved === 'may' &&
-      conditions.length === 0 && { conditions: ['a task that it passes runs'] }),
+    ...(mayHaveMoved && conditions.length === 0 && { conditions: ['a task that it passes runs'] }),
   };
 }
 
@@ -167,11 +166,12 @@ function describeSuspects(call: Call, suspects: readonly string[]): string {
   return `${cause}, and ${call.gap?.isRole ? '' : 'that '}may read ${names.join(', ')}${suspects.length > 3 ? ' and more' : ''}`;
 }
 
+/** For a call that both sides make. */
 function comparePair(
   difference: Difference,
   calls: Both<Call>,
   isInFiles: boolean,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): Finding | undefined {
   const { comparer, suspects } = difference;
   if (suspects !== undefined)
@@ -194,10 +194,13 @@ function comparePair(
       : { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };
   // A secret may take the place of another argument.
   const redactedSides = new Set(listExposedSides(mapBoth(calls, inputsOfArguments)));
-  return describeUnequal(difference, calls, isInFiles, { ...publicity, redactedSides });
+  return describeUnequal(difference, calls, isInFiles, { ...hiding, redactedSides });
 }
 
-/** If only a run decides `src`: whether it could `be` one of the suspects, which are then all paths, or `read` one. */
+/**
+ * If only a run decides `src`: whether it could `be` one of the `suspects`, which are then all paths, or only `read`
+ * one.
+ */
 function findOpenSource(
   { args, files }: Call,
   suspects: readonly string[],
@@ -213,21 +216,25 @@ function explainAbsence({ gap }: Call): UnreadPart['absence'] {
   return gap?.kind === 'missing-role' ? 'not installed' : undefined;
 }
 
+/**
+ * Lists what differs between two calls: arguments and keywords, the contents of files, other traits, and conditions.
+ */
 function describeUnequal(
   difference: Difference,
   calls: Both<Call>,
   isInFiles: boolean,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): Finding | undefined {
   const { comparer, hasMoved } = difference;
   const { digests } = comparer;
+  // The entry of a file shows its destination and attributes.
   const parts = withEditedAssertion(calls, listChangedParts(digests, calls)).filter(
     ({ keys: [key = ''] }) => !isInFiles || !/^(?:dest|path|mode|owner|group)$/.test(key),
   );
   // With `no_log` or `diff: false`, only the keys of the changed arguments are shown.
   const isHidden = isPrivate(calls.old.keywords) || isPrivate(calls.new.keywords);
   const ofParts = parts.flatMap((part) => {
-    const ofPart = publishPart(calls, part, publicity);
+    const ofPart = publishPart(calls, part, hiding);
     const [key = ''] = part.keys;
     return isHidden && ofPart.length > 0 && !/^(?:no_log|diff)$/.test(key)
       ? line(' ', [key, 'changed (not shown)'])
@@ -238,12 +245,12 @@ function describeUnequal(
     ...(hasMoved === 'yes' ? ['it also runs in another order'] : []),
   ];
   const remarks = [...certain, ...(hasMoved === 'may' ? ['it may also run in another order'] : [])];
-  const ofFiles = isInFiles ? [] : describeContents(calls, { ...publicity, digests });
+  const ofFiles = isInFiles ? [] : describeContents(calls, { ...hiding, digests });
   const lines = [
     ...ofParts,
     ...ofFiles.flatMap((file) => file.lines),
     ...remarks.map(remarkLine),
-    ...(isInFiles ? [] : compareConditions(digests, calls, publicity).map(conditionLine)),
+    ...(isInFiles ? [] : compareConditions(digests, calls, hiding).map(conditionLine)),
     ...(!isInFiles && mayRenameFile(calls)
       ? [remarkLine('its `src` has another name, which the file gets if `dest` is a folder')]
       : []),
@@ -253,10 +260,11 @@ function describeUnequal(
   const isCertain =
     certain.length > 0 ||
     ofFiles.some(({ status }) => status === 'changed') ||
-    parts.some((part) => isCertainChange(digests, part, publicity));
+    parts.some((part) => isCertainChange(digests, part, hiding));
   return {
     ...(isCertain ? { status: 'changed' } : mayChange),
     lines,
+    // True if the task only inherits a changed keyword.
     isOfRole:
       ofFiles.length === 0 &&
       parts.every(({ isKeyword }) => isKeyword) &&
@@ -302,10 +310,7 @@ function describeContents(
     return {
       ...change,
       lines: [
-        line(' ', [
-          current.isPrivate ? 'content' : publishPath(current, tools.isSecretInName),
-          ...change.remarks,
-        ]),
+        line(' ', [current.isPrivate ? 'content' : publishPath(current, tools), ...change.remarks]),
         ...change.lines,
       ],
     };
@@ -319,11 +324,11 @@ function describeContents(
 function isCertainChange(
   digests: Digests,
   { old, new: current, keys }: PartChange,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): boolean {
   if (/(?:_when|^until|^that)$/.test(keys[0] ?? '')) return true;
   if (old?.kind === 'leaf' && current?.kind === 'leaf') {
-    const { exact } = openTemplates({ old: old.segments, new: current.segments }, publicity);
+    const { exact } = openTemplates({ old: old.segments, new: current.segments }, hiding);
     const { old: before, new: after } = mapBoth(exact, digests.ofSegments);
     return before === after
       ? digests.ofSegments(old.segments) === digests.ofSegments(current.segments)

@@ -29,14 +29,14 @@ import { splitLines } from '../file-lines.js';
 import type { FileChange } from '../../model/file-changes.js';
 import { openTemplates, type OpenedTemplates } from '../looked-up-templates.js';
 import { publishName } from '../rendered-secrets.js';
-import type { Publicity } from '../publicity.js';
+import type { HidingRules } from '../hiding-rules.js';
 import { publishLines } from '../publish-lines.js';
 import { describeReason, explainOnce } from './changed-inputs.js';
 import { showConditions } from '../publish-conditions.js';
 
 export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines'>;
 
-interface Tools extends Publicity {
+interface Tools extends HidingRules {
   readonly digests: Digests;
 }
 
@@ -163,6 +163,7 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
   const whole = { old: old.segments, new: current.segments };
   const opened = openTemplates(whole, tools);
   const { exact } = opened;
+  // Opened templates may prove a difference that the whole values, with their holes, do not.
   const isCertain =
     certainlyDiffer(texts.old, texts.new) ||
     areOtherBytes(old, current) ||

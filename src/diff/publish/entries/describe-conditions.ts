@@ -3,7 +3,7 @@
  * that a host may run on both sides.
  */
 import { mapBoth, type Both, keepUnshared } from '../../model/both.js';
-import type { Publicity } from '../publicity.js';
+import type { HidingRules } from '../hiding-rules.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
 import { publishWhen } from '../publish-conditions.js';
@@ -14,7 +14,7 @@ import { listConditions } from '../../tasks/pair/edited-conditions.js';
 export function compareConditions(
   digests: Digests,
   calls: Both<Call>,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): readonly string[] {
   if (digests.ofConditions(calls.old.conditions) === digests.ofConditions(calls.new.conditions))
     return [];
@@ -27,7 +27,7 @@ export function compareConditions(
   // to be no condition at all.
   const edited = keepUnshared(mapBoth(calls, ({ step }) => listConditions(step)));
   const whole = mapBoth(edited, (codes, key) => [...new Set([...listOpen(key), ...codes])]);
-  return [publishWhen(whole, publicity) ?? [], compareHostsOfPlay(calls)].flat();
+  return [publishWhen(whole, hiding) ?? [], compareHostsOfPlay(calls)].flat();
 }
 
 /** For example, `hosts: web` becomes `web[0]`, and the order of the hosts is not known. */

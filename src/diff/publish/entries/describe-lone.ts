@@ -11,7 +11,7 @@ import { findLoop } from '../../../analysis/playbooks/tasks.js';
 import { conditionLine, remarkLine, type ChangeLine } from '../../model/change-line.js';
 import { publishCall } from '../publish-arguments.js';
 import { publishWhen } from '../publish-conditions.js';
-import type { Publicity } from '../publicity.js';
+import type { HidingRules } from '../hiding-rules.js';
 import { publishParameters } from '../publish-role-inputs.js';
 import { mayChange, type Finding, mayChangeBecause } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
@@ -23,7 +23,7 @@ export function describeLone(
   difference: Difference,
   call: Call,
   isInFiles: boolean,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): Finding | undefined {
   const { calls, editedCondition, isOfRole } = difference;
   if (isInFiles && editedCondition === undefined && !call.refusal) return undefined;
@@ -43,7 +43,7 @@ export function describeLone(
     return mayChangeBecause(
       'the play has its role several times, and the tags of a run decide which entry runs',
     );
-  const finding = describeStartOrStop(difference, call, isInFiles, publicity);
+  const finding = describeStartOrStop(difference, call, isInFiles, hiding);
   if (!hasOpenItems(difference, call)) return finding;
   const lines = signLines(difference, finding.lines);
   return { ...mayChange, lines, reason: 'only a run knows some items of its loop' };
@@ -79,21 +79,20 @@ function describeStartOrStop(
   difference: Difference,
   call: Call,
   isInFiles: boolean,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): Finding {
   const { calls, editedCondition, fellow, isOfRole = false } = difference;
   const key = calls.new ? 'new' : 'old';
-  const condition = editedCondition && publishWhen(editedCondition, publicity);
+  const condition = editedCondition && publishWhen(editedCondition, hiding);
   const isEdited = isCallEdited(difference, call);
   const publish = (): Finding['lines'] =>
     call.gap
-      ? publishParameters(call, key, publicity)
-      : publishCall(call, key, { isEdited, fellow }, publicity);
+      ? publishParameters(call, key, hiding)
+      : publishCall(call, key, { isEdited, fellow }, hiding);
+  // The unedited tasks of a role that comes or goes are only named.
+  const isOnlyNamed = !isEdited && (isOfRole || call.gap !== undefined);
   const hasArguments =
-    !isInFiles &&
-    !isPrivate(call.keywords) &&
-    !isExplained(call, editedCondition) &&
-    (isEdited || !(isOfRole || call.gap));
+    !isInFiles && !isOnlyNamed && !isPrivate(call.keywords) && !isExplained(call, editedCondition);
   const lines = [
     ...(condition === undefined ? [] : [conditionLine(condition)]),
     ...(hasArguments ? publish() : []),

@@ -8,7 +8,7 @@ import type { Call } from '../../../analysis/catalog/model.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { line } from '../../model/change-line.js';
 import { publishCondition } from '../publish-conditions.js';
-import type { Publicity } from '../publicity.js';
+import type { HidingRules } from '../hiding-rules.js';
 import { mayChange, type Finding } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
 import { areRefusedAlike } from '../../files/call-parts.js';
@@ -20,20 +20,21 @@ import { wordMissingName } from '../word-reasons.js';
 export function withRefusal(
   difference: Difference,
   finding: Finding,
-  publicity: Publicity,
+  hiding: HidingRules,
 ): Finding | undefined {
   const { calls, comparer, failure } = difference;
   const key = calls.new?.refusal ? 'new' : 'old';
   const call = calls[key];
   if (call?.refusal === undefined || areRefusedAlike(calls)) return finding;
   const { written, type, isCertain } = call.refusal;
-  const code = shorten(publishCondition(written, key, publicity), 80);
+  const code = shorten(publishCondition(written, key, hiding), 80);
   const remark = `the condition \`${code}\` ${key === 'new' ? 'gives' : 'gave'} ${type}, ${needsBoolean}`;
   const lines = call.isIdle ? [] : finding.lines;
   // Tasks that only inherit the condition share one entry, which shows their lines but not their reason.
   const isOfRole = lines.length === 0 && !comparer.isEdited(call.step, key);
   const withRemark = { lines: [...lines, line(' ', [remark])], isOfRole };
-  if (key === 'new' && call.fault?.kind === 'no boolean' && failure?.isShown === true)
+  const failsNow = key === 'new' && call.fault?.kind === 'no boolean';
+  if (failsNow && failure?.isShown)
     return {
       status: 'fails',
       missingName: wordMissingName(failure),
@@ -41,6 +42,7 @@ export function withRefusal(
       ...(isOfRole ? withRemark : { lines, reason: remark }),
     };
   if (isOnlyStartOrStop(difference, call)) return call.isIdle ? undefined : finding;
+  // `isCertain` is false if the version of Ansible is not known.
   const isChanged = isCertain || (finding.status === 'changed' && !call.isIdle);
   return { ...(isChanged ? { status: 'changed' } : mayChange), ...withRemark };
 }

@@ -29,14 +29,14 @@ function describeLoading(
   { side, module, refusal, count, isFurther, playbooks, reached }: RefusedLoading,
 ): readonly CallChange[] {
   const subject = { playbook: 'the playbook', include_role: 'the role' }[module] ?? 'the file';
-  const further = count === 1 ? ' at one more place' : ` at ${count} more places, such as this one`;
-  const forWhat = isFurther ? further : '';
+  const places = count === 1 ? 'one more place' : `${count} more places, such as this one`;
+  const onNewSide = isFurther ? `${subject} at ${places}` : subject;
   const byConditions = groupedBy(reached, ({ conditions }) =>
     showConditions(conditions).join('\n'),
   );
   const reason = describeRefusal(
     refusal,
-    side === 'new' ? subject + forWhat : `${subject} on the old side`,
+    side === 'new' ? onNewSide : `${subject} on the old side`,
   );
   return (module === 'playbook' ? [reached] : [...byConditions.values()]).map((entries) => {
     const conditions = entries.at(0)?.conditions ?? [];

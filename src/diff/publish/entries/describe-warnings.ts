@@ -14,23 +14,20 @@ import type { PlaySide } from '../../plays/play-side.js';
 import { withoutOfferedSlip } from './offered-slips.js';
 import type { FoundWarnings } from '../../lint/list-warnings.js';
 import type { Entries } from '../../model/comparison.js';
-import type { ShowPath } from '../rendered-secrets.js';
+import { publishPath } from '../rendered-secrets.js';
 import { wordReason } from '../word-reasons.js';
+import type { HidingRules } from '../hiding-rules.js';
 
 export function describeWarnings(
   sides: Both<PlaySide>,
   gathered: FoundWarnings,
   entries: Pick<Entries, 'files' | 'tasks'>,
-  showPath: ShowPath,
+  hiding: HidingRules,
 ): readonly DescribedWarning[] {
   const named = gathered.warnings.map((warning) =>
-    warning.write ? { ...warning, subject: showPath(warning.write) } : warning,
+    warning.write ? { ...warning, subject: publishPath(warning.write, hiding) } : warning,
   );
-  const distinct = keepDistinct(
-    named,
-    { ...entries, loadFailures: gathered.loadFailures },
-    gathered,
-  );
+  const distinct = keepDistinct(named, { ...gathered, ...entries });
   return (gathered.hasPrivateSources ? distinct.map(createNameHider(sides.new)) : distinct)
     .map((warning) => withoutOfferedSlip(sides, describe(warning)))
     .sort(

@@ -12,7 +12,8 @@ import { findMissingName } from '../../model/task-changes.js';
 import { isNewFailure } from '../../model/verdict.js';
 import type { WordedComparison } from '../../model/comparison.js';
 
-type Failures = Pick<WordedComparison, 'tasks' | 'files' | 'loadFailures'>;
+type Failures = Pick<WordedComparison, 'tasks' | 'files' | 'loadFailures'> &
+  Pick<SideLinter, 'isAboutUnreadableFile'>;
 
 /**
  * These codes name only the effect of a mistake. Each is dropped in favour of any other code, and of those before it
@@ -23,9 +24,8 @@ const ofEffects: readonly Code[] = ['lint/left-undefined', 'lint/conditional-fai
 export function keepDistinct(
   warnings: readonly GateWarning[],
   failures: Failures,
-  linter: Pick<SideLinter, 'isAboutUnreadableFile'>,
 ): readonly GateWarning[] {
-  const isFailure = createFailureTest(failures, linter);
+  const isFailure = createFailureTest(failures);
   // A misspelled role is not in Git either, which needs no second warning.
   const misspelled = new Set(
     warnings.flatMap(({ code, subject }) =>
@@ -59,10 +59,12 @@ function widenToLines({ source, start, end }: Span): Span {
 }
 
 /** Returns a test for the warnings that a failure covers. Only the failures that stop the gate count. */
-function createFailureTest(
-  { tasks, files, loadFailures }: Failures,
-  { isAboutUnreadableFile }: Pick<SideLinter, 'isAboutUnreadableFile'>,
-): (warning: GateWarning) => boolean {
+function createFailureTest({
+  tasks,
+  files,
+  loadFailures,
+  isAboutUnreadableFile,
+}: Failures): (warning: GateWarning) => boolean {
   const calls = [...tasks, ...files].filter(isNewFailure);
   const isListed = createListedTest(
     [...calls, ...loadFailures].map(({ span }) => span),

@@ -14,7 +14,7 @@ import type { Call } from '../../../analysis/catalog/model.js';
 import { otherHost, type PlayRun, type Step } from '../../../analysis/traces/steps.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { distinctLines } from '../../model/change-line.js';
-import type { Publicity } from '../publicity.js';
+import type { HidingRules } from '../hiding-rules.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { describeDifference, describeSwitches } from './describe-calls.js';
 import {
@@ -40,7 +40,7 @@ import { nameOfCall } from './call-facts.js';
 
 /** What is needed to describe the differences of one inventory. */
 export interface Presentation {
-  readonly publicity: Publicity;
+  readonly hiding: HidingRules;
   /** Whether the review shows this difference already, as a changed file of its host. */
   readonly isInFiles: (difference: Difference) => boolean;
   /** The failures that the entries of files show already. */
@@ -150,7 +150,7 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
 
 /** Returns a function that describes a difference, with a cache. It gives `[]` if there is nothing to say. */
 function createDescriber({
-  publicity,
+  hiding,
   isInFiles,
   shownFailures,
 }: Presentation): (difference: Difference) => Described | [] {
@@ -164,7 +164,7 @@ function createDescriber({
     const call = calls.new ?? calls.old;
     if (call === undefined) return [];
     const describe = (): CallDescription | undefined =>
-      describeDifference(difference, call, isInFiles(difference), publicity);
+      describeDifference(difference, call, isInFiles(difference), hiding);
     // Hosts share a call, so the key has all else that its description depends on.
     const traits = [
       hasMoved,

@@ -17,7 +17,10 @@ interface Entry {
   readonly hosts: readonly string[];
 }
 
-/** A guest may be in a combination of groups that no host has, so a task never "fails" for guests alone. */
+/**
+ * A guest may be in a combination of groups that no real host has, so a failure for guests alone becomes "may
+ * change".
+ */
 export function nameGuests<Change extends Entry>(
   entries: readonly Change[],
   differences: readonly Difference[],
@@ -46,6 +49,7 @@ function listGuestNames(differences: readonly Difference[]): ReadonlyMap<string,
     for (const call of listPresent(calls)) {
       if (!isGuest(call.step, host)) continue;
       const guest = isStandInName(host) ? readStandInName(host) : { groups: [], host };
+      // The groups that the guest has joined only in order to be in this play.
       const borrowed = call.step.run.listBorrowed(host);
       const name =
         borrowed.length === 0 ? host : nameStandIn([...borrowed, ...guest.groups], guest.host);

@@ -2,7 +2,6 @@
  * Makes all entries of one inventory for its tasks, files and warnings, once `collect-secrets.ts` has found what
  * must be hidden. The other files in this folder each word one kind of entry.
  */
-import { createPathPrinter } from '../rendered-secrets.js';
 import { createCauseFinder } from './name-causes.js';
 import { nameGuests } from './name-guests.js';
 import { describeWrites, createFileTest } from './changed-writes.js';
@@ -13,7 +12,7 @@ import { describeSkippedTasks } from './describe-skipped.js';
 import { doubtBumped } from './bumped-entries.js';
 import type { Hidden } from './collect-secrets.js';
 import type { SideKey } from '../../model/model.js';
-import { openPublicity } from '../publicity.js';
+import { createHidingRules } from '../hiding-rules.js';
 import type { Entries } from '../../model/comparison.js';
 import type { DescribedWarning } from '../../model/gate-warning.js';
 import type { ComparedCalls } from '../../compare/compare-calls.js';
@@ -38,13 +37,13 @@ export function wordCalls(
   const { sides, request, edits, compared, writes } = calls;
   const { differences, digests } = compared;
   const noted = new Set<SideKey>();
-  const publicity = openPublicity(sides, hidden, noted);
+  const hiding = createHidingRules(sides, hidden, noted);
   const findCauses = createCauseFinder(edits);
-  const showPath = createPathPrinter(publicity.isSecretInName);
+
   const { files, shownFailures } = describeWrites(
     sides,
     writes,
-    { ...publicity, digests, showPath },
+    { ...hiding, digests },
     { findCauses, differences },
   );
   const skipped = describeSkippedTasks(calls);
@@ -52,7 +51,7 @@ export function wordCalls(
   const tasks = [
     ...describeRefusedChanges(sides.new, calls.refused),
     ...describeRenames(sides),
-    ...listCallChanges(sides, compared, { publicity, isInFiles, findCauses, shownFailures }),
+    ...listCallChanges(sides, compared, { hiding, isInFiles, findCauses, shownFailures }),
 
     ...skipped.changes,
     ...listUnreadChanges(sides, edits, compared),
@@ -66,7 +65,7 @@ export function wordCalls(
   return {
     ...entries,
     taskNotices: [...listTaskNotices(compared), ...skipped.notices],
-    warnings: warnings ? describeWarnings(sides, warnings, entries, showPath) : [],
+    warnings: warnings ? describeWarnings(sides, warnings, entries, hiding) : [],
     redactedSides: [...noted],
     printedWords: new Set(
       [...lines, ...files.flatMap(({ remarks }) => remarks)].join(' ').match(/\w+/g),
@@ -75,16 +74,12 @@ export function wordCalls(
   };
 }
 
-/** Turns the made-up hosts of each entry into what they stand for. */
+/** If the real hosts are not known: renames the made-up hosts of each entry after the groups that they stand for. */
 function nameStandIns<Entry extends FileChange | CallChange>(
   entries: readonly Entry[],
-  {
-    sides: {
-      new: { inventory },
-    },
-    compared,
-  }: ComparedCalls,
+  { sides, compared }: ComparedCalls,
 ): readonly Entry[] {
+  const { inventory } = sides.new;
   if (inventory.unknownHosts === undefined) return entries;
   const fold = createFolder(inventory.unknownHosts.standIns, inventory.listHosts());
   return nameGuests(entries, compared.differences).map((entry) => ({

@@ -1,7 +1,7 @@
 /**
- * Merges the reviews of all compared inventories into one *pool*, from which the page is written. A finding that
- * staging and production both have becomes one finding that names both. This file also says in words on which hosts
- * a finding lies.
+ * Merges the reviews of all compared inventories into one, from which the page is written. A finding that staging
+ * and production both have becomes one finding that names both. This file also says in words to which hosts a
+ * finding applies.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { nameHosts, type Quote } from '../model/host-words.js';
@@ -18,32 +18,32 @@ import type {
 import { nameSome } from './page.js';
 
 /** A finding with the names of the inventories that have it. The list is empty if only one inventory is compared. */
-export type Pooled<Finding> = Finding & { readonly inventories: readonly string[] };
+export type WithInventories<Finding> = Finding & { readonly inventories: readonly string[] };
 
 /** A list with at least one item. */
 export type Group<Item> = readonly [Item, ...Item[]];
 
-export interface Pool extends Pick<ShownRemainder, 'idleEdits'> {
+export interface MergedReview extends Pick<ShownRemainder, 'idleEdits'> {
   /** True if the tasks of any inventory were compared. */
   readonly comparesTasks: boolean;
-  readonly reviews: readonly Pooled<InventoryReview>[];
-  readonly tasks: readonly Pooled<ShownTask>[];
-  readonly files: readonly Pooled<ShownFile>[];
-  readonly taskNotices: readonly Pooled<ShownNotice>[];
-  readonly loadFailures: readonly Pooled<InventoryReview['loadFailures'][number]>[];
-  readonly warnings: readonly Pooled<ShownWarning>[];
-  readonly doubts: readonly Pooled<ShownDoubt>[];
+  readonly reviews: readonly WithInventories<InventoryReview>[];
+  readonly tasks: readonly WithInventories<ShownTask>[];
+  readonly files: readonly WithInventories<ShownFile>[];
+  readonly taskNotices: readonly WithInventories<ShownNotice>[];
+  readonly loadFailures: readonly WithInventories<InventoryReview['loadFailures'][number]>[];
+  readonly warnings: readonly WithInventories<ShownWarning>[];
+  readonly doubts: readonly WithInventories<ShownDoubt>[];
   readonly areHostsKnown: boolean;
   /** True with `-v`. */
-  readonly isUnfolded: boolean;
+  readonly isVerbose: boolean;
 }
 
 /** `rest` has the doubts and edits that belong to no inventory. */
-export function openPool(
-  reviews: Pool['reviews'],
+export function mergeReviews(
+  reviews: MergedReview['reviews'],
   rest: ShownRemainder | undefined,
-  isUnfolded: boolean,
-): Pool {
+  isVerbose: boolean,
+): MergedReview {
   const remainders = [...reviews, ...(rest ? [{ ...rest, inventories: [] }] : [])];
   return {
     reviews,
@@ -56,15 +56,15 @@ export function openPool(
     warnings: gather(reviews, ({ warnings }) => warnings),
     doubts: gather(remainders, ({ doubts }) => doubts),
     areHostsKnown: reviews.every(({ verdict }) => verdict.areHostsKnown),
-    isUnfolded,
+    isVerbose,
   };
 }
 
 /** Collects what `list` gives for each inventory. Findings that differ only in their hosts and causes become one. */
 export function gather<Part, Finding extends object>(
-  parts: readonly Pooled<Part>[],
-  list: (part: Pooled<Part>) => readonly Finding[],
-): readonly Pooled<Finding>[] {
+  parts: readonly WithInventories<Part>[],
+  list: (part: WithInventories<Part>) => readonly Finding[],
+): readonly WithInventories<Finding>[] {
   const all = parts.flatMap((part) =>
     list(part).map((finding) => ({ ...finding, inventories: part.inventories })),
   );
@@ -140,12 +140,12 @@ export function splitBy<Item>(
 }
 
 /** The changes that add, remove, rename or move a host. */
-export function listHostChanges({ reviews }: Pool): readonly ChangeHead[] {
+export function listHostChanges({ reviews }: MergedReview): readonly ChangeHead[] {
   return reviews.flatMap(({ changes }) => changes.hosts.flatMap((group) => group.changes));
 }
 
 /** The reviews of the inventories in a scope. */
-export function selectReviews({ reviews }: Pool, scope: Scope): Pool['reviews'] {
+export function selectReviews({ reviews }: MergedReview, scope: Scope): MergedReview['reviews'] {
   return reviews.filter(({ inventories }) =>
     inventories.every((name) => scope.inventories.includes(name)),
   );
@@ -168,23 +168,23 @@ export function joinScopes(scopes: readonly Scope[]): Scope {
 }
 
 /** Such as "web[1:2], db1", or "web1 in production and staging". */
-export function describeScope(pool: Pool, scope: Scope, quote: Quote = String): string {
+export function describeScope(merged: MergedReview, scope: Scope, quote: Quote = String): string {
   const { hosts, inventories, standIn } = scope;
   const where = inInventories(inventories, quote);
-  if (coversAllHosts(pool, scope)) return `all ${hosts.length} hosts${where}`;
-  if (hosts.length > 0) return nameHosts(hosts, pool.isUnfolded ? 20 : 4, quote) + where;
+  if (coversAllHosts(merged, scope)) return `all ${hosts.length} hosts${where}`;
+  if (hosts.length > 0) return nameHosts(hosts, merged.isVerbose ? 20 : 4, quote) + where;
   if (standIn === undefined) return `no host${where || ' of the inventory'}`;
-  return `a host of ${quote(standIn)}${where}${pool.areHostsKnown ? ' (there is none yet)' : ''}`;
+  return `a host of ${quote(standIn)}${where}${merged.areHostsKnown ? ' (there is none yet)' : ''}`;
 }
 
 /**
  * Whether a scope can be called "all N hosts". Equal counts prove that only if no host comes or goes, and none is
  * from outside the inventory.
  */
-function coversAllHosts(pool: Pool, scope: Scope): boolean {
-  if (!pool.areHostsKnown || pool.isUnfolded) return false;
+function coversAllHosts(merged: MergedReview, scope: Scope): boolean {
+  if (!merged.areHostsKnown || merged.isVerbose) return false;
   const { hosts } = scope;
-  const reviews = selectReviews(pool, scope);
+  const reviews = selectReviews(merged, scope);
   const isComparable = reviews.every(
     ({ changes, outsideHosts }) =>
       changes.hosts.length === 0 && !outsideHosts.some((host) => hosts.includes(host)),

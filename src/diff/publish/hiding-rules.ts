@@ -1,6 +1,6 @@
 /**
- * A `Publicity` bundles the rules on what may be shown of the files and tasks of one inventory. Every function that
- * prints a line or an argument gets one. Its tests take an *input*: a variable or file that a template has read.
+ * The rules on what is hidden in the files and tasks of one inventory. Every function that prints a line or an
+ * argument gets them. Their tests take an *input*: a variable or file that a template has read.
  */
 import { resolve } from 'node:path';
 import { once, oncePerObject } from '../../base/data/memo.js';
@@ -13,7 +13,7 @@ import { readInventory, type PlaySide } from '../plays/play-side.js';
 import { pathOf } from './rendered-secrets.js';
 import { createCopyHiders, type HideCopies } from './replaced-text.js';
 
-export interface Publicity {
+export interface HidingRules {
   /** Whether a value is hidden because of its use or its origin. */
   readonly isSecret: (input: Input) => boolean;
   /**
@@ -35,12 +35,12 @@ export interface Publicity {
 }
 
 /** The sides on which lines get hidden as possible secrets are added to `noted`. */
-export function openPublicity(
+export function createHidingRules(
   sides: Both<PlaySide>,
   { isSecret, replacedTexts }: Pick<Comparison, 'isSecret' | 'replacedTexts'>,
 
   noted: Set<SideKey>,
-): Publicity {
+): HidingRules {
   // The name of a host or group is never hidden, since the review prints it anyway.
   const names = once(
     () =>
