@@ -22,7 +22,7 @@ import { listSteps, type PlayRun } from '../traces/steps.js';
 import { expectsUnset, findReads, type NameRead } from './reads.js';
 import { isEvaluated, isTemplate, listUsers, type NameScope } from './scope.js';
 import { listReadsOfCondition } from '../playbooks/task-reads.js';
-import { encloses } from './encloses.js';
+import { encloses } from './enclosing-spans.js';
 
 export interface Expectation {
   /**
@@ -95,6 +95,7 @@ export function isAssumedByAssertion({ files }: Project, { guard, span }: NameRe
  */
 export function asksFor(scope: NameScope, run: PlayRun, name: string): boolean {
   const { keep, project } = run.interpreter;
+  // `keep` computes each answer once for its two keys.
   return keep(run, `asks for ${name}`, () => {
     const folders = [project.root, ...project.inventoryFolders];
     if (name.startsWith('vault_') && mayBeIgnored(project, folders, 'group_vars/all/vault.yml'))

@@ -10,7 +10,6 @@ import type { Source, Span } from '../../base/source/source.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { itemsOf } from '../playbooks/fields.js';
-import type { Project } from '../playbooks/model.js';
 import { listPatternParts } from '../playbooks/named-targets.js';
 import { otherHost } from '../plays/hosts.js';
 import { listSteps } from '../plays/list-steps.js';
@@ -21,6 +20,7 @@ import { listNamedFiles } from '../traces/steps.js';
 import { isListed, type Catalog } from '../catalog/catalog.js';
 import { listLackedNames } from './lacked-names.js';
 import { codeOfFile } from '../jinja/parse-code.js';
+import { indexBySpan } from './enclosing-spans.js';
 
 /** A step that fails for lack of a key, and the first host on which it does. */
 export interface FailingStep {
@@ -71,32 +71,6 @@ export function openFailingReads(
   return (place, key) => findAt(place, key, 0);
 }
 
-/**
- * The number of characters in one piece of a file. The index goes by pieces, so that a search does not go through all
- * items of the file.
- */
-const pieceLength = 2000;
-
-/** Returns a function that lists the items whose span contains a place. */
-function indexBySpan<Item extends { readonly span: Span }>(
-  { files }: Project,
-  items: readonly Item[],
-): (place: Span) => readonly Item[] {
-  const pieces = new Map<string, Item[]>();
-  const pieceOf = (offset: number): number => Math.floor(offset / pieceLength);
-  const keyOf = ({ path }: Source, piece: number): string =>
-    `${piece} ${files.system.realPath(path)}`;
-  for (const item of items) {
-    const { source, start, end } = item.span;
-    for (let piece = pieceOf(start); piece <= pieceOf(end); piece++)
-      memo(pieces, keyOf(source, piece), () => []).push(item);
-  }
-  return ({ source, start }) =>
-    (pieces.get(keyOf(source, pieceOf(start))) ?? []).filter(
-      ({ span }) => span.start <= start && start < span.end,
-    );
-}
-
 /** Text that a step evaluates: its task, an inherited condition, its template file, or the `hosts` of a play. */
 interface EvaluatedPart {
   readonly step: Step;
@@ -124,7 +98,7 @@ function listEvaluatedSpans(step: Step): readonly Span[] {
   const inherited = step.scope.conditions.flatMap(({ when = [] }) => when);
   const hosts = step.task.action === 'template' ? listHosts(step.run).slice(0, maxHosts) : [];
   const templates = [...new Set(hosts.flatMap((host) => listNamedFiles(step, host).paths))]
-    .flatMap((path) => files.readIf(path, () => true) ?? [])
+    .flatMap((path) => files.readIf(path) ?? [])
     .map((source) => codeOfFile(source).span);
   return [step.node, ...inherited, ...templates];
 }

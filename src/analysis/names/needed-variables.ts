@@ -1,6 +1,6 @@
 /**
- * Lists the variables that a value reads whenever it is evaluated, whichever way its conditions turn out. `"{{ port
- * }}{% if tls %}{{ cert }}{% endif %}"` needs `port` and `tls`, but not `cert`.
+ * Lists the variables that a value reads whenever it is evaluated, whichever way its conditions turn out.
+ * `"{{ port }}{% if tls %}{{ cert }}{% endif %}"` needs `port` and `tls`, but not `cert`.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';

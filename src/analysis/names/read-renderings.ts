@@ -23,12 +23,11 @@ import {
 } from '../../formats/jinja/template-files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { parseCode, codeOfFile, type JinjaCode } from '../jinja/parse-code.js';
-import { mapsOf, textOf } from '../playbooks/fields.js';
+import { mapsOf, textOf, entriesIn } from '../playbooks/fields.js';
 import { listSpellings, locate, type SearchStart } from '../playbooks/locate-files.js';
 import type { Project, TaskScope } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
-import { keyOfFiles, listTasks, type PlacedTask } from '../playbooks/scope-files.js';
-import { contentsOf } from '../playbooks/scopes.js';
+import { keyOfFiles, listTasks, type PlacedTask, listScopes } from '../playbooks/scope-files.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { findLookup } from '../jinja/read-access.js';
 import { listBoundNames } from '../jinja/read-statements.js';
@@ -83,12 +82,12 @@ export function findRenderings(project: Project, path: string): readonly Renderi
  * the empty path.
  */
 export const indexScopes = oncePerObject((project: Project) =>
-  groupedBy(
-    project.plays.flatMap((play) => contentsOf(project, play).scopes),
-    ({ use }) => (use ? project.files.system.realPath(use.role.path) : ''),
+  groupedBy(listScopes(project), ({ use }) =>
+    use ? project.files.system.realPath(use.role.path) : '',
   ),
 );
 
+/** For each project, the indexes of single roles by their paths, and that of the whole project under `undefined`. */
 const indexesOf = oncePerObject((_project: Project) => new Map<string | undefined, NamingIndex>());
 
 /** A quick test for a text that may have a `template` or `copy` task, or a lookup of a file. */
@@ -125,8 +124,7 @@ function findInheritedDefaults({ play, parents, use }: TaskScope): Node | undefi
 /** The arguments that `module_defaults` gives `template`. The last of the owners that has some wins. */
 function findTemplateDefaults(owners: readonly Node[]): Node | undefined {
   return owners
-    .flatMap((owner) => mapsOf(nodeAt(owner, 'module_defaults')))
-    .flatMap(({ entries }) => entries)
+    .flatMap((owner) => entriesIn(nodeAt(owner, 'module_defaults')))
     .findLast(({ key }) => shortPluginName(key) === 'template')?.value;
 }
 
@@ -134,7 +132,7 @@ function addTask(index: NamingIndex, task: PlacedTask, inherited: Node | undefin
   const src = textOf(nodeAt(task.args, 'src'));
   if (src === undefined || (task.action !== 'template' && task.action !== 'copy')) return;
   const defaults = findTemplateDefaults([...task.blocks, task.node]) ?? inherited;
-  const options = readDelimiters([...mapsOf(defaults), task.args].flatMap((map) => map.entries));
+  const options = readDelimiters([...entriesIn(defaults), ...task.args.entries]);
   const rendering = task.action === 'copy' ? undefined : { task: task.node, options, bound: [] };
   for (const name of listSpellings(src, task))
     addName(index, task.place, name.replaceAll('*', '{{ _ }}'), rendering);

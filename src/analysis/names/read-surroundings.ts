@@ -22,10 +22,10 @@ import { readTaskFile } from '../playbooks/task-reads.js';
 
 /** Whether every way into a file has a `when` that tests `tested`, which is a name or a path such as `groups.web`. */
 export function isTestedAround(project: Project, file: string, tested: string): boolean {
-  const answers = memo(answersOf(project), tested, () => new Map<string, boolean>());
-  return memo(answers, file, () => {
+  const answers = answersOf(project);
+  return memo(answers, `${tested}\n${file}`, (question) => {
     // Files may include each other in a circle.
-    answers.set(file, false);
+    answers.set(question, false);
     const entrances = listEntrances(project, file);
     return entrances.length > 0 && entrances.every((nodes) => nodes.some(isTestedAt));
   });
@@ -37,7 +37,7 @@ export function isTestedAround(project: Project, file: string, tested: string): 
   }
 }
 
-const answersOf = oncePerObject((_project: Project) => new Map<string, Map<string, boolean>>());
+const answersOf = oncePerObject((_project: Project) => new Map<string, boolean>());
 
 /** The ways into a file, each with the tasks or entries whose conditions apply. */
 export function listEntrances(project: Project, file: string): readonly (readonly Node[])[] {
@@ -58,22 +58,20 @@ export function listEntrances(project: Project, file: string): readonly (readonl
 
 function listNamingTasks(project: Project, file: string): readonly Node[] {
   const includes = indexIncludes(project).get(project.files.system.realPath(file));
-  if (includes !== undefined) return includes.map(({ task }) => task);
+  if (includes !== undefined) return includes.map(({ task }) => task.node);
   return (findRenderings(project, file) ?? []).map(({ task }) => task);
 }
 
 /** Maps the real path of each file of tasks to the tasks that include or import it. */
-const indexIncludes = oncePerObject((project: Project) =>
+export const indexIncludes = oncePerObject((project: Project) =>
   groupedBy(
     listDistinctScopes(project)
       .flatMap((scope) => listTasks(project, scope, (text) => /include|import_tasks/.test(text)))
       .filter(includesTasks)
-      .flatMap((task) =>
-        locateForTask(task.place, 'tasks', nameOfFile(task), task).paths.map((path) => ({
-          path,
-          task: task.node,
-        })),
-      ),
+      .flatMap((task) => {
+        const { paths, isTemplated } = locateForTask(task.place, 'tasks', nameOfFile(task), task);
+        return paths.map((path) => ({ path, task, isTemplated }));
+      }),
     ({ path }) => project.files.system.realPath(path),
   ),
 );

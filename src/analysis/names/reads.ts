@@ -14,7 +14,6 @@ import { listInventoryExpressions } from '../playbooks/jinja-codes.js';
 import { mayHaveName } from '../playbooks/word-search.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Source } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { findKind } from '../../ansible/files/file-kind.js';
@@ -28,6 +27,7 @@ import { isTestedAround } from './read-surroundings.js';
 import { listReadsOfText } from '../jinja/read-text.js';
 import { listReadsOfCondition, listReadsOfValue, readTaskFile } from '../playbooks/task-reads.js';
 import { isLoadedAsYaml } from './scope.js';
+import { firstOfEach, isPlainText } from '../playbooks/project-files.js';
 
 export { expectsUnset };
 export type { Guard, KeyRead, NameRead } from '../jinja/read-model.js';
@@ -43,7 +43,7 @@ export function findReads(
 ): readonly NameRead[] {
   const { files } = project;
   const hasName = (path: string): boolean => {
-    const source = files.readIf(path, () => true);
+    const source = files.readIf(path);
     return source !== undefined && mayRead(source, name);
   };
   const ofInventory = new Set(inventory.map(({ path }) => files.system.realPath(path)));
@@ -66,7 +66,7 @@ export function findReads(
 /** Lists the reads of all names in a file. A place that aliases or several tasks lead to is listed once. */
 export function listReadsOfFile(project: Project, path: string): readonly NameRead[] {
   return memo(readsByPath(project), path, () => {
-    const source = project.files.readIf(path, (text) => !isVaultText(text));
+    const source = project.files.readIf(path, isPlainText);
     return source === undefined ? [] : distinct(readFile(project, source));
   });
 }
@@ -82,9 +82,9 @@ const groupByName = oncePerObject((reads: readonly NameRead[]) =>
  * the `that` of an assertion is visited before its task.
  */
 function distinct(reads: readonly NameRead[]): readonly NameRead[] {
-  const byPlace = new Map<string, NameRead>();
-  for (const read of reads) memo(byPlace, `${read.span.start} ${read.name}`, () => read);
-  return [...byPlace.values()].sort((a, b) => a.span.start - b.span.start);
+  return firstOfEach(reads, ({ span, name }) => `${span.start} ${name}`).toSorted(
+    (a, b) => a.span.start - b.span.start,
+  );
 }
 
 function readFile(project: Project, source: Source): readonly NameRead[] {

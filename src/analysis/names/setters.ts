@@ -1,4 +1,7 @@
-/** Finds the visible definitions of a name, and the reads of it that they do not reach. */
+/**
+ * Finds the setters of a variable, which are its definitions in files that the inventory or a play loads, and the reads
+ * that none of them reaches. No hosts are needed, so the answers lean towards "set". `README.md` has an example.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { listPlaybooks } from '../file-users/loaded-places.js';

@@ -3,7 +3,6 @@
  * a vars plugin, or a source of the inventory. A rule then cannot be sure that the host lacks a variable.
  */
 import { once, oncePerObject } from '../../base/data/memo.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { VarsUse } from '../vars-use/vars-use.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
@@ -13,7 +12,9 @@ import type { Definition } from '../search/definitions.js';
 import type { Plays } from '../traces/open-plays.js';
 import { listMissing } from '../search/project-gaps.js';
 import type { UnreadSource } from './unseen-setters.js';
+import { isPlainText } from '../playbooks/project-files.js';
 
+/** The plays that use a role or a file of tasks which could not be read. */
 const listIncompletePlays = oncePerObject((project: Project): readonly Play[] => {
   const missing = new Set(listMissing(project));
   return project.plays.filter((play) =>
@@ -26,6 +27,7 @@ export function meetsMissingCode(plays: Plays, host: string): boolean {
   return listIncompletePlays(plays.project).some((play) => plays.appliesTo(play, host) !== 'no');
 }
 
+/** A host with its layers, which are the maps of variables that it gets from the inventory. */
 interface LayeredHost {
   readonly name: string;
   readonly layers: readonly Layer[];
@@ -35,8 +37,7 @@ interface LayeredHost {
 export function hiddenValueTester(use: VarsUse, plays: Plays): (host: LayeredHost) => boolean {
   const { project } = use;
   const isReadable = (path: string): boolean =>
-    project.files.admits(path) &&
-    project.files.readIf(path, (text) => !isVaultText(text)) !== undefined;
+    project.files.admits(path) && project.files.readIf(path, isPlainText) !== undefined;
   const hidesForAll = once(
     () =>
       use.hasVarsPlugins() ||

@@ -1,6 +1,7 @@
 /**
- * Finds what may set a name without a visible definition, such as a vault or a missing role. Each rule decides which of
- * these keep it from reporting.
+ * Finds what may set a variable although no definition of it is visible: an encrypted file, a missing role or file, an
+ * unread inventory, or `-e`. `lint` and `diff` ask this before they call a variable undefined, and each decides which
+ * of these keep it quiet.
  */
 import { basename, join } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -178,7 +179,7 @@ const inventoryCode = /[/\\](?:(?:inventory|vars)_plugins|plugins[/\\](?:invento
  */
 export function hidesSetters(scope: NameScope, path: string): boolean {
   const { files, root } = scope.project;
-  const source = files.readIf(path, () => true);
+  const source = files.readIf(path);
   return (
     // Git shows a submodule as a changed folder.
     files.system.kindOf(path) === 'folder' ||

@@ -10,7 +10,6 @@
  */
 import { parseText } from '../../analysis/jinja/parse-code.js';
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
-import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { addIfNew } from '../../base/data/arrays.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { counted } from '../../base/text/counted.js';
@@ -62,8 +61,10 @@ export function findBrokenConditions(
  */
 const maxGuards = 20;
 
+/** Checks each condition of one keyword, with the `when` of its play and blocks and the earlier items as its guards. */
 function check(conditions: Conditions, lookUp: LookUp): readonly RuleFinding[] {
   const { keyword, value, owners } = conditions;
+  // Any other keyword is evaluated after the `when` of its own task.
   const before = keyword === 'when' ? owners.slice(0, -1) : owners;
   let guards = before
     .flatMap((owner) => itemsOf(nodeAt(owner, 'when')).slice(-maxGuards))
@@ -76,7 +77,7 @@ function check(conditions: Conditions, lookUp: LookUp): readonly RuleFinding[] {
       ? inferOperand(expression, { lookUp, guards })
       : inferOther(node, keyword === 'that' && node === value, lookUp);
     guards = [...guards, expression ?? []].flat().slice(-maxGuards);
-    // An assertion of an empty value has always failed.
+    // An assertion of an empty value fails in every version, which is what it is for.
     const broken = possibles.filter(
       (possible) =>
         isBroken(possible) &&
@@ -125,7 +126,7 @@ function inferOther(node: Node, takesList: boolean, lookUp: LookUp): readonly Po
   if (textOf(node) === '') return [{ type: 'none' }];
   if (node.kind === 'map') return [{ type: 'map', mistake: 'quoted' }];
   if (node.kind === 'int' || node.kind === 'float') return [{ type: 'number' }];
-  if (node.kind !== 'string' || !isTemplated(node.value)) return [];
+  if (node.kind !== 'string') return [];
   return ofValue(node, lookUp).filter(
     ({ type }) => ['map', 'number', 'none'].includes(type) || (type === 'list' && !takesList),
   );

@@ -48,11 +48,10 @@ export function inferTemplate(
   context: InferContext,
 ): readonly PossibleType[] {
   const [only, ...others] = body.filter(({ type }) => type !== 'set');
-  if (others.length > 0)
-    return body.filter(({ type }) => type === 'text' || type === 'output').length > 1
-      ? [{ type: 'text' }]
-      : unknown;
-  if (only?.type === 'text') return [ofText(only.text)];
+  const outputs = body.filter(({ type }) => type === 'text' || type === 'output');
+  if (outputs.length > 1) return [{ type: 'text' }];
+  if (only?.type === 'text' && others.length === 0) return [ofText(only.text)];
+  // After a `set`, a name need not be a variable of the project.
   if (body.length > 1) return unknown;
   if (only?.type === 'output') return infer(only.value, context);
   return only?.type === 'if'
@@ -115,7 +114,9 @@ function isQuoted(node: ExpressionNode): boolean {
   return text !== '' && !isTemplated(text);
 }
 
-function ofConstant(value: null | boolean | bigint | number | string): readonly PossibleType[] {
+export function ofConstant(
+  value: null | boolean | bigint | number | string,
+): readonly PossibleType[] {
   if (typeof value === 'string') return isTemplated(value) ? unknown : [ofText(value)];
   if (typeof value === 'boolean') return [{ type: 'boolean' }];
   return [{ type: value === null ? 'none' : 'number', isTrue: Boolean(value) }];

@@ -168,22 +168,19 @@ function report(
       },
     });
     return {
-      ...foldRepeats(keyOfSpan(condition), name, finding),
+      ...foldRepeats(finding, { key: keyOfSpan(condition), name }),
       yieldsTo: [diagnostic('lint/broken-condition', condition, '')],
     };
   }
   const message = `\`${name}\` never counts as ${asks}, since its task has \`${asks}_when: false\``;
   const keyword = nodeAt(task.node, `${asks}_when`) ?? register;
-  return foldRepeats(
-    keyOfSpan(keyword),
-    name,
-    diagnostic('lint/misread-result', span, message, {
-      help: helpOf[asks],
-      related: [{ span: spanOf(keyword), message: 'the task decides that here' }],
-      forGate: {
-        cause: `A condition asks whether a task has ${asks}, which \`${asks}_when: false\` rules out.`,
-        subject: name,
-      },
-    }),
-  );
+  const finding = diagnostic('lint/misread-result', span, message, {
+    help: helpOf[asks],
+    related: [{ span: spanOf(keyword), message: 'the task decides that here' }],
+    forGate: {
+      cause: `A condition asks whether a task has ${asks}, which \`${asks}_when: false\` rules out.`,
+      subject: name,
+    },
+  });
+  return foldRepeats(finding, { key: keyOfSpan(keyword), name });
 }

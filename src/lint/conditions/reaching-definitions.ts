@@ -14,7 +14,7 @@ import { spanOf, type Source } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
-import type { LintedHosts } from '../inputs.js';
+import type { LintedHosts, LintedFiles } from '../inputs.js';
 import { maxPossibles } from './possible-types.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { definitionsOf } from '../plays/ask-project.js';
@@ -34,7 +34,7 @@ export interface Reader {
  * Returns a function that lists the definitions of a name for a reader in the file `path`, or gives undefined if there
  * are too many. Several rules share it, so each name is searched once.
  */
-export const indexDefinitions = oncePerRun((files, hosts: LintedHosts | undefined) => {
+export const indexDefinitions = oncePerRun((files: LintedFiles, hosts: LintedHosts | undefined) => {
   const inline = once(() => groupedBy(listInline(hosts), ({ name }) => name));
   const listAll = oncePerKey((name): readonly Definition[] => {
     const definitions = definitionsOf(files, name);
@@ -60,7 +60,10 @@ export function findItemName(task: Node | undefined): string {
   return textOf(nodeAt(task, 'loop_control', 'loop_var')) ?? 'item';
 }
 
-/** The values in the inventory itself, ranked like those of variables files. */
+/**
+ * The variables that the inventory itself gives its hosts. Each gets the kind of the variables file that it is like:
+ * `host_vars` or `group_vars`.
+ */
 function listInline(hosts: LintedHosts | undefined): readonly Definition[] {
   const layers = hosts?.views.all[0]?.listHosts().flatMap((host) => host.layers);
   const rank = ({ kind, name = 'all' }: Layer): Pick<Definition, 'kind' | 'owner'> =>
@@ -135,15 +138,18 @@ export function chooseDefinitions(
     return [[earlier], relevant.filter((definition) => definition !== earlier)];
   const written = owners.map((owner) => nodeAt(owner, 'vars', name));
   const innermost = relevant.findLast(({ value }) => value && written.includes(value));
-  // The `vars` of the other tasks and plays in this file do not reach it.
-  const reaches = (definition: Definition): boolean =>
-    innermost === undefined
-      ? definition.span.source.path !== source.path ||
-        !/^(?:task vars|play_vars)$/.test(definition.kind)
-      : definition === innermost ||
-        /^(?:set_fact|register|include_vars|vars_files)$/.test(definition.kind);
-  return [relevant.filter(reaches), []];
+  // The `vars` around the reader hide all definitions but those that may rank higher.
+  if (innermost !== undefined)
+    return [
+      relevant.filter((definition) => definition === innermost || aboveVars.test(definition.kind)),
+      [],
+    ];
+  const isOfOtherTaskOrPlay = ({ kind, span }: Definition): boolean =>
+    span.source.path === source.path && /^(?:task vars|play_vars)$/.test(kind);
+  return [relevant.filter((definition) => !isOfOtherTaskOrPlay(definition)), []];
 }
+
+const aboveVars = /^(?:set_fact|register|include_vars|vars_files)$/;
 
 /** Whether a definition is a `set_fact` or `register` before the reader, in the same play or file of tasks. */
 function isSetEarlier(
@@ -152,11 +158,11 @@ function isSetEarlier(
 ): boolean {
   const { start = 0, end = 0 } = owners.at(-1) ?? {};
   const [outermost] = owners;
-  const first = outermost && nodeAt(outermost, 'hosts') ? outermost.start : 0;
+  const playStart = outermost && nodeAt(outermost, 'hosts') ? outermost.start : 0;
   return (
     span.source.path === source.path &&
     /^(?:set_fact|register)$/.test(kind) &&
-    first <= span.start &&
+    playStart <= span.start &&
     span.start < (seesOwnResult ? end : start)
   );
 }

@@ -39,6 +39,7 @@ export function reportWrongType(
 ): RuleFinding | undefined {
   const counting = broken.filter(({ mayLose }) => mayLose !== true);
   const certain = counting.filter(({ isDoubtful }) => isDoubtful !== true);
+  // The message is about one type: a mistake if there is one, else a type that the project's values lead to.
   const cause = certain.find(({ mistake }) => mistake) ?? certain[0] ?? counting[0];
   if (cause === undefined) return undefined;
   const { type, from, mistake, onlyIf } = cause;

@@ -1,7 +1,7 @@
 /**
- * Infers the types that a variable may have in a condition, from the values that the project writes for it. For `when:
- * packages`, the definition `packages: [git]` gives a list. A value with a template is followed into the variables that
- * it reads. If several definitions can reach the task, `weigh-values.ts` decides which of them count.
+ * Infers the types that a variable may have in a condition, from the values that the project writes for it. For
+ * `when: packages`, the definition `packages: [git]` gives a list. A value with a template is followed into the
+ * variables that it reads. If several definitions can reach the task, `weigh-values.ts` decides which of them count.
  */
 import type { Definition } from '../../analysis/search/definitions.js';
 import { listCandidates } from '../../analysis/traces/task-values.js';
@@ -12,7 +12,13 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { listParts } from '../../formats/yaml/walk.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
-import { inferTemplate, parseValue, type LookUp, type VariablePath } from './infer-type.js';
+import {
+  inferTemplate,
+  parseValue,
+  type LookUp,
+  type VariablePath,
+  ofConstant,
+} from './infer-type.js';
 import {
   findOwnType,
   isBroken,
@@ -154,14 +160,13 @@ export function ofValue(node: Node | undefined, lookUp: LookUp): readonly Possib
       return [ofEncrypted[node.sopsType ?? 'string']];
     case 'int':
     case 'float':
-      return [{ type: 'number', isTrue: Boolean(node.value) }];
+    case 'bool':
+      return ofConstant(node.value);
     case 'null':
-      return [{ type: 'none', isTrue: false }];
+      return ofConstant(null);
     case 'list':
     case 'map':
       return [{ type: node.kind, isTrue: listParts(node).length > 0, at }];
-    case 'bool':
-      return [{ type: 'boolean' }];
     default:
       return unknown;
   }

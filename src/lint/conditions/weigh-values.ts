@@ -40,6 +40,7 @@ export function weighValues(
   if (definitions.length === 0) return [{ type: 'undefined' }];
   const values = definitions.map((definition) => ({ definition, possibles: read(definition) }));
   const areAllSound = values.every(isSound);
+  // Running the plays is costly, so it is done only if a value is suspect and the files leave a doubt.
   const candidates =
     !areAllSound && (values.length > 1 || definitions.some(needsRun)) ? listCandidates() : [];
   const mayReach = ({ definition }: TypedValue): boolean =>
@@ -50,11 +51,12 @@ export function weighValues(
     : [values.filter(isLoaded).filter(mayReach)];
   const counted = new Set(rankings.flatMap(listCounted));
   const lose = (possible: PossibleType): PossibleType => ({ ...possible, mayLose: true });
+  // The defaults of roles come last, since a message names the first value that counts.
   const weighed = values
     .toSorted((a, b) => Number(isDefault(a)) - Number(isDefault(b)))
     .flatMap((value) => {
       if (!counted.has(value)) return value.possibles.map(lose);
-      // A stronger value may fill an empty one wherever it matters.
+      // If some host has a higher value, an empty one may be filled wherever it matters, so it is not certainly false.
       const isStrongest = rankings.every(
         ([first = value]) => first.definition.kind === value.definition.kind,
       );

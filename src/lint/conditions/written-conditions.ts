@@ -8,7 +8,7 @@ import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
 import { itemsOf, mapsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Gap, TextTest } from '../../analysis/playbooks/project-files.js';
-import { readTasks, listTaskLists, type Task } from '../../analysis/playbooks/tasks.js';
+import { readTasks, listTaskLists, type WrittenTasks } from '../../analysis/playbooks/tasks.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
@@ -18,6 +18,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
 import { resultKeywords } from '../../analysis/catalog/keywords.js';
 import { findLoadedUse } from '../../analysis/names/scope.js';
+import { oncePerKey } from '../plays/caches.js';
 
 /** The conditions of one keyword. Ansible stops at the first that is false. */
 export interface Conditions {
@@ -47,16 +48,14 @@ export const listTaskSources = oncePerObject((project: Project): readonly Source
 /** Returns a test for the folders whose nearest `ansible.cfg` is that of another project. A role may have one for its own tests. */
 function createProjectTest({ files, root }: Project): (folder: string) => boolean {
   const home = findHome(files.all.config());
-  const answers = new Map<string, boolean>();
-  const isOfOtherProject = (folder: string): boolean =>
-    memo(answers, folder, () => {
-      if (home === undefined || !isWithin(root, folder) || files.system.realPath(home) === folder)
-        return false;
-      const isProject =
-        files.system.kindOf(join(folder, 'ansible.cfg')) === 'file' &&
-        basename(dirname(folder)) !== 'roles';
-      return isProject || (folder !== root && isOfOtherProject(dirname(folder)));
-    });
+  const isOfOtherProject = oncePerKey((folder): boolean => {
+    if (home === undefined || !isWithin(root, folder) || files.system.realPath(home) === folder)
+      return false;
+    const isProject =
+      files.system.kindOf(join(folder, 'ansible.cfg')) === 'file' &&
+      basename(dirname(folder)) !== 'roles';
+    return isProject || (folder !== root && isOfOtherProject(dirname(folder)));
+  });
   return isOfOtherProject;
 }
 
@@ -73,7 +72,9 @@ export function startsWithItem(text: string): boolean {
 }
 
 export const listConditions = oncePerObject((project: Project): readonly Conditions[] =>
-  parseTaskSources(project, mayHaveCondition).flatMap(listInFile),
+  parseTaskSources(project, mayHaveCondition).flatMap((root) =>
+    listTaskLists(root).flatMap((list) => listInTasks(root, list)),
+  ),
 );
 
 /** The playbooks and files of tasks whose text passes the test. */
@@ -114,22 +115,11 @@ function mayHaveCondition(text: string): boolean {
   return /(?:when|until|that)["']? *[:=]/.test(text);
 }
 
-function listInFile(root: Node): readonly Conditions[] {
-  return listTaskLists(root).flatMap(({ play, tasks }) =>
-    play
-      ? listInTasks(tasks, nodeAt(play, 'roles'), [play])
-      : listInTasks(tasks, nodeAt(root, 'dependencies'), []),
-  );
-}
-
-/**
- * The conditions of the tasks, of their blocks, and of the entries in `roles`. `outer` has the play, if there is one.
- */
-function listInTasks(
-  tasks: readonly Task[],
-  roles: Node | undefined,
-  outer: readonly Node[],
-): readonly Conditions[] {
+/** The conditions of the tasks, of their blocks, and of the entries in `roles` or, in `meta/main.yml`, `dependencies`. */
+function listInTasks(root: Node, { play, tasks }: WrittenTasks): readonly Conditions[] {
+  const outer = play ? [play] : [];
+  const roles = play ? nodeAt(play, 'roles') : nodeAt(root, 'dependencies');
+  // Maps each task, block and role entry to the blocks around it.
   const blocksOf = new Map<Node, readonly Node[]>(itemsOf(roles).map((entry) => [entry, []]));
   for (const { blocks, node } of tasks)
     for (const [index, owner] of [...blocks, node].entries())

@@ -23,7 +23,7 @@ import { explainKeptOut } from '../../analysis/playbooks/ignore-files.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { isThirdParty } from './third-party.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
-import { listPlayFolders } from './ask-project.js';
+import { listPlaybookFolders } from './ask-project.js';
 import { isSamePath } from './places.js';
 
 /** A file that a task, a lookup or an import names. */
@@ -141,15 +141,11 @@ function isOfUnrelatedRole(project: Project, path: string, file: string): boolea
   if (ownRole === undefined && including.length === 0 && !isPlaybook) return false;
   const searched = [ownRole ?? [], including.flatMap(({ use }) => use?.role.path ?? [])]
     .flat()
-    .flatMap((inner) => [
-      inner,
-      ...listOuterRoles(project, inner),
-      ...listNamingRoles(project, inner),
-    ]);
+    .flatMap((inner) => [...listOuterRoles(project, inner), ...listNamingRoles(project, inner)]);
   return !searched.some((other) => isSamePath(project, other, role));
 }
 
-/** The roles that name a role, also through others, whether or not a play uses them. */
+/** A role, and the roles that name it, also through others, whether or not a play uses them. */
 function listNamingRoles(project: Project, role: string): readonly string[] {
   const listCallers = (inner: string): readonly string[] =>
     listRoleCallers(project.files.all, project.root, join(inner, 'tasks', 'main.yml')).flatMap(
@@ -180,7 +176,7 @@ function tailOf(name: string): string {
 
 const listFolders = oncePerObject((project: Project) => [
   project.root,
-  ...listPlayFolders(project),
+  ...listPlaybookFolders(project),
 ]);
 
 /** The files of the project and their folders, by their last names. */

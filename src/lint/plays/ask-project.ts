@@ -5,6 +5,10 @@ import { findDefinitions, type Definition } from '../../analysis/search/definiti
 import { openPlays, type Plays } from '../../analysis/traces/open-plays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import type { PlayLayer } from '../../analysis/traces/values.js';
+import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
+import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
+import { handlersOfScope } from '../../analysis/playbooks/handlers.js';
 
 /** The places in the project and its inventory that set a variable, whether or not a play loads them. */
 export function definitionsOf({ use, sources }: LintedFiles, name: string): readonly Definition[] {
@@ -31,6 +35,20 @@ export function listWrittenPlays({ plays }: Project): readonly Play[] {
 }
 
 /** The folders of the playbooks that have plays. */
-export const listPlayFolders = oncePerObject(
+export const listPlaybookFolders = oncePerObject(
   ({ plays }: Project): ReadonlySet<string> => new Set(plays.map(({ folder }) => folder.path)),
+);
+
+/** The maps of variables that plays and roles bring, such as `vars_files` and the defaults of a role. */
+export function listVarsOfPlays(project: Project): readonly PlayLayer[] {
+  const { below, above } = listPossibleVars(project);
+  return [...below, ...above];
+}
+
+/** The names and topics by which the handlers of any play or role can be notified. */
+export const listAllHandlers = oncePerObject(
+  (project: Project): ReadonlySet<string> =>
+    new Set(
+      listDistinctScopes(project).flatMap((scope) => [...handlersOfScope(project, scope).names]),
+    ),
 );

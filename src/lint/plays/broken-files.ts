@@ -1,4 +1,7 @@
-/** Reports the files of tasks, handlers and variables that are not valid YAML, at the place of the error. */
+/**
+ * Reports the files of tasks, handlers and variables that are not valid YAML, at the place of the error.
+ * `unloadable-files.ts` says which files count. The finding is an error if a play loads the file.
+ */
 import { basename } from 'node:path';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 import type { Project } from '../../analysis/playbooks/model.js';

@@ -1,6 +1,5 @@
 /** Wraps a costly function, so that the rules compute each of its results only once. */
 import { memo } from '../../base/data/memo.js';
-import type { LintedFiles } from '../inputs.js';
 
 /** Keeps the result for each key, such as the name of a variable, as long as the returned function lives. */
 export function oncePerKey<Value>(compute: (key: string) => Value): (key: string) => Value {
@@ -8,10 +7,13 @@ export function oncePerKey<Value>(compute: (key: string) => Value): (key: string
   return (key) => memo(cache, key, compute);
 }
 
-/** Keeps the result for each run of the rules. The `files` identify a run, since they always come with the same `hosts`. */
-export function oncePerRun<Hosts, Value>(
-  compute: (files: LintedFiles, hosts: Hosts) => Value,
-): (files: LintedFiles, hosts: Hosts) => Value {
-  const cache = new WeakMap<LintedFiles, Value>();
+/**
+ * Keeps the result for each run of the rules. A rule gets `files` and `hosts` as its inputs, and the `files` identify
+ * the run, since they always come with the same `hosts`.
+ */
+export function oncePerRun<Files extends object, Hosts, Value>(
+  compute: (files: Files, hosts: Hosts) => Value,
+): (files: Files, hosts: Hosts) => Value {
+  const cache = new WeakMap<Files, Value>();
   return (files, hosts) => memo(cache, files, () => compute(files, hosts));
 }

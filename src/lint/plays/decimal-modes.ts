@@ -41,8 +41,9 @@ export function findDecimalModes(
   const { project } = files.use;
   const origins = openOrigins(files, hosts);
   const listDefinitions = indexDefinitions(files, hosts);
-  // Before 2.19, a template makes text of a number, unless it is only the name of a variable or item that is the number.
-  const isNumberOnEveryCore = ({ value }: Entry, origin: Node): boolean => {
+  // Before ansible-core 2.19, a template turns a number into text, which is harmless here. The exception is a template
+  // such as `{{ mode }}`, whose variable or item is the number itself.
+  const isNumberInAllVersions = ({ value }: Entry, origin: Node): boolean => {
     if (value.kind !== 'string') return true;
     const name = /^\{\{\s*(\w+)\s*\}\}$/.exec(value.value)?.[1];
     if (name === undefined) return false;
@@ -60,10 +61,10 @@ export function findDecimalModes(
         const place = keyOfSpan(origin);
         if (number === undefined || findings.has(place)) continue;
         if (isUnusedThirdParty(project, task.node.source.path)) continue;
-        const isOnEveryCore = isNumberOnEveryCore(argument, origin);
+        const isInAllVersions = isNumberInAllVersions(argument, origin);
         findings.set(place, {
-          diagnostic: report(number, origin, argument, isOnEveryCore),
-          needsNewCore: !isOnEveryCore,
+          diagnostic: report(number, origin, argument, isInAllVersions),
+          needsNewCore: !isInAllVersions,
         });
       }
   return [...findings.values()];
@@ -98,14 +99,14 @@ function report(
   number: number,
   origin: Node,
   { key, value }: Entry,
-  isOnEveryCore: boolean,
+  isInAllVersions: boolean,
 ): Diagnostic {
   const mode = (number & 0o7777).toString(8).padStart(4, '0');
   const effect = `Ansible reads ${number} as a decimal number, and sets the mode ${mode}`;
   return diagnostic(
     'lint/decimal-mode',
     origin,
-    isOnEveryCore ? effect : `from ansible-core 2.19 on, ${effect}`,
+    isInAllVersions ? effect : `from ansible-core 2.19 on, ${effect}`,
     {
       related:
         origin === value

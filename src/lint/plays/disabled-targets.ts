@@ -67,12 +67,9 @@ function report(span: Span, host: Host, isDelegation: boolean): Foldable {
   const message = isDelegation
     ? `this task is delegated to \`${host.name}\`, which is disabled: Ansible still runs it there, but without that host's address, user and jump host`
     : `\`${host.name}\` is disabled, so Ansible has no \`hostvars\` for it`;
-  return foldRepeats(
-    `${host.name} ${String(isDelegation)}`,
-    host.name,
-    diagnostic('lint/disabled-host', span, message, {
-      related: [locateDisabling(host)],
-      help: 'name another host; or enable it, and keep it out of plays with a tag and a pattern such as `web:!maintenance`',
-    }),
-  );
+  const finding = diagnostic('lint/disabled-host', span, message, {
+    related: [locateDisabling(host)],
+    help: 'name another host; or enable it, and keep it out of plays with a tag and a pattern such as `web:!maintenance`',
+  });
+  return foldRepeats(finding, { key: `${host.name} ${String(isDelegation)}`, name: host.name });
 }

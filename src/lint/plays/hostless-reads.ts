@@ -18,9 +18,9 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listVariables } from './inventory-variables.js';
 import { isThirdParty } from './third-party.js';
 import { definitionsOf } from './ask-project.js';
-import { firstOfEach } from './distinct.js';
 import { oncePerKey } from './caches.js';
 import { foldRepeats } from './shape-findings.js';
+import { firstOfEach } from '../../analysis/playbooks/project-files.js';
 
 export function findHostlessReads(
   files: LintedFiles,
@@ -34,16 +34,13 @@ export function findHostlessReads(
       const definition = listNames().has(name) && findDefinition(name);
       if (!definition || isThirdParty(project, node.source.path)) return [];
       const message = `only the inventory sets \`${name}\`, but Ansible reads it here without a host`;
-      return foldRepeats(
-        name,
-        name,
-        diagnostic('lint/read-without-host', span, message, {
-          help: 'set it in the play or pass it with `-e`; in place of an import, use an include',
-          related: [
-            { span: definition.key ?? definition.span, message: 'this value is not used there' },
-          ],
-        }),
-      );
+      const finding = diagnostic('lint/read-without-host', span, message, {
+        help: 'set it in the play or pass it with `-e`; in place of an import, use an include',
+        related: [
+          { span: definition.key ?? definition.span, message: 'this value is not used there' },
+        ],
+      });
+      return foldRepeats(finding, { key: name, name });
     }),
   );
 }

@@ -9,9 +9,7 @@
  * checks the builtin modules.
  */
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
-import { handlersOfScope } from '../../analysis/playbooks/handlers.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { findModule } from '../../analysis/playbooks/written-call.js';
 import { mayBeAdded } from '../../analysis/vocabulary/added-names.js';
 import { isRedirected } from '../../analysis/vocabulary/core-words.js';
@@ -21,8 +19,13 @@ import type { Entry } from '../../formats/yaml/node.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles } from '../inputs.js';
 import { listCheckedTasks } from './checked-tasks.js';
+import { listAllHandlers } from './ask-project.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
-/** Keywords such as `name`, `tags`, `timeout`, `retries`, `until` and `environment` are common arguments too. */
+/**
+ * The keywords that count. `name`, `tags`, `timeout`, `retries`, `until` and `environment` are left out, since they are
+ * common arguments too.
+ */
 const onlyOfTasks =
   /^(?:(?:changed_|failed_)?when|register|loop|loop_control|with_(?:items|dict|fileglob|nested|subelements)|become|become_user|delegate_to|run_once|ignore_errors)$/;
 
@@ -31,8 +34,7 @@ export function findIndentedKeywords({ use: { project } }: LintedFiles): readonl
     tasks.flatMap(({ node }) => findModule(node) ?? []),
   );
   return [...new Set(modules)].flatMap(({ key: module, value }) => {
-    const entries = value.kind === 'map' ? value.entries : [];
-    const keywords = entries.filter((entry) => isKeyword(project, entry));
+    const keywords = entriesOf(value).filter((entry) => isKeyword(project, entry));
     return keywords.length > 0 && isOfCollection(project, module)
       ? keywords.map((keyword) => report(module, keyword))
       : [];
@@ -42,12 +44,13 @@ export function findIndentedKeywords({ use: { project } }: LintedFiles): readonl
 /** Some modules have an argument `notify`, so it counts only if it names a handler. */
 function isKeyword(project: Project, { key, value }: Entry): boolean {
   if (key !== 'notify') return onlyOfTasks.test(key);
-  return listDistinctScopes(project).some((scope) =>
-    itemsOf(value).some((item) => handlersOfScope(project, scope).names.has(textOf(item) ?? '')),
-  );
+  return itemsOf(value).some((item) => listAllHandlers(project).has(textOf(item) ?? ''));
 }
 
-/** Ansible hands short names such as `ufw` on to a collection, unless the project has a module of that name. */
+/**
+ * Whether a module belongs to a collection. Ansible hands short names such as `ufw` on to one, unless the project has a
+ * module of that name.
+ */
 function isOfCollection(project: Project, module: string): boolean {
   const name = shortPluginName(module);
   if (name.includes('.')) return true;

@@ -1,9 +1,12 @@
-/** The variables that users write in an inventory and its variables files, under their names in Ansible. */
+/**
+ * Lists the variables that users write in an inventory and in its `group_vars` and `host_vars`. Each has its name in
+ * Ansible, which a typed inventory may spell differently, as `http-port` for `http_port`.
+ */
 import { findSpellings } from '../../ansible/layers/spellings.js';
 import { memo } from '../../base/data/memo.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
-import type { LintedHosts } from '../inputs.js';
+import type { LintedHosts, LintedFiles } from '../inputs.js';
 import { oncePerRun } from './caches.js';
 
 /** One entry that sets a variable. Its `layer` is the map of variables that has it, such as a file of `group_vars`. */
@@ -22,13 +25,17 @@ const writtenKinds: ReadonlySet<Layer['kind']> = new Set([
   'host_vars',
 ]);
 
+/**
+ * Whether users write a map of variables in the inventory or its variables files. Other maps come from plays and roles,
+ * or are generated.
+ */
 export function isOfInventory({ kind }: Layer): boolean {
   return writtenKinds.has(kind);
 }
 
 /** Lists each written entry once, however many hosts it applies to. */
 export const listVariables = oncePerRun(
-  (files, hosts: LintedHosts | undefined): readonly Variable[] => {
+  (files: LintedFiles, hosts: LintedHosts | undefined): readonly Variable[] => {
     const nameInAnsible = hosts && findSpellings(hosts.resolved.inventory).nameInAnsible;
     const layers = new Set([
       ...(hosts?.views.all ?? [])

@@ -1,4 +1,8 @@
-/** The files that Ansible would load as playbooks, tasks, handlers or the metadata of a role, whether or not a play reaches them. */
+/**
+ * Lists the project's YAML files with their form, which is what Ansible would load each as: a playbook, tasks,
+ * handlers, or the metadata of a role. The form decides which keys are valid. A file is listed whether or not a play
+ * reaches it.
+ */
 import { dirname, join } from 'node:path';
 import { findDirectUse } from '../../analysis/file-users/loaded-places.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';

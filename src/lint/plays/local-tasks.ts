@@ -75,5 +75,5 @@ function report(
         ? `remove \`type: ssh\` from the transports of these hosts, or ${delegate}`
         : delegate,
   });
-  return foldRepeats(`${identifyEntry(type)} ${hosts}`, 'connection', finding);
+  return foldRepeats(finding, { key: `${identifyEntry(type)} ${hosts}`, name: 'connection' });
 }

@@ -67,11 +67,12 @@ export function findMissingFiles(files: LintedFiles): readonly RuleFinding[] {
  */
 function isNeeded(use: LintedFiles['use'], { subfolder, owner }: NamedFile): boolean {
   if (subfolder === '') return !mayBeNeverLoaded(use, owner.source.path);
+  // Ansible loads an import with its playbook, whatever its conditions are.
+  const isImport = ({ task }: Step): boolean => task !== undefined && importsTasks(task);
   const needsFile = (step: Step): boolean =>
     step.play.service === undefined &&
     isLoaded(step) &&
-    ((step.task !== undefined && importsTasks(step.task)) ||
-      (stopsOnFailure(step) && !isConditional(step)));
+    (isImport(step) || (stopsOnFailure(step) && !isConditional(step)));
   return hasStep(use.project, owner, needsFile);
 }
 
@@ -84,9 +85,9 @@ function findNamedFile(task: Task): NamedFile | readonly NamedFile[] {
   const { action, args, operand, node } = task;
   const subfolder = includesTasks(task) ? 'tasks' : subfolders[action];
   if (subfolder === undefined || mayBeAbsent(task)) return [];
-  const value = nodeAt(args, action === 'template' || action === 'copy' ? 'src' : 'file');
-  const name =
-    textOf(value) ?? (subfolder === 'tasks' || subfolder === 'vars' ? operand : undefined);
+  const hasSrc = action === 'template' || action === 'copy';
+  const value = nodeAt(args, hasSrc ? 'src' : 'file');
+  const name = textOf(value) ?? (hasSrc ? undefined : operand);
   const span = value ?? node.entries.find(({ key }) => key.endsWith(action))?.value ?? node;
   return name === undefined ? [] : { name, subfolder, span, owner: node };
 }

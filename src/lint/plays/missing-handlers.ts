@@ -1,20 +1,20 @@
 /**
- * Finds a `notify` that names no handler of its play. Ansible fails only when the task changes something.
- * It is a hint if the task has a condition and another play has the handler, since the condition may keep them apart.
+ * Finds a `notify` that names no handler of its play, such as `notify: Restart ngnix`. Ansible fails on it only when
+ * the task changes something, so the mistake can stay hidden for long. The finding is a hint if the task has a
+ * condition and another play has the handler, since the condition may keep the task to that play.
  */
 import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import { handlersOfPlay, handlersOfScope } from '../../analysis/playbooks/handlers.js';
-import {
-  describePlay,
-  type Play,
-  type Project,
-  type TaskScope,
-} from '../../analysis/playbooks/model.js';
+import { describePlay, type Play } from '../../analysis/playbooks/model.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
-import { keyOfFiles, listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
+import {
+  listDistinctScopes,
+  listTasks,
+  oncePerFiles,
+} from '../../analysis/playbooks/scope-files.js';
 import { keywordOf } from '../../analysis/playbooks/tasks.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { nearestName } from '../../formats/yaml/advice.js';
@@ -22,7 +22,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { LintedFiles } from '../inputs.js';
 import { isConditional } from './reached-tasks.js';
 import { isThirdParty } from './third-party.js';
-import { listWrittenPlays } from './ask-project.js';
+import { listWrittenPlays, listAllHandlers } from './ask-project.js';
 import { hintIf, foldRepeats } from './shape-findings.js';
 
 /** One name in a `notify`, with its `node` and the `task` that has it. */
@@ -34,20 +34,11 @@ interface Notification {
 
 export function findMissingHandlers({ use: { project } }: LintedFiles): readonly Foldable[] {
   const handlersOf = oncePerObject((play: Play) => handlersOfPlay(project, play));
-  const listAllHandlers = once(
-    () =>
-      new Set(
-        listDistinctScopes(project).flatMap((scope) => [...handlersOfScope(project, scope).names]),
-      ),
-  );
-  const unhandled = new Map<unknown, readonly Notification[]>();
   const findings = new Map<Node, Foldable>();
   // Services are left out, since the handlers of all of them share one play.
   for (const play of listWrittenPlays(project))
     for (const scope of listDistinctScopes(project, [play]))
-      for (const { name, node, task } of memo(unhandled, keyOfFiles(scope), () =>
-        listUnhandled(project, scope),
-      )) {
+      for (const { name, node, task } of listUnhandled(project, scope)) {
         if (findings.get(node)?.diagnostic.severity === 'warning' || handlersOf(play).mayHave(name))
           continue;
         const steps = indexPossibleSteps(project, play, task.source.path).get(task);
@@ -58,10 +49,10 @@ export function findMissingHandlers({ use: { project } }: LintedFiles): readonly
             nearestName(name, handlersOf(play).names) ??
             'add the handler or its role to the play, or remove the name',
         });
-        const mayBeMeant = steps.every(isConditional) && listAllHandlers().has(name);
+        const mayBeMeant = steps.every(isConditional) && listAllHandlers(project).has(name);
         findings.set(
           node,
-          foldRepeats(`${node.source.path}\n${name}`, name, hintIf(mayBeMeant, finding)),
+          foldRepeats(hintIf(mayBeMeant, finding), { key: `${node.source.path}\n${name}`, name }),
         );
       }
   return [...findings.values()];
@@ -71,8 +62,8 @@ export function findMissingHandlers({ use: { project } }: LintedFiles): readonly
  * The names without a template that a scope (a role, or the tasks of a play) notifies, and for which it has no handler
  * itself.
  */
-function listUnhandled(project: Project, scope: TaskScope): readonly Notification[] {
-  return listTasks(project, scope, (text) => text.includes('notify')).flatMap((task) =>
+const listUnhandled = oncePerFiles((project, scope): readonly Notification[] =>
+  listTasks(project, scope, (text) => text.includes('notify')).flatMap((task) =>
     itemsOf(keywordOf(task, 'notify')).flatMap((node) => {
       const name = textOf(node) ?? '';
       const isFine =
@@ -81,5 +72,5 @@ function listUnhandled(project: Project, scope: TaskScope): readonly Notificatio
         ? []
         : { name, node, task: task.node };
     }),
-  );
-}
+  ),
+);

@@ -5,7 +5,7 @@
  */
 import { join, resolve } from 'node:path';
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
-import { locate } from '../../analysis/playbooks/locate-files.js';
+import { locate, startOfPlay } from '../../analysis/playbooks/locate-files.js';
 import { lineOf, type Play, type Project } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -35,18 +35,17 @@ export function findMissingVarsFiles({ use }: LintedFiles): readonly Foldable[] 
   });
 }
 
-function isCertainlyMissing(project: Project, { folder, node }: Play, name: string): boolean {
+function isCertainlyMissing(project: Project, play: Play, name: string): boolean {
   // The name is empty or absolute, or has a variable or a template.
   if (/^$|^[/~]|\$|\{[{%#]/.test(name)) return false;
-  const { system } = project.files;
-  if (locate({ project, folder, file: node.source.path }, 'vars', name).paths.length > 0)
-    return false;
+  const { folder } = play;
+  if (locate(startOfPlay(project, play), 'vars', name).paths.length > 0) return false;
   const mayBeElsewhere = (path: string): boolean =>
     explainKeptOut(project, path, folder.path) !== undefined;
   const inVars = join(folder.path, 'vars');
   return (
     !mayBeElsewhere(resolve(folder.path, name)) &&
-    !(system.kindOf(inVars) === 'folder' && mayBeElsewhere(resolve(inVars, name)))
+    !(project.files.system.kindOf(inVars) === 'folder' && mayBeElsewhere(resolve(inVars, name)))
   );
 }
 
@@ -58,5 +57,5 @@ function report(entry: Node, names: readonly string[], play: Play, writer?: Span
     help: "correct the path, which starts at the playbook's folder, or remove it; if the file is private, add it to `.gitignore`",
   });
   const key = names.map((name) => resolve(play.folder.path, name)).join('\n');
-  return foldRepeats(key, names[0] ?? '', hintIf(writer !== undefined, finding));
+  return foldRepeats(hintIf(writer !== undefined, finding), { key, name: names[0] ?? '' });
 }

@@ -1,10 +1,10 @@
 /**
- * Finds the missing roles, sources of `copy` and files of lookups that are one slip from one that exists:
+ * Finds a missing role, source of `copy` or file of a lookup whose name is one typing mistake from one that exists:
  *
  *     copy: {src: recpies/celadon.txt, dest: /recipe}     # the role has files/recipes/celadon.txt
  *
- * Without such a neighbour, the role may only not be installed and the file may be private. These get a hint from
- * `unread-parts.ts` and `missing-files.ts`.
+ * Without such a near name, a role may just not be installed and a file may be private. `unread-parts.ts` and
+ * `missing-files.ts` then give a hint.
  */
 import { basename, dirname, extname, join } from 'node:path';
 import { classifyPath } from '../../ansible/files/path-kind.js';
@@ -37,6 +37,7 @@ export function findMisspelledPaths(
 
 /** Reports each misspelled role at the first use of its name, where the hint on a missing role would be. */
 function findMisspelledRoles(project: Project): readonly RuleFinding[] {
+  // A gap is a role or file that could not be read. This list has only the first gap for each name.
   const unchecked = new Set(listGaps(project).filter(({ kind }) => kind === 'missing-role'));
   return project.plays.flatMap((play) =>
     contentsOf(project, play).gaps.flatMap((gap) => {

@@ -21,14 +21,13 @@ import { findEntry, type Entry } from '../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { identifyEntry, isOfInventory, type Variable } from './inventory-variables.js';
-import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import type { UnreadFinding } from './name-pairs.js';
 import { isThirdParty } from './third-party.js';
-import { unreadTester, missingReaderTester } from './unread-tests.js';
+import { unreadTester, missingReaderTester } from './possible-readers.js';
 import { openUnsetReads } from './unset-reads.js';
-import { definitionsOf, readsOf } from './ask-project.js';
-import { firstOfEach } from './distinct.js';
+import { definitionsOf, readsOf, listVarsOfPlays } from './ask-project.js';
 import { oncePerKey } from './caches.js';
+import { firstOfEach } from '../../analysis/playbooks/project-files.js';
 
 /** Shorter names, such as `ip` and `id`, are twins by chance. */
 const minLength = 5;
@@ -68,14 +67,7 @@ export function findMisspelled(
     if (mayBeMeant && !isOfInventory(layer)) return [];
     const isDoubtful = isPlausible || (missingRoleMayRead && !layer.kind.startsWith('role_'));
     const message = `nothing reads \`${name}\`${isDoubtful ? ', unless a role that is not installed does' : ''}`;
-    const finding = hideSecret(
-      diagnostic('lint/unread-variable', entry, message, {
-        help: didYouMean(twin),
-        related: [{ span, message: `\`${twin}\` is read here` }],
-      }),
-      entry,
-      twin,
-    );
+    const finding = reportUnread(entry, message, twin, span);
     if (mayBeMeant || isDoubtful) return { diagnostic: asHint(finding), pair };
     // A value that needs the twin has a finding of its own, which names this variable.
     return {
@@ -96,6 +88,15 @@ export function findMisspelled(
     );
 }
 
+/** Reports an entry that nothing reads, and suggests the name `meant`, which is read at `span`. */
+export function reportUnread(entry: Entry, message: string, meant: string, span: Span): Diagnostic {
+  const finding = diagnostic('lint/unread-variable', entry, message, {
+    help: didYouMean(meant),
+    related: [{ span, message: `\`${meant}\` is read here` }],
+  });
+  return hideSecret(finding, entry, meant);
+}
+
 /**
  * Hides the value in excerpts if the `meant` name is that of a secret. A misspelled name, such as `db_pasword`, does
  * not show that itself.
@@ -112,10 +113,9 @@ export function listOfPlays(
   project: Project,
   ofInventory: readonly Variable[],
 ): readonly Variable[] {
-  const { below, above } = listPossibleVars(project);
   const { files } = project;
   const taken = new Set(ofInventory.map(({ entry }) => files.system.realPath(entry.source.path)));
-  const variables = [...below, ...above]
+  const variables = listVarsOfPlays(project)
     .filter(
       ({ vars: { source } }) =>
         !taken.has(files.system.realPath(source.path)) && !files.isInstalled(source.path),

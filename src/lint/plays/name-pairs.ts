@@ -61,7 +61,7 @@ function fold({ unread, meant }: Pair, atSetters: Findings): readonly Foldable[]
   const secrets = atSetters.flatMap((finding) => finding.diagnostic.secrets ?? []);
   return atSetters.map((finding) => ({
     ...finding,
-    ...foldRepeats(`${unread} ${meant}`, unread, { ...finding.diagnostic, secrets }),
+    ...foldRepeats({ ...finding.diagnostic, secrets }, { key: `${unread} ${meant}`, name: unread }),
   }));
 }
 

@@ -3,12 +3,8 @@
  * Loads late: `validate` does not need it.
  */
 import { dirname } from 'node:path';
-import {
-  openVarsUse,
-  type VarsUse,
-  type VarsUseOptions,
-} from '../../analysis/vars-use/vars-use.js';
-import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { openVarsUse, type VarsUseOptions } from '../../analysis/vars-use/vars-use.js';
+import { openTyped } from '../../ansible/layers/open-inventory.js';
 import { openProject, withServices } from '../../analysis/playbooks/project.js';
 import { isFileLayer } from '../../analysis/vars-use/other-uses.js';
 import { openVaultCopies } from '../../analysis/vars-use/vault-copies.js';
@@ -35,6 +31,7 @@ export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'> 
   Pick<VarsUseOptions, 'opened'> &
   Pick<LintedFiles, 'shownFolder'>;
 
+/** Opens the whole project as `use`, and the playbooks that the user has named, or else all, as `named`. */
 export function openLintedProject(
   files: Files,
   inventories: readonly string[],
@@ -65,13 +62,17 @@ export function openProjectRules(
     const inventory = merged ?? openTyped(files, loaded, { whole: resolved });
     for (const [path, file] of decrypted) memo(inventory.varsFiles, path, () => file);
     const included = loaded.workspace.documents.slice(1).map(({ source }) => source.path);
+    // For this inventory, the others of the project count as other environments. Its included files do not.
     const hasOthers = inventories.length > 1 || included.length > 0;
     const use = hasOthers ? project.use.narrowTo(inventory.path, included) : project.use;
-    return openInputs(
-      inventory,
-      inventory.select(everything).value,
-      addServices(project, use, inventory),
-    );
+    // Several inventories share a project, but each adds its own services to it as plays.
+    const services = listServices(inventory);
+    const whole = withServices(use.project, services);
+    return openInputs(inventory, inventory.select(everything).value, {
+      ...project,
+      use: { ...use, project: whole },
+      named: project.named === use.project ? whole : withServices(project.named, services),
+    });
   };
   return {
     levels: readConfiguredLevels(system),
@@ -89,21 +90,6 @@ export function openProjectRules(
         decrypted.set(path, await matchCopies(opened));
       }
     },
-  };
-}
-
-/**
- * Adds the services of an inventory to the project as plays. Several inventories share a project, but each has its own
- * services.
- */
-function addServices(linted: LintedProject, use: VarsUse, inventory: OpenInventory): LintedProject {
-  const { named } = linted;
-  const services = listServices(inventory);
-  const project = withServices(use.project, services);
-  return {
-    ...linted,
-    use: { ...use, project },
-    named: named === use.project ? project : withServices(named, services),
   };
 }
 

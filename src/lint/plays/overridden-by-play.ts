@@ -13,7 +13,7 @@ import { findUses, lineAround } from '../../analysis/search/uses.js';
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { isFileLayer, isLink } from '../../analysis/vars-use/other-uses.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
-import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import { stringsAt } from '../../analysis/playbooks/fields.js';
 import { describePlay, type Play, type Project } from '../../analysis/playbooks/model.js';
 import { findFirstRead } from '../../analysis/playbooks/reads.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
@@ -22,16 +22,16 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { spanOf, textAt } from '../../base/source/source.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { isShown } from '../is-shown.js';
 import { openDoubts } from '../precedence/doubts.js';
 import { isLoadedByPlay } from '../precedence/overrides.js';
-import { asHint, unlessRefuted } from '../seriousness.js';
+import { unlessRefuted } from '../seriousness.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { findLosses, type Loss } from './play-losses.js';
 import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { oncePerKey } from './caches.js';
+import { hintIf } from './shape-findings.js';
 
 export function findOverriddenByPlay(
   files: LintedFiles,
@@ -41,6 +41,7 @@ export function findOverriddenByPlay(
   const { use, sources } = files;
   const maps = new Set(listPossibleVars(project).above.map(({ vars }) => vars));
   const names = new Set([...maps].flatMap(({ entries }) => entries).map(({ key }) => key));
+  // Values for all hosts are left out, since a play may well mean to replace them.
   const variables = listVariables(files, hosts).filter(
     ({ name, layer, entry }) =>
       names.has(name) &&
@@ -77,7 +78,7 @@ function doubtFinder(
   if (linted.inventory.unreadSources.length === 0) return () => undefined;
   const doubts = openDoubts(files, linted);
   const findDoubtOfPlay = oncePerObject(({ node }: Play) =>
-    stringsIn(itemsOf(nodeAt(node, 'hosts')))
+    stringsAt(node, 'hosts')
       .flatMap((pattern) => pattern.split(/[\s,:&!]+/))
       .filter((name) => name !== '' && name !== 'all')
       .map((name) =>
@@ -85,21 +86,17 @@ function doubtFinder(
       )
       .find(Boolean),
   );
-  const findDoubtfulReader = oncePerKey((name) =>
-    project.plays.find(
+  const findDoubtOfReader = oncePerKey((name) => {
+    const reader = project.plays.find(
       (play) =>
         findDoubtOfPlay(play) !== undefined &&
         contentsOf(project, play).scopes.some((scope) => findFirstRead(project, scope, name)),
-    ),
-  );
-  return ({ name, layer }, { hosts }) => {
-    const doubtOfValue =
-      layer.name === undefined
-        ? doubts.ofMembers('host_vars', [...hosts][0] ?? '')
-        : doubts.ofMembers('group_vars', layer.name);
-    const reader = doubtOfValue === undefined ? findDoubtfulReader(name) : undefined;
-    return reader === undefined ? doubtOfValue : findDoubtOfPlay(reader);
-  };
+    );
+    return reader && findDoubtOfPlay(reader);
+  });
+  return ({ name, layer }, { hosts: [host = ''] }) =>
+    doubts.ofMembers(layer.name === undefined ? 'host_vars' : 'group_vars', layer.name ?? host) ??
+    findDoubtOfReader(name);
 }
 
 /** Whether the file of a variable is a link, or is also loaded in another way. Other hosts may then get the value. */
@@ -131,7 +128,7 @@ function report(
     describePlay(play),
   ].join('\n');
   return {
-    diagnostic: isUsed ? asHint(finding) : finding,
+    diagnostic: hintIf(isUsed, finding),
     fold: { key, name, hosts: [...hosts], describe },
   };
 }

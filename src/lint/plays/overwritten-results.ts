@@ -47,8 +47,10 @@ function checkTaskList(tasks: readonly Task[]): readonly Foldable[] {
   const conditional = tasks.filter(
     (task) => nodeAt(task.node, 'register') && listConditions(task).length > 0,
   );
+  // Only a name that several tasks with a condition register can be lost.
   const byName = groupedBy(conditional, ({ node }) => textOf(nodeAt(node, 'register')));
   const unread = new Map<string, Registration>();
+  // The position of the last task that leads to another file. That file may read any earlier result.
   let mayBeReadUpTo = -1;
   for (const [index, task] of tasks.entries()) {
     const name = nodeAt(task.node, 'register');
@@ -59,11 +61,11 @@ function checkTaskList(tasks: readonly Task[]): readonly Foldable[] {
       unread.set(key, { task, index, name, lost: isLost ? earlier.name : undefined });
     for (const { name: word, span } of unread.size === 0 ? [] : listReads(task)) {
       const result = unread.get(word);
+      // A reader with all the conditions of the later task is skipped with it, and so misses nothing.
       if (result?.lost && needsContent(span) && mayRunAlone(task, result.task) && !isRescue(task))
         findings.push(report(word, result.name, result.lost, span));
       unread.delete(word);
     }
-    // Another file may read any result.
     if (isInclude(task) || task.action === 'template') mayBeReadUpTo = index;
   }
   return findings;

@@ -1,8 +1,12 @@
 /**
- * Finds a range of names in the `hosts` of a play. Only an inventory expands `node[05:12]`. In a pattern, brackets
- * at the end count positions in the group `node`, and elsewhere they stand for one character, as in a shell.
- * Brackets are taken for a range if a number has a leading zero, or if the first and the last name are hosts.
- * If the group has all these positions too, as with `web[1:2]`, they may be meant, and the finding is a hint.
+ * Finds a range of names in the `hosts` of a play:
+ *
+ *     hosts: node[05:12]    # not node05 to node12, but the positions 5 to 12 of the group `node`
+ *
+ * Only an inventory expands such a range. In a pattern, brackets at the end count positions, and elsewhere they stand
+ * for one character, as in a shell. The brackets are taken for a range if a number has a leading zero, or if the first
+ * and the last name are hosts. If the group has all these positions too, as with `web[1:2]`, they may be meant, and the
+ * finding is a hint.
  */
 import { matchHosts } from '../../ansible/output/host-pattern.js';
 import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
@@ -13,9 +17,9 @@ import type { Spanned } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
 import { expandRange } from '../../inventory/model/host-range.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
-import { firstOfEach } from './distinct.js';
 import { hintIf } from './shape-findings.js';
 import { keyOfSpan } from '../../analysis/answers/join-answers.js';
+import { firstOfEach } from '../../analysis/playbooks/project-files.js';
 
 /** Such as `[05:12]`, `[1-3]`, `[0:8:2]` or `[a:f]`. */
 const range = /\[(?:\d+[:-]\d+|[a-z]:[a-z])(?::\d+)?\]/i;

@@ -2,7 +2,6 @@
  * Lists the gaps of a project: the playbooks, roles and files that its plays need, and that are missing, encrypted,
  * invalid or too large to read.
  */
-import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
 import { noteCut } from '../../analysis/playbooks/locate-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -10,20 +9,20 @@ import { distinctGaps, type Gap } from '../../analysis/playbooks/project-files.j
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { listUnreadTasks } from '../conditions/written-conditions.js';
+import { listVarsOfPlays } from './ask-project.js';
 
-export const listGaps = oncePerObject((project: Project): readonly Gap[] => {
-  const { below, above } = listPossibleVars(project);
-  return distinctGaps([
+export const listGaps = oncePerObject((project: Project): readonly Gap[] =>
+  distinctGaps([
     ...project.gaps,
     ...project.plays.flatMap((play) => contentsOf(project, play).gaps),
-    ...[...below, ...above].flatMap(({ gap }) => gap ?? []),
+    ...listVarsOfPlays(project).flatMap(({ gap }) => gap ?? []),
     ...project.plays.flatMap((play) => contentsOf(project, play).untried),
     ...listNamedFiles(project).flatMap(({ isCut, text, span }) =>
       isCut === true ? noteCut(project.files, text, span) : [],
     ),
     ...listUnreadTasks(project),
-  ]);
-});
+  ]),
+);
 
 /** The paths of the playbooks that could not be read or have a wrong shape. */
 export const listInvalidPlaybooks = oncePerObject(

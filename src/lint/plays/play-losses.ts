@@ -64,6 +64,7 @@ export function findLosses(
     for (const name of contested)
       for (const [variable, hosts] of groupByValue(certain)(name)) {
         const { play } = scope;
+        // Only the first play that loses a value is reported.
         if ((losses.get(variable)?.play ?? play) !== play) continue;
         const read = findRead(scope, name);
         const rival = read && findRival(above, variable, combines);
@@ -120,12 +121,14 @@ function lossConfirmer(
 
 /** Returns a function that finds the first place where a scope reads a variable. */
 function readFinder(project: Project): (scope: TaskScope, name: string) => Span | undefined {
+  // Uses of a role with the same files share their answers.
   const finders = new Map<unknown, (name: string) => Span | undefined>();
   return (scope, name) => {
     const key = scope.use === undefined ? scope : keyOfFiles(scope);
-    return memo(finders, key, () => oncePerKey((wanted) => findFirstRead(project, scope, wanted)))(
-      name,
+    const find = memo(finders, key, () =>
+      oncePerKey((wanted) => findFirstRead(project, scope, wanted)),
     );
+    return find(name);
   };
 }
 
@@ -139,7 +142,7 @@ function valueGrouper(
   byName: ReadonlyMap<string, readonly Variable[]>,
 ): (hosts: readonly HostLayers[]) => (name: string) => HostsByValue {
   const byEntry = new Map(
-    [...byName.values()].flat().map((candidate) => [identifyEntry(candidate.entry), candidate]),
+    [...byName.values()].flat().map((variable) => [identifyEntry(variable.entry), variable]),
   );
   const valueOf = oncePerObject(({ layers }: HostLayers) =>
     oncePerKey((name) => {

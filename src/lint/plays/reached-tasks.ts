@@ -6,7 +6,7 @@
 import { listLoadingPlays } from '../../analysis/file-users/loaded-places.js';
 import type { Step } from '../../analysis/traces/steps.js';
 import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
-import { flagOf, itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import { flagOf, itemsOf, stringsIn, stringsAt } from '../../analysis/playbooks/fields.js';
 import type { Project, TaskScope } from '../../analysis/playbooks/model.js';
 import { listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
 import { keywordOf } from '../../analysis/playbooks/tasks.js';
@@ -47,7 +47,10 @@ export function isConditional(step: Step): boolean {
   return listEnclosing(step).some((owner) => nodeAt(owner, 'when') !== undefined);
 }
 
-/** Whether a play gets to a scope only through a role that is not on Ansible's search path, and was guessed. */
+/**
+ * Whether a play gets to a task or role only through a role that is not on Ansible's search path, so that its folder
+ * was guessed.
+ */
 export function isGuessed({ use, parents }: Pick<TaskScope, 'use' | 'parents'>): boolean {
   return [use, ...parents].some((each) => each?.role.needs !== undefined);
 }
@@ -60,9 +63,10 @@ export function isLoaded(step: Step): boolean {
 /** Whether a task of the play may notify the handler of a step. */
 function isNotified(step: Step): boolean {
   const { project } = step.run.interpreter;
-  const names = listEnclosing(step).flatMap((owner) =>
-    stringsIn([nodeAt(owner, 'name') ?? [], itemsOf(nodeAt(owner, 'listen'))].flat()),
-  );
+  const names = listEnclosing(step).flatMap((owner) => [
+    ...stringsAt(owner, 'name'),
+    ...stringsAt(owner, 'listen'),
+  ]);
   const notified = listDistinctScopes(project, [step.play])
     .flatMap((scope) => listTasks(project, scope, (text) => text.includes('notify')))
     .flatMap((task) => stringsIn(itemsOf(keywordOf(task, 'notify'))));

@@ -1,6 +1,6 @@
 /**
- * Finds the values that the `argument_specs` of a role refuse, such as `state: stoped` for an option with `choices:
- * [started, stopped]`. An option that nothing sets is left to the rules for undefined variables.
+ * Finds the values that the `argument_specs` of a role refuse, such as `state: stoped` for an option with
+ * `choices: [started, stopped]`. An option that nothing sets is left to the rules for undefined variables.
  */
 import { openCatalog } from '../../analysis/catalog/catalog.js';
 import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';

@@ -15,6 +15,7 @@ export interface Rival {
   readonly rule: string;
 }
 
+/** The kinds of maps whose win is reported, each with its rule in the words of the message. */
 const winningKinds: Readonly<Partial<Record<PlayLayer['kind'], string>>> = {
   play_vars: 'play `vars` win',
   vars_files: '`vars_files` win',

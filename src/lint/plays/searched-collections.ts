@@ -4,23 +4,20 @@
  */
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { readCollectionName } from '../../analysis/playbooks/collections.js';
-import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import { stringsAt } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { readMeta } from '../../analysis/playbooks/roles.js';
-import { listTaskFiles } from '../../analysis/playbooks/scope-files.js';
-import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { listTaskFiles, listScopes } from '../../analysis/playbooks/scope-files.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Node } from '../../formats/yaml/node.js';
 import type { TaskList } from './checked-tasks.js';
 
 export function listSearched(project: Project, list: TaskList, task: Task): readonly string[] {
   const { files } = project;
   const { role } = classifyPath(project, list.path);
   return [
-    ...[list.play, ...task.blocks, task.node].flatMap(readKeyword),
+    ...[list.play, ...task.blocks, task.node].flatMap((owner) => stringsAt(owner, 'collections')),
     ...(role ? readMeta(files, { name: '', path: role, collection: undefined }).collections : []),
     ...(list.play ? [] : (indexInherited(project).get(list.path) ?? [])),
     ...pathAndParents(list.path).flatMap(
@@ -29,27 +26,21 @@ export function listSearched(project: Project, list: TaskList, task: Task): read
   ];
 }
 
-function readKeyword(owner: Node | undefined): readonly string[] {
-  return stringsIn(itemsOf(nodeAt(owner, 'collections')));
-}
-
 /** Maps each file of tasks to the collections of the plays and roles that lead to it. */
 const indexInherited = oncePerObject((project: Project) => {
   const { files } = project;
   const index = new Map<string, Set<string>>();
-  for (const play of project.plays)
-    for (const scope of contentsOf(project, play).scopes) {
-      const uses = [...scope.parents, ...(scope.use ? [scope.use] : [])];
-      const names = [
-        ...readKeyword(play.node),
-        ...uses.flatMap(({ role, node }) => [
-          ...readKeyword(node),
-          ...readMeta(files, role).collections,
-        ]),
-      ].filter((name) => name !== 'ansible.legacy');
-      for (const path of names.length === 0 ? [] : listTaskFiles(project, scope))
-        for (const name of names)
-          memo(index, files.system.realPath(path), () => new Set()).add(name);
-    }
+  for (const scope of listScopes(project)) {
+    const uses = [...scope.parents, ...(scope.use ? [scope.use] : [])];
+    const names = [
+      ...stringsAt(scope.play.node, 'collections'),
+      ...uses.flatMap(({ role, node }) => [
+        ...stringsAt(node, 'collections'),
+        ...readMeta(files, role).collections,
+      ]),
+    ].filter((name) => name !== 'ansible.legacy');
+    for (const path of names.length === 0 ? [] : listTaskFiles(project, scope))
+      for (const name of names) memo(index, files.system.realPath(path), () => new Set()).add(name);
+  }
   return index;
 });

@@ -1,4 +1,7 @@
-/** The last steps by which many rules make a finding of a diagnostic. */
+/**
+ * Two steps that many rules take with a diagnostic before they return it: lowering it to a hint, and letting its
+ * repeats print as one finding.
+ */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { asHint } from '../seriousness.js';
@@ -9,9 +12,12 @@ export function hintIf(mayBeIntended: boolean, finding: Diagnostic): Diagnostic 
 }
 
 /**
- * Makes the findings with the same `key` print as one. That one keeps its message, and points at the place of each other
- * finding with "also `name`".
+ * Makes the findings with the same `key` print as one. The first keeps its message, and points at each of the others
+ * with the words "also `name`".
  */
-export function foldRepeats(key: string, name: string, diagnostic: Diagnostic): Foldable {
-  return { diagnostic, fold: { key, name, describe: () => diagnostic.message } };
+export function foldRepeats(
+  diagnostic: Diagnostic,
+  repeat: { key: string; name: string },
+): Foldable {
+  return { diagnostic, fold: { ...repeat, describe: () => diagnostic.message } };
 }

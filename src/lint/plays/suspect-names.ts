@@ -33,22 +33,24 @@ const resultTest = /^(?:changed|failed|skipped|succeeded)$/;
 
 export function listSuspects({ use: { project }, sources }: LintedFiles): readonly Suspect[] {
   if (project.plays.length === 0) return [];
-  const set = listSetNames(project, sources);
-  const isResultByName = new Map<string, boolean>();
+  const setNames = listSetNames(project, sources);
+  const unset = new Set<string>();
+  const results = new Set<string>();
   for (const statements of listStatements(project))
     walkExpressions(statements, (node) => {
       const { through, steps: [first, key] = [] } =
         readAccess(node.type === 'test' ? node.value : node) ?? {};
-      if (through !== 'name' || first?.word === undefined || set.has(first.word)) return;
+      if (through !== 'name' || first?.word === undefined || setNames.has(first.word)) return;
       const isResult = key
         ? resultKey.test(key.word ?? '')
         : node.type === 'test' && resultTest.test(node.name);
-      isResultByName.set(first.word, isResult || isResultByName.get(first.word) === true);
+      unset.add(first.word);
+      if (isResult) results.add(first.word);
     });
-  const names = [...isResultByName.keys()].filter((name) => !isGiven(name) && !isModuleFact(name));
-  const listNear = openNearNames(names, set);
+  const names = [...unset].filter((name) => !isGiven(name) && !isModuleFact(name));
+  const listNear = openNearNames(names, setNames);
   return names.flatMap((name) => {
-    const isResult = isResultByName.get(name) === true;
+    const isResult = results.has(name);
     const similar = listSimilar(name, listNear(name), isResult);
     return isResult || similar.length > 0 ? { name, similar, isResult } : [];
   });
@@ -71,7 +73,7 @@ function listSimilar(
 }
 
 function readSources({ files }: Project, paths: readonly string[]): readonly Source[] {
-  return paths.flatMap((path) => files.readIf(path, () => true) ?? []);
+  return paths.flatMap((path) => files.readIf(path) ?? []);
 }
 
 const keysOfFiles = new WeakMap<readonly string[], ReadonlySet<string>>();

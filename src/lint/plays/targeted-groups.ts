@@ -7,8 +7,7 @@ import { compileGlob } from '../../inventory/patterns/glob.js';
 import { buildGroups } from '../../inventory/resolve/groups.js';
 import { listGroupReads } from '../../analysis/playbooks/computed-groups.js';
 import { fitsPattern } from '../../analysis/jinja/name-pattern.js';
-import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
+import { stringsAt } from '../../analysis/playbooks/fields.js';
 import { canCreate, listCreated, listFillers } from '../../analysis/playbooks/run-time.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
@@ -18,13 +17,13 @@ import { textAt, type Span } from '../../base/source/source.js';
 import { regexMatcher } from '../../formats/jinja/expressions.js';
 import type { Resolution } from '../../inventory/pipeline.js';
 import type { ProjectRules } from '../linted.js';
-import { firstOfEach } from './distinct.js';
+import { firstOfEach } from '../../analysis/playbooks/project-files.js';
 
 /** Returns a function that finds a play that targets a group, or a task that fills or reads it. */
 export function findTargets({ project, text }: VarsUse): (group: string) => Span | undefined {
   const patterns = once(() =>
     project.plays.flatMap(({ node }) =>
-      stringsIn(itemsOf(nodeAt(node, 'hosts')))
+      stringsAt(node, 'hosts')
         .flatMap((pattern) =>
           pattern.startsWith('~') ? pattern : pattern.split(/[^\p{L}\w.*?-]+/u),
         )

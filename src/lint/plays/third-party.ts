@@ -1,4 +1,7 @@
-/** Tells the files of installed roles and collections from the project's own. */
+/**
+ * Tells the files of installed roles and collections from the project's own. Most rules skip the former, since users do
+ * not edit them.
+ */
 import { join } from 'node:path';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { isWithin } from '../../base/source/relative-path.js';

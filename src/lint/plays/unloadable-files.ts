@@ -9,15 +9,10 @@ import { isNotForAnsible } from '../../analysis/vars-use/project-text.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
-import { locateForTask, type Located } from '../../analysis/playbooks/locate-files.js';
 import type { Project, TaskScope } from '../../analysis/playbooks/model.js';
 import { findRoleFiles } from '../../analysis/playbooks/roles.js';
-import {
-  listDistinctScopes,
-  listTasks,
-  type PlacedTask,
-} from '../../analysis/playbooks/scope-files.js';
-import { importsTasks, includesTasks, nameOfFile } from '../../analysis/playbooks/tasks.js';
+import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
+import { importsTasks, type Task } from '../../analysis/playbooks/tasks.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { textAt } from '../../base/source/source.js';
@@ -25,8 +20,9 @@ import { startsWithItem } from '../conditions/written-conditions.js';
 import { failsPlay, hasStep, isGuessed, isLoaded } from './reached-tasks.js';
 import { isThirdParty } from './third-party.js';
 import { findYamlFault, type YamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
-import { listPlayFolders } from './ask-project.js';
+import { listPlaybookFolders } from './ask-project.js';
 import { listInvalidPlaybooks } from './play-gaps.js';
+import { indexIncludes } from '../../analysis/names/read-surroundings.js';
 
 /** Maps the real path of each file to its first fault. */
 export const listUnloadableFiles = oncePerObject((use: VarsUse): ReadonlyMap<string, YamlFault> => {
@@ -53,19 +49,20 @@ export const listUnloadableFiles = oncePerObject((use: VarsUse): ReadonlyMap<str
 export function isLoadedByPlay(use: VarsUse, path: string): boolean {
   const { project } = use;
   const isThisFile = (other: string): boolean => project.files.system.realPath(other) === path;
-  const leadsHere = ({ paths, isTemplated }: Located): boolean =>
-    paths.some(isThisFile) &&
-    (!isTemplated || (liesWhereLoaded(project, path) && !mayBeNeverLoaded(use, path)));
-  const isIncludedBy = (task: PlacedTask): boolean =>
-    includesTasks(task) &&
-    leadsHere(locateForTask(task.place, 'tasks', nameOfFile(task), task)) &&
-    (importsTasks(task) ? hasStep(project, task.node, isLoaded) : failsPlay(project, task.node));
+  const isMeant = (isTemplated: boolean): boolean =>
+    !isTemplated || (liesWhereLoaded(project, path) && !mayBeNeverLoaded(use, path));
+  // Ansible loads an import with its playbook, and an include only when the task runs.
+  const loads = (task: Task): boolean =>
+    importsTasks(task) ? hasStep(project, task.node, isLoaded) : failsPlay(project, task.node);
   return (
-    listNamedFiles(project).some(leadsHere) ||
+    listNamedFiles(project).some(
+      ({ paths, isTemplated }) => paths.some(isThisFile) && isMeant(isTemplated),
+    ) ||
     listDistinctScopes(project).some(
-      (scope) =>
-        (!isGuessed(scope) && listRoleFiles(project, scope).some(isThisFile)) ||
-        listTasks(project, scope, (text) => /include|import_tasks/.test(text)).some(isIncludedBy),
+      (scope) => !isGuessed(scope) && listRoleFiles(project, scope).some(isThisFile),
+    ) ||
+    (indexIncludes(project).get(path) ?? []).some(
+      ({ task, isTemplated }) => isMeant(isTemplated) && loads(task),
     )
   );
 }
@@ -105,13 +102,14 @@ function hasYamlName(path: string): boolean {
  */
 function liesWhereLoaded(project: Project, path: string): boolean {
   const { kind, role, home = '', inner } = classifyPath(project, path);
-  const isBesidePlaybook = listPlayFolders(project).has(home);
+  const isBesidePlaybook = listPlaybookFolders(project).has(home);
+  const isVarsName = hasYamlName(path) || extname(path) === '';
   switch (kind) {
     case 'group_vars':
-      return hasYamlName(path) || extname(path) === '';
+      return isVarsName;
     case 'host_vars':
       // The name of a host may have dots, as `db1.example.org` has.
-      return hasYamlName(path) || extname(path) === '' || /^[\w-]+(?:\.[\w-]+){2,}$/.test(inner);
+      return isVarsName || /^[\w-]+(?:\.[\w-]+){2,}$/.test(inner);
     case 'meta':
       return role !== undefined && /^(?:main|argument_specs)\.ya?ml$/.test(inner);
     case 'defaults':

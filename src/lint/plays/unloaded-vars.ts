@@ -19,15 +19,15 @@ import type { Project } from '../../analysis/playbooks/model.js';
 import { walkProject } from '../../analysis/playbooks/project-walk.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { textAt, type Source } from '../../base/source/source.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
-import { listPlayFolders } from './ask-project.js';
+import { listPlaybookFolders } from './ask-project.js';
 import { isSamePath } from './places.js';
+import { listVarsFolders } from '../../analysis/playbooks/all-files.js';
 
 export function findUnloadedVars(
   { use, playbookDir }: LintedFiles,
@@ -36,10 +36,11 @@ export function findUnloadedVars(
   const { project } = use;
   const { system, all } = project.files;
   const { inventoryFolders, varsRoot, readsVarsFiles } = inventory.readSettings(undefined);
-  const playFolders = [...listPlayFolders(project)];
+  const playFolders = [...listPlaybookFolders(project)];
   const isSearchCut = project.gaps.some(({ kind }) => kind === 'limit');
   if (playFolders.length === 0 || isSearchCut || varsRoot !== 'top' || !readsVarsFiles) return [];
   const config = all.config();
+  // The folders whose `group_vars` and `host_vars` some run of Ansible loads.
   const loadedParents = [
     ...inventoryFolders,
     ...project.inventoryFolders,
@@ -51,9 +52,11 @@ export function findUnloadedVars(
     loadedParents.some((parent) =>
       isSamePath(project, resolve(system.cwd, parent, basename(folder)), folder),
     );
+  // The folders that the help suggests.
   const betterParents = [
     ...new Set([...inventoryFolders.slice(0, 1), ...(playFolders.length === 1 ? playFolders : [])]),
   ];
+  // Ansible reads the hosts in the subfolders of an inventory's folder, but not the variables beside them.
   const subfolders = inventory.sourceFiles
     .map(({ path }) => dirname(path))
     .filter(
@@ -105,8 +108,7 @@ function listTopFolders(
   const { system, all } = files;
   const { file } = all.config();
   const tops = [root, file ? dirname(file.path) : runFolder(system), ...otherParents];
-  return [...new Set(tops.map((top) => system.realPath(top)))]
-    .flatMap((top) => varsKinds.map((kind) => join(top, kind)))
+  return listVarsFolders(files, [...new Set(tops.map((top) => system.realPath(top)))])
     .filter((folder) => system.kindOf(folder) === 'folder' && files.isOwn(folder))
     .map((folder) => ({
       folder,
@@ -124,7 +126,7 @@ function mayHaveReader({ files, root, playbooks }: Project, folder: string): boo
     const path = join(folder, name);
     if (name.startsWith('.') || isNeverInventory(path) || readPlaybooks.has(path)) return false;
     if (files.system.kindOf(path) !== 'file') return false;
-    const source = files.readIf(path, () => true);
+    const source = files.readIf(path);
     return /hosts|inventory/.test(name) || (source !== undefined && findKind(source) !== 'other');
   };
   return (

@@ -23,12 +23,12 @@ import { didYouMean } from '../../base/text/suggest.js';
 import { findTwins } from '../../base/text/twins.js';
 import { constructedGroup, safeName } from '../../inventory/model/safe-name.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
-import { asHint } from '../seriousness.js';
 import { findPatternRanges } from './pattern-ranges.js';
 import { findTargets } from './targeted-groups.js';
-import { firstOfEach } from './distinct.js';
 import { oncePerRun } from './caches.js';
 import { keyOfSpan } from '../../analysis/answers/join-answers.js';
+import { firstOfEach } from '../../analysis/playbooks/project-files.js';
+import { hintIf } from './shape-findings.js';
 
 type Kind = VarsFolder['kind'];
 /** The names of the groups and of the hosts of the inventory, under the folder that has their variables files. */
@@ -40,7 +40,7 @@ const listOwners = oncePerObject(({ inventory }: LintedHosts): Owners => ({
 }));
 
 /** The names that the inventory lacks, and the findings for those that have a twin. Several rules share them. */
-const searchOf = oncePerRun((files, hosts: LintedHosts) => {
+const analyseNames = oncePerRun((files: LintedFiles, hosts: LintedHosts) => {
   const unmatched = listUnmatched(files, hosts);
   // Usually, a play that names a group shows that the group may exist. That must not excuse the names in question.
   const use: VarsUse = {
@@ -54,7 +54,7 @@ const searchOf = oncePerRun((files, hosts: LintedHosts) => {
 
 /** Whether this rule warns of a name, so that no other needs to. */
 export function isReportedAsSlip(files: LintedFiles, hosts: LintedHosts, name: string): boolean {
-  return searchOf(files, hosts).misspelled.get(name)?.severity === 'warning';
+  return analyseNames(files, hosts).misspelled.get(name)?.severity === 'warning';
 }
 
 /** Whether the inventory lacks a group, and no task, unread source or other inventory may provide it. */
@@ -72,26 +72,29 @@ function isGroup(hosts: LintedHosts, name: string): boolean {
   return name === 'ungrouped' || listOwners(hosts).group_vars.has(name);
 }
 
-/** A name that has a variables file is reported with that file. */
+/**
+ * Reports the misspelled names, and the files in `group_vars` and `host_vars` that belong to no group or host. Where
+ * both are about one name, one finding explains the other.
+ */
 export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
-  const { unmatched, use, misspelled } = searchOf(files, hosts);
+  const { unmatched, use, misspelled } = analyseNames(files, hosts);
   const isTyped = hosts.inventory.format === 'typed';
   const owners = { ...listOwners(hosts), findUnread: hosts.findUnread, isTyped };
   const unused = findUnusedVarsFiles(use, files.folders, owners);
   const byOwner = groupedBy(unused, ({ owner }) => owner);
   const ofFiles = unused.map(({ owner = '', ...finding }): Foldable => {
     const targets = unmatched.get(owner);
-    const ofName = misspelled.get(owner);
+    const slip = misspelled.get(owner);
     if (targets === undefined) return { diagnostic: finding };
     const describe = (names: readonly string[]): string =>
       `${someNames(names)} are for \`${owner}\`, which the inventory lacks`;
     return {
       diagnostic: {
         ...finding,
-        ...(ofName?.help && { help: ofName.help }),
+        ...(slip?.help && { help: slip.help }),
         related: relateTargets(targets),
       },
-      explainedBy: ofName?.severity === 'warning' && finding.severity === 'hint' ? [ofName] : [],
+      explainedBy: slip?.severity === 'warning' && finding.severity === 'hint' ? [slip] : [],
       fold: { key: owner, name: finding.span.source.name, describe },
     };
   });
@@ -146,7 +149,9 @@ function findMisspelled(
   const findings = new Map<string, Diagnostic>();
   for (const [name, targets] of unmatched) {
     const kinds = listKinds(targets);
+    // Ansible and `constructed` replace characters such as `-` in the name of a group.
     const renamed = [safeName(name), constructedGroup(name)];
+    // A twin in the same pattern, as in `web:webs`, shows that both names are meant.
     const candidates = [...renamed, ...(twins.get(name) ?? [])].filter(
       (twin) =>
         twin !== 'all' &&
@@ -155,6 +160,7 @@ function findMisspelled(
     );
     if (candidates.length === 0) continue;
     const supply = findSupply(files.use, hosts, name, kinds);
+    // A twin that nothing uses is the strongest sign, so only an unread source then leaves a doubt.
     const unused = candidates.find((twin) => !isInUse(twin));
     const mayBeMeant = supply.isElsewhere || name.length < minLength;
     const twin = unused ?? (mayBeMeant ? undefined : candidates[0]);
@@ -247,5 +253,5 @@ function report(
     help,
     related: relateTargets(targets, 1),
   });
-  return doubt ? asHint(finding) : finding;
+  return hintIf(doubt !== undefined, finding);
 }

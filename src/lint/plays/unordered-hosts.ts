@@ -27,7 +27,10 @@ export function findPicksByChance(files: LintedFiles, hosts: LintedHosts): reado
   ];
   // A text that several plays use is listed several times.
   return lastOfEach(picks, ({ span }) => keyOfSpan(span)).map((pick) =>
-    foldRepeats(pick.group, pick.group, hintIf(pick.group === 'all', reportPick(inventory, pick))),
+    foldRepeats(hintIf(pick.group === 'all', reportPick(inventory, pick)), {
+      key: pick.group,
+      name: pick.group,
+    }),
   );
 }
 

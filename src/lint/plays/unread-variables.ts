@@ -19,9 +19,9 @@ import { didYouMean, nearest } from '../../base/text/suggest.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listVariables, type Variable } from './inventory-variables.js';
-import { findMisspelled, hideSecret } from './misspelled-variables.js';
+import { findMisspelled, hideSecret, reportUnread } from './misspelled-variables.js';
 import { joinPairs, type UnreadFinding } from './name-pairs.js';
-import { unreadTester, missingReaderTester } from './unread-tests.js';
+import { unreadTester, missingReaderTester } from './possible-readers.js';
 import { openUnsetReads, type UnsetRead } from './unset-reads.js';
 import { hintIf } from './shape-findings.js';
 import { keyOfSpan } from '../../analysis/answers/join-answers.js';
@@ -31,6 +31,9 @@ interface RoleNames {
   readonly role: Role;
   readonly defaults: readonly string[];
 }
+
+/** The roles whose defaults have the same prefix. */
+type RolesOfPrefix = readonly [RoleNames, ...RoleNames[]];
 
 /** The fewest defaults of a role that must share a prefix. */
 const minPrefixed = 3;
@@ -58,8 +61,9 @@ export function findUnreadVariables(
   const reachesMissing = missingReaderTester(project, hosts);
   const mayHavePrefix = (name: string): boolean =>
     name.includes('_') && !isOfMissingRole(project, name) && !startsWithGroup(name, groupNames);
-  const findRoles = ({ name }: Variable): readonly RoleNames[] | undefined =>
+  const findRoles = ({ name }: Variable): RolesOfPrefix | undefined =>
     mayHavePrefix(name) ? byPrefix.get(firstWord(name)) : undefined;
+  // The variables that have the prefix of a role's defaults.
   const withPrefix = variables.flatMap((variable) => {
     const roles = findRoles(variable);
     if (roles === undefined || !isUnread(variable)) return [];
@@ -104,18 +108,18 @@ function startsWithGroup(name: string, groups: ReadonlySet<string>): boolean {
   return [...name.matchAll(/_|$/g)].some(({ index }) => groups.has(name.slice(0, index)));
 }
 
+/**
+ * Reports a variable together with the similar name that a role reads. `mayBeRead` is true if a missing role may read
+ * the variable.
+ */
 function reportMeant(
   { name, entry }: Variable,
   meant: UnsetRead,
   mayBeRead: boolean,
 ): UnreadFinding {
   const message = `nothing reads \`${name}\`, while the role \`${meant.role.name}\` reads \`${meant.name}\`, which nothing sets`;
-  const finding = diagnostic('lint/unread-variable', entry, message, {
-    help: didYouMean(meant.name),
-    related: [{ span: meant.span, message: `\`${meant.name}\` is read here` }],
-  });
   return {
-    diagnostic: hideSecret(finding, entry, meant.name),
+    diagnostic: reportUnread(entry, message, meant.name, meant.span),
     pair: { unread: name, meant: meant.name, mayBeRead },
   };
 }
@@ -124,35 +128,34 @@ function reportMeant(
  * For roles with the same prefix, maps what follows it in each default (`workers` for `nginx_workers`) to the first
  * role that has this default.
  */
-const indexEndings = oncePerObject(
-  (roles: readonly RoleNames[]): ReadonlyMap<string, RoleNames> => {
-    const prefix = `${findPrefix(roles[0]?.defaults ?? []) ?? ''}_`;
-    const entries = roles.flatMap((role) =>
-      role.defaults.flatMap((key) =>
-        key.startsWith(prefix) ? [[key.slice(prefix.length), role] as const] : [],
-      ),
-    );
-    return new Map(entries.reverse());
-  },
-);
+const indexEndings = oncePerObject((roles: RolesOfPrefix): ReadonlyMap<string, Role> => {
+  const prefix = `${findPrefix(roles[0].defaults) ?? ''}_`;
+  const entries = roles.flatMap(({ role, defaults }) =>
+    defaults.flatMap((key) =>
+      key.startsWith(prefix) ? [[key.slice(prefix.length), role] as const] : [],
+    ),
+  );
+  return new Map(entries.reverse());
+});
 
+/** Reports a variable that has the prefix of `roles`, and suggests the most similar of their defaults. */
 function report(
   { name, entry }: Variable,
-  roles: readonly RoleNames[],
+  roles: RolesOfPrefix,
   mayBeRead: boolean,
 ): UnreadFinding {
   const prefix = `${firstWord(name)}_`;
   const owners = indexEndings(roles);
   const ending = nearest(name.slice(prefix.length), owners);
   const similar = ending && prefix + ending;
-  const owner = owners.get(ending ?? '') ?? roles[0];
+  const owner = owners.get(ending ?? '') ?? roles[0].role;
   const describe = (names: readonly string[]): string =>
-    `nothing reads ${someNames(names)}, although ${agreeing(names, 'it is', 'they are')} named like the variables of the role \`${owner?.role.name ?? ''}\`${mayBeRead ? '; a role that is not installed may' : ''}`;
+    `nothing reads ${someNames(names)}, although ${agreeing(names, 'it is', 'they are')} named like the variables of the role \`${owner.name}\`${mayBeRead ? '; a role that is not installed may' : ''}`;
   const help =
     similar === undefined
       ? "compare with the role's defaults, then rename or remove"
       : didYouMean(similar);
-  const key = [entry.source.path, owner?.role.path, similar, mayBeRead].join('\n');
+  const key = [entry.source.path, owner.path, similar, mayBeRead].join('\n');
   const finding = diagnostic('lint/unread-variable', entry, describe([name]), { help });
   const pair = similar === undefined ? undefined : { unread: name, meant: similar, mayBeRead };
   return { diagnostic: hideSecret(finding, entry, similar), fold: { key, name, describe }, pair };

@@ -36,7 +36,10 @@ const modulesWithValidate: ReadonlySet<string> = new Set(
   'assemble blockinfile copy lineinfile replace template'.split(' '),
 );
 
-/** Maps a module to the paths that it needs. Each path is a list of the arguments that can stand for it. */
+/**
+ * Maps a module to the paths that it needs. In the table, spaces separate the paths, and `|` the arguments that can
+ * stand for one of them.
+ */
 const neededPaths: ReadonlyMap<string, readonly (readonly string[])[]> = new Map(
   Object.entries({
     assemble: 'src dest',
@@ -72,9 +75,10 @@ function checkTask(project: Project, task: Task): readonly RuleFinding[] {
   const { module, writtenModule } = call;
   if (module !== 'command' && module !== 'shell' && !neededPaths.has(module)) return [];
   const args = listArguments(task, call);
+  const command = args.get('_raw_params') ?? args.get('cmd');
   const findings = [
-    ...(module === 'command' ? checkCommand(args) : []),
-    ...(module === 'shell' ? checkShell(project, task, args) : []),
+    ...(command && module === 'command' ? checkCommand(command, args) : []),
+    ...(command && module === 'shell' ? checkShell(project, task, command, args) : []),
     ...checkPaths(module, args),
     ...(modulesWithValidate.has(module) ? checkValidate(args) : []),
   ];
@@ -88,16 +92,20 @@ function checkTask(project: Project, task: Task): readonly RuleFinding[] {
   }));
 }
 
-function checkCommand(args: Arguments): readonly RuleFinding[] {
-  const command = args.get('_raw_params') ?? args.get('cmd');
-  if (command === undefined || flagOf(args.get('_uses_shell')?.value) === true) return [];
+function checkCommand(command: Entry, args: Arguments): readonly RuleFinding[] {
+  if (flagOf(args.get('_uses_shell')?.value) === true) return [];
   const help = 'use the module `shell`; if the program is meant to get this word, put it in quotes';
   return checkOperator('command', command, help);
 }
 
-function checkShell(project: Project, task: Task, args: Arguments): readonly RuleFinding[] {
-  const { value } = args.get('_raw_params') ?? args.get('cmd') ?? {};
-  if (value?.kind !== 'string' || /\{[%#]/.test(value.value)) return [];
+function checkShell(
+  project: Project,
+  task: Task,
+  { value }: Entry,
+  args: Arguments,
+): readonly RuleFinding[] {
+  // With a `{% … %}` or a comment of Jinja, the command that the shell gets is not known.
+  if (value.kind !== 'string' || /\{[%#]/.test(value.value)) return [];
   const message = findShellError(
     replaceTemplates(value.value, () => shellHole),
     textOf(args.get('executable')?.value),

@@ -1,5 +1,8 @@
-/** The arguments that a task gives its module, in any of the ways to write them. */
-import { mapsOf } from '../../analysis/playbooks/fields.js';
+/**
+ * Lists the arguments that a task gives its module, in any of the ways to write them: as a map, as `key=value`, or
+ * under the keyword `args`. A free-form command gets the name `_raw_params`, as in Ansible.
+ */
+import { entriesIn } from '../../analysis/playbooks/fields.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
 import type { WrittenCall } from '../../analysis/playbooks/written-call.js';
@@ -16,7 +19,7 @@ export function listArguments(
   { entries, freeForm }: WrittenCall,
 ): ReadonlyMap<string, Entry> {
   const written = [
-    ...mapsOf(nodeAt(task.node, 'args')).flatMap((map) => map.entries),
+    ...entriesIn(nodeAt(task.node, 'args')),
     ...entries,
     ...(freeForm ? [{ ...spanOf(freeForm), key: '_raw_params', value: freeForm }] : []),
   ];

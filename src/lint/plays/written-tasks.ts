@@ -1,4 +1,7 @@
-/** The tasks in the project's own playbooks and roles, whether or not a play reaches them. */
+/**
+ * Lists the tasks in the project's playbooks and roles as they are written, whether or not a play reaches them. A rule
+ * passes a quick test of the text, so that only the files which may concern it are parsed.
+ */
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { TextTest } from '../../analysis/playbooks/project-files.js';
 import { listTaskLists, type Task } from '../../analysis/playbooks/tasks.js';

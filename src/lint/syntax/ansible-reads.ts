@@ -15,7 +15,7 @@ import { looksLikeFact } from '../../analysis/templates/run-time-names.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-files.js';
-import type { LintedHosts } from '../inputs.js';
+import type { LintedHosts, LintedFiles } from '../inputs.js';
 import { retired } from '../retired/retired-table.js';
 import { listParsedJinja } from './parsed-jinja.js';
 import { keyOfRealSpan } from '../plays/places.js';
@@ -31,7 +31,7 @@ interface VariableAccess {
 
 export interface AnsibleRead extends VariableAccess {
   readonly span: Span;
-  /** Whether a play gets to it. This is costly. */
+  /** Whether a play gets to the read. This may run plays, so ask it last. */
   readonly isReached: () => boolean;
 }
 
@@ -39,13 +39,14 @@ interface WrittenAccess extends VariableAccess {
   readonly node: JinjaNode;
 }
 
+/** A quick test for a text that may have the name of a fact or of a dropped variable. */
 const mayReadAnsible = new RegExp(
   ['ansible_|getent_|facter_|ohai_|discovered_interpreter', ...retired.variables.keys()].join('|'),
 );
 
 /** A place counts once, however many plays, aliases and links lead to it. */
 export const listAnsibleReads = oncePerRun(
-  (files, hosts: LintedHosts | undefined): readonly AnsibleRead[] => {
+  (files: LintedFiles, hosts: LintedHosts | undefined): readonly AnsibleRead[] => {
     const byPlace = groupedBy(
       listParsedJinja(files, hosts).filter(({ text }) => mayReadAnsible.test(text.value)),
       ({ text }) => `${keyOfRealSpan(files.use.project, text.span)}:${text.value.length}`,
@@ -72,7 +73,7 @@ const listAccesses = oncePerObject(
       // `ansible_facts.lsb.id` has a node for each key, of which `ansible_facts.lsb` is the one that is listed.
       const endsAtFact =
         key === undefined || (variable === 'ansible_facts' && key !== '' && more === undefined);
-      // The keys of `extract` have no node of their own.
+      // The keys of the filter `extract` have no node of their own, so it is listed however many it has.
       if (!(endsAtFact || node.type === 'filter') || locals.has(root)) return [];
       if (!looksLikeFact(variable) && !retired.variables.has(variable)) return [];
       return {

@@ -60,9 +60,7 @@ function report(text: JinjaText, { message, offset }: ParseError): Diagnostic {
     return diagnostic('lint/broken-jinja', text.span, lead, { help });
   const start = Math.min(offset, value.trimEnd().length - 1);
   const span = wordSpan(text, { start, end: start + 1 });
-  return isGoAt(value, start)
-    ? diagnostic('lint/broken-jinja', span, `${lead}: it looks like a Go template`, {
-        help: asText,
-      })
-    : diagnostic('lint/broken-jinja', span, `${lead}: ${withoutQuotedWords(message)}`, { help });
+  const isGo = isGoAt(value, start);
+  const cause = isGo ? 'it looks like a Go template' : withoutQuotedWords(message);
+  return diagnostic('lint/broken-jinja', span, `${lead}: ${cause}`, { help: isGo ? asText : help });
 }

@@ -14,7 +14,7 @@ import { looksLikeFact } from '../../analysis/templates/run-time-names.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { listOuterMarkers } from '../../base/text/conflict-marker.js';
-import { checkSyntax, hasFilter, walkStatements } from '../../formats/jinja/template-files.js';
+import { hasFilter, walkStatements } from '../../formats/jinja/template-files.js';
 import { indexDefinitions } from '../conditions/reaching-definitions.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
@@ -73,6 +73,7 @@ export function checkMerge({ text, statements }: ParsedJinja): readonly Diagnost
     : [];
 }
 
+/** Reports the split tags of a template. `isDefined` says whether the project sets a variable. */
 function checkBraces(
   parsed: ParsedJinja,
   isDefined: (name: string) => boolean,
@@ -80,11 +81,15 @@ function checkBraces(
   const { text, statements } = parsed;
   const bound = listBoundNames(statements);
   const isVariable = (name: string): boolean =>
-    bound.has(name) || isOfAnsible(name) || isDefined(name);
+    bound.has(name) ||
+    name === 'item' ||
+    magicVariables.has(name) ||
+    looksLikeFact(name) ||
+    isDefined(name);
   const suspects = [...text.value.matchAll(splitTag)].filter(
     ([, expression]) => expression === undefined || isJinja(expression, isVariable),
   );
-  // These texts quote nothing, because a quotation is redacted in a line that may hold a secret.
+  // The messages do not quote the tag, since its line may hold a secret.
   const message = 'the braces of this tag are split, so Ansible writes it as plain text';
   const describe = (): string =>
     'the braces of several tags are split, so Ansible writes them as plain text';
@@ -97,10 +102,6 @@ function checkBraces(
       fold: { key: span.source.path, name: expression === undefined ? '{ %' : '{ {', describe },
     };
   });
-}
-
-function isOfAnsible(name: string): boolean {
-  return name === 'item' || magicVariables.has(name) || looksLikeFact(name);
 }
 
 /** Whether a text is one expression that has a variable, a filter or a lookup. */
@@ -130,7 +131,7 @@ function keepEvaluated(
   const joined = text.value.replaceAll(splitTag, (tag, _expression, start: number) =>
     starts.has(start) ? `${'{{_'.padEnd(tag.length - 2)}}}` : tag,
   );
-  const { statements, headerLength } = checkSyntax(joined, 'file', text.options);
+  const { statements, headerLength } = parseText(joined, 'file', text.options);
   const evaluated = new Set<number>();
   walkStatements(statements, (statement) => {
     if (statement.type === 'output')

@@ -1,30 +1,30 @@
-/** A text that Ansible may pass to Jinja, and how to get such texts from a YAML value or a file. */
-import { noOptions, codeOfFile } from '../../analysis/jinja/parse-code.js';
+/**
+ * The type of a text that Ansible may pass to Jinja, and the functions that get such texts from a YAML value or a
+ * template file. `parsed-jinja.ts` collects and parses them for the rules.
+ */
+import { codeOfFile, type JinjaCode } from '../../analysis/jinja/parse-code.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
-import type { Spanned } from '../../base/source/source.js';
 import type { Node, Entry } from '../../formats/yaml/node.js';
 import type { SearchStart } from '../../analysis/playbooks/locate-files.js';
-import type { TemplateForm, TemplateOptions } from '../../formats/jinja/template-files.js';
+import type { TemplateOptions } from '../../formats/jinja/template-files.js';
 import { failsPlay } from '../plays/reached-tasks.js';
+import { isPlainText } from '../../analysis/playbooks/project-files.js';
 
 /** Where Ansible evaluates a text. */
 export interface Usage {
-  /** The places from which it looks for the templates that it names. */
+  /** The roles and playbook folders in which Ansible looks for the templates that the text includes or looks up. */
   readonly listPlaces: () => readonly SearchStart[];
-  /** Whether a play gets to it. This is costly, so ask only about a text with an error. */
+  /** Whether a play gets to the text. This may run plays, so ask only about a text with a finding. */
   readonly isReached: () => boolean;
   /** The task that has the text, or that renders its file. */
   readonly task?: Task;
 }
 
 /** A template file, a string in YAML, or a condition. */
-export interface JinjaText extends Spanned<string> {
-  readonly form: TemplateForm;
-  readonly options: TemplateOptions;
+export interface JinjaText extends JinjaCode {
   readonly usage: Usage;
   /** The keys that lead to a value. They tell whether it is a password. */
   readonly keys?: readonly string[];
@@ -51,7 +51,7 @@ export function listValueTexts(
     if (node.kind === 'map')
       for (const entry of node.entries) walk(entry.value, [...keys, entry.key]);
     if (node.kind === 'string' && holdsTemplate(node.value) && !isSensitive(node))
-      texts.push({ value: node.value, span: node, form: 'value', options: noOptions, usage, keys });
+      texts.push({ value: node.value, span: node, form: 'value', usage, keys });
   };
   walk(value, [key]);
   return texts;
@@ -64,6 +64,6 @@ export function readTemplate(
   options: TemplateOptions,
   usage: Usage,
 ): readonly JinjaText[] {
-  const source = files.readIf(path, (text) => !isVaultText(text));
-  return source === undefined ? [] : [{ ...codeOfFile(source, options), options, usage }];
+  const source = files.readIf(path, isPlainText);
+  return source === undefined ? [] : [{ ...codeOfFile(source, options), usage }];
 }

@@ -1,4 +1,7 @@
-/** The expressions of a template that must give a list: what a `for` loops over, and what a filter for lists gets. */
+/**
+ * Lists the expressions of a template that must give a list: what a `for` loops over, and what a filter for lists gets.
+ * In `{{ (ports + extra) | join(',') }}`, these are `ports` and `extra`.
+ */
 import { listBoundNames } from '../../analysis/jinja/read-statements.js';
 import { shortName } from '../../formats/jinja/expressions.js';
 import {
@@ -19,7 +22,7 @@ const combiningFilters: ReadonlySet<string> = new Set(
   'difference intersect product symmetric_difference union zip zip_longest'.split(' '),
 );
 
-/** Filters that are as useful for text, such as `length`, are left out. */
+/** The filters whose input must be a list. Those that are as useful for text, such as `length`, are left out. */
 const listFilters: ReadonlySet<string> = new Set([
   ...combiningFilters,
   ...`batch first flatten groupby items2dict join last list map max min random reject rejectattr select selectattr

@@ -1,8 +1,9 @@
 /**
- * Tells the templates whose output is spelled like a Python list. Before 2.19, Ansible made a list of it.
+ * Says whether the output of a template is spelled like a Python list. Before ansible-core 2.19, Ansible turned such an
+ * output into a list.
  *
  *     "[{% for n in ports %}'{{ n }}',{% endfor %}]"    # a list before 2.19
- *     "[{{ stage }}] and [{{ site }}]"                  # text on every core
+ *     "[{{ stage }}] and [{{ site }}]"                  # text in every version
  */
 import { bodiesOf } from '../../formats/jinja/expressions.js';
 import type { JinjaStatement } from '../../formats/jinja/template-files.js';
@@ -10,7 +11,10 @@ import type { JinjaStatement } from '../../formats/jinja/template-files.js';
 /** `bare` is one expression between brackets, which may as well be an IPv6 address or a label. */
 type ListShape = 'list' | 'bare';
 
-/** Undefined if the output is text on every core. Of the branches of an `if` around everything, one list is enough. */
+/**
+ * Undefined if the output is text in every version. If one `if` encloses everything, a list in any of its branches is
+ * enough.
+ */
 export function findListShape(statements: readonly JinjaStatement[]): ListShape | undefined {
   const printing = statements.filter((statement) => sketch([statement]).trim() !== '');
   const [only] = printing;

@@ -9,14 +9,11 @@
  */
 import { spanOfNode, parseText } from '../../analysis/jinja/parse-code.js';
 import { findWrittenUses, isCertain } from '../../analysis/search/uses.js';
-import type { Project } from '../../analysis/playbooks/model.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf, type Source, type Span } from '../../base/source/source.js';
-import { shortPluginName } from '../../base/text/ansible-names.js';
-import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { JinjaNode } from '../../formats/jinja/template-files.js';
 import { findReader, openOrigins, type Origins } from '../conditions/value-origins.js';
@@ -30,6 +27,7 @@ import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
 import { keyOfRealSpan } from '../plays/places.js';
 import { oncePerKey } from '../plays/caches.js';
 import { findOnlyOutput } from '../conditions/only-output.js';
+import { listCarriers, listWords, loops, mayBuildList, nestedLoops } from './list-carriers.js';
 
 /** A place that needs a list, and the written values that it may get. */
 interface ListNeed {
@@ -39,46 +37,38 @@ interface ListNeed {
   readonly values: readonly Node[];
 }
 
-/** The keywords that loop over a list. The `nested` ones also open the lists in it. */
-const loops: Readonly<Record<string, 'flat' | 'nested'>> = {
-  loop: 'flat',
-  with_list: 'flat',
-  with_items: 'nested',
-  with_indexed_items: 'nested',
-  with_nested: 'nested',
-  with_together: 'nested',
-};
-
 export function findListsAsText(
   files: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
 ): readonly RuleFinding[] {
   const { project } = files.use;
-  const all = listParsedJinja(files, hosts);
-  const built = new Set(all.filter(mayBuildList));
+  const texts = listParsedJinja(files, hosts);
+  const built = new Set(texts.filter(mayBuildList));
   if (built.size === 0) return [];
-  const names = listCarriers(project, built, all);
-  const mayCarry = oncePerKey((code) => listWords(code).some((word) => names.has(word)));
+  const allCarriers = listCarriers(project, built, texts);
+  const mayCarry = oncePerKey((code) => listWords(code).some((word) => allCarriers.has(word)));
   const origins = openOrigins(files, hosts);
-  const index = indexDefinitions(files, hosts);
+  const listDefinitions = indexDefinitions(files, hosts);
   // The author knows that the value may be text if the file tests its type, or a `set_fact` parses it.
   const isHandled = (name: string, source: Source): boolean =>
     listTypeTested(source).has(name) ||
-    (index(name, source.path) ?? []).some(
+    (listDefinitions(name, source.path) ?? []).some(
       ({ kind, value }) => kind === 'set_fact' && parsesText(value),
     );
   const findings = new Map<string, RuleFinding>();
-  // Asking whether a play gets to a text would run all plays, so only a variable that nothing reads is spared.
+  // Asking whether a play gets to a text would run all plays. So a text counts unless it is the value of a variable
+  // that nothing reads.
   const isUnreadVariable = ({ keys: [name] = [] }: JinjaText, { owners }: Reader): boolean =>
     name !== undefined &&
     owners.length === 0 &&
     !findWrittenUses(project, name, files.sources).some(isCertain);
-  for (const parsed of all.filter(mayReadList)) {
+  for (const parsed of texts.filter(mayReadList)) {
     const { value, span } = parsed.text;
     if (!built.has(parsed) && !mayCarry(value)) continue;
+    // An operand is followed to its values if it has a carrier, and the author handles none of its carriers.
     const isWorthFollowing = ({ start, end }: JinjaNode): boolean => {
       const code = value.slice(start + parsed.headerLength, end + parsed.headerLength);
-      const carriers = listWords(code).filter((word) => names.has(word));
+      const carriers = listWords(code).filter((word) => allCarriers.has(word));
       return carriers.length > 0 && !carriers.some((name) => isHandled(name, span.source));
     };
     const place = findReader(project, span);
@@ -92,51 +82,9 @@ export function findListsAsText(
   return [...findings.values()];
 }
 
+/** A quick test for a text that may have a filter or a `for`, or that is the loop of a task. */
 function mayReadList({ text: { value, keys: [key = ''] = [] } }: ParsedJinja): boolean {
-  return value.includes('|') || value.includes('for') || Object.hasOwn(loops, key);
-}
-
-function mayBuildList({ text: { value, form }, statements }: ParsedJinja): boolean {
-  return (
-    form === 'value' &&
-    value.includes('[') &&
-    (findListShape(statements) !== undefined || assignsList.test(value))
-  );
-}
-
-/** As in `set_fact: ports="[{{ port }}]"`. */
-const assignsList = /\w=["']?\[/;
-
-function listWords(code: string): readonly string[] {
-  return code.match(/\w+/g) ?? [];
-}
-
-/** The names of the variables and keys that may hold one of the `built` lists, also through other variables. */
-function listCarriers(
-  project: Project,
-  built: ReadonlySet<ParsedJinja>,
-  all: readonly ParsedJinja[],
-): ReadonlySet<string> {
-  const names = new Set([...built].flatMap(({ text }) => listHolders(project, text)));
-  const passing = all.filter(({ text, statements }) => text.keys && findOnlyOutput(statements));
-  const byWord = groupedBy(
-    passing.flatMap(({ text }) => listWords(text.value).map((word) => ({ word, text }))),
-    ({ word }) => word,
-  );
-  // The loop also visits the names that it adds. Too many values pass on an `item` to follow them all.
-  for (const name of names)
-    for (const { text } of name === 'item' ? [] : (byWord.get(name) ?? []))
-      for (const holder of listHolders(project, text)) names.add(holder);
-  return names;
-}
-
-/** The names under which a value can be read. The argument of a module has none, except that of `set_fact`. */
-function listHolders(project: Project, { keys = [], span, value }: JinjaText): readonly string[] {
-  const [first = '', ...inner] = keys;
-  if (nodeAt(findReader(project, span).owners.at(-1), first) === undefined) return keys;
-  if (Object.hasOwn(loops, first)) return ['item'];
-  if (shortPluginName(first) !== 'set_fact') return [];
-  return inner.length > 0 ? inner : listWords(value);
+  return value.includes('|') || value.includes('for') || loops.has(key);
 }
 
 /** The names and keys that a file tests for their type, as in `ports is string`. */
@@ -173,18 +121,15 @@ function listNeeds(
         }
       : [];
   const needs = listListReads(statements).flatMap(toNeed);
-  const loop = entriesOf(place.owners.at(-1)).find(
-    ({ key }) => key === text.keys?.[0] && Object.hasOwn(loops, key),
-  );
-  if (loop === undefined) return needs;
-  const lists =
-    loop.value.kind === 'list' && loops[loop.key] === 'nested' ? loop.value.items : [loop.value];
+  const [keyword = ''] = text.keys ?? [];
+  const loop = loops.has(keyword) ? nodeAt(place.owners.at(-1), keyword) : undefined;
+  const lists = loop?.kind === 'list' && nestedLoops.includes(keyword) ? loop.items : [loop];
   const list = lists.find((node) => node === text.span);
   if (list === undefined) return needs;
   const expression = findOnlyOutput(statements);
   const ofLoop = expression
-    ? listSummands(expression).flatMap((operand) => toNeed({ operand, reader: loop.key }))
-    : [{ span: list, reader: loop.key, values: [list] }];
+    ? listSummands(expression).flatMap((operand) => toNeed({ operand, reader: keyword }))
+    : [{ span: list, reader: keyword, values: [list] }];
   return [...needs, ...ofLoop];
 }
 

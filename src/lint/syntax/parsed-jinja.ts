@@ -1,6 +1,7 @@
 /**
- * All Jinja of a project, parsed once for the rules that read it: the templates that a task, service or lookup reaches,
- * conditions and arguments, and the variables that are loaded. A text that several plays use may be listed several times.
+ * Collects all Jinja of a project, and parses it once for all rules that read it. That is the conditions and arguments
+ * of tasks, the variables that are loaded, and the templates that a task, a service or another text names. A text that
+ * several plays use may be listed several times.
  */
 import { dirname } from 'node:path';
 import { parseCode, noOptions } from '../../analysis/jinja/parse-code.js';
@@ -8,7 +9,6 @@ import { locate } from '../../analysis/playbooks/locate-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { hasFixedText, toPattern } from '../../analysis/jinja/name-pattern.js';
 import { pushAll } from '../../base/data/arrays.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { once, memo } from '../../base/data/memo.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import type { Span } from '../../base/source/source.js';
@@ -19,13 +19,14 @@ import { readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
 import { listTaskTexts } from './task-texts.js';
 import { listLoadedVariables, listVariableTexts } from './variable-texts.js';
 import { oncePerRun } from '../plays/caches.js';
+import { indexBySpan } from '../../analysis/names/enclosing-spans.js';
 
-/** Equal texts share their `statements`. */
+/** A text with its syntax tree, or with its syntax error. Equal texts share their `statements`. */
 export interface ParsedJinja extends SyntaxCheck {
   readonly text: JinjaText;
 }
 
-export const listParsedJinja = oncePerRun((files, hosts: LintedHosts | undefined) =>
+export const listParsedJinja = oncePerRun((files: LintedFiles, hosts: LintedHosts | undefined) =>
   parseAll(files.use.project, listTexts(files, hosts)),
 );
 
@@ -33,13 +34,10 @@ function listTexts(files: LintedFiles, hosts: LintedHosts | undefined): JinjaTex
   const { project } = files.use;
   const ofTasks = listTaskTexts(project);
   const variables = [...ofTasks.variables, ...listLoadedVariables(files, hosts)];
-  const byFile = once(() =>
-    groupedBy(texts, ({ span }) => project.files.system.realPath(span.source.path)),
-  );
-  const isEvaluated = ({ source, start }: Span): boolean =>
-    (byFile().get(project.files.system.realPath(source.path)) ?? []).some(
-      ({ span, usage }) => span.start <= start && start < span.end && usage.isReached(),
-    );
+  // The text of a variable is reached if a reached text reads the variable, so the list refers to itself.
+  const indexTexts = once(() => indexBySpan(project, texts));
+  const isEvaluated = (place: Span): boolean =>
+    indexTexts()(place).some(({ usage }) => usage.isReached());
   const texts: JinjaText[] = [
     ...ofTasks.texts,
     ...listVariableTexts(files, variables, isEvaluated),
@@ -104,6 +102,6 @@ function listServiceTexts(project: Project, { resolved }: LintedHosts): readonly
     const usage = { listPlaces, isReached: () => true };
     if (file)
       return readTemplate(project, pathFrom(file.span.source, file.value), noOptions, usage);
-    return inline && !isLiteral ? { ...inline, form: 'file', options: noOptions, usage } : [];
+    return inline && !isLiteral ? { ...inline, form: 'file', usage } : [];
   });
 }

@@ -3,17 +3,21 @@
  * renders. Each text can say whether a play gets to it.
  */
 import { basename } from 'node:path';
-import { parseText, noOptions } from '../../analysis/jinja/parse-code.js';
+import { parseText } from '../../analysis/jinja/parse-code.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { readDelimiters } from '../../analysis/names/read-renderings.js';
 import { listRounds, otherHost, type Step } from '../../analysis/traces/steps.js';
 import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
-import { itemsOf, textOf, mapsOf } from '../../analysis/playbooks/fields.js';
-import { listSpellings, locate } from '../../analysis/playbooks/locate-files.js';
+import { itemsOf, textOf, entriesIn } from '../../analysis/playbooks/fields.js';
+import { listSpellings, locate, startOfPlay } from '../../analysis/playbooks/locate-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { hasFixedText, toPattern, isTemplated } from '../../analysis/jinja/name-pattern.js';
-import { keyOfFiles, listTasks, type PlacedTask } from '../../analysis/playbooks/scope-files.js';
-import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import {
+  keyOfFiles,
+  listTasks,
+  type PlacedTask,
+  listScopes,
+} from '../../analysis/playbooks/scope-files.js';
 import { taskSections } from '../../analysis/playbooks/tasks.js';
 import { nodeOf } from '../../analysis/playbooks/value.js';
 import { pushAll } from '../../base/data/arrays.js';
@@ -25,18 +29,21 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node, MapNode } from '../../formats/yaml/node.js';
 import { listDefaultWords } from '../plays/reached-tasks.js';
 import { listValueTexts, readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
-import type { Variable } from './variable-texts.js';
+import type { LoadedVariable } from './variable-texts.js';
 import { resultKeywords } from '../../analysis/catalog/keywords.js';
 
 interface TaskTexts {
   readonly texts: readonly JinjaText[];
   /** The `vars` of tasks and blocks. Ansible evaluates a variable only if something reads it. */
-  readonly variables: readonly Variable[];
+  readonly variables: readonly LoadedVariable[];
 }
 
 const conditionKeys: ReadonlySet<string> = new Set(['when', ...resultKeywords]);
 
-/** These keys hold tasks or variables, or a name, whose errors Ansible ignores. */
+/**
+ * The keys whose values are not evaluated with their owner: lists of tasks and roles, variables, and names. Ansible
+ * ignores an error in a name.
+ */
 const skippedKeys: ReadonlySet<string> = new Set([
   ...taskSections,
   'block',
@@ -50,14 +57,13 @@ const skippedKeys: ReadonlySet<string> = new Set([
 
 export function listTaskTexts(project: Project): TaskTexts {
   const texts: JinjaText[] = [];
-  const variables: Variable[] = [];
-  const scopes = project.plays.flatMap((play) => contentsOf(project, play).scopes);
+  const variables: LoadedVariable[] = [];
   // The base names of the `src` of all tasks. The set is complete before anything asks whether a text is reached.
   const fixedSources = new Set<string>();
   // A scope is a role in a play, or the play's own tasks. Scopes with the same files are read once.
-  for (const alike of groupedBy(scopes, keyOfFiles).values()) {
+  for (const alike of groupedBy(listScopes(project), keyOfFiles).values()) {
     const [{ play, use }] = alike;
-    const place = { project, folder: play.folder, role: use?.role, file: play.node.source.path };
+    const place = { ...startOfPlay(project, play), role: use?.role };
     const always = { listPlaces: () => [place], isReached: () => true };
     if (use === undefined) pushAll(texts, listInOwner(play.node, always));
     for (const scope of alike)
@@ -78,8 +84,8 @@ export function listTaskTexts(project: Project): TaskTexts {
       for (const owner of [...task.blocks, task.node].filter((node) => !seen.has(node))) {
         seen.add(owner);
         pushAll(texts, listInOwner(owner, usage));
-        for (const { entries } of mapsOf(nodeAt(owner, 'vars')))
-          for (const entry of entries) variables.push({ name: entry.key, entry, usage });
+        for (const entry of entriesIn(nodeAt(owner, 'vars')))
+          variables.push({ name: entry.key, entry, usage });
       }
       if (task.action === 'assert')
         pushAll(texts, listInConditions(nodeAt(task.args, 'that'), usage));
@@ -98,20 +104,21 @@ export function listInOwner(owner: MapNode, usage: Usage): readonly JinjaText[] 
     // Ansible removes the backslashes in `msg="{{ a | default(\"b\") }}"` before Jinja sees them.
     if (value.kind === 'string' && value.value.includes('=') && /\\["']/.test(value.value))
       return [];
-    const shown = shortPluginName(key) === 'debug' ? findShown(value) : undefined;
-    if (shown !== undefined) return listInConditions(shown, usage);
+    const variable = shortPluginName(key) === 'debug' ? findDebugVariable(value) : undefined;
+    if (variable !== undefined) return listInConditions(variable, usage);
     // The `that` of `assert` has conditions, which the callers list.
     return listValueTexts({ key, value }, usage).filter(({ keys = [] }) => keys[1] !== 'that');
   });
 }
 
 /** The expression of `debug: var=…`. */
-function findShown(args: Node): Node | undefined {
+function findDebugVariable(args: Node): Node | undefined {
   if (args.kind !== 'string') return nodeAt(args, 'var');
   const name = /(?:^| )var=([\w.]+)(?: |$)/.exec(args.value)?.[1];
   return name === undefined ? undefined : { ...args, value: name };
 }
 
+/** The texts of one condition or a list of them, such as the value of `when`. */
 export function listInConditions(conditions: Node | undefined, usage: Usage): readonly JinjaText[] {
   return itemsOf(conditions).flatMap((span) => {
     if (span.kind !== 'string' || span.value.trim() === '' || isSensitive(span)) return [];
@@ -119,13 +126,14 @@ export function listInConditions(conditions: Node | undefined, usage: Usage): re
     const isTemplate =
       holdsTemplate(span.value) && parseText(span.value, 'expression').error !== undefined;
     const form = isTemplate ? 'value' : 'expression';
-    return { value: span.value, span, form, options: noOptions, usage };
+    return { value: span.value, span, form, usage };
   });
 }
 
 /**
- * The files that a `template` task may render. If only a run knows its `src`, these are the files that fit
- * it, except the `fixedSources`, which another task may copy, or render with other delimiters.
+ * The files that a `template` task may render. If only a run knows its `src`, these are all files that fit it. Such a
+ * file does not count as reached if its name is among the `fixedSources`, since another task may copy it, or render it
+ * with other delimiters.
  */
 function listRendered(
   task: PlacedTask,

@@ -1,4 +1,9 @@
-/** Finds the filters and tests that do not exist, also where `map` or `select` gets their name as text. */
+/**
+ * Finds the filters and tests that do not exist, also where `map` or `select` gets their name as text:
+ *
+ *     {{ name | uper }}
+ *     {{ names | map('uper') }}
+ */
 import { spanOfNode, parseCode, collectFromExpressions } from '../../analysis/jinja/parse-code.js';
 import { itemsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -20,6 +25,7 @@ import { listInConditions, listInOwner } from './task-texts.js';
 import { keyOfRealSpan } from '../plays/places.js';
 import { stringOf } from '../../formats/jinja/expressions.js';
 
+/** A filter or test that a text names, with the range of its name. */
 interface NamedPlugin extends TextRange {
   readonly kind: 'filter' | 'test';
   readonly name: string;
@@ -46,6 +52,7 @@ export function findUnknownFilters(
       // A file that no task certainly renders may only be copied.
       if (text.form === 'file' && !text.usage.isReached()) continue;
       const span = spanOfNode(text, plugin);
+      // A `when` on the version of Ansible may keep the name from the versions that lack it.
       const place = text.form === 'file' ? text.usage.task?.node : span;
       if (place !== undefined && isForOtherVersion(project, wrong, place)) continue;
       const key = `${keyOfRealSpan(project, span)} ${wrong.word}`;
@@ -57,10 +64,12 @@ export function findUnknownFilters(
   return [...findings.values()];
 }
 
+/** A quick test for a text that may have a filter or a test. */
 function mayNamePlugin(text: string): boolean {
   return /\||\bis\b|\bfilter\b/.test(text);
 }
 
+/** The usage of a text that no play evaluates. */
 const nowhere: Usage = { listPlaces: () => [], isReached: () => false };
 
 /** The Jinja in the tasks of the roles and files that no known play uses. */

@@ -2,13 +2,12 @@
  * Collects the Jinja in the values of variables. Ansible evaluates a variable only when something reads it, so such a
  * text is reached only if the variable is loaded and a text that is reached reads it.
  */
-import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { isCertain, findWrittenUses } from '../../analysis/search/uses.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
 import { mapsOf } from '../../analysis/playbooks/fields.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
 import type { SearchStart } from '../../analysis/playbooks/locate-files.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { type Project, listPlayFolders } from '../../analysis/playbooks/model.js';
 import { oncePerObject, memo } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -16,8 +15,9 @@ import type { Entry } from '../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listTemplated } from '../templates/templated-values.js';
 import { listValueTexts, type Usage, type JinjaText } from './jinja-texts.js';
+import { listVarsOfPlays } from '../plays/ask-project.js';
 
-export interface Variable {
+export interface LoadedVariable {
   /** Its name in Ansible. */
   readonly name: string;
   readonly entry: Entry;
@@ -29,16 +29,15 @@ export interface Variable {
 export function listLoadedVariables(
   files: LintedFiles,
   hosts: LintedHosts | undefined,
-): readonly Variable[] {
+): readonly LoadedVariable[] {
   const { project } = files.use;
-  const { below, above } = listPossibleVars(project);
   const included = new Set(listNamedFiles(project).flatMap(({ paths }) => paths));
   const maps = new Set([
-    ...[...below, ...above, ...(hosts ? [] : files.listLayers())].map(({ vars }) => vars),
+    ...[...listVarsOfPlays(project), ...(hosts ? [] : files.listLayers())].map(({ vars }) => vars),
     ...[...included].flatMap((path) => mapsOf(project.files.parseIf(path).root)),
   ]);
   const placesOf = oncePerObject(({ path }: Source) => listReadingPlaces(project, path));
-  const toVariable = (name: string, entry: Entry, isReached: () => boolean): Variable => ({
+  const toVariable = (name: string, entry: Entry, isReached: () => boolean): LoadedVariable => ({
     name,
     entry,
     usage: { listPlaces: () => placesOf(entry.source), isReached },
@@ -56,8 +55,7 @@ export function listLoadedVariables(
 /** A lookup in the variables of a role searches that role. In other variables, it searches beside the playbooks. */
 function listReadingPlaces(project: Project, file: string): readonly SearchStart[] {
   const role = listRoles(project).installed.find(({ path }) => isWithin(path, file));
-  const folders = new Set(project.plays.map(({ folder }) => folder));
-  return [...folders].map((folder) => ({ project, folder, role, file }));
+  return listPlayFolders(project).map((folder) => ({ project, folder, role, file }));
 }
 
 /**
@@ -66,7 +64,7 @@ function listReadingPlaces(project: Project, file: string): readonly SearchStart
  */
 export function listVariableTexts(
   { use, sources }: LintedFiles,
-  variables: readonly Variable[],
+  variables: readonly LoadedVariable[],
   isEvaluated: (span: Span) => boolean,
 ): readonly JinjaText[] {
   const answers = new Map<string, boolean>();

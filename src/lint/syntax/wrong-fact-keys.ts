@@ -33,11 +33,8 @@ export function findWrongFactKeys(
     const message = `\`ansible_facts\` never has the key \`${key}\`: ${reasons[wrong.cause]}`;
     const right = 'path' in wrong ? writeFactPath(wrong.path) : wrong.variable;
     const help = `write \`${isInHostvars ? 'hostvars[…].' : ''}${right}\``;
-    return foldRepeats(
-      `${span.source.path} ${key}`,
-      key,
-      diagnostic('lint/wrong-fact-key', span, message, { help }),
-    );
+    const finding = diagnostic('lint/wrong-fact-key', span, message, { help });
+    return foldRepeats(finding, { key: `${span.source.path} ${key}`, name: key });
   });
 }
 

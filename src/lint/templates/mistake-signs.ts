@@ -18,7 +18,7 @@ import { didYouMean } from '../../base/text/suggest.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { listVariables } from '../plays/inventory-variables.js';
-import { unreadTester } from '../plays/unread-tests.js';
+import { unreadTester } from '../plays/possible-readers.js';
 import { listTemplated, type TemplatedValue } from './templated-values.js';
 
 /** What a sign adds to the finding: its help, and a second place. */
@@ -109,8 +109,8 @@ const minWords = 3;
 const maxSimilar = 50;
 
 /**
- * Whether a near name may be a slip. The word `vault` makes another name on purpose, as in `db_password: "{{
- * vault_db_password }}"`.
+ * Whether a near name may be a slip. The word `vault` makes another name on purpose, as in
+ * `db_password: "{{ vault_db_password }}"`.
  */
 function isSimilar(name: string, near: NearName): boolean {
   if (!('words' in near)) return near.difference !== 'case' && name.length >= minLength;

@@ -10,7 +10,6 @@
 import { findDefinitions } from '../../analysis/search/definitions.js';
 import { includesUnreadFile, isPassed } from '../../analysis/names/unseen-setters.js';
 import type { PlayLayer } from '../../analysis/traces/values.js';
-import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { findDecidingLayer } from '../../ansible/layers/fold.js';
 import type { Project, TaskScope } from '../../analysis/playbooks/model.js';
 import { listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
@@ -29,6 +28,7 @@ import { oncePerKey } from '../plays/caches.js';
 import { hintIf } from '../plays/shape-findings.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { plain } from '../finding.js';
+import { listVarsOfPlays } from '../plays/ask-project.js';
 
 export function findSelfReferences(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   const { project } = files.use;
@@ -68,6 +68,7 @@ function refersToItself({ key, value }: Entry): boolean {
 
 /** Cycles through more variables than this are not searched for. */
 const maxChain = 4;
+/** The most variables that one search visits. */
 const maxSteps = 200;
 
 /** Each value of the inventory that leads back to itself on some host, with the names on the way. */
@@ -122,13 +123,12 @@ const listSelfReading = oncePerObject(({ entries }: MapNode): readonly Entry[] =
 
 /** The variables of plays, roles and tasks that read themselves, and that nothing overrides for some host. */
 function listWinningInPlays(project: Project, linted: LintedHosts): readonly Entry[] {
-  const { below, above } = listPossibleVars(project);
   const ofTasks = (scope: TaskScope): readonly Entry[] =>
     listTasks(project, scope, mayReferToItself).flatMap(({ vars }) =>
       vars.flatMap(listSelfReading),
     );
   const hasAny =
-    [...below, ...above].some(({ vars }) => listSelfReading(vars).length > 0) ||
+    listVarsOfPlays(project).some(({ vars }) => listSelfReading(vars).length > 0) ||
     listDistinctScopes(project).some((scope) => ofTasks(scope).length > 0);
   const winners = new Set<Entry>();
   for (const view of hasAny ? scopeViewer(project, linted)() : []) {
@@ -144,13 +144,13 @@ function listWinningInPlays(project: Project, linted: LintedHosts): readonly Ent
       );
     const lacks = ({ layers }: HostLayers, name: string): boolean =>
       !layers.some(({ isUnread }) => isUnread) && findDecidingLayer(layers, name) === undefined;
-    for (const source of sources)
-      for (const entry of source.condition === undefined ? listSelfReading(source.vars) : [])
-        if (
-          findTop(entry.key, source) === source &&
-          (source.kind !== 'role_defaults' || view.certain.some((host) => lacks(host, entry.key)))
-        )
-          winners.add(entry);
+    const wins = (source: PlayLayer, name: string): boolean =>
+      findTop(name, source) === source &&
+      (source.kind !== 'role_defaults' || view.certain.some((host) => lacks(host, name)));
+    for (const source of sources.filter(({ condition }) => condition === undefined))
+      for (const entry of listSelfReading(source.vars))
+        if (wins(source, entry.key)) winners.add(entry);
+    // Of these maps, only the parameters of a role beat the `vars` of a task.
     for (const entry of ofTasks(view.scope))
       if (findTop(entry.key)?.kind !== 'role_params') winners.add(entry);
   }

@@ -49,7 +49,9 @@ export function findUndefinedVariables(
   const { values, findWinner, isSetForAll } = listTemplated(linted);
   const needs = values.flatMap((value) =>
     listNeeded(value.entry.value).flatMap((need) =>
-      need.guard.kind === 'none' ? { ...need, value } : [],
+      need.guard.kind === 'none' && !isGiven(need.name) && !isSetForAll(need.name)
+        ? { ...need, value }
+        : [],
     ),
   );
   const mayBeHidden = hiddenValueTester(use, playsOf(project, linted));
@@ -93,8 +95,7 @@ export function findUndefinedVariables(
       .filter((lack) => lack.hosts.length > 0 && (!lack.worksElsewhere || isRead(lack)));
     return certain[0] ? toHint(name, report(certain[0], certain)) : [];
   };
-  const unsure = needs.filter((need) => !isGiven(need.name) && !isSetForAll(need.name));
-  return [...groupedBy(unsure.flatMap(toLack), ({ name }) => name)].flatMap(([name, lacks]) =>
+  return [...groupedBy(needs.flatMap(toLack), ({ name }) => name)].flatMap(([name, lacks]) =>
     check(name, lacks),
   );
 }

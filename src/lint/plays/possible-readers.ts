@@ -17,10 +17,13 @@ import { oncePerKey } from './caches.js';
 
 type VariableTest = (variable: Pick<Variable, 'name' | 'entry'>) => boolean;
 
-/** Returns a function that says whether no file of the project reads a variable. A missing role may. */
+/**
+ * Returns a function that says whether no file of the project reads a variable. A value with a YAML anchor counts as
+ * read, since an alias may use it.
+ */
 export const unreadTester = oncePerObject((files: LintedFiles): VariableTest => {
   const { project } = files.use;
-  // A lookup makes a map of a file, and may use all its keys.
+  // A lookup of a variables file may use all its keys.
   const lookedUp = once(
     () =>
       new Set(
@@ -42,22 +45,18 @@ export function missingReaderTester(
   project: Project,
   hosts: LintedHosts | undefined,
 ): (variable: Pick<Variable, 'layer'>) => boolean {
-  const isOnIncompleteHost = oncePerObject(
-    (vars: MapNode) =>
-      hosts?.views.all
-        .flatMap((view) => view.listHosts())
-        .some(
-          ({ name, layers }) =>
-            layers.some((layer) => layer.vars === vars) &&
-            meetsMissingCode(playsOf(project, hosts), name),
-        ) === true,
-  );
+  const isAnyMissing = (): boolean => listMissing(project).length > 0;
   // If the hosts of a variable are not all known, any missing role of the project counts.
-  const knowsAllHosts = once(
-    () => hosts !== undefined && hosts.findUnread('host_vars', 'any host') === undefined,
+  if (hosts === undefined || hosts.findUnread('host_vars', 'any host') !== undefined)
+    return isAnyMissing;
+  const isOnIncompleteHost = oncePerObject((vars: MapNode) =>
+    hosts.views.all
+      .flatMap((view) => view.listHosts())
+      .some(
+        ({ name, layers }) =>
+          layers.some((layer) => layer.vars === vars) &&
+          meetsMissingCode(playsOf(project, hosts), name),
+      ),
   );
-  return ({ layer }) =>
-    isOfInventory(layer) && knowsAllHosts()
-      ? isOnIncompleteHost(layer.vars)
-      : listMissing(project).length > 0;
+  return ({ layer }) => (isOfInventory(layer) ? isOnIncompleteHost(layer.vars) : isAnyMissing());
 }
