@@ -1,8 +1,8 @@
 /** The keys that any supported ansible-core accepts in each part of a playbook, and the versions that reject a key. */
-import { newestCore, oldestCore } from './core-keywords.js';
+import { newestCore, oldestCore, sharedKeywords } from './core-keywords.js';
 
 /** A part of a playbook with keywords of its own, such as `play`, `block` or `task`. */
-export type KeywordList = keyof typeof newestCore.lists;
+export type KeywordList = keyof typeof sharedKeywords;
 
 /** A range of minor versions of ansible-core, such as 14 for 2.14. Both ends belong to it. */
 export interface Cores {
@@ -24,14 +24,12 @@ const otherForms: Partial<Record<KeywordList, readonly string[]>> = {
 
 /** For each part of a playbook, the keys that any of these versions accepts. */
 function listKeywords(
-  ...cores: (typeof newestCore)[]
+  ...cores: readonly { readonly lists: Partial<typeof sharedKeywords> }[]
 ): Readonly<Record<KeywordList, ReadonlySet<string>>> {
-  const entries = (Object.keys(newestCore.lists) as KeywordList[]).map((list) => [
-    list,
-    new Set(
-      cores.flatMap(({ lists }) => [...lists[list].split(/\s+/), ...(otherForms[list] ?? [])]),
-    ),
-  ]);
+  const entries = (Object.keys(sharedKeywords) as KeywordList[]).map((list) => {
+    const texts = [sharedKeywords[list], ...cores.flatMap(({ lists }) => lists[list] ?? [])];
+    return [list, new Set([...texts.join(' ').split(/\s+/), ...(otherForms[list] ?? [])])];
+  });
   return Object.fromEntries(entries) as Record<KeywordList, ReadonlySet<string>>;
 }
 

@@ -8,7 +8,6 @@ import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Span } from '../../base/source/source.js';
-import { expandPath } from '../../formats/ansible-config/expand-path.js';
 import {
   readAnsibleConfig,
   skipsConfigIn,
@@ -25,6 +24,7 @@ import {
 } from './collections.js';
 import type { PlaybookFolder, Role } from './model.js';
 import type { ProjectFiles } from './project-files.js';
+import { findAnsibleHome } from '../../ansible/plugin-setup/locations.js';
 
 const rolesPath = {
   type: 'pathspec',
@@ -71,15 +71,11 @@ export function openPlaybookFolder(
   return { ...project, path, config, listPackaged };
 }
 
-export function findAnsibleHome(system: System): string {
-  return expandPath(system, system.cwd, system.env.ANSIBLE_HOME ?? '~/.ansible');
-}
-
 /** The value of `roles_path`. */
 export function listRolesPaths(system: System, config: AnsibleConfig): readonly string[] {
   return (
     config.get(rolesPath)?.value ?? [
-      join(findAnsibleHome(system), 'roles'),
+      join(findAnsibleHome(system, config), 'roles'),
       '/usr/share/ansible/roles',
       '/etc/ansible/roles',
     ]

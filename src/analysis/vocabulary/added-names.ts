@@ -9,7 +9,7 @@ import { findCollection, isBuiltinCollection } from '../playbooks/collections.js
 import type { PlaybookFolder, Project } from '../playbooks/model.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import type { NameKind } from './model.js';
-import { findAnsibleHome } from '../playbooks/locations.js';
+import { findAnsibleHome } from '../../ansible/plugin-setup/locations.js';
 
 /** The kinds of plugins that provide each kind of name. */
 const pluginTypes = {
@@ -87,11 +87,14 @@ function listConfigured({ files, plays }: Project, type: PluginType): readonly s
     env: [`ANSIBLE_${key.toUpperCase()}`],
     ini: [`defaults.${key}`],
   } as const;
-  const usual = [findAnsibleHome(files.system), '/usr/share/ansible'].map((folder) =>
-    join(folder, 'plugins', type),
-  );
   const configs = new Set([files.all.config(), ...plays.map(({ folder }) => folder.config)]);
-  return [...configs].flatMap((config) => config.get(setting)?.value ?? usual);
+  return [...configs].flatMap(
+    (config) =>
+      config.get(setting)?.value ??
+      [findAnsibleHome(files.system, config), '/usr/share/ansible'].map((folder) =>
+        join(folder, 'plugins', type),
+      ),
+  );
 }
 
 /** Whether a collection has a module. Undefined if the collection is not installed. */

@@ -6,9 +6,8 @@
 import { memo } from '../../base/data/memo.js';
 import { minorOf } from '../../ansible/plugin-setup/python-packages.js';
 import type { CoreTable, NameKind } from './model.js';
-import { newestWords } from './newest-words.js';
-import { oldestWords } from './oldest-words.js';
 import { redirectedNames } from './redirected-names.js';
+import { newestWords, oldestWords, sharedWords } from './word-tables.js';
 
 /** Maps each argument to its choices, or to `undefined` if it takes any value. */
 type ArgumentSpec = ReadonlyMap<string, readonly string[] | undefined>;
@@ -48,12 +47,17 @@ export function isRedirected(kind: NameKind, name: string): boolean {
   return memo(redirected, kind, () => new Set(splitWords(redirectedNames[kind]))).has(name);
 }
 
-function joinTables(tables: readonly CoreTable[]): Words {
+function joinTables(ofVersions: readonly CoreTable[]): Words {
+  const tables = [sharedWords, ...ofVersions];
   const names = new Map<NameKind, ReadonlySet<string>>();
   const specs = new Map<string, ArgumentSpec>();
   return {
     names: (kind) =>
-      memo(names, kind, () => new Set(tables.flatMap((table) => splitWords(table.names[kind])))),
+      memo(
+        names,
+        kind,
+        () => new Set(tables.flatMap((table) => splitWords(table.names[kind] ?? ''))),
+      ),
     arguments: (module) =>
       tables.some((table) => Object.hasOwn(table.arguments, module))
         ? memo(specs, module, () => readSpec(tables.map((table) => table.arguments[module] ?? '')))

@@ -37,10 +37,14 @@ export interface WrongChoice extends WordBase {
 
 export type WrongWord = WrongName | WrongArgument | WrongChoice;
 
-/** A generated table of one version. Each text is a list of words. */
+/** A generated table of words. Each text is a list of them. */
 export interface CoreTable {
-  readonly minor: number;
-  readonly names: Readonly<Record<NameKind, string>>;
+  readonly names: Readonly<Partial<Record<NameKind, string>>>;
   /** For each module that refuses other arguments: their names and aliases, with any choices as `state=absent|present`. */
   readonly arguments: Readonly<Record<string, string>>;
+}
+
+/** The words that only one version has. Its `minor` is 14 for 2.14. */
+export interface VersionTable extends CoreTable {
+  readonly minor: number;
 }

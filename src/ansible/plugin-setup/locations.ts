@@ -18,11 +18,15 @@ const withPluralName = {
 
 const homeSetting = { type: 'path', env: ['ANSIBLE_HOME'], ini: ['defaults.home'] } as const;
 
+/** The folder below which Ansible looks for roles, plugins and collections by default. */
+export function findAnsibleHome(system: System, config: AnsibleConfig): string {
+  return config.get(homeSetting)?.value ?? expandPath(system, system.cwd, '~/.ansible');
+}
+
 /** The collections paths that Ansible searches, in order. New collections go to the first. */
 export function listCollectionsPaths(system: System, config: AnsibleConfig): readonly string[] {
-  const home = config.get(homeSetting)?.value ?? expandPath(system, system.cwd, '~/.ansible');
   const paths = readPaths(system, config) ?? [
-    join(home, 'collections'),
+    join(findAnsibleHome(system, config), 'collections'),
     '/usr/share/ansible/collections',
   ];
   return paths.map(withoutRootName);
