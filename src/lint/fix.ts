@@ -59,7 +59,9 @@ export function fixInventory(
 ): Fixed {
   let files = run?.edited ?? editedFiles(system);
   const done: Fixed['done'][number][] = [];
+  // The keys of the findings whose fix would change the output.
   const refused = new Set<string>();
+  // The inventory and its neighbours before the first edit.
   let before: readonly Resolution[] | undefined;
   const isEditable = editableFiles(system, path, consumers);
   for (let round = 0; ; round++) {
@@ -138,21 +140,18 @@ function changesNothing(before: readonly Resolution[], fixedSystem: System): boo
 /**
  * Whether the output of `--list` is unchanged, apart from the groups of removed tags and services.
  */
-function isSameList(
-  before: ResolvedInventory,
-  { inventory, ...after }: ResolvedInventory,
-): boolean {
+function isSameList(before: ResolvedInventory, after: ResolvedInventory): boolean {
   const intersect = <T>(
     definitions: ReadonlyMap<string, T>,
     present: ReadonlyMap<string, unknown>,
   ): ReadonlyMap<string, T> => new Map([...definitions].filter(([name]) => present.has(name)));
   const reduced = {
     ...before.inventory,
-    tags: intersect(before.inventory.tags, inventory.tags),
-    services: intersect(before.inventory.services, inventory.services),
+    tags: intersect(before.inventory.tags, after.inventory.tags),
+    services: intersect(before.inventory.services, after.inventory.services),
   };
   const expected = emitList({ ...before, inventory: reduced }, true);
-  const actual = emitList({ inventory, ...after }, true);
+  const actual = emitList(after, true);
   for (;;) {
     const chunk = expected.next();
     if (chunk.value !== actual.next().value) return false;

@@ -10,7 +10,7 @@ import type { MapNode, Entry, Node } from '../formats/yaml/node.js';
 import { pathText } from '../base/text/path-text.js';
 import { plain, removable, type RuleFinding } from './finding.js';
 import { inventoryOf, mayBeJoined, type Linted } from './linted.js';
-import { leavesOf } from './needed-values.js';
+import { leavesOf, hasKeys } from './needed-values.js';
 import { removerFrom } from './remove-values.js';
 import { sequencesNamed, traceValues, type ValueUse } from './trace-values.js';
 import { isReachedByData } from './data-reach.js';
@@ -32,8 +32,7 @@ export function* findIdleValues(linted: Linted): Generator<RuleFinding | undefin
     if (trace.wins.has(entry)) return 'used';
     const neighbourEffect = neighbourEffects?.get(linted.locationKey(entry));
     if (neighbourEffect === 'used') return 'used';
-    if (value.kind === 'map' && value.entries.length > 0)
-      return combineEffects(value.entries.map(effectOf));
+    if (hasKeys(entry)) return combineEffects(entriesOf(value).map(effectOf));
     // An alias may carry the value to a place where it wins.
     if (trace.nodes.has(value) && hasInlineValue(entry)) return 'used';
     return trace.repeats.has(entry) || neighbourEffect === 'repeats' ? 'repeats' : 'loses';

@@ -13,7 +13,7 @@ import type { Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { isAnyLintCode } from '../base/diagnostics/lint-codes.js';
 import { pathAndParents } from '../base/source/path-and-parents.js';
 import { isNowhere, type Span } from '../base/source/source.js';
-import { nodeAt } from '../formats/yaml/look-up.js';
+import { nodeAt, entriesOf } from '../formats/yaml/look-up.js';
 import { readYaml } from '../analysis/playbooks/read-yaml.js';
 import type { RuleFinding } from './finding.js';
 import { isThirdParty } from './plays/third-party.js';
@@ -65,14 +65,12 @@ function advise(
   { code, span, severity, help }: Diagnostic,
 ): string {
   const { ifInstalled } = recordOf(code);
-  const remedies = [
-    typeof ifInstalled === 'object' ? ifInstalled.remedy : (adviseOverride(project, span) ?? []),
-    `upgrade or replace the ${owner.kind}`,
-  ].flat();
+  const remedy =
+    typeof ifInstalled === 'object' ? ifInstalled.remedy : adviseOverride(project, span);
   const advice =
     ifInstalled === 'keep the help' && help !== undefined
       ? help
-      : `${remedies.join(', ')}, or report it to its authors`;
+      : `${remedy ? `${remedy}, ` : ''}upgrade or replace the ${owner.kind}, or report it to its authors`;
   const howToAccept =
     severity === 'warning' && isAnyLintCode(code)
       ? `; to accept all findings of this kind, set \`${code} = hint\` below \`[${configSection}]\` in ansible.cfg`
@@ -87,7 +85,7 @@ function advise(
 function adviseOverride(project: Project, { source, start }: Span): string | undefined {
   const { kind } = classifyPath(project, source.path);
   if (kind !== 'defaults' && kind !== 'vars') return undefined;
-  const entries = mapsOf(readYaml(project, source.path)).flatMap((map) => map.entries);
+  const entries = mapsOf(readYaml(project, source.path)).flatMap(entriesOf);
   const name = entries.findLast((entry) => entry.start <= start)?.key;
   if (name === undefined || !/^\w+$/.test(name)) return undefined;
   return kind === 'defaults'

@@ -8,7 +8,7 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { mapsOf } from '../analysis/playbooks/fields.js';
 import { once } from '../base/data/memo.js';
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
-import { nodeAt } from '../formats/yaml/look-up.js';
+import { nodeAt, entriesOf } from '../formats/yaml/look-up.js';
 import type { Node } from '../formats/yaml/node.js';
 import { collectFromNodes, listParts } from '../formats/yaml/walk.js';
 import { builtInVariables } from '../inventory/expr/built-in-variables.js';
@@ -31,6 +31,7 @@ export function findLiteralJinja(
   { files }: { readonly files?: LintedFiles | undefined },
 ): Finding[] {
   const roots = listRoots(linted);
+  // The names of all variables that the inventory or its variables files set or declare.
   const listNames = once(() => {
     const maps = collectFromNodes(
       roots.map(({ root }) => root),
@@ -40,7 +41,8 @@ export function findLiteralJinja(
     return new Set(
       [...maps, ...layers]
         .flatMap(mapsOf)
-        .flatMap(({ entries }) => entries.map(({ key }) => safeName(key))),
+        .flatMap(entriesOf)
+        .map(({ key }) => safeName(key)),
     );
   });
   const isVariable = (name: string): boolean =>

@@ -120,7 +120,7 @@ function isLeaf({ effect, node, writers }: Write<undefined>): boolean {
   return effect === 'replace' && node.kind !== 'map' && writers.length === 1;
 }
 
-function hasKeys({ value }: Entry): boolean {
+export function hasKeys({ value }: Entry): boolean {
   return entriesOf(value).length > 0;
 }
 

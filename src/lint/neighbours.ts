@@ -57,7 +57,7 @@ function* findNeighbours(
   const hasParts = loaded.workspace.documents.length > 1;
   const search = searchFolders(
     openFiles(system, createParsedTexts(parse)),
-    [...(hasParts ? [inventoryFolder] : []), ...consumers],
+    hasParts ? [inventoryFolder, ...consumers] : consumers,
     { followsLinks: true, maxEntries: maxSearchedEntries },
   );
   const localFiles = new Set([...included].filter((path) => isWithin(inventoryFolder, path)));

@@ -71,6 +71,7 @@ export function openInputs(
     unreadSources.unread === undefined ? [] : readVarsFiles(files, folders, paths),
   );
   const isReadByExpression = createReadTest(resolved.inventory);
+  // An export may read any variable.
   const isReadInside = (name: string): boolean =>
     inventory.loaded?.exports.length !== 0 || isReadByExpression(name);
   const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, paths)];
@@ -137,7 +138,7 @@ export function openInputsWithoutHosts(
   };
 }
 
-/** The files outside `folders` whose ignore comments count. */
+/** Scans playbooks, tasks and the other files outside `folders` whose ignore comments count. */
 function scanPlayFiles(
   use: VarsUse,
   folders: readonly VarsFolder[],
@@ -151,10 +152,10 @@ function scanPlayFiles(
 
 /** The files that are not valid YAML, for their ignore comments. Omits those in `scanned`. */
 function listBrokenSources(use: VarsUse, scanned: readonly LintedFile[]): readonly Source[] {
-  const paths = once(() => new Set(scanned.map(({ root }) => root.source.path)));
+  const paths = new Set(scanned.map(({ root }) => root.source.path));
   return [...listUnloadableFiles(use).values()]
     .map(({ span }) => span.source)
-    .filter(({ path }) => !paths().has(path));
+    .filter(({ path }) => !paths.has(path));
 }
 
 /** The `group_vars` and `host_vars` folders for any of the settings. Links to one folder count once. */

@@ -101,6 +101,7 @@ export function* removerFrom(
       yield undefined;
     }
   }
+  // Removes the entry on trial, and undoes that if a merged value or the order of keys changes.
   return (entry, name) => {
     const removedParts: RankedEntry[] = [];
     const entryOccurrences = occurrences.get(entry) ?? [];

@@ -44,6 +44,7 @@ interface Unfolded {
 
 export function* runRules(inputs: LintInputs, options: RunOptions): Steps<Finding[]> {
   const { findings, secrets } = yield* collectFindings(inputs, options, sharedRules);
+  // A joined finding is a new diagnostic, and so has no fix.
   const fixes = new Map(findings.map(({ diagnostic, fix }) => [diagnostic, fix]));
   const folded = foldFindings(findings);
   const foldedFixes = folded.map((finding) => fixes.get(finding));
@@ -89,15 +90,10 @@ export function* collectFindings(
     ...silencer.filter([...ofTyped, ...revised]),
     ...silencer.checkComments(createElsewhereTest(inputs)),
   ].map(adviseIfInstalled);
-  // It is no fault of the project if a script or plugin was not run, or if a source is missing that Git ignores.
-  const unreadSources = (inputs.hosts?.inventory.unreadSources ?? []).map((error) =>
-    error.code === 'import/needs-running' ||
-    (files && isKeptOut(files.use.project.files.all, error.span.source.path))
-      ? asHint(error)
-      : error,
-  );
   const levelled = [
-    ...unreadSources.flatMap((error) => levelUnreadSource(error, settings)).map(plain),
+    ...listUnreadSources(inputs)
+      .flatMap((error) => levelUnreadSource(error, settings))
+      .map(plain),
     ...applyLevels<RuleFinding>(
       [...reported, ...settings.diagnostics.map(plain)],
       settings,
@@ -105,4 +101,14 @@ export function* collectFindings(
     ),
   ];
   return { findings: levelled, secrets: secretsOf(ofProject.map(({ diagnostic }) => diagnostic)) };
+}
+
+/** It is only a hint if a script or plugin was not run, or if a source is missing that Git ignores. */
+function listUnreadSources({ files, hosts }: LintInputs): readonly Diagnostic[] {
+  return (hosts?.inventory.unreadSources ?? []).map((error) => {
+    const isExcused =
+      error.code === 'import/needs-running' ||
+      (files && isKeptOut(files.use.project.files.all, error.span.source.path));
+    return isExcused ? asHint(error) : error;
+  });
 }

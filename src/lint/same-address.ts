@@ -17,6 +17,7 @@ import { textOf } from '../inventory/model/read.js';
 import { plain, type Finding } from './finding.js';
 import type { Linted } from './linted.js';
 import type { Host } from '../inventory/model/inventory.js';
+import { entriesOf } from '../formats/yaml/look-up.js';
 
 export function findSameAddresses({ resolution }: Linted): Finding[] {
   // A replacement may take the address of a disabled host.
@@ -63,7 +64,7 @@ function ownAddress(resolvedHost: ResolvedHost): string | undefined {
   const isOwn =
     [...ownValues(resolvedHost).values()].some(
       ({ start, source }) => start === address.start && source === address.source,
-    ) || definition.vars?.entries.some(({ value }) => value === address) === true;
+    ) || entriesOf(definition.vars).some(({ value }) => value === address);
   return isOwn ? comparable(publicText(address)) : undefined;
 }
 

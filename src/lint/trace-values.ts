@@ -26,6 +26,7 @@ import {
   withInnerEntries,
 } from '../inventory/resolve/overlapping-entries.js';
 import { listAllDefaults } from '../inventory/resolve/defaults.js';
+import { entriesOf, nodeAt } from '../formats/yaml/look-up.js';
 
 /** Records how the values of an inventory are used. */
 export interface ValueUse extends Marks {
@@ -54,7 +55,8 @@ export function* traceValues({
     for (const entry of entries) marks.wins.add(entry);
   };
   for (const tag of inventory.tags.values()) keep(listAmendedDefaults(tag));
-  const isOverridden = overrideTester(inventory, hosts);
+  const isOverridden = overrideTester(inventory);
+  // The keys of the sequences that have been marked.
   const done = new Set<string>();
   const ids = new Map<MapNode, number>();
   // Hosts with equal tags share one array of them.
@@ -65,6 +67,7 @@ export function* traceValues({
     for (const { merged } of sequences.values()) keep(merged.flatMap(withInnerEntries));
     for (const [name, { ranks, key }] of sequences) {
       if (done.has(key)) continue;
+      // A host that gets the value from its tags as it is.
       const receiver = members.find(
         (host) => !isOverridden(host, name) && !setsVariable(host.host.definition, name),
       );
@@ -107,7 +110,7 @@ export function* sequencesNamed(
       ranksByName.get(name)?.push(ranks);
     }
     for (const { vars } of byDefinition(members).keys()) {
-      for (const entry of vars?.entries ?? [])
+      for (const entry of entriesOf(vars))
         ranksByName.get(entry.key)?.push([...(sequences.get(entry.key)?.ranks ?? []), [entry]]);
     }
     yield undefined;
@@ -163,27 +166,19 @@ function sequencesOf(
   return sequences;
 }
 
-function setsVariable({ vars }: HostDefinition, name: string): boolean {
-  return vars !== undefined && findEntry(vars, name) !== undefined;
+function setsVariable({ vars }: HostDefinition | Tag, name: string): boolean {
+  return nodeAt(vars, name) !== undefined;
 }
 
 /**
  * Returns a predicate that is true for a variable if a host's transport or an expression overrides
  * it and nothing else reads it.
  */
-function overrideTester(
-  inventory: Inventory,
-  resolved: readonly ResolvedHost[],
-): (host: ResolvedHost, name: string) => boolean {
-  const composed = new Set(resolved.flatMap((host) => host.composed.map(({ name }) => name)));
+function overrideTester(inventory: Inventory): (host: ResolvedHost, name: string) => boolean {
   const isRead = createReadTest(inventory);
   return (host, name) => {
     if (name.startsWith('ansible_') && isMeantToLose(host, name)) return true;
-    return (
-      composed.has(name) &&
-      host.composed.some((variable) => variable.name === name) &&
-      !isRead(name)
-    );
+    return host.composed.some((variable) => variable.name === name) && !isRead(name);
   };
 }
 
@@ -225,10 +220,7 @@ function findReadVariables(inventory: Inventory): ReadonlySet<string> {
 function isMeantToLose({ host: { definition }, tags }: ResolvedHost, name: string): boolean {
   const span = definition.transport && transportNames(definition.transport).get(name);
   if (span === undefined || name === 'ansible_ssh_common_args') return false;
-  return (
-    isWrittenBy(definition, span) ||
-    !tags.some(({ vars }) => vars !== undefined && findEntry(vars, name) !== undefined)
-  );
+  return isWrittenBy(definition, span) || !tags.some((tag) => setsVariable(tag, name));
 }
 
 /**

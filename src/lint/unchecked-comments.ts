@@ -46,6 +46,7 @@ function createSharedTest({
 /** Whether this run has all the inputs that it takes to find every finding of a code. */
 function canFindAll(inputs: LintInputs, code: Code): boolean {
   const { rules, needs } = recordOf(code);
+  // Whether only rules that read Ansible's own files can report it.
   const needsFiles =
     rules.length > 0 && rules.every((rule) => rule.needs.some((input) => input !== 'typed'));
   return (!needsFiles || has(inputs, 'files')) && needs.every((need) => has(inputs, need));

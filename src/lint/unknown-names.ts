@@ -19,6 +19,7 @@ import { declaredTypeAt, listedStrings } from '../inventory/types/type-at.js';
 import type { RuleFinding } from './finding.js';
 import { hasHosts, inventoryOf, type Linted } from './linted.js';
 import { variableLayers } from '../inventory/model/variable-layers.js';
+import { entriesOf } from '../formats/yaml/look-up.js';
 
 export function findUnknownNames(linted: Linted): RuleFinding[] {
   const { ansible } = inventoryOf(linted);
@@ -102,7 +103,7 @@ const namesOf = oncePerObject(({ resolution: { loaded } }: Linted): NamesByKind 
     ...hosts.map((host) => host.definition.vars),
   ]);
   const variables = [
-    ...[...layers].flatMap((layer) => layer?.entries ?? []).map(({ key }) => key),
+    ...[...layers].flatMap(entriesOf).map(({ key }) => key),
     ...(loaded.declarations?.variables.variables ?? []).map(({ keys: [name] }) => name),
     ...ansible.compose.map(({ name }) => name),
   ];

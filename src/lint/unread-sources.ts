@@ -63,31 +63,31 @@ function describeSource(files: Files, name: string): UnreadSource {
 /** The data of a typed inventory that is missing here: snapshots of host sources, and the states of upstreams. */
 function listUnreadData({ hostSources, inventory, workspace }: LoadedInventory): UnreadSource[] {
   const { groups, keyedGroups } = inventory.ansible;
-  const describeSnapshot = (): UnreadSource => ({
-    label: 'a host source without a snapshot',
-    mayProvide: () => true,
-    mayName: () => true,
-    mayNest: false,
-    mayChangeKnownHosts: workspace.documents.some(({ source }) => source.text.includes('amends')),
-  });
+  const unread: UnreadSource[] = [];
+  if (hostSources?.isComplete === false)
+    unread.push({
+      label: 'a host source without a snapshot',
+      mayProvide: () => true,
+      mayName: () => true,
+      mayNest: false,
+      mayChangeKnownHosts: workspace.documents.some(({ source }) => source.text.includes('amends')),
+    });
   // The values of an upstream decide only the groups that expressions make.
-  const ofState: UnreadSource = {
-    label: 'the state of an upstream',
-    mayProvide: (kind, name) =>
-      kind === 'group_vars' &&
-      (groups.some((group) => constructedGroup(group.name) === name) ||
-        keyedGroups.some(
-          ({ prefix, parentGroup }) =>
-            parentGroup !== undefined || name.startsWith(constructedGroup(prefix)),
-        )),
-    mayName: () => false,
-    mayNest: keyedGroups.some(({ parentGroup }) => parentGroup !== undefined),
-    mayChangeKnownHosts: true,
-  };
-  return [
-    ...(hostSources?.isComplete === false ? [describeSnapshot()] : []),
-    ...(inventory.upstreams.length > 0 && groups.length + keyedGroups.length > 0 ? [ofState] : []),
-  ];
+  if (inventory.upstreams.length > 0 && groups.length + keyedGroups.length > 0)
+    unread.push({
+      label: 'the state of an upstream',
+      mayProvide: (kind, name) =>
+        kind === 'group_vars' &&
+        (groups.some((group) => constructedGroup(group.name) === name) ||
+          keyedGroups.some(
+            ({ prefix, parentGroup }) =>
+              parentGroup !== undefined || name.startsWith(constructedGroup(prefix)),
+          )),
+      mayName: () => false,
+      mayNest: keyedGroups.some(({ parentGroup }) => parentGroup !== undefined),
+      mayChangeKnownHosts: true,
+    });
+  return unread;
 }
 
 /** Whether a source is absent, and Git ignores it. */

@@ -15,15 +15,12 @@ export function findUnsetVariables(linted: Linted, { files }: Partial<ProjectInp
   const declared = linted.resolution.loaded.declarations?.variables.variables ?? [];
   if (declared.length === 0 || !hasHosts(linted)) return [];
   const setters = linted.withNeighbours.map(setterOf);
-  const inFiles = once(() => files?.listLayers() ?? []);
-  setters.push(({ keys }) =>
-    inFiles().some(({ vars, isUnread }) => isUnread === true || sets(vars, keys)),
-  );
+  const listFileLayers = once(() => files?.listLayers() ?? []);
+  const isSet = (variable: DeclaredVariable): boolean =>
+    setters.some((setsVariable) => setsVariable(variable)) ||
+    listFileLayers().some(({ vars, isUnread }) => isUnread === true || sets(vars, variable.keys));
   return declared
-    .filter(
-      (variable) =>
-        !linted.mayBeUsedElsewhere(variable.span) && !setters.some((isSet) => isSet(variable)),
-    )
+    .filter((variable) => !linted.mayBeUsedElsewhere(variable.span) && !isSet(variable))
     .map(({ name, span }) =>
       removable(
         diagnostic('lint/unset-variable', span, `\`${name}\` is declared but never set`, {

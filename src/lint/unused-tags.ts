@@ -44,33 +44,32 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
   const isAmended = inAnyInventory(linted, listAmendedTags);
   const includersOf = includersByName(unused);
   const [otherSource] = unused.length === 0 ? [] : linted.findOtherSources();
+  /** The help for a tag that `--fix` must not remove. */
+  const findCaution = (tag: Tag, includers: readonly Tag[]): string | undefined => {
+    if (otherSource !== undefined)
+      return `remove it, unless another source such as \`${otherSource}\` adds hosts to its group`;
+    if (isAmended(tag)) return 'add it to a host, or remove it together with its amendments';
+    // A host that a play adds to the group gets the `defaults`, and under `group_variables` the `vars` too.
+    const mayPassVars = tag.vars !== undefined || tag.includes.length + includers.length > 0;
+    const mattersToAddedHosts =
+      (ansible.groupVariables !== undefined && mayPassVars) ||
+      [tag, ...includers].some((related) => passesDefaults(linted, related));
+    return mattersToAddedHosts ? 'remove it, unless a play adds hosts to its group' : undefined;
+  };
   return unused.map((tag) => {
+    const target = findTagTarget(linted, tag);
+    if (target !== undefined) return reportTargeted(linted, tag, target);
     const includers = [...(includersOf.get(tag.name) ?? [])];
     const suffix =
       includers.length === 0
         ? ''
         : `, and it is only included by unused tags: ${quoteNames(includers)}`;
-    const target = findTagTarget(linted, tag);
-    if (target !== undefined) return reportTargeted(linted, tag, target);
     const message = `tag \`${tag.name}\` is unused: no host has it${suffix}`;
-    const report = (help: string): Diagnostic =>
-      diagnostic('lint/unused-tag', tag, message, { help });
-    if (otherSource !== undefined)
-      return plain(
-        report(
-          `remove it, unless another source such as \`${otherSource}\` adds hosts to its group`,
-        ),
-      );
-    if (isAmended(tag))
-      return plain(report('add it to a host, or remove it together with its amendments'));
-    // A host that a play adds to the group gets the `defaults`, and under `group_variables` the `vars` too.
-    const mayPassVars = tag.vars !== undefined || tag.includes.length + includers.length > 0;
-    if (
-      (ansible.groupVariables !== undefined && mayPassVars) ||
-      [tag, ...includers].some((related) => passesDefaults(linted, related))
-    )
-      return plain(report('remove it, unless a play adds hosts to its group'));
-    return removable(report('remove it, or add it to a host'), `Remove the tag \`${tag.name}\``);
+    const caution = findCaution(tag, includers);
+    const warning = diagnostic('lint/unused-tag', tag, message, {
+      help: caution ?? 'remove it, or add it to a host',
+    });
+    return caution ? plain(warning) : removable(warning, `Remove the tag \`${tag.name}\``);
   });
 }
 
@@ -155,19 +154,13 @@ export function findUnusedServices(linted: Linted): Finding[] {
     .filter(createUnusedTest(linted, listServicesOfHosts))
     .map((service) => {
       const assignments = assignmentsByService.get(service.name) ?? [];
+      const related = assignments.map(({ tag, tagService }) => ({
+        span: tagService,
+        message: `assigned by tag \`${tag.name}\``,
+      }));
+      const lead = `service \`${service.name}\` is unused`;
       const report = (reason: string, help: string): Diagnostic =>
-        diagnostic(
-          'lint/unused-service',
-          service,
-          `service \`${service.name}\` is unused: ${reason}`,
-          {
-            related: assignments.map(({ tag, tagService }) => ({
-              span: tagService,
-              message: `assigned by tag \`${tag.name}\``,
-            })),
-            help,
-          },
-        );
+        diagnostic('lint/unused-service', service, `${lead}: ${reason}`, { related, help });
       // There is no fix while unused tags assign the service, because they would then refer to a missing one.
       if (assignments.length > 0) {
         const noun = assignments.length === 1 ? 'tag' : 'any of the tags';

@@ -137,9 +137,8 @@ function listRemovedSiblings(
   { sources: [source], typed, origin }: Environment,
 ): readonly string[] {
   if (!hasRemovals || source === undefined || origin !== 'found' || typed.length > 0) return [];
-  const paths = (system.listFolder(dirname(source)) ?? []).map((name) =>
-    join(dirname(source), name),
-  );
+  const folder = dirname(source);
+  const paths = (system.listFolder(folder) ?? []).map((name) => join(folder, name));
   return paths.filter(
     (path) => isRemoved(path) && system.kindOf(path) === 'file' && !isNeverInventory(path),
   );

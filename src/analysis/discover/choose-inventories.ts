@@ -69,14 +69,11 @@ function findCauses(
   byName: readonly (readonly [Member, ...Member[]])[],
   { changedPaths = [], playbooks = [], readsPlays }: Choice,
 ): ReadonlyMap<Member, readonly AffectingFile[]> {
-  const parts = byName.map((same) => ({
-    member: same[0],
-    environments: same.map(narrowEnvironment),
-  }));
-  const all = parts.flatMap(({ environments }) => environments);
+  const environmentsOf = new Map(byName.map((same) => [same[0], same.map(narrowEnvironment)]));
+  const all = [...environmentsOf.values()].flat();
   const affected = affectedEnvironments(files, all, changedPaths, { playbooks, readsPlays });
   return new Map(
-    parts.flatMap(({ member, environments }) => {
+    [...environmentsOf].flatMap(([member, environments]) => {
       const causes = environments.flatMap((environment) => affected.get(environment) ?? []);
       const distinct = [...groupedBy(causes, ({ file }) => file).values()].map(([first]) => first);
       return distinct.length === 0 ? [] : [[member, distinct] as const];

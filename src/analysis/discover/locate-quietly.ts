@@ -6,6 +6,7 @@ import { nowhere } from '../../base/source/source.js';
 import type { Operands } from './expand-operands.js';
 import { findInventory, type NotFound } from '../../ansible/environments/find-inventory.js';
 
+/** The error that it returns is only a placeholder. `onFailure` gets the real cause. */
 export function locateQuietly(
   system: System,
   onFailure?: (notFound: NotFound) => void,

@@ -35,7 +35,10 @@ export function useMeant<Request extends Naming>(
   return named;
 }
 
-/** Makes the request use an environment, with its `ansible.cfg`. `reason` ends the notice. Undefined if Ansible would not use the settings of the environment. */
+/**
+ * Makes the request use an environment, with its `ansible.cfg`. `reason` ends the notice. Returns undefined if Ansible would
+ * not use the settings of the environment.
+ */
 export function useEnvironment<Request extends Naming>(
   request: Request,
   { sources, origin, config }: Environment,

@@ -12,6 +12,7 @@ import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import { withValue } from '../../inventory/resolve/overlay.js';
 import type { Decrypter } from '../../ansible/files/files.js';
 import { mapLeaves } from '../../ansible/ask/leaves.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
 /** Returns a function that replaces the strings of one file. Only the variables that a file sets are decrypted, each once. */
 export function openVaultCopies(
@@ -20,9 +21,7 @@ export function openVaultCopies(
 ): (file: VarsFile) => Promise<VarsFile> {
   const definitions = once(() => {
     const owners = [...tags.values(), ...new Set(hosts.map(({ definition }) => definition))];
-    const entries = [...vars, ...owners.map((owner) => owner.vars)].flatMap(
-      (map) => map?.entries ?? [],
-    );
+    const entries = [...vars, ...owners.map((owner) => owner.vars)].flatMap(entriesOf);
     return groupedBy(entries, ({ key }) => variableName(key, ansible));
   });
   /** Maps the path and plain text of each secret in a variable to its vault text. */

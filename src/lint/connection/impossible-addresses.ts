@@ -22,11 +22,11 @@ export function findImpossibleAddresses({ views }: LintedHosts): readonly Foldab
   // Each folder of playbooks has the host again.
   return firstOfEach(
     views.listHosts().flatMap(checkHost),
-    ({ fold }) => `${fold?.key ?? ''} ${fold?.name ?? ''}`,
+    ({ fold }) => `${fold.key} ${fold.name}`,
   );
 }
 
-function checkHost(host: HostLayers): Foldable | [] {
+function checkHost(host: HostLayers): Required<Pick<Foldable, 'diagnostic' | 'fold'>> | [] {
   const { name } = host;
   const { get, plugin } = readConnection(host);
   const written = get('address')?.entry.value;

@@ -41,7 +41,7 @@ export function keyReadFinder(
   };
 }
 
-/** `limits.get('disk').size` does not need `disk`, but it needs `disk.size`. */
+/** Whether a read fails without the key at `path`. `limits.get('disk').size` does not need `disk`, but it needs `disk.size`. */
 function needsPath({ keys }: NameRead, path: Keys): boolean {
   const last = keys[path.length - 1];
   const hasPath = path.every((key, depth) => keys[depth]?.key === key);

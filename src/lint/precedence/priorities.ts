@@ -72,6 +72,7 @@ export function findOutrankedPriorities(
     ({ high, low }) => findAnsibleRule(high.layer, low.layer).rule,
   );
   const deciding = new Set(byRule.get('priority')?.map(({ high }) => high.layer.name));
+  // The values that are lost by depth, grouped by the losing group, if that has the higher priority.
   const outranked = groupedBy(byRule.get('depth') ?? [], ({ high, low, winner, loser }) => {
     const deep = high.layer.rank?.group;
     const shallow = low.layer.rank?.group;

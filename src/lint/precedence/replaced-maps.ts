@@ -15,7 +15,7 @@ import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint, unlessRefuted } from '../seriousness.js';
 import type { OverrideContext } from './doubts.js';
@@ -109,7 +109,7 @@ function isTurnedOff(map: Node, keys: readonly string[]): boolean {
 function listLostKeys(high: Node, low: Node): readonly (readonly string[])[] {
   if (high.kind !== 'map' || low.kind !== 'map') return [];
   return low.entries.flatMap(({ key, value }) => {
-    const kept = findEntry(high, key)?.value;
+    const kept = nodeAt(high, key);
     return kept === undefined ? [[key]] : listLostKeys(kept, value).map((keys) => [key, ...keys]);
   });
 }

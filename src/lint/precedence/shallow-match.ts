@@ -8,7 +8,7 @@ import { readVarsFile } from '../../inventory/vars-files/read-vars-file.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { spanOf } from '../../base/source/source.js';
-import { findEntry, type Entry } from '../../formats/yaml/node.js';
+import type { Entry } from '../../formats/yaml/node.js';
 import { listDemandedTags } from '../../inventory/hosts/match/demanded-tags.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
 import { listTagGroups } from '../../inventory/model/tag-groups.js';
@@ -16,6 +16,7 @@ import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 export function findShallowMatches(
   { folders }: LintedFiles,
@@ -55,6 +56,6 @@ export function findShallowMatches(
 /** The entries of `narrow` for which `wide` has another value. */
 function listLost(narrow: readonly VarsFile[], wide: readonly VarsFile[]): Entry[] {
   const isOverridden = ({ key, value }: Entry): boolean =>
-    wide.some(({ vars }) => !identical(value, findEntry(vars, key)?.value ?? value));
+    wide.some(({ vars }) => !identical(value, nodeAt(vars, key) ?? value));
   return narrow.flatMap(({ vars }) => vars.entries.filter(isOverridden));
 }

@@ -16,6 +16,7 @@ import { listWarningsOfCopies } from './duplicate-hosts.js';
 import { type LintedFile, scanFile } from './scanned-file.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { writtenValue } from './inventory-lines.js';
+import { itemAt } from '../../base/data/arrays.js';
 
 export function findDuplicateKeys({ scanned, use }: LintedFiles): readonly Foldable[] {
   return [...scanned, ...scanSuspectTasks(use.project)].flatMap(checkFile).map((finding) => ({
@@ -48,10 +49,10 @@ function checkFile({ root, content }: LintedFile): readonly Diagnostic[] {
   const maps =
     content === 'ini' ? root.children.flatMap(({ children }) => children) : subtreeOf(root);
   return maps.flatMap(({ children }) =>
-    [...groupedBy(children, identifyKey).values()].flatMap((items) =>
-      items
+    [...groupedBy(children, identifyKey).values()].flatMap((copies) =>
+      copies
         .slice(0, -1)
-        .map((item) => reportDuplicate(item, items.at(-1) ?? item, content === 'tasks')),
+        .map((copy) => reportDuplicate(copy, itemAt(copies, -1), content === 'tasks')),
     ),
   );
 }

@@ -15,6 +15,7 @@ import { listLines, portOf } from './inventory-lines.js';
 import { foldValue } from '../../ansible/layers/fold.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { plain } from '../finding.js';
 
 export function findIgnoredPorts(
   { scanned }: LintedFiles,
@@ -44,6 +45,6 @@ export function findIgnoredPorts(
           ? 'move the port to the first mention'
           : 'give each machine its own name, with `ansible_host` and `ansible_port`',
     });
-    return { diagnostic: finding };
+    return plain(finding);
   });
 }

@@ -18,13 +18,14 @@ import type { Item } from '../../formats/inventory-text/item.js';
 import { variableLayers } from '../../inventory/model/variable-layers.js';
 import { checkVersion } from '../doubtful-values.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
-import type { Linted } from '../linted.js';
+import { type Linted, filesOf } from '../linted.js';
 import { asHint, asWarning } from '../seriousness.js';
 import { type FlagUse, judgeFlagUses } from './flag-uses.js';
 import type { LintedFiles } from '../inputs.js';
 import { memo, once } from '../../base/data/memo.js';
 import { listSections, listLines, writtenValue } from './inventory-lines.js';
 import { plain } from '../finding.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
 export function findMisreadLines(files: LintedFiles): readonly Foldable[] {
   const { scanned } = files;
@@ -121,13 +122,14 @@ interface Flag {
   readonly text: string;
 }
 
-/** Finds the string `false` in a typed inventory. Its quotes show that it is a string, so it is only a mistake if a condition tests it. */
-export function findQuotedFlags({ resolution }: Linted, files: LintedFiles): readonly Foldable[] {
-  const flags = variableLayers(resolution.loaded.workspace.files).flatMap(({ entries }) =>
-    entries.flatMap((item) =>
-      item.value.kind === 'string' ? { item, text: item.value.value } : [],
-    ),
-  );
+/**
+ * Finds the string `false` in a typed inventory. Its quotes show that it is a string, so it is only a mistake if a
+ * condition tests it.
+ */
+export function findQuotedFlags(linted: Linted, files: LintedFiles): readonly Foldable[] {
+  const flags = variableLayers(filesOf(linted))
+    .flatMap(entriesOf)
+    .flatMap((item) => (item.value.kind === 'string' ? { item, text: item.value.value } : []));
   return judgeFlags(files, flags).flatMap((flag) =>
     flag.use.kind === 'tested' ? reportFlag(flag, ': false') : [],
   );

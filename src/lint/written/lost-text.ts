@@ -60,10 +60,14 @@ function findCutText({ source, valueEnd }: Item): CutText | undefined {
   return { tail, rest: next.startsWith('#') ? 'nothing' : rest, lineEnd };
 }
 
-/** Whether the text after `#` was meant as part of the value. False for a comment that only lacks its space, and for a variable that is commented out. */
+/**
+ * Whether the text after `#` was meant as part of the value, as in `password=ab#cd`. False for a comment that only lacks its
+ * space, and for a variable that is commented out.
+ */
 function isPartOfValue(item: Item, { tail, rest }: CutText): boolean {
   const { key = '' } = item;
-  if (/(?<!\\)["']$/.test(writtenValue(item))) return false;
+  const endsWithQuote = /(?<!\\)["']$/.test(writtenValue(item));
+  if (endsWithQuote) return false;
   if (classifyName(key) !== undefined) return rest !== 'prose' || tail !== '#';
   if (rest === 'prose' || /^#+[a-z]\w*=/.test(tail)) return false;
   // An address or a port has no `#`, so only the variables after it can be missed.
@@ -132,8 +136,9 @@ function readKeepingBackslashes(word: string): string | undefined {
 
 /** Finds a list, map or template whose strings become bare words, as in `['a','b']`. */
 function findLostQuotes(value: string): Loss | undefined {
-  if (!/^[[{]/.test(value) || !/[[{(,:=~]["']/.test(value) || !/[\]}]$/.test(value))
-    return undefined;
+  const isInBrackets = /^[[{].*[\]}]$/s.test(value);
+  const hasString = /[[{(,:=~]["']/.test(value);
+  if (!isInBrackets || !hasString) return undefined;
   if (/["']/.test(shellWords(value)?.[0] ?? '"')) return undefined;
   return {
     problem: `loses the quotes inside it${value.startsWith('{{') ? '' : ', which changes its type'}`,

@@ -19,6 +19,7 @@ import { someNames } from '../../base/text/some-names.js';
 import type { Item } from '../../formats/inventory-text/item.js';
 import type { LintedFiles } from '../inputs.js';
 import { listSections } from './inventory-lines.js';
+import { plain } from '../finding.js';
 
 /** A place where a group is written below a parent, with at least one member. */
 interface Nesting {
@@ -71,6 +72,7 @@ function listMembers({ key, children }: Item): readonly string[] {
 
 const maxRelated = 3;
 
+/** `listWrittenBelow` gives the hosts and groups that the files have below a parent, at any depth. */
 function checkGroup(
   group: string,
   nestings: readonly Nesting[],
@@ -88,13 +90,10 @@ function checkGroup(
   const parents = someNames(nestings.map(({ parent }) => parent));
   const foreign = someNames(allMembers.filter((member) => isForeign(member, first)));
   const message = `\`${group}\` below ${parents} is one group, so \`${first.parent}\` also gets ${foreign}`;
-  return {
-    diagnostic: diagnostic('lint/merged-group', first.item, message, {
-      related: others.slice(0, maxRelated).map(({ item, parent }) => ({
-        span: spanOf(item),
-        message: `the same group below \`${parent}\``,
-      })),
-      help: `give each its own name, such as \`${first.parent}_${group}\`, and make these the children of \`${group}\``,
-    }),
-  };
+  const related = others.slice(0, maxRelated).map(({ item, parent }) => ({
+    span: spanOf(item),
+    message: `the same group below \`${parent}\``,
+  }));
+  const help = `give each its own name, such as \`${first.parent}_${group}\`, and make these the children of \`${group}\``;
+  return plain(diagnostic('lint/merged-group', first.item, message, { related, help }));
 }
