@@ -132,7 +132,14 @@ function rangesOfMap(
   const positions = [...removed]
     .map((entry) => shape.positions.get(entry) ?? -1)
     .sort((a, b) => a - b);
-  if (text[map.start] === '{') return flowRanges(map, shape, positions, isEmptied);
+  if (text[map.start] === '{') {
+    if (shape.hasMerge) return undefined;
+    const inBraces = { start: map.start + 1, end: map.end - 1, text: '' };
+    const ranges = isEmptied ? [inBraces] : flowRanges(shape.entries, positions);
+    // In a map in braces, it is unclear which entry a comment describes.
+    const hasComment = ranges?.some((range) => findTokens({ source, ...range }, '#').length > 0);
+    return hasComment ? undefined : ranges;
+  }
   const ranges = blockRanges(text, shape.entries, positions);
   if (!isEmptied) return ranges;
   return owner && ranges && emptied(text, map, owner, ranges);
@@ -215,15 +222,9 @@ function blockRanges(
 
 /** Computes the ranges to delete from a map in braces. An entry takes the comma after it along, or else the one before it. */
 function flowRanges(
-  map: MapNode,
-  { entries, hasMerge }: MapShape,
+  entries: readonly Entry[],
   removed: readonly number[],
-  isEmptied: boolean,
 ): RangeEdit[] | undefined {
-  const { source } = map;
-  if (hasMerge) return undefined;
-  if (isEmptied)
-    return withoutComments(source, [{ start: map.start + 1, end: map.end - 1, text: '' }]);
   const isRemoved = new Set(removed);
   const ranges: RangeEdit[] = [];
   for (const position of removed) {
@@ -237,17 +238,7 @@ function flowRanges(
       ranges.push({ start: endOf(lastRemaining), end: endOf(entry), text: '' });
     }
   }
-  return withoutComments(source, ranges);
-}
-
-/**
- * Returns undefined if any range contains a comment: in a flow map, it is unclear which entry a
- * comment describes.
- */
-function withoutComments(source: Source, ranges: RangeEdit[]): RangeEdit[] | undefined {
-  return ranges.some((range) => findTokens({ source, ...range }, '#').length > 0)
-    ? undefined
-    : ranges;
+  return ranges;
 }
 
 /** Returns the offset at which an entry's source text ends. */

@@ -39,7 +39,8 @@ export function createSilencer(
   const sources = new Map(files.map(({ root: { source } }) => [realPath(source), source]));
 
   const inFiles = files.flatMap(listIgnoreComments);
-  const comments = [...(typed.comments ?? []), ...inFiles];
+  const inTyped = typed.comments ?? [];
+  const comments = [...inTyped, ...inFiles];
   // Maps a code and a path to the mentions of that code in the file, or anywhere below the folder.
   const codesByPath = new Map<string, Span[]>();
   for (const ignored of inFiles.flatMap((comment) => comment.named))
@@ -66,7 +67,7 @@ export function createSilencer(
 
     checkComments: (mayBeUsedElsewhere) =>
       filter([
-        ...checkIgnoreComments(typed.comments ?? [], used, mayBeUsedElsewhere),
+        ...checkIgnoreComments(inTyped, used, mayBeUsedElsewhere),
         // These findings lose their fix, because `--fix` edits only typed inventories.
         ...checkIgnoreComments(inFiles, used, mayBeUsedElsewhere).map(({ diagnostic }) => ({
           diagnostic,

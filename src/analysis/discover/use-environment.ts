@@ -30,8 +30,9 @@ export function useMeant<Request extends Naming>(
     return useEnvironment(request, meant, ', the only inventory here');
   const reason = ` of the project in \`${displayName(system, system.project)}\``;
   const named = useEnvironment({ ...request, system }, meant, reason);
-  if (meant.origin === 'found' && dirname(meant.sources[0] ?? '') === system.project)
-    notifyOfOtherInventory(system, meant.sources[0] ?? '');
+  const [source = ''] = meant.sources;
+  if (meant.origin === 'found' && dirname(source) === system.project)
+    notifyOfOtherInventory(system, source);
   return named;
 }
 

@@ -41,8 +41,9 @@ function readConstructed(root: Node | undefined): SourceNames {
       (key) => textOf(nodeAt(item, key)),
     );
     prefixes.push(prefix === '' ? '' : toGroupName(prefix + separator));
-    if (parent !== undefined && isTemplated(parent)) prefixes.push('');
-    else if (parent !== undefined) names.add(toGroupName(parent));
+    if (parent === undefined) continue;
+    if (isTemplated(parent)) prefixes.push('');
+    else names.add(toGroupName(parent));
   }
   const mentions: SourceNames['mentions'] = (kind, name) =>
     kind === 'group_vars' && names.has(toGroupName(name));
