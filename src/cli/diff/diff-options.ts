@@ -1,9 +1,13 @@
-/** All that the user asks of `diff`. */
+/**
+ * All that the user asks of `diff`. `commands/diff.ts` builds these options from the flags, and `run-diff.ts` carries
+ * them out.
+ */
 import type { CompareSettings } from '../../diff/compare/compare-sides.js';
 import type { ShownLines } from '../../diff/publish/select-lines.js';
 import type { SideOptions, SideChoiceRequest } from '../../diff/sides/choice.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { explainNotFound, noteLeftOutSources } from '../inventory/locate.js';
+
 export interface DiffOptions extends SideOptions, CompareSettings {
   readonly play: CompareSettings['play'];
   readonly format: 'text' | 'json' | 'markdown';
@@ -16,6 +20,7 @@ export interface DiffRequest {
   readonly command: CommandRequest;
   readonly options: DiffOptions;
 }
+
 /** Markdown tends to end up in a comment, so it must show nothing of a private source. */
 export function isPublished({ format }: Pick<DiffOptions, 'format'>): boolean {
   return format === 'markdown';

@@ -1,9 +1,11 @@
-/** The errors and warnings of the sides, for standard error. */
+/**
+ * What `diff` writes to standard error: the errors and warnings from loading the old and the new side of each
+ * inventory.
+ */
 import type { System } from '../../base/platform/system.js';
 import { formatLocation } from '../../base/source/position.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { ComparedEntry } from '../../diff/compare/compare-inventories.js';
-import type { Comparison } from '../../diff/model/comparison.js';
 import type { CompareSettings } from '../../diff/compare/compare-sides.js';
 import { distinctWarnings, type SideOutcome } from '../../diff/sides/load-sides.js';
 import { failureText } from '../../diff/sides/revision-range.js';
@@ -14,15 +16,21 @@ import { passwordHelp } from '../../inventory/vars-files/read-vars-file.js';
 import { listMistakes } from '../../base/diagnostics/likely-mistakes.js';
 import { isMissingValue } from '../../analysis/answer-model/missing-values.js';
 import type { DiffOptions } from './diff-options.js';
+import type { GitFailure } from '../../base/git/repository.js';
+import { addIfNew } from '../../base/data/arrays.js';
+import type { Comparisons } from '../../diff/make-review.js';
 
+export function failureLine(failure: GitFailure): string {
+  return `inventory-script: ${escapeControls(failureText(failure))}\n`;
+}
+
+/** The messages of all inventories. The errors that fail the command come before those that are only advice. */
 export function describeEntries(
   system: System,
   entries: readonly ComparedEntry[],
   wording: Parameters<typeof sideMessages>[2],
 ): string {
-  const notes = entries.flatMap(({ unfetched }) =>
-    unfetched ? `inventory-script: ${escapeControls(failureText(unfetched))}\n` : [],
-  );
+  const notes = entries.flatMap(({ unfetched }) => (unfetched ? failureLine(unfetched) : []));
   const messages = (['counted', 'advisory'] as const).map((kind) =>
     sideMessages(
       system,
@@ -44,7 +52,7 @@ function sideMessages(
 ): string {
   const invalid = sides.filter(({ valid }) => !valid);
   if (invalid.length === 0) {
-    // The old side comes first, and its likely mistakes stop nothing any more.
+    // The likely mistakes of the old side, which comes first, are not worth a message.
     const mistakes = listMistakes(distinctWarnings(sides.slice(1)));
     const missing = format === 'json' ? distinctWarnings(sides).filter(isMissingValue) : [];
     return besideValuesText(system, [...mistakes, ...missing], colour);
@@ -53,9 +61,7 @@ function sideMessages(
   const texts = invalid.map(({ name, diagnostics }) => {
     const errors = diagnostics.filter(({ severity, span, message }) => {
       const key = `${formatLocation(span)} ${message}`;
-      const isNew = severity === 'error' && !printed.has(key);
-      printed.add(key);
-      return isNew;
+      return addIfNew(printed, key) && severity === 'error';
     });
     const label =
       name.kind === 'revision' ? `\`${name.path}\` in ${name.name}` : `\`${name.path}\``;
@@ -64,12 +70,13 @@ function sideMessages(
   return texts.join('');
 }
 
-/** Says why the password in Ansible's settings has not served, if an encrypted file was not read. */
+/** If an encrypted file was not read, says why the password in Ansible's settings was not used. */
 export function explainIgnoredPassword(
   system: System,
-  comparisons: readonly Comparison[],
+  { coverages }: Comparisons,
   { play, openOrdinaryKeyring }: CompareSettings,
 ): string | undefined {
+  const comparisons = coverages.flatMap(({ comparison }) => comparison ?? []);
   const locked = comparisons.find(({ doubts }) =>
     doubts.some((doubt) =>
       doubt.kind === 'unread-vault'

@@ -1,11 +1,13 @@
 /**
- * The last step of a comparison, which all its inventories share: every changed file is compared, listed as not
- * compared, or counted, and if tasks are compared, every edit gets a fate.
+ * The last step of `diff`, which runs once for all inventories. It makes sure that no part of the change passes in
+ * silence. A changed file that no inventory has compared is named or counted. If tasks are compared, each single edit
+ * must be shown in the review or known to be harmless. Whatever remains becomes a *doubt*, a line that says what was
+ * not checked.
  */
 import { listMissing } from '../../analysis/search/project-gaps.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { once } from '../../base/data/memo.js';
+import { once, memo } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { accountForRest } from '../account/other-files.js';
@@ -36,14 +38,18 @@ import type { FileReason } from '../model/reasons.js';
 /** What one inventory has made of the changed files. */
 export interface FileCoverage<Result = Comparison> {
   readonly origins: Both<SideOrigin>;
+  /** A file is *claimed* if the inventory or one of its plays is known to use it. */
   readonly claims: Claims;
   /** Undefined if the inventory was not compared. */
   readonly comparison: Result | undefined;
-  /** Set if its tasks were compared. */
-  readonly evidence: Evidence | undefined;
+  /** What the comparison of its tasks has seen of each edit. Undefined if tasks were not compared. */
+  readonly evidence?: Evidence | undefined;
 }
 
-/** Returns what none of the inventories has said. They all have the same two sets of files. `hosts` are those that a stray file may reach. */
+/**
+ * Returns what none of the inventories has said about the change. `hosts` are those that a file without a known use may
+ * reach.
+ */
 export function accountForChange(
   system: System,
   coverages: readonly FileCoverage<WordedComparison>[],
@@ -52,56 +58,59 @@ export function accountForChange(
 ): Remainder {
   const [first] = coverages;
   if (first === undefined) return { comparesTasks, doubts: [], idleEdits: [] };
+  // All inventories have the same two sets of files.
   const files = mapBoth(first.origins, ({ analysis }) => analysis.files);
   const listProjects = once(() => openProjects(system, coverages));
-  const claimed = new Set(coverages.flatMap(({ claims }) => [...claims.claimed]));
+  const claimed = listClaimed(coverages);
   const unclaimed = distinct(coverages.flatMap(({ claims }) => claims.unclaimed)).filter(
     (file) => !claimed.has(file.new),
   );
-  const followed = coverages.filter(({ evidence }) => evidence !== undefined);
-  const changed = distinct([...followed.flatMap(({ claims }) => claims.all), ...unclaimed]);
-  const listFollowed = (): readonly Project[] =>
-    followed.length === coverages.length
-      ? followed.flatMap(({ evidence }) => evidence?.projects.new ?? [])
+  const withTasks = coverages.filter(({ evidence }) => evidence !== undefined);
+  const changed = distinct([...withTasks.flatMap(({ claims }) => claims.all), ...unclaimed]);
+  const listProjectsWithTasks = (): readonly Project[] =>
+    withTasks.length === coverages.length
+      ? withTasks.flatMap(({ evidence }) => evidence?.projects.new ?? [])
       : listProjects();
-  const named = new Set(
+  const alreadyNamed = new Set(
     coverages.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
   );
-  const search = { files, hosts, claimed, listProjects: listFollowed };
+  const search = { files, hosts, claimed, listProjects: listProjectsWithTasks };
   const unseen = listUnseenEdits({ coverages, unclaimed, listProjects, hosts });
   const uncompared = [...listUnfoundFiles(changed, search), ...unseen].filter(
-    ({ file }) => !named.has(file),
+    ({ file }) => !alreadyNamed.has(file),
   );
-  const names = new Set(uncompared.map(({ file }) => file));
-  const rest = unclaimed.filter((file) => !names.has(displayName(files.new.system, file.new)));
+  const uncomparedNames = new Set(uncompared.map(({ file }) => file));
+  const rest = unclaimed.filter(
+    (file) => !uncomparedNames.has(displayName(files.new.system, file.new)),
+  );
   const findDoubt = openDoubts(files.new, coverages, listProjects);
   const comparisons = coverages.map(({ comparison }) => comparison);
   const around = { files, hosts, findDoubt, comparisons, openProjects: listProjects };
   const ofRest = accountForRest(rest, around);
-  const ofFiles = [...doubtUncompared(uncompared), ...ofRest];
-  // What the projects lack may read a file that nothing else uses.
+  const doubts = [...doubtUncompared(uncompared), ...ofRest];
+  // A role or collection that is not installed may read a file that nothing else uses.
   const missing = hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];
-  const doubts = [...ofFiles, ...missing.map(doubtMissing)];
+  for (const { name } of missing) doubts.push({ kind: 'missing-code', name });
   if (!comparesTasks) return { comparesTasks, doubts, idleEdits: [] };
-  const ledger = accountForEdits({
+  const { unexplained, idle } = accountForEdits({
     files,
     changed,
-    evidence: followed.flatMap(({ evidence }) => evidence ?? []),
+    evidence: withTasks.flatMap(({ evidence }) => evidence ?? []),
     printedWords: new Set(
-      followed.flatMap(({ comparison }) => [...(comparison?.printedWords ?? [])]),
+      withTasks.flatMap(({ comparison }) => [...(comparison?.printedWords ?? [])]),
     ),
-    listed: new Set([...listNamedFiles(ofFiles), ...named]),
-    // An inventory without evidence answers for its files with a line or an entry of its own.
-    claimed: new Set(
-      coverages.flatMap(({ claims, evidence }) => (evidence ? [] : [...claims.claimed])),
-    ),
-    listProjects: listFollowed,
+    listed: new Set([...listNamedFiles(doubts), ...alreadyNamed]),
+    // If the tasks of an inventory were not compared, the review says so, and that covers its files.
+    claimed: listClaimed(coverages.filter(({ evidence }) => evidence === undefined)),
+    listProjects: listProjectsWithTasks,
   });
-  return {
-    comparesTasks,
-    doubts: [...doubts, ...ledger.unexplained.map(doubtEdit)],
-    idleEdits: withoutNoticed(ledger.idle, coverages),
-  };
+  for (const edit of unexplained) doubts.push({ ...edit, kind: 'unexplained-edit' });
+  return { comparesTasks, doubts, idleEdits: withoutNoticed(idle, coverages) };
+}
+
+/** The paths of the changed files that any of these inventories is known to use. */
+export function listClaimed(coverages: readonly FileCoverage[]): ReadonlySet<string> {
+  return new Set(coverages.flatMap(({ claims }) => [...claims.claimed]));
 }
 
 /** Returns a function that says why a file which nothing is known to use may still change a task. */
@@ -114,7 +123,7 @@ function openDoubts(
     comparison?.doubts.some(({ kind }) => kind === 'unknown-hosts'),
   );
   return ({ new: path }) => {
-    // The ledger speaks for a template, which the unseen inventory may name in any project.
+    // An inventory that was not read may name any file. Templates are left to the check of the single edits.
     const projects = lacksHosts && !path.endsWith('.j2') ? listProjects() : [];
     const [ofInventory] = projects.flatMap((project) => explainOpenName(project, path) ?? []);
     return (
@@ -125,15 +134,7 @@ function openDoubts(
   };
 }
 
-function doubtMissing({ name }: { readonly name: string }): Doubt {
-  return { kind: 'missing-code', name };
-}
-
-function doubtEdit(edit: Edit): Doubt {
-  return { ...edit, kind: 'unexplained-edit' };
-}
-
-/** Leaves out the edits inside the tasks that have a notice. */
+/** Leaves out the edits inside the tasks that the review already mentions in a notice. */
 function withoutNoticed(
   edits: readonly Edit[],
   coverages: readonly FileCoverage<WordedComparison>[],
@@ -167,13 +168,14 @@ function listNamedFiles(doubts: readonly Doubt[]): readonly string[] {
   return doubts.flatMap((doubt) => (doubt.kind === 'uncompared-file' ? doubt.uncompared.file : []));
 }
 
+/** Opens the project around each inventory, and each project only once. */
 function openProjects(system: System, coverages: readonly FileCoverage[]): readonly Project[] {
-  const places = coverages.flatMap(({ origins }) => {
+  const byFolder = new Map<string, Project>();
+  for (const { origins } of coverages) {
     const { environment, analysis } = origins.new.environment ? origins.new : origins.old;
-    return environment
-      ? { ...locateProject(system, analysis.files, environment), environment }
-      : [];
-  });
-  const byHome = groupedBy(places, ({ root, environment }) => environment.borrower ?? root);
-  return [...byHome.values()].map(([{ open }]) => open());
+    if (environment === undefined) continue;
+    const { root, open } = locateProject(system, analysis.files, environment);
+    memo(byFolder, environment.borrower ?? root, open);
+  }
+  return [...byFolder.values()];
 }

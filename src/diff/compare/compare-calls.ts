@@ -1,5 +1,6 @@
 /**
- * What the comparison of the catalogs finds: the tasks, and the files on hosts.
+ * Compares what the tasks do on each host. A *call* is one use of a module on one host, with its evaluated arguments.
+ * From the calls that differ follow the changed files on hosts, the new failures and the warnings.
  * Loads late: a change of only the inventory does not need it.
  */
 import { withoutCovered } from '../account/covered-files.js';
@@ -33,10 +34,11 @@ interface CallRequest extends EditRequest, WorkRequest {
   readonly diff: Diff;
   /** All changed files, also those of the inventory. */
   readonly all: readonly ChangedFile[];
-  /** Those of them that are the inventory's own. */
+  /** The changed files that belong to the inventory itself. */
   readonly sources: readonly ChangedFile[];
   /** The changed files whose effect is not known so far. */
   readonly uncompared: readonly UncomparedFile[];
+  /** The changed versions of required roles and collections. */
   readonly bumps: readonly Bump[];
   /** False for two inventories of one project, such as staging and production. */
   readonly isOneInventory: boolean;
@@ -46,32 +48,41 @@ interface CallRequest extends EditRequest, WorkRequest {
   readonly findsWarnings: boolean;
 }
 
-/** All that differs in the tasks and files of hosts. It holds secrets, and has no words for them. */
+/** All that differs in the tasks and files of hosts. It holds secrets; `publish/` puts it into words. */
 export interface ComparedCalls {
   readonly sides: Both<PlaySide>;
   readonly request: CallRequest;
   readonly edits: Edits;
   readonly compared: CatalogDiff;
+  /** The old and the new call for each file on a host that changes. */
   readonly writes: readonly WritePair[];
-
   readonly skipped: readonly SkippedTask[];
   readonly refused: RefusedChanges;
 }
 
 export interface CallFindings extends Pick<Comparison, 'loadFailures' | 'doubts'> {
-  /** These two are undefined if tasks were not compared. */
-  readonly calls: ComparedCalls | undefined;
-  readonly evidence: Evidence | undefined;
-  /** The changed files that only fit a computed name, and that no host picks. */
+  /** Missing if tasks were not compared. */
+  readonly calls?: ComparedCalls;
+  /** What the comparison has seen of each edit. Missing if tasks were not compared. */
+  readonly evidence?: Evidence;
+  /** The changed files that a computed name such as `{{ os }}.yml` could mean, but does not mean on any host. */
   readonly unpicked?: readonly EditedFile[];
   /** Empty unless the request `findsWarnings`. */
   readonly warnings: readonly GateWarning[];
 }
 
 export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallFindings {
-  const calls = findCalls(sides, request);
-  const { edits, compared, writes, skipped, refused } = calls;
+  const edits = findEdits(sides, request);
+  const compared = addFailures(
+    sides,
+    compareCatalogs(sides, edits, request),
+    request.findsWarnings,
+  );
   const { differences } = compared;
+  const writes = pairChangedWrites(sides, compared, edits);
+  const skipped = findSkippedTasks(sides, compared);
+  const refused = listRefusedChanges(sides, edits, compared);
+  const calls = { sides, request, edits, compared, writes, skipped, refused };
   const doubtful = skipped.flatMap((task) => (task.doubtful.length === 0 ? [] : task.steps));
   return {
     calls,
@@ -93,23 +104,13 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   };
 }
 
-function findCalls(sides: Both<PlaySide>, request: CallRequest): ComparedCalls {
-  const { findsWarnings } = request;
-  const edits = findEdits(sides, request);
-  const compared = addFailures(sides, compareCatalogs(sides, edits, request), findsWarnings);
-  return {
-    sides,
-    request,
-    edits,
-    compared,
-    writes: pairChangedWrites(sides, compared, edits),
-    skipped: findSkippedTasks(sides, compared),
-    refused: listRefusedChanges(sides, edits, compared),
-  };
-}
-
-function listDoubts(calls: ComparedCalls): Pick<CallFindings, 'doubts' | 'unpicked'> {
-  const { sides, request, edits, compared } = calls;
+/** Says what remains open: the changed files that the calls do not cover, and the assumptions of the comparison. */
+function listDoubts({
+  sides,
+  request,
+  edits,
+  compared,
+}: ComparedCalls): Pick<CallFindings, 'doubts' | 'unpicked'> {
   const uncovered = withoutCovered(request.uncompared, edits, compared);
   const { uncompared, unpicked } = splitUnpicked(uncovered, edits, compared);
   const listed = new Set(uncompared.map(({ file }) => file));

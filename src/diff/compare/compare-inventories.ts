@@ -1,4 +1,7 @@
-/** Compares each of the chosen inventories. One that cannot be compared does not stop the others. */
+/**
+ * Compares each of the inventories that `sides/` has chosen, and gives each a status: compared, unaffected by the
+ * change, not compared, or with errors. One that cannot be compared does not stop the others.
+ */
 import { resolve } from 'node:path';
 import { findAnsible } from '../../ansible/ask/start-driver.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
@@ -40,32 +43,32 @@ import {
   mustBeRead,
   type OtherEnvironments,
 } from './unread-environments.js';
-import { enterSkeleton, listLoneEdits, mayBeSkeleton } from './skeleton-folders.js';
+import { explainSkeleton, listLoneEdits, mayBeSkeleton } from './skeleton-folders.js';
 
 type ListSettings = CompareSettings &
   Pick<ChosenInventories, 'mainSources' | 'areRequired' | 'isSole'>;
 
 /** What has become of one inventory. */
 export interface ComparedEntry {
-  /** Why its sources were not fetched. */
+  /** Set if its sources are in a submodule that lacks the recorded commit. */
   readonly unfetched?: GitFailure;
   readonly inventory: InventoryEntry<ComparedInventory>;
-  /** A skeleton has none. */
+  /** Which changed files it answers for. Missing for a skeleton, a folder that is never run (`skeleton-folders.ts`). */
   readonly coverage?: ComparedInventory | FileCoverage<never>;
-  /** The sides whose errors fail the command, and those whose errors are only printed. */
+  /** The sides whose errors fail the command. */
   readonly counted: readonly SideOutcome[];
+  /** The sides whose errors are only printed. */
   readonly advisory: readonly SideOutcome[];
 }
 
-const untouched = { compared: undefined, sides: [] };
-
-/** The entries are in the order of the pairs. The folders that may be skeletons are compared last, because that depends on what the others have read. */
+/** The entries are in the order of the pairs. */
 export async function compareChosen(
   machine: Machine,
   pairs: readonly InventoryPair[],
   settings: ListSettings,
 ): Promise<Result<readonly ComparedEntry[], GitFailure>> {
   const { system } = machine;
+  // The main inventory is compared even if the change does not affect it. JSON always has the default one.
   const main = pairs.find(
     (pair) =>
       settings.isSole ??
@@ -83,19 +86,22 @@ export async function compareChosen(
   };
   const entries = new Map<InventoryPair, ComparedEntry>();
   const skeletons = new Set(pairs.filter((pair) => mayBeSkeleton(machine, pair)));
-  const silent = { counted: [], advisory: [] };
-  for (const pair of [...pairs.filter((each) => !skeletons.has(each)), ...skeletons]) {
+  // The folders that may be skeletons come last, because their fate depends on what the others have read.
+  for (const pair of [...pairs.filter((candidate) => !skeletons.has(candidate)), ...skeletons]) {
     const unfetched = explainUnfetched(system, pair);
     if (unfetched !== undefined) {
-      const inventory = enterUnfetched(pair, settings, unfetched, pair === main);
-
-      entries.set(pair, { ...silent, inventory, coverage: claimCauses(machine, pair), unfetched });
+      const status = mustBeRead(pair, settings) ? 'errors' : 'not_compared';
+      const entry = toEntry(pair, { status, reason: unfetched.problem }, pair === main);
+      entries.set(pair, { ...entry, coverage: claimCauses(machine, pair), unfetched });
       continue;
     }
-    const read = skeletons.has(pair) ? [...entries.values()].flatMap(claimIfRead) : [];
+    const read = skeletons.has(pair) ? [...entries.values()].flatMap(coverageIfRead) : [];
     const edits = read.length > 0 ? listLoneEdits(machine, pair, read) : undefined;
     if (edits?.length === 0) {
-      entries.set(pair, { ...silent, inventory: enterSkeleton(system, pair) });
+      entries.set(
+        pair,
+        toEntry(pair, { status: 'not_compared', reason: explainSkeleton(system, pair) }, false),
+      );
       continue;
     }
     const ofPair = skeletons.has(pair)
@@ -111,8 +117,8 @@ export async function compareChosen(
   return ok(pairs.flatMap((pair) => entries.get(pair) ?? []));
 }
 
-/** What an environment claims, unless its hosts could not be read. */
-function claimIfRead({ inventory: { outcome }, coverage }: ComparedEntry): FileCoverage | [] {
+/** The changed files that an inventory answers for; nothing if its hosts could not be read. */
+function coverageIfRead({ inventory: { outcome }, coverage }: ComparedEntry): FileCoverage | [] {
   const isRead =
     outcome.status === 'compared'
       ? areHostsKnown(outcome.result.comparison)
@@ -120,22 +126,24 @@ function claimIfRead({ inventory: { outcome }, coverage }: ComparedEntry): FileC
   return (isRead ? coverage : undefined) ?? [];
 }
 
-function enterUnfetched(
-  pair: InventoryPair,
-  settings: ListSettings,
-  { problem: reason }: GitFailure,
+/** An entry without any messages of the sides. `isReached` says that only the files of its plays have changed. */
+function toEntry(
+  { file, causes = [] }: InventoryPair,
+  outcome: ComparedEntry['inventory']['outcome'],
   isMainInventory: boolean,
-): InventoryEntry<ComparedInventory> {
+  isReached = false,
+): ComparedEntry {
   return {
-    file: pair.file,
-    causes: pair.causes ?? [],
-    isReached: false,
-    isMain: isMainInventory,
-    outcome: { status: mustBeRead(pair, settings) ? 'errors' : 'not_compared', reason },
+    inventory: { file, causes, isReached, isMain: isMainInventory, outcome },
+    counted: [],
+    advisory: [],
   };
 }
 
-/** Folders without hosts count as missing only where that matters: if the change affects them, or stand-ins are accepted. */
+/**
+ * Settles the sources that are kept out of Git. A folder without a file of hosts becomes a missing source, but only if
+ * the change affects it, or made-up hosts are accepted.
+ */
 function chooseSources(
   machine: Machine,
   given: InventoryPair,
@@ -153,35 +161,31 @@ async function compareEntry(
   given: ListSettings,
   context: { readonly isMain: boolean; readonly others: OtherEnvironments },
 ): Promise<Result<ComparedEntry, GitFailure>> {
+  // Stand-ins are made-up hosts in the place of a source that cannot be read.
   const hasStandIns = given.standIns === 'accepted' || mustBeRead(pair, given);
   const settings = hasStandIns ? given : { ...given, standIns: 'none' as const };
   const whole = hasStandIns ? withMissingSources(pair) : pair;
   const isCompared = context.isMain || mayBeAffected(machine, pair, settings);
   const isReached = !isCompared && reachesEnvironment(machine.system, whole, pair.changed);
-  const entry = { file: pair.file, causes: pair.causes ?? [], isReached, isMain: context.isMain };
+  const enter = (outcome: ComparedEntry['inventory']['outcome']): ComparedEntry =>
+    toEntry(pair, outcome, context.isMain, isReached);
   const compared =
     isCompared || isReached ? await compare(machine, whole, settings, pair.changed) : undefined;
   if (compared?.ok === false) return compared;
-  const { compared: findings, sides } = compared?.value ?? untouched;
+  const { compared: findings, sides = [] } = compared?.value ?? {};
   if (findings !== undefined) {
     const advised = adviseOnUnasked(machine.system, pair, findings.comparison);
     const result = { ...findings, comparison: warnOfLostInventory(pair, advised, settings) };
-    const inventory = { ...entry, outcome: { status: 'compared', result } } as const;
-    return ok({ inventory, coverage: result, counted: sides, advisory: [] });
+    return ok({ ...enter({ status: 'compared', result }), coverage: result, counted: sides });
   }
   const coverage = claimCauses(machine, pair);
-  const silent = { coverage, counted: [], advisory: [] };
   if (compared === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair)))
-    return ok({ ...silent, inventory: { ...entry, outcome: { status: 'unaffected' } } });
+    return ok({ ...enter({ status: 'unaffected' }), coverage });
   const { reason, isFailure } = await explainRefusal(pair, sides, settings, context.others);
   if (isFailure && mayFail(isReached, settings))
-    return ok({
-      ...silent,
-      inventory: { ...entry, outcome: { status: 'errors', reason } },
-      counted: sides,
-    });
-  const inventory = { ...entry, outcome: { status: 'not_compared', reason } } as const;
-  return ok({ ...silent, inventory, advisory: reason === undefined ? sides : [] });
+    return ok({ ...enter({ status: 'errors', reason }), coverage, counted: sides });
+  const advisory = reason === undefined ? sides : [];
+  return ok({ ...enter({ status: 'not_compared', reason }), coverage, advisory });
 }
 
 /** The revisions record the commit of a submodule, so its sources are known to be the same even if it is not checked out. */
@@ -195,23 +199,28 @@ function isInUntouchedSubmodule({ system }: Machine, pair: InventoryPair): boole
   );
 }
 
+/** Whether an inventory has to be loaded: the change may affect it, or it must be named as not compared. */
 function mayBeAffected(machine: Machine, pair: InventoryPair, settings: ListSettings): boolean {
-  // No list of causes covers sources that the sides lack.
-  const isCompleted =
-    pair.new.privateSources !== undefined ||
-    (isAbsent(pair) &&
-      settings.standIns !== 'none' &&
-      (settings.standIns === 'accepted' || !isInUntouchedSubmodule(machine, pair)) &&
-      (mustBeRead(pair, settings) || pair.isUntouched === false));
-  return pair.causes !== undefined || isCompleted || mayBeUnread(machine, pair, settings);
+  // Git shows no changes in private sources, nor in those that the sides lack.
+  if (pair.causes !== undefined || pair.new.privateSources !== undefined) return true;
+  if (!isAbsent(pair)) return mayBeUnread(machine, pair, settings);
+  if (settings.standIns === 'none') return false;
+  if (settings.standIns === 'offered' && isInUntouchedSubmodule(machine, pair)) return false;
+  return mustBeRead(pair, settings) || pair.isUntouched === false;
 }
 
-/** An inventory that only the files of plays reach fails the command only in a gate, or if it was chosen unasked. */
+/**
+ * If only the files of its plays have changed, an unreadable inventory fails the command only in a gate, or if all are
+ * required.
+ */
 function mayFail(isReached: boolean, { play, areRequired }: ListSettings): boolean {
   return !isReached || play.failOn !== undefined || areRequired;
 }
 
-/** The line of an inventory that is not compared names the files that affect it. */
+/**
+ * The coverage of an inventory that is not compared. It answers for the files that affect it, because its line in the
+ * review names them.
+ */
 function claimCauses({ system }: Machine, pair: InventoryPair): FileCoverage<never> {
   const claimed = new Set(
     pair.causes?.map(({ file }) => resolve(system.realPath(system.cwd), file)),
@@ -221,7 +230,6 @@ function claimCauses({ system }: Machine, pair: InventoryPair): FileCoverage<nev
     origins: pair,
     claims: { all, claimed, unclaimed: all },
     comparison: undefined,
-    evidence: undefined,
   };
 }
 

@@ -1,5 +1,6 @@
 /**
- * What `diff` learns about variables, plays and changed files from the playbooks, and whether it compares the tasks.
+ * The step of `diff` between the inventories and the tasks. It sorts the changed files, compares the variables as each
+ * play sees them, and finds the plays that gain or lose hosts. Then it decides whether the tasks are compared too.
  */
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
@@ -25,7 +26,7 @@ import {
 } from '../account/unreadable-files.js';
 import { mapBoth, sideKeys, type Both } from '../model/both.js';
 import type { Audience } from '../model/comparison.js';
-import type { Change, Diff } from '../model/model.js';
+import type { Diff } from '../model/model.js';
 import { findChangedOwners } from '../plays/changed-folders.js';
 import { findDirectUse, listLoadedPaths } from '../../analysis/file-users/loaded-places.js';
 import { listEditedGroups } from '../plays/inline-variables.js';
@@ -33,6 +34,7 @@ import { fitsLimit } from '../plays/task-estimate.js';
 import { comparePlays, type PlayChanges } from '../plays/compare-plays.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { GateLevel } from '../model/verdict.js';
+import { isStructural } from '../derived/change-index.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
   /** True for `--tasks`, `--files` and a gate. Otherwise, the change decides whether tasks are compared. */
@@ -44,9 +46,10 @@ export interface DiffPlayOptions extends PlaybookOptions {
   readonly failOn?: GateLevel | undefined;
 }
 
-interface ComparedPlaybooks extends PlaybookFindings {
-  /** `sources` are the changed files that the comparison of the inventories has covered, apart from the `owners`. */
+export interface ComparedPlaybooks extends PlaybookFindings {
+  /** `sources` are the changed files that the comparison of the inventories has covered, except variables files. */
   readonly changed: ChangedFiles & { readonly sources: readonly ChangedFile[] };
+  /** Says which changed files the inventory or a play is known to use. */
   readonly claims: Claims;
   readonly comparesTasks: boolean;
   /** True if the tasks that the changed variables reach are left out, because they are too many. */
@@ -68,25 +71,28 @@ export async function comparePlaybooks(
   { listed, inGit, isOneInventory }: InventoryChange,
   options: DiffPlayOptions,
 ): Promise<Outcome<ComparedPlaybooks>> {
-  const [all, owners] = [listChanged(sides, inGit), findChangedOwners(sides)];
+  const all = listChanged(sides, inGit);
+  // The groups and hosts whose files in `group_vars` or `host_vars` have changed.
+  const owners = findChangedOwners(sides);
   const files = mapBoth(sides, ({ inventory }) => inventory.files);
   const differing = listCandidates(sides, owners, all).filter((file) => differs(files, file));
-  const candidates = new Set(listCandidates(sides, [], all));
-  const sources = all.filter((file) => !candidates.has(file));
+  const outsideInventory = new Set(listCandidates(sides, [], all));
+  const sources = all.filter((file) => !outsideInventory.has(file));
   const changed = { all, owners, differing, reachable: listReachable(sides, differing), sources };
-  const { inPlays, ...findings } = await compareWithPlays(sides, changed, listed, options);
+  const findings = await compareWithPlays(sides, changed, listed, options);
   const { diff, notices, uncompared } = withoutUnreadable(
     findings,
     sides.new,
     listUnreadable(sides, differing),
   );
   const claims = findClaims(sides, changed);
-  const open = [...listLonePlaybooks(system, sides), ...uncompared];
+  const uncomparedFiles = [...listLonePlaybooks(system, sides), ...uncompared];
   const needsTasks =
-    options.asksForTasks || open.length > 0 || mayBeReadByPlays(sides, changed, claims);
+    options.asksForTasks || uncomparedFiles.length > 0 || mayBeReadByPlays(sides, changed, claims);
   const touched = new Set([...diff.changes, ...diff.reordered].flatMap(({ hosts }) => hosts ?? []));
   // A variable that no host of the inventory gets may reach a play through `localhost`, `group_by` or `vars_files`.
   const editsVariables = touched.size + owners.length > 0 || listEditedGroups(sides).length > 0;
+  // Tasks that only changed variables may reach are compared unasked, but only up to a limit.
   const mayReachTasks =
     !needsTasks &&
     (isOneInventory || diff.changes.length === 0) &&
@@ -102,13 +108,16 @@ export async function comparePlaybooks(
     value: {
       diff: { ...diff, hosts },
       notices,
-      uncompared: [...open, ...(comparesTasks ? listFilesOfCreatedHosts(sides, owners) : [])],
+      uncompared: [
+        ...uncomparedFiles,
+        ...(comparesTasks ? listFilesOfCreatedHosts(sides, owners) : []),
+      ],
       changed,
       claims,
       comparesTasks,
       omitsTasks: mayReachTasks && !comparesTasks,
     },
-    diagnostics: inPlays?.warnings ?? [],
+    diagnostics: findings.warnings,
   };
 }
 
@@ -117,16 +126,16 @@ export async function decryptVariables(
   sides: Both<PlaySide>,
   openKeyring: PlaybookOptions['openKeyring'],
 ): Promise<void> {
-  for (const side of openKeyring().isConfigured ? [sides.old, sides.new] : []) {
-    const { project } = side.plays();
+  if (!openKeyring().isConfigured) return;
+  for (const side of [sides.old, sides.new]) {
+    const plays = side.plays();
+    const { project } = plays;
     const paths = listLoadedPaths(project).filter(
       (path) => findDirectUse(project, path)?.kind === 'variables',
     );
-    await side
-      .plays()
-      .withDecrypted(openKeyring, () =>
-        paths.map((path) => project.files.parseIf(path, isVaultText)),
-      );
+    await plays.withDecrypted(openKeyring, () =>
+      paths.map((path) => project.files.parseIf(path, isVaultText)),
+    );
   }
 }
 
@@ -147,32 +156,32 @@ function mayBeReadByPlays(
   );
 }
 
+/**
+ * Adds the changes that only plays see to the diff of the inventories. The `notices` name the plays that gain or lose
+ * hosts.
+ */
 async function compareWithPlays(
   sides: Both<PlaySide>,
   { owners, reachable: files }: ChangedFiles,
   listed: Diff,
   { openKeyring }: DiffPlayOptions,
-): Promise<PlaybookFindings & { readonly inPlays?: PlayChanges | undefined }> {
-  const comparesValues = owners.length > 0;
-  const movesHosts = listed.changes.some(changesGroups);
-  if (!comparesValues && !movesHosts && files.length === 0)
-    return { diff: listed, notices: [], uncompared: [] };
+): Promise<PlaybookFindings & Pick<PlayChanges, 'warnings'>> {
   const compare = (): Promise<PlayChanges> =>
     sides.new.plays().withDecrypted(openKeyring, () => comparePlays(sides, owners));
-  const inPlays = comparesValues
-    ? await sides.old.plays().withDecrypted(openKeyring, compare)
-    : undefined;
-  const amended = inPlays?.amend(listed) ?? listed;
+  const inPlays =
+    owners.length > 0 ? await sides.old.plays().withDecrypted(openKeyring, compare) : undefined;
+  const diff = inPlays?.amend(listed) ?? listed;
   const uncompared = files.length === 0 ? [] : listNotCompared(sides, files);
-  const mayMove =
-    movesHosts ||
+  const mayChangeHosts =
+    listed.changes.some(isStructural) ||
     uncompared.some(({ kind }) => kind === 'playbook') ||
     files.some((file) => createsGroups(sides, file));
-  return { diff: amended, notices: mayMove ? comparePlayHosts(sides) : [], uncompared, inPlays };
-}
-
-function changesGroups({ subject }: Change): boolean {
-  return /^(?:host|tag|group|service|option)$/.test(subject);
+  return {
+    diff,
+    notices: mayChangeHosts ? comparePlayHosts(sides) : [],
+    uncompared,
+    warnings: inPlays?.warnings ?? [],
+  };
 }
 
 function createsGroups(sides: Both<PlaySide>, file: ChangedFile): boolean {

@@ -1,4 +1,8 @@
-/** Loads the two sides of one inventory, and finds their differences. The result holds secrets, and nothing here prints it. */
+/**
+ * Compares the old and the new side of one inventory. It loads both, compares the inventories, and goes on to the
+ * plays, tasks and files of their projects. The result also has the *doubts*, which say what could not be checked. It
+ * holds secrets, and nothing here prints it.
+ */
 import { basename } from 'node:path';
 import {
   listMissingValues,
@@ -6,32 +10,22 @@ import {
 } from '../../analysis/answer-model/missing-values.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { ok, type Result } from '../../base/data/result.js';
-import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { isNowhere } from '../../base/source/source.js';
 import { anyHost } from '../../base/text/stand-in-names.js';
-import { mayReachCreatedHosts } from '../account/created-hosts.js';
-import { withoutUnpicked, listClaimedOwners } from '../account/unclaimed-files.js';
 import type { FileCoverage } from './account-for-change.js';
 import { listLockedFiles } from '../account/locked-files.js';
 import { compareLoneInventory } from '../account/lone-inventory.js';
-import { listOwnLookups } from '../account/own-lookups.js';
-import { compareSearchPaths } from '../account/search-paths.js';
 import { mapBoth, type Both } from '../model/both.js';
-import { compareCalls, type CallFindings, type ComparedCalls } from './compare-calls.js';
 import { compareInventories } from './compare.js';
-import { comparePlaybooks, decryptVariables, type DiffPlayOptions } from './compare-playbooks.js';
+import type { DiffPlayOptions } from './compare-playbooks.js';
 import { doubtUncompared, toComparison, type Comparison, type Doubt } from '../model/comparison.js';
 import { findUses } from '../inventory/consumers.js';
-import type { Diff, SideName } from '../model/model.js';
 import { openLoadedSides } from '../plays/open-sides.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { addUntrackedFiles } from '../plays/untracked-files.js';
-import { anyOf, type SecretTest } from '../model/secret-paths.js';
-import { createLabelTest } from '../secrets/find-labelled.js';
-import { createOriginTest } from '../secrets/unreadable-origins.js';
-import { listTemplates } from '../secrets/list-templates.js';
 import { checkExtraFiles } from '../sides/extra-files.js';
 import {
   distinctWarnings,
@@ -45,234 +39,129 @@ import { hasUnreadSources, type LoadOptions } from '../sides/side.js';
 import { foldStandIns } from '../stand-ins/fold-hosts.js';
 import { loadWithStandIns, type StandInSettings } from '../stand-ins/load-with-stand-ins.js';
 import type { Machine } from '../sides/snapshots.js';
-import { startReviewWork, type ReviewWork } from '../tasks/reach/work-limit.js';
-import { findBumps } from '../versions/find-bumps.js';
-import { mayStopGate } from '../warnings/may-stop-gate.js';
-import { isRepair, judgeRepair } from './judge-repair.js';
-import { listWarnings, type WarningRequest, type FoundWarnings } from '../lint/list-warnings.js';
-import type { OpenLinter } from '../lint/side-linter.js';
+import { judgeRepair } from './judge-repair.js';
 import { listNewMistakes } from '../failures/new-mistakes.js';
+import { compareProjects, type ProjectFindings, type ProjectSettings } from './compare-projects.js';
 
-export interface CompareSettings extends LoadOptions, StandInSettings {
+export interface CompareSettings extends LoadOptions, StandInSettings, ProjectSettings {
   /** Folders of inventories that may use the exports; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
   readonly play: DiffPlayOptions;
   /** Replaces the keyring of `play` if a side is an ordinary inventory, so that both sides read the same files. */
   readonly openOrdinaryKeyring: DiffPlayOptions['openKeyring'];
-  /** Set for the gate, which may need the findings of `lint`. */
-  readonly openLinter?: OpenLinter | undefined;
-  /** Set if several inventories share the limit on the work. */
-  readonly work?: ReviewWork;
 }
 
 interface ComparedSides {
   /** Undefined if a side has errors. */
   readonly compared: ComparedInventory | undefined;
-  /** The old side comes first. */
+  /** The messages of the old side, of the new side, and last those of the comparison itself. */
   readonly sides: readonly SideOutcome[];
 }
 
 export interface ComparedInventory extends Findings, Pick<FileCoverage, 'origins'> {
-  /** Those of the new side. */
+  /** The hosts of the new side. */
   readonly hosts: readonly string[];
 }
 
-export interface Findings extends Pick<FileCoverage, 'claims' | 'evidence'> {
-  readonly comparison: Comparison;
-  /** Set if tasks were compared. */
-  readonly calls?: ComparedCalls | undefined;
-  /** Only `--fail-on warning` looks for them. */
-  readonly warnings?: FoundWarnings | undefined;
-}
+/** What the comparison of one inventory has found. */
+export type Findings = ProjectFindings;
 
 /** Undefined if the inventory does not exist on either side. `inGit` has the paths that Git shows as changed. */
 export async function compare(
-  { system, analysis }: Machine,
+  machine: Machine,
   origins: Origins,
   given: CompareSettings,
   inGit: readonly string[],
 ): Promise<Result<ComparedSides, GitFailure> | undefined> {
+  const { system, analysis } = machine;
   const environment = origins.new.environment ?? origins.old.environment;
   if (environment === undefined) return undefined;
   const settings = withoutRunning(origins, chooseKeyring(origins, given));
   const withStandIns = await loadWithStandIns(system, origins, settings, inGit);
   const loaded = withStandIns?.loaded ?? (await loadSides(system, origins, settings));
+  const { consumers: folders, play } = settings;
+  const sides = [loaded.old, loaded.new].map(outcomeOf);
+  const change = { origins, loaded, inGit };
   if (!loaded.old.valid || !loaded.new.valid)
-    return ok(await judgeInvalid(system, { origins, loaded }, settings, inGit));
-  const { consumers: folders } = settings;
+    return ok({ compared: await judgeRepair(system, change, settings), sides });
   const tree = origins.new.kind === 'revision' ? origins.new.tree : undefined;
   const uses =
     folders &&
     findUses(analysis.files, { folders, tree }, environment.typed[0] ?? origins.new.target);
   if (uses?.ok === false) return uses;
 
-  const diff = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
+  const listed = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
   const names = mapBoth(loaded, ({ name }) => name);
-  const { play, work = startReviewWork(play.asksForTasks) } = settings;
-  const playOptions = { ...play, inGit };
-  const projects = openLoadedSides(system, loaded, origins, playOptions);
+  const projects = openLoadedSides(system, loaded, origins, { ...play, inGit });
+  // If the change moves files that plays use into `.gitignore`, the new side gets them, and all starts again.
   const completed = addUntrackedFiles(system, projects, origins, inGit);
-  if (completed) return await compare({ system, analysis }, completed, given, inGit);
-  const openLinter = chooseLinterOfWarnings(settings);
-  const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
-  const isUnreadable = createOriginTest(system, origins, { loaded, projects }, play.isPublished);
-  const change = { listed: diff, names, inGit, forWarnings, work, isUnreadable };
-  const compareAlone = (): Findings =>
-    compareLoneInventory(toComparison(diff, names), loaded, inGit, play.asksForTasks);
+  if (completed) return await compare(machine, completed, given, inGit);
   const { value, diagnostics } = projects
-    ? await compareProjects(system, projects, change, play)
-    : { value: compareAlone(), diagnostics: [] };
+    ? await compareProjects(machine, projects, { ...change, listed, names }, settings)
+    : {
+        value: compareLoneInventory(toComparison(listed, names), loaded, inGit, play.asksForTasks),
+        diagnostics: [],
+      };
   const warnings = [
     ...diagnostics,
     ...checkExtraFiles(mapBoth(origins, (origin) => origin.analysis.files)),
   ];
-  const sides = [
-    outcomeOf(loaded.old),
-    outcomeOf(loaded.new),
-    { name: loaded.new.name, valid: true, diagnostics: warnings, unreadSources: [] },
-  ];
-  const unread = listUnread(system, { origins, projects }, sides);
-  const doubts = [...value.comparison.doubts, ...unread, ...(withStandIns?.doubts ?? [])];
-  const loadFailures = [...listNewMistakes(loaded), ...value.comparison.loadFailures];
-  const { comparison, hosts } = listHosts(
-    { ...value.comparison, doubts, loadFailures },
-    loaded.new.inventory,
-  );
-  return ok({ compared: { ...value, comparison, origins, hosts }, sides });
+  sides.push({ name: names.new, valid: true, diagnostics: warnings, unreadSources: [] });
+  const comparison = {
+    ...value.comparison,
+    doubts: [
+      ...value.comparison.doubts,
+      ...listUnread(system, origins, projects, sides),
+      ...(withStandIns?.doubts ?? []),
+    ],
+    loadFailures: [...listNewMistakes(loaded), ...value.comparison.loadFailures],
+  };
+  return ok({
+    compared: { ...value, origins, ...withHosts(comparison, loaded.new.inventory) },
+    sides,
+  });
 }
 
-function chooseLinterOfWarnings({ openLinter, play }: CompareSettings): OpenLinter | undefined {
-  return play.failOn === 'warning' ? openLinter : undefined;
-}
-
-/** If a side has errors, only the gate on a repair has a result. */
-async function judgeInvalid(
-  system: System,
-  given: Pick<WarningRequest, 'origins' | 'loaded'>,
-  { openLinter, play: { playbooks } }: CompareSettings,
-  inGit: readonly string[],
-): Promise<ComparedSides> {
-  const sides = [given.loaded.old, given.loaded.new].map(outcomeOf);
-  if (!openLinter || !isRepair(given.loaded)) return { compared: undefined, sides };
-
-  const judged = await judgeRepair(system, { ...given, inGit, playbooks, openLinter });
-  return { compared: { ...judged, hosts: [] }, sides };
-}
-
-/** Adds the hosts of the new side. Stand-ins are shortened to what they say about the unknown ones. */
-function listHosts(
+/** Adds the hosts of the new side. If made-up hosts stand in for unknown ones, all lists of hosts are shortened. */
+function withHosts(
   comparison: Comparison,
   inventory: OpenInventory | undefined,
-): { readonly comparison: Comparison; readonly hosts: readonly string[] } {
+): Pick<ComparedInventory, 'comparison' | 'hosts'> {
   const hosts = inventory?.listHosts() ?? [];
   const unknownHosts = inventory?.unknownHosts;
   if (unknownHosts === undefined) return { comparison, hosts };
   return { comparison: foldStandIns(comparison, unknownHosts, hosts), hosts: [anyHost] };
 }
 
-/** The warnings of the sides as doubts. A locked vault is an assumption. */
+/** The doubts about what the sides could not read: untracked files, sources, encrypted files and other values. */
 function listUnread(
   system: System,
-  {
-    origins,
-    projects,
-  }: { readonly origins: Origins; readonly projects: Both<PlaySide> | undefined },
-  all: readonly SideOutcome[],
+  origins: Origins,
+  projects: Both<PlaySide> | undefined,
+  sides: readonly SideOutcome[],
 ): readonly Doubt[] {
   const listLocked = (warning: Diagnostic): readonly Doubt[] =>
     listLockedFiles(origins.new.analysis.files.system, warning, projects);
-  const ofSources = new Set(
-    all.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)),
+  const aboutSources = new Set(
+    sides.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)),
   );
-  const others = distinctWarnings(all).filter(
-    (warning) => listLocked(warning).length === 0 && !ofSources.has(warning.message),
+  const warnings = distinctWarnings(sides);
+  const aboutValues = warnings.filter(
+    (warning) => listLocked(warning).length === 0 && !aboutSources.has(warning.message),
   );
   return [
     ...doubtUncompared(origins.untracked ?? []),
-    ...listLeftOut(system, origins, all),
+    ...listLeftOut(system, origins, sides),
     ...listPrivate(system, origins.new),
-    ...distinctWarnings(all).flatMap(listLocked),
-    ...listMissingValues(others).map(doubtValues),
+    ...warnings.flatMap(listLocked),
+    ...listMissingValues(aboutValues).map(doubtValues),
   ];
 }
 
-const noCalls = { calls: undefined, evidence: undefined, loadFailures: [], warnings: [] };
-
-interface ProjectChange {
-  /** The diff of the inventories. */
-  readonly listed: Diff;
-  readonly names: Both<SideName>;
-  /** The paths that Git shows as changed. */
-  readonly inGit: readonly string[];
-  /** Set for `--fail-on warning`. */
-  readonly forWarnings: WarningRequest | undefined;
-  readonly work: ReviewWork;
-  readonly isUnreadable: SecretTest;
-}
-
-/** The steps after the inventories: the variables of plays, and then the files and tasks of hosts. */
-async function compareProjects(
-  system: System,
-  sides: Both<PlaySide>,
-  { listed, names, inGit, forWarnings, work, isUnreadable }: ProjectChange,
-  options: DiffPlayOptions,
-): Promise<Outcome<Findings>> {
-  const isOneInventory =
-    names.old.kind === 'path'
-      ? sides.old.root !== sides.new.root
-      : names.old.path === names.new.path;
-  const change = { listed, inGit, isOneInventory };
-  const { value, diagnostics } = await comparePlaybooks(system, sides, change, options);
-  const { diff, notices, changed, claims } = value;
-  const { bumps, uncompared } = findBumps(sides, changed.differing, value.uncompared);
-  const { comparesTasks, omitsTasks } = value;
-  const isForPeople = options.audience === 'people';
-  const isLabelled = createLabelTest(() => listTemplates(sides, changed.all));
-  const isSecret = isForPeople ? anyOf([isUnreadable, isLabelled]) : isUnreadable;
-  if (comparesTasks) await decryptVariables(sides, options.openKeyring);
-  const { calls, evidence, doubts, unpicked, ...ofHosts }: CallFindings = comparesTasks
-    ? compareCalls(sides, {
-        ...changed,
-        files: changed.reachable,
-        owners: listClaimedOwners(changed, claims),
-        changes: [...listed.changes, ...listed.reordered],
-        skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
-        work,
-        mayStopGate: options.failOn && mayStopGate,
-        findsWarnings: forWarnings !== undefined,
-        diff,
-        uncompared,
-        bumps,
-        isOneInventory,
-        isForPeople,
-      })
-    : { ...noCalls, doubts: doubtUncompared(uncompared) };
-  const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
-  const comparison: Comparison = {
-    ...diff,
-    loadFailures: ofHosts.loadFailures,
-    isSecret,
-    names,
-    comparesTasks,
-    omitsTasks,
-    notices,
-    mayReachCreatedHosts: comparesTasks && mayReachCreatedHosts(sides.new, diff.changes),
-    doubts: [
-      ...doubts,
-      ...(comparesTasks || changed.reachable.length > 0 ? compareSearchPaths(sides) : []),
-      ...bumps.map(({ change }): Doubt => ({ kind: 'version-change', ...change })),
-      ...lookups.map((name): Doubt => ({ kind: 'own-lookup', name })),
-    ],
-    idleEdits: [],
-  };
-  const ofCalls = ofHosts.warnings;
-  const warnings =
-    forWarnings && (await listWarnings(sides, forWarnings, { comparison, changed, ofCalls }));
-  const uses = withoutUnpicked(sides, { claims, evidence }, unpicked);
-  return { value: { comparison, calls, warnings, ...uses }, diagnostics };
-}
-
-/** With `--without-hosts`, no source runs, even if it gets no stand-ins. Without such a source, nothing changes. */
+/**
+ * With `--without-hosts`, no script or plugin runs, in spite of `--run-sources`. The settings only change if a side has
+ * such a source.
+ */
 export function withoutRunning(origins: Origins, settings: CompareSettings): CompareSettings {
   if (settings.standIns !== 'accepted' || !settings.open.runsSources) return settings;
   const open = { ...settings.open, runsSources: false };
@@ -284,14 +173,18 @@ function chooseKeyring(origins: Origins, settings: CompareSettings): CompareSett
   const isOrdinary = [origins.old, origins.new].some(
     ({ environment }) => environment?.typed.length === 0,
   );
-  const openKeyring = isOrdinary ? settings.openOrdinaryKeyring : settings.play.openKeyring;
-  return { ...settings, play: { ...settings.play, openKeyring } };
+  if (!isOrdinary) return settings;
+  return { ...settings, play: { ...settings.play, openKeyring: settings.openOrdinaryKeyring } };
 }
 
+/** Copies the messages of a side, so that its content need not stay in memory. */
 function outcomeOf({ name, valid, diagnostics, unreadSources }: SideOutcome): SideOutcome {
   return { name, valid, diagnostics, unreadSources };
 }
 
+/**
+ * The doubt for a warning about values that could not be read. Its text gets the name of the file, unless it has that.
+ */
 function doubtValues(warning: Diagnostic): Doubt {
   const { span, help, message } = warning;
   return {

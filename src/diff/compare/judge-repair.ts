@@ -1,6 +1,7 @@
 /**
- * The gate for a change whose old side has errors. Nothing can be compared then, so the new side is linted, and only the
- * errors in the edited files count. Otherwise nobody could repair a broken branch.
+ * The gate (`--fail-on`) for a change that repairs an inventory. The old side has errors, so nothing can be compared.
+ * The new side is linted instead, and only its errors in the edited files count. Without this, no repair of a broken
+ * branch could pass the gate.
  */
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
@@ -15,48 +16,57 @@ import type { OpenLinter } from '../lint/side-linter.js';
 import { listStoppingErrors } from '../sides/load-sides.js';
 import type { LoadedSide, SideOrigin } from '../sides/side.js';
 
-interface Repair {
+/** The two sides of an inventory, after they have been loaded. */
+export interface LoadedChange {
   readonly origins: Both<SideOrigin>;
   readonly loaded: Both<LoadedSide>;
   /** The paths that Git shows as changed. */
   readonly inGit: readonly string[];
-  readonly playbooks: readonly string[];
-  readonly openLinter: OpenLinter;
 }
 
-export function isRepair({ old, new: current }: Both<LoadedSide>): boolean {
-  return current.valid && listStoppingErrors(old).length > 0;
+interface GateSettings {
+  /** Undefined without a gate. */
+  readonly openLinter?: OpenLinter | undefined;
+  readonly play: { readonly playbooks: readonly string[] };
 }
 
+/** Undefined unless there is a gate, the old side has mistakes in its files, and the new side loads. */
 export async function judgeRepair(
   system: System,
-  repair: Repair,
-): Promise<FileCoverage & { readonly comparison: Comparison }> {
-  const { origins, loaded, inGit } = repair;
-  const { side, inventory } = loaded.new;
-  const path =
-    listStoppingErrors(loaded.old)
-      .map(({ span }) => span.source.path)
-      .find(Boolean) ?? origins.old.target;
+  change: LoadedChange,
+  { openLinter, play }: GateSettings,
+): Promise<
+  | (FileCoverage & { readonly comparison: Comparison; readonly hosts: readonly string[] })
+  | undefined
+> {
+  const { origins, loaded, inGit } = change;
+  const { side, inventory, valid } = loaded.new;
+  const oldErrors = listStoppingErrors(loaded.old);
+  if (!openLinter || !valid || oldErrors.length === 0) return undefined;
+  const path = oldErrors.map(({ span }) => span.source.path).find(Boolean) ?? origins.old.target;
   const file = { path, name: displayName(system, path) };
   const all = inGit.map(onBothSides);
-  const names = mapBoth(loaded, (each) => each.name);
+  const names = mapBoth(loaded, ({ name }) => name);
   return {
     origins,
+    hosts: [],
     comparison: {
-      ...toComparison(compareInventories(side, side, undefined), names),
+      // The new side is compared with itself, which gives a comparison without changes.
+      ...toComparison(compareInventories(side, side), names),
       comparesTasks: true,
       uncomparedTasks: { cause: 'broken old side', file, hosts: inventory?.listHosts() ?? [] },
-      loadFailures: await listEditedErrors(system, repair),
+      loadFailures: await listEditedErrors(system, change, play.playbooks, openLinter),
     },
     claims: { all, claimed: new Set(inGit), unclaimed: all },
-    evidence: undefined,
   };
 }
 
+/** The errors of `lint` in the edited files. The linter expects two sides, so it gets the new one twice. */
 async function listEditedErrors(
   system: System,
-  { origins, loaded, playbooks, openLinter }: Repair,
+  { origins, loaded }: LoadedChange,
+  playbooks: readonly string[],
+  openLinter: OpenLinter,
 ): Promise<readonly LoadFailure[]> {
   const onlyNew = <Side>(sides: Both<Side>): Both<Side> => mapBoth(sides, () => sides.new);
   const sides = openLoadedSides(system, onlyNew(loaded), onlyNew(origins), {

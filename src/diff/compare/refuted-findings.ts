@@ -1,4 +1,9 @@
-/** Drops what another environment refutes: the made-up host of a play that has real hosts there, and the notice that no host runs a task. */
+/**
+ * Drops two kinds of findings of one environment that another environment proves needless:
+ * - A play without hosts is compared on a made-up host. That is dropped if the play has real hosts in another
+ *   environment.
+ * - The notice that no host runs an edited task is dropped if a host of another environment runs it.
+ */
 import type { Step } from '../../analysis/traces/steps.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { sideKeys } from '../model/both.js';
@@ -7,7 +12,7 @@ import { listEditedSteps, type EditedStep } from '../tasks/context/skipped-tasks
 import type { Difference } from '../tasks/differences.js';
 import type { Findings } from './compare-sides.js';
 
-/** Returns a function that does so for one of `all`. */
+/** `all` has the findings of each environment. Returns a function that filters those of one. */
 export function openRefutedFilter(all: readonly Findings[]): (findings: Findings) => Findings {
   return (findings) => {
     const { calls } = findings;
@@ -30,18 +35,16 @@ export function openRefutedFilter(all: readonly Findings[]): (findings: Findings
   };
 }
 
-/** The edited tasks that a host runs. */
+/** The keys of the edited tasks that some host runs. */
 const listRunning = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
   const edited = calls ? listEditedSteps(calls.compared) : [];
   return new Set(edited.flatMap(({ key, step, runs }) => (runs ? keyOfPlace(key, step) : [])));
 });
 
-/** The compared plays that have known hosts. */
+/** The keys of the compared plays that have real hosts. */
 const listPlayed = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
-  const playbooks = calls?.sides.new.inventory.unknownHosts
-    ? []
-    : (calls?.compared.playbooks ?? []);
-  const played = playbooks.filter(({ standIn }) => standIn === undefined);
+  if (calls?.sides.new.inventory.unknownHosts) return new Set();
+  const played = (calls?.compared.playbooks ?? []).filter(({ standIn }) => standIn === undefined);
   return new Set(
     sideKeys.flatMap((side) =>
       played.flatMap(({ stops }) => stops[side].map(({ step }) => keyOfPlay(side, step))),
@@ -53,7 +56,10 @@ function keyOfPlay(side: SideKey, step: Step): string {
   return keyOfPlace(side, step, step.play.node);
 }
 
-/** Environments may share a playbook through links. */
+/**
+ * Identifies a task, or the given node, by its side and position. It uses the real path, because environments may share
+ * a playbook through links.
+ */
 function keyOfPlace(side: SideKey, { run, node }: Step, { source, start } = node): string {
   return `${side} ${run.interpreter.project.files.system.realPath(source.path)}:${start}`;
 }

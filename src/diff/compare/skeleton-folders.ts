@@ -1,6 +1,7 @@
 /**
- * Tells an environment from a skeleton: a folder whose `ansible.cfg` names an inventory that only the folders which link to it,
- * or copy it, have.
+ * Recognises a *skeleton*: a folder that looks like an environment, but is never run itself. Its `ansible.cfg` names an
+ * inventory that exists only in the folders which link to that file, or copy it. `diff` does not report that inventory
+ * as missing.
  *
  *     common/ansible.cfg          inventory = hosts, but there is no common/hosts
  *     prod/ansible.cfg  → ../common/ansible.cfg
@@ -10,9 +11,8 @@ import { dirname, isAbsolute } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { FileCoverage } from './account-for-change.js';
+import { type FileCoverage, listClaimed } from './account-for-change.js';
 import { reachesEnvironment } from '../account/reaches-environment.js';
-import type { InventoryEntry } from '../model/comparison.js';
 import { findSourceSubmodule } from '../sides/absent-submodules.js';
 import type { InventoryPair } from '../sides/pair-inventories.js';
 import { isKeptOutOfGit } from '../sides/private-sources.js';
@@ -42,13 +42,16 @@ export function mayBeSkeleton({ analysis }: Machine, pair: InventoryPair): boole
   return sources.every(isNowhere);
 }
 
-/** The changed files that the folder's settings, variables or playbooks reach, and that none of `others` does. */
+/**
+ * The changed files that the folder's settings, variables or playbooks reach, but none of the `others` environments. If
+ * there are any, the folder is compared after all.
+ */
 export function listLoneEdits(
   { system }: Machine,
   pair: InventoryPair,
   others: readonly FileCoverage[],
 ): readonly string[] {
-  const claimed = new Set(others.flatMap(({ claims }) => [...claims.claimed]));
+  const claimed = listClaimed(others);
   const unclaimed = pair.changed.filter((path) => !claimed.has(path));
   if (unclaimed.length === 0) return [];
   const environment = pair.expected.new;
@@ -57,6 +60,7 @@ export function listLoneEdits(
   });
   const causes = new Set(affected.get(environment)?.map(({ file }) => file));
   const completed = withMissingSources(pair);
+  // One test for all files usually spares the tests for each.
   const areReached = reachesEnvironment(system, completed, unclaimed);
   return unclaimed.filter(
     (path) =>
@@ -65,18 +69,8 @@ export function listLoneEdits(
   );
 }
 
-/** The entry for a skeleton, which names it and says that it was not compared. */
-export function enterSkeleton(
-  system: System,
-  { file, member }: InventoryPair,
-): InventoryEntry<never> {
+/** The reason that the review gives for not comparing a skeleton. */
+export function explainSkeleton(system: System, { member }: InventoryPair): string {
   const folder = dirname(member.environment.config ?? '');
-  const reason = `it exists on neither side, so the folder \`${displayName(system, folder)}\` is taken to be never run`;
-  return {
-    file,
-    causes: [],
-    isReached: false,
-    isMain: false,
-    outcome: { status: 'not_compared', reason },
-  };
+  return `it exists on neither side, so the folder \`${displayName(system, folder)}\` is taken to be never run`;
 }

@@ -1,4 +1,8 @@
-/** Decides what it means for a `diff` of several environments that one of them cannot be read. */
+/**
+ * Decides what happens in a `diff` of several environments if one of them cannot be read, for example because its
+ * source is a script that may not run. The environment is skipped, or made-up hosts (*stand-ins*) replace its hosts, or
+ * the command fails.
+ */
 import { findSkipReason, isAlwaysSkippable } from '../../analysis/discover/skip-unread.js';
 import { adaptTrustHelp } from '../../analysis/discover/trust-help.js';
 import type { System } from '../../base/platform/system.js';
@@ -18,13 +22,14 @@ interface Obstacle {
   readonly isFailure: boolean;
 }
 
-/** What the other environments allow. A command never passes without having read any. */
+/** Whether the other environments can be read. The command never passes without having read any. */
 export interface OtherEnvironments {
   /** Whether one that `-i` or an `ansible.cfg` names can be read. */
   readonly canReadNamed: () => Promise<boolean>;
   readonly canReadAny: () => Promise<boolean>;
 }
 
+/** Says why an environment was not compared, and whether the command fails because of that. */
 export async function explainRefusal(
   pair: InventoryPair,
   sides: readonly SideOutcome[],
@@ -46,7 +51,10 @@ export async function explainRefusal(
   return { reason, isFailure: hasErrors || mustBeRead(pair, settings) };
 }
 
-/** The change is judged, so an environment that was broken before stops the command only if it is the default, or named. */
+/**
+ * Whether the environment has errors on both sides, and is neither the default nor named. The change is not to blame
+ * for those.
+ */
 function isOldFault(
   pair: InventoryPair,
   sides: readonly SideOutcome[],
@@ -61,8 +69,8 @@ function isOldFault(
 }
 
 /**
- * Whether the command fails without this environment. A project may rely on a comparison that
- * passes as long as its typed inventories, or else those that it names, can be read.
+ * Whether the command fails if it cannot read this environment. That holds for the typed inventories and the named
+ * ones. Without a typed one beside it, it also holds for the main inventory, or for each one if none is the main.
  */
 export function mustBeRead(pair: InventoryPair, settings: Settings): boolean {
   const { path, environment, isBesideTyped, isOptional } = pair.member;
@@ -74,7 +82,10 @@ export function mustBeRead(pair: InventoryPair, settings: Settings): boolean {
   return !isBesideTyped && (settings.mainSources === undefined || isMain(pair, settings));
 }
 
-/** Where the command could pass without the hosts of an environment, stand-ins take their place. One of only plugins beside others gets them if its own files change. */
+/**
+ * Allows stand-ins for an environment that the command could do without. An optional one, which has only scripts and
+ * plugins, gets them only if the change affects it.
+ */
 export function acceptStandIns<Given extends Settings>(
   pair: InventoryPair,
   settings: Given,
@@ -85,7 +96,10 @@ export function acceptStandIns<Given extends Settings>(
     : settings;
 }
 
-/** Makes the advice on a script or plugin fit an environment that the command has added. */
+/**
+ * `--run-sources` alone runs only the default environment. For any other, this rewrites the advice on a source that was
+ * not run.
+ */
 export function adviseOnUnasked(
   system: System,
   { member }: InventoryPair,
@@ -99,7 +113,10 @@ export function adviseOnUnasked(
   return { ...comparison, doubts };
 }
 
-/** Undefined if the files themselves have errors. */
+/**
+ * The first error about a source that was not read, or about the lack of Ansible. Undefined if the files themselves
+ * have errors.
+ */
 function findReason(sides: readonly SideOutcome[]): string | undefined {
   const errors = sides.flatMap(({ diagnostics, unreadSources }) => [
     ...unreadSources.filter(({ severity }) => severity === 'error'),

@@ -1,4 +1,7 @@
-/** Adds to changes the values that they change through templates. Without templates, the evaluator is not loaded. */
+/**
+ * Adds to each change its *derived* values: the other variables that it changes through their templates. If `domain`
+ * changes, so does `url: "http://{{ domain }}/"`. An inventory without templates does not even load the evaluator.
+ */
 import type { Change } from '../model/model.js';
 import { withDerivedValues, type DerivedRequest } from './find-derived.js';
 import { findReaders } from './reach.js';

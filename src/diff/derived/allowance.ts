@@ -1,4 +1,7 @@
-/** Bounds the results that `diff` keeps and prints. */
+/**
+ * Limits the total size of the results of templates that `diff` keeps and prints. One template can give a huge value on
+ * each of thousands of hosts. A result beyond the limit is replaced by the marker `too-large`.
+ */
 import { createRoom } from '../../analysis/templates/result-room.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -12,7 +15,7 @@ export type Allowance = (
   current: TemplateResult,
 ) => readonly [old: TemplateResult, current: TemplateResult];
 
-/** In characters. */
+/** The size of all results together, in characters. */
 const maxResults = 50_000_000;
 /** An old and a new result of this size together are kept even after `maxResults` is used up. */
 const smallResults = 400;
@@ -27,12 +30,15 @@ export function createAllowance(): Allowance {
   };
 }
 
-/** What an item of a result costs in time, in steps of the engine, which counts it as one. */
+/**
+ * The steps of the template engine that are charged for each item of an omitted result, to match the time that it
+ * takes.
+ */
 const stepsForItem = 5;
 
 /**
- * An omitted result was built in vain. Its full cost is taken from the work that is left, so that
- * the same does not happen on thousands of hosts.
+ * Wraps an allowance, so that each omitted result is charged to the interpreter's limit on the work. That result was
+ * built in vain, and the same must not happen on thousands of hosts.
  */
 export function chargingOmitted(allowance: Allowance, interpreter: FileInterpreter): Allowance {
   const charge = oncePerObject((node: Node) =>
@@ -45,8 +51,8 @@ export function chargingOmitted(allowance: Allowance, interpreter: FileInterpret
   );
   return (old, current) => {
     const kept = allowance(old, current);
-    for (const result of kept.includes(tooLarge) ? [old, current] : [])
-      if (result.kind === 'value') charge(result.node);
+    if (!kept.includes(tooLarge)) return kept;
+    for (const result of [old, current]) if (result.kind === 'value') charge(result.node);
     return kept;
   };
 }

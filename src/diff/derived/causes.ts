@@ -1,4 +1,8 @@
-/** Finds the change that makes the result of a template differ, by following what the template reads. */
+/**
+ * Finds the change that is to blame if a template gives another result. It follows what the template reads, through
+ * other variables, until it meets a changed value, group or host. For `url: "http://{{ domain }}/"`, that is the change
+ * of `domain`.
+ */
 import { readsIn } from '../../analysis/playbooks/file-reads.js';
 import { groupsByHost } from '../../analysis/templates/magic-variables.js';
 import { listReads, type Read } from '../../analysis/templates/reads.js';
@@ -9,42 +13,43 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { Change } from '../model/model.js';
 import { findReadChange } from './change-index.js';
 import type { ChangeIndex } from '../model/model.js';
-import { createOpenReadComparer, type Start } from './open-reads.js';
+import { createOpenReadComparer, type Start, type CauseFinder } from './open-reads.js';
+import { keepUnshared } from '../model/both.js';
 
 interface CauseContext {
   readonly index: ChangeIndex;
   readonly old: TemplateInventory;
   readonly new: TemplateInventory;
-  /** The changed variable that each reached variable leads to. */
+  /** Maps each variable whose templates read a changed variable, at any depth, to that changed variable. */
   readonly roots: ReadonlyMap<string, string>;
   /** False for a variable of the compared hosts whose templates cannot lead to a change. */
   readonly mayReach: (name: string) => boolean;
 }
 
 /** Returns a function that gives the first change that a value reads, at any depth. */
-export function createCauseFinder(context: CauseContext): (start: Start) => Change | undefined {
+export function createCauseFinder(context: CauseContext): CauseFinder {
   const causeOfRead = createReadComparer(context);
   const causeOfOpenReads = createOpenReadComparer(context.index, context.roots);
   // Many hosts read the same value through `hostvars`, and many values the same variable.
   const causes = new WeakMap<TemplateScope, Map<Node, Change | undefined>>();
-  const find = ({ evaluator, scope, node, path }: Start, depth: number): Change | undefined => {
-    const ofScope = memo(causes, scope, () => new Map<Node, Change | undefined>());
-    if (ofScope.has(node) || depth > maxDepth) return ofScope.get(node);
-    ofScope.set(node, undefined);
-    for (const read of listReads(evaluator, scope, { node, path })) {
+  const find = (start: Start, depth: number): Change | undefined => {
+    const ofScope = memo(causes, start.scope, () => new Map<Node, Change | undefined>());
+    if (ofScope.has(start.node) || depth > maxDepth) return ofScope.get(start.node);
+    // This entry ends a cycle of templates.
+    ofScope.set(start.node, undefined);
+    const cause = search(start, (next) => find(next, depth + 1));
+    ofScope.set(start.node, cause);
+    return cause;
+  };
+  const search = (start: Start, follow: CauseFinder): Change | undefined => {
+    const { evaluator, scope } = start;
+    for (const read of listReads(evaluator, scope, start)) {
       const isFollowed =
         read.kind === 'variable' && (!read.scope.isTask || context.mayReach(String(read.path[0])));
-      const cause =
-        causeOfRead(read) ?? (isFollowed ? find({ evaluator, ...read }, depth + 1) : undefined);
-      if (cause === undefined) continue;
-      ofScope.set(node, cause);
-      return cause;
+      const cause = causeOfRead(read) ?? (isFollowed ? follow({ evaluator, ...read }) : undefined);
+      if (cause !== undefined) return cause;
     }
-    const cause = causeOfOpenReads({ evaluator, scope, node, path }, (next) =>
-      find(next, depth + 1),
-    );
-    ofScope.set(node, cause);
-    return cause;
+    return causeOfOpenReads(start, follow);
   };
   return (start) => find(start, 0);
 }
@@ -52,23 +57,26 @@ export function createCauseFinder(context: CauseContext): (start: Start) => Chan
 /** Ansible cannot follow a longer chain of templates. */
 const maxDepth = 200;
 
-/** Returns a function that gives the change of the very value that is read. */
+/** Returns a function that gives the change of the very value that a template reads, without following it further. */
 function createReadComparer(context: CauseContext): (read: Read) => Change | undefined {
   const { index, old, new: current, roots } = context;
   const { memberships, structure, variables } = index;
-  const firstFor = (hosts: readonly string[], groups: readonly string[]): Change | undefined => {
+  /** The change that has moved one of the hosts, preferably into or out of one of the groups. */
+  const causeOfMove = (hosts: readonly string[], groups: readonly string[]): Change | undefined => {
     const changes = hosts.flatMap((host) => memberships.get(host) ?? []);
     return changes.find(({ name }) => groups.includes(name)) ?? changes[0] ?? structure[0];
   };
   const byGroup = new Map<string, Change | undefined>();
+  /** For `groups.NAME`. */
   const causeOfGroup = (group: string): Change | undefined => {
     const hosts = findDiffering(old.read().membersOf(group), current.read().membersOf(group));
-    if (hosts !== undefined) return firstFor(hosts, [group]);
+    if (hosts !== undefined) return causeOfMove(hosts, [group]);
     return old.read().groups.has(group) === current.read().groups.has(group)
       ? undefined
       : (structure.find(({ name }) => name === group) ?? structure[0]);
   };
   const causeOfHostList = once(() => structure.find(({ subject }) => subject === 'host'));
+  /** For a variable that follows from the name or the groups of a host, such as `group_names`. */
   const causeOfMagic = (host: string, name: string): Change | undefined => {
     if (name.startsWith('inventory_hostname') || !old.read().hosts.has(host))
       return memberships.get(host)?.find(({ action }) => action !== 'moved' && action !== 'joined');
@@ -77,14 +85,16 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
       groupsByHost(side.read()).get(host),
     );
     const groups = findDiffering(before, after);
-    return groups && firstFor([host], groups);
+    return groups && causeOfMove([host], groups);
   };
+  /** The changed variables, and their readers, that a template may read through a computed name. */
   const listComputed = oncePerObject((template: Node) =>
     [...variables.keys(), ...roots.keys()].filter(
       (name) => readsIn(template).find(name).length > 0,
     ),
   );
-  const causeOfWords = (template: Node, host: string): Change | undefined => {
+  /** For unknown entries of `hostvars` or `vars`: a change of any variable that the template mentions. */
+  const causeOfAnyEntry = (template: Node, host: string): Change | undefined => {
     for (const word of [...readsIn(template).words(), ...listComputed(template)]) {
       const byHost = variables.get(word) ?? variables.get(roots.get(word) ?? '');
       const [change] = byHost?.get(host) ?? byHost?.values().next().value ?? [];
@@ -97,7 +107,7 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
     const [name, group] = path;
     if (name === 'groups')
       return typeof group === 'string' ? memo(byGroup, group, causeOfGroup) : structure[0];
-    if (read.kind === 'whole') return causeOfWords(read.template, scope.host);
+    if (read.kind === 'whole') return causeOfAnyEntry(read.template, scope.host);
     const change = isMagic(scope, String(name))
       ? undefined
       : findReadChange(index, scope.host, path);
@@ -110,11 +120,9 @@ function findDiffering(
   before: readonly string[],
   after: readonly string[],
 ): readonly string[] | undefined {
-  const [inBefore, inAfter] = [new Set(before), new Set(after)];
-  const own = [
-    ...after.filter((name) => !inBefore.has(name)),
-    ...before.filter((name) => !inAfter.has(name)),
-  ];
-  const names = own.length > 0 ? own : after.filter((name, index) => name !== before[index]);
+  const unshared = keepUnshared({ old: before, new: after });
+  const addedOrLost = [...unshared.new, ...unshared.old];
+  const names =
+    addedOrLost.length > 0 ? addedOrLost : after.filter((name, index) => name !== before[index]);
   return names.length === 0 ? undefined : names;
 }

@@ -1,16 +1,16 @@
-/** The changes of a diff, by the variable and the host that they concern. */
+/**
+ * Indexes the changes of a diff by variable and by host, so that the search for the cause of a changed template can
+ * ask: has the value that this template reads changed on this host?
+ */
 import type { Path } from '../../analysis/templates/convert-value.js';
 import { memo } from '../../base/data/memo.js';
-import { showsOrder } from '../inventory/key-order.js';
+import { showsOrder, overlaps } from '../inventory/key-order.js';
 import type { Change, ChangeIndex } from '../model/model.js';
 
-const structural: ReadonlySet<Change['subject']> = new Set([
-  'host',
-  'tag',
-  'group',
-  'service',
-  'option',
-]);
+/** Whether a change may alter which hosts and groups there are, or which hosts are in them. */
+export function isStructural({ subject }: Change): boolean {
+  return ['host', 'tag', 'group', 'service', 'option'].includes(subject);
+}
 
 export function indexChanges(
   changes: readonly Change[],
@@ -18,7 +18,7 @@ export function indexChanges(
 ): ChangeIndex {
   const variables = new Map<string, Map<string, Change[]>>();
   const memberships = new Map<string, Change[]>();
-  const structure = changes.filter(({ subject }) => structural.has(subject));
+  const structure = changes.filter(isStructural);
   for (const change of changes) {
     if (change.subject !== 'variable') continue;
     const name = nameInAnsible(change.keys[0] ?? '');
@@ -27,6 +27,7 @@ export function indexChanges(
   }
   for (const change of structure) {
     const { subject, action, name, hosts = [], old } = change;
+    // A changed definition moves no host.
     if (subject !== 'host' && action === 'changed') continue;
     for (const host of subject === 'host' ? [name, old?.name ?? name, ...hosts] : hosts)
       memo(memberships, host, () => []).push(change);
@@ -35,28 +36,24 @@ export function indexChanges(
 }
 
 /** The change of a host's variable at, above or below a path. Keys that have only moved do not count. */
-export function findChangeAt(
-  { variables }: ChangeIndex,
-  host: string,
-  path: Path,
-): Change | undefined {
-  return variables
-    .get(String(path[0]))
-    ?.get(host)
-    ?.find(
-      ({ keys, reorders }) =>
-        reorders === undefined &&
-        keys.every((key, depth) => depth === 0 || key === String(path[depth] ?? key)),
-    );
+export function findChangeAt(index: ChangeIndex, host: string, path: Path): Change | undefined {
+  return listOfVariable(index, host, path)?.find(
+    ({ keys, reorders }) => reorders === undefined && overlaps(keys, path),
+  );
 }
 
 /** The change that a template sees if it reads a path: that of a value, or else of the order of keys. */
 export function findReadChange(index: ChangeIndex, host: string, path: Path): Change | undefined {
   return (
     findChangeAt(index, host, path) ??
-    index.variables
-      .get(String(path[0]))
-      ?.get(host)
-      ?.find((change) => showsOrder(change, path))
+    listOfVariable(index, host, path)?.find((change) => showsOrder(change, path))
   );
+}
+
+function listOfVariable(
+  { variables }: ChangeIndex,
+  host: string,
+  [name]: Path,
+): readonly Change[] | undefined {
+  return variables.get(String(name))?.get(host);
 }

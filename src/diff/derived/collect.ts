@@ -1,4 +1,8 @@
-/** Collects the values that change through templates. */
+/**
+ * Collects the *derived* values, which change because their templates read a change. Each is filed under that change
+ * and its own path, with its old and new result on each host. The functions at the end join equal results for the
+ * output.
+ */
 import type { Path } from '../../analysis/templates/convert-value.js';
 import { notesOf } from '../../analysis/templates/evaluate-value.js';
 import { distinctNotes, isOldCoreNote, type ResultNote } from '../../analysis/templates/notes.js';
@@ -6,7 +10,6 @@ import type { Evaluation } from '../../analysis/templates/template-inventory.js'
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathText } from '../../base/text/path-text.js';
 import { isConnectionVariable } from '../../inventory/model/connection.js';
-import { nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
 import type {
   Change,
   DerivedResult,
@@ -17,27 +20,24 @@ import type {
   TemplateResult,
   WrittenValue,
 } from '../model/model.js';
-import type { Node } from '../../formats/yaml/node.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Allowance } from './allowance.js';
+import { jsonOfNode } from '../inventory/compared-values.js';
 
 /** A value of a host on one side, with its result. */
 interface EvaluatedValue extends WrittenValue {
   readonly evaluation: Evaluation;
 }
 
-interface CollectorContext {
-  readonly allowance: Allowance;
-  readonly evaluated: EvaluatedSides;
-}
-
 export interface Collector {
+  /** Records the old and the new result of one value on one host. */
   readonly add: (cause: Change, results: Readonly<Record<SideKey, EvaluatedValue>>) => void;
-  /** Returns a change with what was added for it. */
+  /** Returns the change with its derived values. */
   readonly attach: (change: Change) => Change;
 }
 
+/** The results of one path on all hosts. `last` is the latest one, whose list of hosts may still grow. */
 interface Collected {
   readonly path: Path;
   readonly results: DerivedResult[];
@@ -47,17 +47,16 @@ interface Collected {
 
 const secret: TemplateResult = { kind: 'secret' };
 const omitted: TemplateResult = { kind: 'omit' };
-const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
 
-export function createCollector(context: CollectorContext): Collector {
-  const { allowance, evaluated } = context;
+export function createCollector(allowance: Allowance, evaluated: EvaluatedSides): Collector {
   const { isWritten } = evaluated.new.evaluator;
-  const byCause = new Map<Change, Map<unknown, Collected>>();
+  const byCause = new Map<Change, Map<string | number | undefined, Collected>>();
   return {
     add(cause, values) {
       const { path, pair, evaluation: after } = values.new;
-      const [host, before] = [pair.new.host.name, values.old.evaluation];
-      const byPath = memo(byCause, cause, () => new Map<unknown, Collected>());
+      const host = pair.new.host.name;
+      const before = values.old.evaluation;
+      const byPath = memo(byCause, cause, () => new Map<string | number | undefined, Collected>());
       const collected = memo(byPath, path.length === 1 ? path[0] : pathText(path), () => ({
         path,
         results: [],
@@ -69,7 +68,7 @@ export function createCollector(context: CollectorContext): Collector {
         last.hosts.push(host);
         return;
       }
-      // The plain text on one side may be the secret of the other.
+      // Both results are hidden, because the plain text on one side may be the secret of the other.
       const isSecret = involvesSecret(before) || involvesSecret(after);
       const hasPassword = before.hasPassword || after.hasPassword;
       const readsHidden = before.readsHidden || after.readsHidden;
@@ -140,7 +139,7 @@ export function keyOfWholeResult(result: DerivedResult): string {
 }
 
 /** A large result is usually the same object on many hosts. */
-const keyOfNode = /* @__PURE__ */ oncePerObject((node: Node) => nodeToJson(node, style, ''));
+const keyOfNode = /* @__PURE__ */ oncePerObject(jsonOfNode);
 
 function keyOf(result: TemplateResult): string {
   if (result.kind === 'unknown') return `?${result.reason}`;
@@ -165,14 +164,16 @@ function toDerived(
   };
 }
 
-/** An assumption names what is missing, as in `hostvars[x]`, where `x` may hold anything. */
+/**
+ * The name in a note, if it was computed from a value and so may be a secret. An assumption about `hostvars[x]`, for
+ * example, names the value of `x`. A name that is written in a template was not computed.
+ */
 function findComputedName(
   note: ResultNote,
   isWritten: (name: string) => boolean,
 ): string | undefined {
-  return note.kind !== 'assumption' || note.subject.split(/\W+/).every(isWritten)
-    ? undefined
-    : note.subject;
+  if (note.kind !== 'assumption') return undefined;
+  return note.subject.split(/\W+/).every(isWritten) ? undefined : note.subject;
 }
 
 function connectionFirst(

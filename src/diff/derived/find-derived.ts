@@ -1,7 +1,10 @@
 /**
- * Finds the values that change through a template, and attaches each to the first change that it
- * reads. Only variables that a change may reach are evaluated. A result that is secret or not known
- * is listed if it reads a change, and is never compared: that would reveal something about the secret.
+ * Finds the *derived* values, which change through a template, and attaches each to the first change that it reads. If
+ * `domain` changes, `url: "http://{{ domain }}/"` is evaluated on both sides and listed below that change. Only the
+ * variables that a change may reach are evaluated.
+ *
+ * A result that is secret or not known is listed if it reads a change. It is never compared, because that would reveal
+ * something about the secret.
  * Loads late: only inventories with templates need it.
  */
 import { compareResults, visitTemplatePairs } from '../../analysis/templates/compare-results.js';
@@ -31,6 +34,7 @@ import type { EvaluatedSide } from '../model/model.js';
 import { followReaders, type Readers } from './reach.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { withoutMembership } from '../../analysis/templates/stand-in-host.js';
+import { mapBoth, type Both } from '../model/both.js';
 
 export interface DerivedRequest {
   readonly old: Side;
@@ -64,78 +68,82 @@ export function withDerivedValues(
 ): readonly Change[] {
   const { ansible } = request.new.resolved.inventory;
   const index = indexChanges(changes, (name) => variableName(name, ansible));
-  const hasStructure = index.structure.length > 0;
-  const changed = [...index.variables.keys(), ...(hasStructure ? ofMembership : [])];
-  const ofOthers = followReaders(request.readers, [
+  const changesGroups = index.structure.length > 0;
+  const { readers, viewAll } = request;
+  const changed = [...index.variables.keys(), ...(changesGroups ? ofMembership : [])];
+  const readersOfOtherHosts = followReaders(readers, [
     'hostvars',
-    ...(hasStructure ? ['groups'] : []),
+    ...(changesGroups ? ['groups'] : []),
   ]);
-  const roots = followReaders(request.readers, [...changed, 'vars']);
-  const edited = new Set([...request.readers.values()].flatMap((names) => [...names]));
-  const everywhere = [...ofOthers.keys()].sort(byCodePoint);
-  const ofTouched = [
-    ...new Set([...everywhere, ...roots.keys(), ...changed.filter((name) => edited.has(name))]),
+  const roots = followReaders(readers, [...changed, 'vars']);
+  const templated = new Set([...readers.values()].flatMap((names) => [...names]));
+  // A host without a change of its own is only reached through what it reads of other hosts.
+  const namesOnAnyHost = [...readersOfOtherHosts.keys()].sort(byCodePoint);
+  const namesOnChangedHosts = [
+    ...new Set([
+      ...namesOnAnyHost,
+      ...roots.keys(),
+      ...changed.filter((name) => templated.has(name)),
+    ]),
   ].sort(byCodePoint);
-  if (ofTouched.length === 0) return changes;
+  if (namesOnChangedHosts.length === 0) return changes;
   const interpreter = createFileInterpreter();
   const sides = openSides(request, interpreter);
-  const [old, current] = [sides.old.evaluator.inventory, sides.new.evaluator.inventory];
-  const mayReach = (name: string): boolean =>
-    roots.has(name) || ofOthers.has(name) || name.startsWith('inventory_');
-  const findCause = createCauseFinder({ index, old, new: current, roots, mayReach });
-  const collector = createCollector({
-    allowance: chargingOmitted(request.allowance ?? createAllowance(), interpreter),
-    evaluated: sides,
-  });
-  const touched = listOwnChanges(changes);
-  const run: Run = {
+  const findCause = createCauseFinder({
+    ...mapBoth(sides, ({ evaluator }) => evaluator.inventory),
     index,
-    findCause,
-    collector,
+    roots,
+    mayReach: (name) =>
+      roots.has(name) || readersOfOtherHosts.has(name) || name.startsWith('inventory_'),
+  });
+  const collector = createCollector(
+    chargingOmitted(request.allowance ?? createAllowance(), interpreter),
     sides,
-    fallback: request.viewAll ? undefined : (index.structure[0] ?? changes[0]),
-  };
+  );
+  /** The change that is blamed for a difference that no read explains. */
+  const fallback = viewAll ? undefined : (index.structure[0] ?? changes[0]);
+  const search: DerivedSearch = { index, findCause, collector, sides, fallback };
+  const soleChanges = indexSoleChanges(changes);
   for (const pair of request.pairs) {
-    const own = touched.get(pair.new.host.name);
-    const names = own === undefined && !hasStructure ? everywhere : ofTouched;
+    const { name: host } = pair.new.host;
+    const names = changesGroups || soleChanges.has(host) ? namesOnChangedHosts : namesOnAnyHost;
     if (names.length === 0) continue;
-    const scopes = { old: sides.old.openScope(pair.old), new: sides.new.openScope(pair.new) };
+    const scopes = mapBoth(sides, (side, key) => side.openScope(pair[key]));
     for (const name of names) {
-      const onlyCause =
-        hasStructure || request.viewAll || ofOthers.has(name) ? undefined : (own ?? undefined);
+      const mayHaveOtherCause =
+        changesGroups || viewAll !== undefined || readersOfOtherHosts.has(name);
+      const onlyCause = mayHaveOtherCause ? undefined : soleChanges.get(host);
       const [before, after] = [scopes.old.variables.get(name), scopes.new.variables.get(name)];
       visitTemplatePairs([name], before, after, (path, oldPart, newPart) => {
-        collectIfChanged({ run, pair, scopes, onlyCause }, path, oldPart, newPart);
+        collectIfChanged({ search, pair, scopes, onlyCause }, path, oldPart, newPart);
       });
     }
   }
   return changes.map(collector.attach);
 }
 
-/** For each host whose variables change: its change, or null if it has several. */
-function listOwnChanges(changes: readonly Change[]): ReadonlyMap<string, Change | null> {
-  const own = new Map<string, Change | null>();
-  for (const change of changes)
-    for (const host of change.subject === 'variable' ? (change.hosts ?? []) : [])
-      own.set(host, own.has(host) ? null : change);
-  return own;
+/** Maps each host whose variables change to its one change, or to undefined if it has several. */
+function indexSoleChanges(changes: readonly Change[]): ReadonlyMap<string, Change | undefined> {
+  const byHost = new Map<string, Change | undefined>();
+  for (const change of changes.filter(({ subject }) => subject === 'variable'))
+    for (const host of change.hosts ?? []) byHost.set(host, byHost.has(host) ? undefined : change);
+  return byHost;
 }
 
-/** Both sides share the limits, and the paths of the newer one, so that `inventory_dir` is equal. */
-function openSides(
-  request: DerivedRequest,
-  interpreter: FileInterpreter,
-): Readonly<Record<SideKey, EvaluatedSide>> {
+/**
+ * Creates an evaluator for each side. Both share the limits, and use the paths of the new side, so that `inventory_dir`
+ * is equal.
+ */
+function openSides(request: DerivedRequest, interpreter: FileInterpreter): Both<EvaluatedSide> {
   const { resolved: newer, documents } = request.new;
   const files =
     newer.ordinaryGroups === undefined
       ? [newer.inventory.path]
       : documents.map(({ source }) => source.path);
   const { parsed = { trees: new Map(), paths: new Map() } } = request;
-  const open = (key: SideKey): EvaluatedSide => {
-    const { resolved } = request[key];
+  return mapBoth(request, ({ resolved, controller }, key): EvaluatedSide => {
     const viewAll = once(() => request.viewAll?.(key) ?? resolved);
-    const whole = { listAll: viewAll, viewAll, files, controller: request[key].controller };
+    const whole = { listAll: viewAll, viewAll, files, controller };
     const evaluator = createEvaluator(toTemplateInventory(whole), { interpreter, parsed });
     return {
       evaluator,
@@ -145,34 +153,35 @@ function openSides(
           ...(hasStandIns(resolved.inventory) && withoutMembership(host.host.name)),
         }),
     };
-  };
-  return { old: open('old'), new: open('new') };
+  });
 }
 
+/** Whether an inventory has made-up hosts in the place of unknown ones. */
 const hasStandIns = oncePerObject(({ hosts }: ResolvedInventory['inventory']) =>
   hosts.some(({ name }) => isStandInName(name)),
 );
 
-interface Run {
+interface DerivedSearch {
   readonly index: ChangeIndex;
   readonly findCause: (start: Start) => Change | undefined;
   readonly collector: Collector;
-  readonly sides: Readonly<Record<SideKey, EvaluatedSide>>;
+  readonly sides: Both<EvaluatedSide>;
   /** The cause of a difference that no read explains, such as the new name of a carrier group. */
   readonly fallback: Change | undefined;
 }
 
-interface HostRun {
-  readonly run: Run;
+interface SearchOnHost {
+  readonly search: DerivedSearch;
   readonly pair: HostPair;
-  readonly scopes: Readonly<Record<SideKey, TemplateScope>>;
+  readonly scopes: Both<TemplateScope>;
   /** Set if no other change can reach the variable on this host. */
   readonly onlyCause: Change | undefined;
 }
 
-function collectIfChanged(host: HostRun, path: Path, old: Node, current: Node): void {
-  const { run, pair, scopes, onlyCause } = host;
-  const { sides, index, findCause } = run;
+/** Evaluates one template on both sides, and records it under its cause if the results differ, or may differ. */
+function collectIfChanged(host: SearchOnHost, path: Path, old: Node, current: Node): void {
+  const { search, pair, scopes, onlyCause } = host;
+  const { sides, index, findCause } = search;
   const before = sides.old.evaluator.evaluate(scopes.old, old, path);
   const after = sides.new.evaluator.evaluate(scopes.new, current, path);
   const verdict = compareResults(before, after);
@@ -186,9 +195,9 @@ function collectIfChanged(host: HostRun, path: Path, old: Node, current: Node): 
     (isCertain ? onlyCause : undefined) ??
     findCause({ evaluator: sides.new.evaluator, scope: scopes.new, node: current, path }) ??
     findCause({ evaluator: sides.old.evaluator, scope: scopes.old, node: old, path }) ??
-    (isCertain ? run.fallback : undefined);
+    (isCertain ? search.fallback : undefined);
   if (cause === undefined) return;
-  run.collector.add(cause, {
+  search.collector.add(cause, {
     old: { pair, path, node: old, evaluation: before },
     new: { pair, path, node: current, evaluation: after },
   });

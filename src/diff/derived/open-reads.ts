@@ -1,4 +1,8 @@
-/** Finds a change that a template without a public result may read, although it does not name the variable. */
+/**
+ * Finds the change behind an *open read*, which is a read of a variable whose name the template computes, as in `{{
+ * lookup('vars', prefix ~ '_port') }}`. If the result of such a template is secret or unknown, so is that name. Any
+ * changed variable that fits the known part of the name may then be the cause.
+ */
 import type { PlacedOpenRead } from '../../analysis/playbooks/file-reads.js';
 import { fitsPattern, hasFixedText } from '../../analysis/jinja/name-pattern.js';
 import { listTemplates, type Path } from '../../analysis/templates/convert-value.js';
@@ -11,7 +15,7 @@ import { findReadChange } from './change-index.js';
 import type { ChangeIndex } from '../model/model.js';
 import { listOpenReads, readsOtherHosts } from './reach.js';
 
-/** A value of a host on one side. */
+/** Where the search for a cause starts: a value of a host on one side, at `path`. */
 export interface Start {
   readonly evaluator: Evaluator;
   readonly scope: TemplateScope;
@@ -19,15 +23,18 @@ export interface Start {
   readonly path: Path;
 }
 
-type CauseFinder = (start: Start) => Change | undefined;
+export type CauseFinder = (start: Start) => Change | undefined;
 
-/** `reached` has the variables whose templates may lead to a change, which `follow` then finds. */
+/**
+ * Returns a function that checks the open reads of a value. `reached` has the variables whose templates may lead to a
+ * change; `follow` searches on from such a variable.
+ */
 export function createOpenReadComparer(
   index: ChangeIndex,
   reached: ReadonlyMap<string, unknown>,
 ): (start: Start, follow: CauseFinder) => Change | undefined {
   const { variables, memberships, structure } = index;
-  const firstByHost = once(() => {
+  const firstChangeByHost = once(() => {
     const first = new Map<string, Change | undefined>();
     for (const byHost of variables.values())
       for (const [host, [change]] of byHost) memo(first, host, () => change);
@@ -41,14 +48,15 @@ export function createOpenReadComparer(
     start: Start,
     follow: CauseFinder,
   ): Change | undefined => {
-    const { host, variables: own } = start.scope;
+    const { host, variables: ofHost } = start.scope;
+    // If no part of the name is known, any change of the host may be the cause.
     if (!hasFixedText(read.pattern)) {
-      const change = firstByHost().get(host) ?? memberships.get(host)?.[0];
+      const change = firstChangeByHost().get(host) ?? memberships.get(host)?.[0];
       if (change !== undefined || !readsOtherHosts(read)) return change;
-      return firstByHost().values().next().value ?? structure[0];
+      return firstChangeByHost().values().next().value ?? structure[0];
     }
     for (const name of listFitting(read)) {
-      const node = own.get(name);
+      const node = ofHost.get(name);
       const cause =
         findReadChange(index, host, [name]) ?? (node && follow({ ...start, node, path: [name] }));
       if (cause !== undefined) return cause;
@@ -60,7 +68,8 @@ export function createOpenReadComparer(
       const open = listOpenReads(node);
       if (open.length === 0) continue;
       const { kind, isSecret } = start.evaluator.evaluate(start.scope, node, path);
-      for (const read of kind === 'unknown' || isSecret ? open : []) {
+      if (kind !== 'unknown' && !isSecret) continue;
+      for (const read of open) {
         const cause = causeOfRead(read, start, follow);
         if (cause !== undefined) return cause;
       }

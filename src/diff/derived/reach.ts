@@ -1,6 +1,7 @@
 /**
- * Finds the variables that a change may reach through templates, from what their text reads.
- * It may find too many, but never too few, and saves evaluating all the others.
+ * Finds the variables that a change may reach through templates, from the names in their text. With `url: "http://{{
+ * domain }}/"`, `url` is a *reader* of `domain`. Only the readers of a changed variable need to be evaluated. This may
+ * find too many, but never too few.
  */
 import { readsIn, type PlacedOpenRead } from '../../analysis/playbooks/file-reads.js';
 import { containsTemplate } from '../../analysis/templates/convert-value.js';
@@ -17,25 +18,29 @@ export type Readers = ReadonlyMap<string, ReadonlySet<string>>;
 /** The key of the variables whose templates read nothing, such as `{{ 1 + 1 }}`. */
 const nothing = '';
 
+/** Whether a read goes through a template file, which may also read `hostvars` and `groups`. */
 export function readsOtherHosts({ through }: PlacedOpenRead): boolean {
   return through === 'file';
 }
 
-/** A lookup plugin that is not known counts as reading only its arguments, as nearly all do. */
+/**
+ * The reads of variables whose names a value does not spell out. A lookup plugin that is not known counts as reading
+ * only its arguments, as nearly all do.
+ */
 export function listOpenReads(node: Node): readonly PlacedOpenRead[] {
   return readsIn(node)
     .listOpen()
     .filter(({ through }) => through !== 'plugin');
 }
 
-/** Reads each map of variables once, however many hosts get it. */
+/** Indexes the templates of an inventory. It reads each map of variables once, however many hosts get it. */
 export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInventory): Readers {
   const readers = new Map<string, Set<string>>();
   const add = (key: string, value: Node): void => {
     // The socket for a jump follows the route and the address, whose changes are reported themselves.
     if (!containsTemplate(value) || isDerivedPath(value)) return;
     const name = variableName(key, inventory.ansible);
-    // Like these two, a lookup reads variables that the template does not name.
+    // A lookup may read any variable, so it counts as a read of `hostvars` or `vars`.
     const words = [
       ...readsIn(value).words(),
       ...listOpenReads(value).map((read) => (readsOtherHosts(read) ? 'hostvars' : 'vars')),
@@ -55,7 +60,7 @@ export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInvent
   return readers;
 }
 
-/** The variables that read one of `names` at any depth, each with the name that it leads to. */
+/** Maps each variable that reads one of `names`, at any depth, to that name. */
 export function followReaders(
   readers: Readers,
   names: Iterable<string>,

@@ -27,9 +27,11 @@ import {
 } from '../../inventory/resolve/node-differences.js';
 import type { Both } from '../model/both.js';
 import { createChange, createCause, toAspects } from './create-change.js';
+import { addHost, type SharedChange } from './host-sets.js';
 
-/** The kinds of layers that hosts get through their tags or groups, and those of a single host. */
+/** The kinds of layers that are *shared*: hosts get them through their tags or groups. */
 const sharedKinds = new Set<Layer['kind']>(['inventory', 'tag', 'group', 'group_vars']);
+/** The kinds of layers that belong to a single host. */
 const hostKinds = new Set<Layer['kind']>(['host', ...transportKinds, 'host_vars']);
 
 /**
@@ -70,15 +72,14 @@ export function compareAddedHosts(
 ): { readonly changes: readonly Change[]; readonly differences: readonly Difference[] } {
   const added = old.documents.length === 0 ? [] : request.matches.added;
   const findBaseline = createBaselineFinder(old, request);
-  const hostsByDifference = new Map<LayerDifference, string[]>();
+  const hostsByDifference = new Map<LayerDifference, ResolvedHost[]>();
   for (const [tags, hosts] of groupedBy(added, (host) => keyOfTags(host.tags))) {
-    const listLayers = (host: ResolvedHost): readonly Layer[] => listWritten(host, current);
     const baseline = findBaseline(tags, hosts[0]);
     if (!baseline.hasPeer && request.isConversion) continue;
-    const compare = createComparer(baseline, listLayers(hosts[0]).filter(isShared));
+    const compare = createComparer(baseline, hosts[0], current);
     for (const host of hosts)
-      for (const difference of compare(() => listLayers(host)))
-        memo(hostsByDifference, difference, () => []).push(host.host.name);
+      for (const difference of compare(host))
+        memo(hostsByDifference, difference, () => []).push(host);
   }
   return {
     changes: listChanges(hostsByDifference, request.shown),
@@ -101,6 +102,7 @@ function listWritten(host: ResolvedHost, { resolved }: Side): readonly Layer[] {
   );
 }
 
+/** Returns a function that gives the baseline for an added host. `tags` is the result of `keyOfTags` for it. */
 function createBaselineFinder(
   old: Side,
   { matches, renames }: AddedHostsRequest,
@@ -132,6 +134,7 @@ function createBaselineFinder(
   };
 }
 
+/** Returns a test for whether any layer of these old hosts has a value at a path. */
 function createValueTest(old: Side, hosts: readonly ResolvedHost[]): Baseline['wasSet'] {
   const entries = once(() => {
     const maps = new Set(hosts.flatMap((host) => listWritten(host, old).map(({ vars }) => vars)));
@@ -150,19 +153,22 @@ function createValueTest(old: Side, hosts: readonly ResolvedHost[]): Baseline['w
     );
 }
 
-/** Returns a function that compares one added host. `shared` are the layers that it gets through its tags. */
+/** Returns a function that compares one added host. All hosts that it gets have the same tags as `example`. */
 function createComparer(
   baseline: Baseline,
-  shared: readonly Layer[],
-): (listLayers: () => readonly Layer[]) => readonly LayerDifference[] {
+  example: ResolvedHost,
+  current: Side,
+): (host: ResolvedHost) => readonly LayerDifference[] {
+  const shared = listWritten(example, current).filter(isShared);
   const fromTags = [...listNames([...shared, ...baseline.shared])]
     .flatMap((name) => compareVariable(baseline.shared, shared, name))
     .filter((difference) => isWorthShowing(difference, baseline));
+  // The first removed host stands for all, in the variables on which they agree.
   const [predecessor = []] = baseline.removed;
   const agreedNames = listAgreed(baseline.removed);
   if (fromTags.length + agreedNames.length === 0) return () => [];
-  return (listLayers) => {
-    const layers = listLayers();
+  return (host) => {
+    const layers = listWritten(host, current);
     const namesOfHost = listNames(layers.filter((layer) => !isShared(layer)));
     const isDecidedByTags = ({ keys }: Difference): boolean =>
       !namesOfHost.has(keys[0] ?? '') ||
@@ -240,33 +246,34 @@ function compareVariable(
   );
 }
 
-/** Joins the hosts that have the same difference from the same place. */
+/**
+ * Makes one change for all hosts that have the same difference at the same position, unless it is among the `shown`
+ * ones.
+ */
 function listChanges(
-  hostsByDifference: ReadonlyMap<LayerDifference, readonly string[]>,
+  hostsByDifference: ReadonlyMap<LayerDifference, readonly ResolvedHost[]>,
   shown: readonly Change[],
 ): readonly Change[] {
   const keyOf = ({ name, old, new: current }: Change): string =>
     [name, keyOfCompared(old?.value), keyOfCompared(current?.value)].join('\n');
   const shownKeys = once(() => new Set(shown.map(keyOf)));
-  const changes = Array.from(hostsByDifference, ([difference, hosts]) =>
-    toChange(difference, hosts),
-  ).filter((change) => !shownKeys().has(keyOf(change)));
-  const keyWithPosition = (change: Change): string =>
-    `${keyOf(change)}\n${keyOfPosition((change.new ?? change.old)?.span)}`;
-  return [...groupedBy(changes, keyWithPosition).values()].map((equal) => ({
-    ...equal[0],
-    hosts: equal.flatMap(({ hosts }) => hosts ?? []),
-  }));
+  const changes = new Map<string, SharedChange>();
+  for (const [difference, hosts] of hostsByDifference) {
+    const change = toChange(difference);
+    if (shownKeys().has(keyOf(change))) continue;
+    const key = `${keyOf(change)}\n${keyOfPosition(difference.new ?? difference.old)}`;
+    for (const host of hosts) addHost(changes, key, host, () => change);
+  }
+  return [...changes.values()];
 }
 
-function toChange(difference: LayerDifference, hosts: readonly string[]): Change {
+function toChange(difference: LayerDifference): Change {
   const {
     keys,
     deciding: [layer, otherLayer],
   } = difference;
   return {
     ...createChange('variable', nameOfDifference(difference), keys, toAspects(difference, keys)),
-    hosts,
     cause: createCause(layer, 'edited'),
     isSameLayer: otherLayer?.kind === layer.kind && otherLayer.name === layer.name,
   };

@@ -50,7 +50,8 @@ export function jsonOfNode(node: Node): string {
 export function keyOfCompared(value: ComparedValue | undefined): string {
   if (value?.kind === 'node') return jsonOfNode(value.node);
   if (value?.kind === 'label') return value.json;
-  return value?.kind === 'part' ? dataToJson(value.data, style, '') : JSON.stringify(value ?? '');
+  if (value?.kind === 'part') return dataToJson(value.data, style, '');
+  return JSON.stringify(value ?? '');
 }
 
 /** A key that is equal for spans that start at the same position of a file. */

@@ -62,46 +62,50 @@ export function findExposure(
   const candidates = mapBoth(sides, candidatesOf);
   const isSecret = secretTest([...candidates.old, ...candidates.new]);
   const secrets = mapBoth(candidates, (ofSide) => ofSide.filter(isSecret));
-  // A reference in a service, an export or `compose` replaces no value of a variable, so it counts like a secret itself.
-  const exposing = mapBoth(secrets, (ofSide) =>
-    ofSide.filter(
-      ({ word, variable, path }) =>
-        word === undefined || variable === '' || path.startsWith('compose\n'),
-    ),
-  );
   const secretsIn = oncePerObject((node: Node): readonly Candidate[] => {
     const inNode: Candidate[] = [];
     collect(node, { variable: '', path: '' }, inNode);
     return inNode.filter(isSecret);
   });
-  const countReferences = (node: Node): number => secretsIn(node).length;
-  const lockedFiles = mapBoth(sides, ({ resolved }) =>
-    listAllFiles(resolved.hosts).flatMap(({ kind, owner, vars, isEncrypted, unread }) =>
-      isEncrypted && unread !== undefined
-        ? { path: `${kind} ${owner}`, identity: vars.source.text }
-        : [],
-    ),
-  );
-  const encrypted = mapBoth(exposing, (ofSide, key) => [...ofSide, ...lockedFiles[key]]);
+  const lockedFiles = mapBoth(sides, listLockedFiles);
+  const placed = mapBoth(secrets, (ofSide, side) => [
+    ...ofSide.filter(exposesWholeSide),
+    ...lockedFiles[side],
+  ]);
+  const hasSecrets = secrets.old.length + secrets.new.length > 0;
   const countEncrypted = (node: Node): number =>
     secretsIn(node).filter(({ word }) => word === undefined).length;
-  const lacksEncrypted = (key: SideKey): boolean =>
-    differences.some(
-      ({ [key]: value, [otherOf(key)]: counterpart }) =>
-        value && counterpart && countEncrypted(value) < countEncrypted(counterpart),
+  const isExposed = (side: SideKey): boolean => {
+    if (hasOwn(placed[otherOf(side)], placed[side])) return true;
+    if (side === 'old' && editsVault(lockedFiles)) return true;
+    return (
+      hasSecrets &&
+      differences.some(
+        ({ [side]: value, [otherOf(side)]: counterpart }) =>
+          value && counterpart && countEncrypted(value) < countEncrypted(counterpart),
+      )
     );
-  const hasSecrets = secrets.old.length + secrets.new.length > 0;
-  const exposedSides = sideKeys.filter(
-    (key) =>
-      hasOwn(encrypted[otherOf(key)], encrypted[key]) ||
-      (key === 'old' && editsVault(lockedFiles)) ||
-      (hasSecrets && lacksEncrypted(key)),
-  );
-  const written = { layers: mapBoth(sides, listLayers), countReferences };
+  };
+  const written = {
+    layers: mapBoth(sides, listLayers),
+    countReferences: (node: Node) => secretsIn(node).length,
+  };
   return {
-    exposedSides,
+    exposedSides: sideKeys.filter(isExposed),
     replacedTexts: hasSecrets ? findReplacedValues(written, differences) : [],
   };
+}
+
+/** True for a secret itself, and for a reference in a service, an export or `compose`, which replaces no value of a variable. */
+function exposesWholeSide({ word, variable, path }: Candidate): boolean {
+  return word === undefined || variable === '' || path.startsWith('compose\n');
+}
+
+/** The encrypted variables files that could not be read. Each counts as one secret. */
+function listLockedFiles({ resolved }: Side): readonly PlacedSecret[] {
+  return listAllFiles(resolved.hosts)
+    .filter(({ isEncrypted, unread }) => isEncrypted && unread !== undefined)
+    .map(({ kind, owner, vars }) => ({ path: `${kind} ${owner}`, identity: vars.source.text }));
 }
 
 /** Whether the new side has an encrypted file with a new text. Such an edit may have added a secret. */

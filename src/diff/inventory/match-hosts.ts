@@ -40,11 +40,11 @@ export function matchHosts(old: ResolvedInventory, current: ResolvedInventory): 
       ? []
       : findRenamed(old, current, removedCandidates, addedCandidates);
   const oldHostOf = new Map(renamed.map((rename) => [rename.new, rename.old]));
-  const renamedOldHosts = new Set(renamed.map((rename) => rename.old));
+  const renamedOldHosts = new Set(oldHostOf.values());
   const pairs: HostPair[] = [];
-  for (const resolvedHost of current.hosts) {
-    const oldHost = before.get(resolvedHost.host.name) ?? oldHostOf.get(resolvedHost);
-    if (oldHost !== undefined) pairs.push({ old: oldHost, new: resolvedHost });
+  for (const newHost of current.hosts) {
+    const oldHost = before.get(newHost.host.name) ?? oldHostOf.get(newHost);
+    if (oldHost !== undefined) pairs.push({ old: oldHost, new: newHost });
   }
   return {
     pairs,

@@ -8,8 +8,7 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { jsonOfNode } from './compared-values.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
-import { listUnshared } from './pair-lists.js';
+import { mapBoth, otherOf, type Both, keepUnshared } from '../model/both.js';
 
 /** The renamed tags, old name → new name. */
 export type TagRenames = ReadonlyMap<string, string>;
@@ -29,7 +28,7 @@ const maxPairs = 10_000;
 
 export function findTagRenames(old: ResolvedInventory, current: ResolvedInventory): TagRenames {
   const sides = { old, new: current };
-  const unshared = listUnshared(
+  const unshared = keepUnshared(
     mapBoth(sides, ({ inventory }) => [...inventory.tags.values()]),
     ({ name }) => name,
   );

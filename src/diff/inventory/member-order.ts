@@ -47,6 +47,7 @@ export function compareMemberOrder(
       return order === undefined ? [] : [[name, order] as const];
     }),
   );
+  /** False if the new order of a group only follows from that of a child. */
   const isReorderedItself = (name: string): boolean => {
     const [before, after] = [read.old.groups.get(oldNameOf(name)), read.new.groups.get(name)];
     if (before === undefined || after === undefined) return false;

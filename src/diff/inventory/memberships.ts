@@ -8,11 +8,11 @@ import { memo } from '../../base/data/memo.js';
 import { startOf, type Span } from '../../base/source/source.js';
 import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, type Both, keepUnshared } from '../model/both.js';
 import type { HostPair } from './match-hosts.js';
 import { addedOrRemoved, type Change } from '../model/model.js';
 import { createMembershipChange } from './create-change.js';
-import { pairByName, isOnBothSides, listUnshared } from './pair-lists.js';
+import { pairByName, isOnBothSides } from './pair-lists.js';
 
 /** Finds the changes of groups that come from the other sources which Ansible merges with a typed inventory. */
 export function compareMergedGroups(
@@ -42,7 +42,7 @@ export function compareMemberships(
   );
   /** For each side, the hosts that are in the group only there. */
   const listMoved = (inventories: Both<ReadInventory>, group: string): Both<readonly HostPair[]> =>
-    listUnshared(
+    keepUnshared(
       mapBoth(inventories, (inventory, side) =>
         inventory.membersOf(group).flatMap((host) => byName[side].get(host) ?? []),
       ),

@@ -1,6 +1,6 @@
 /** Compares a list or map of the old side of `diff` with that of the new side, whatever their items are. */
 import { byCodePoint } from '../../base/data/order.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, type Both } from '../model/both.js';
 
 export function indexByName<Item extends { readonly name: string }>(
   items: readonly Item[],
@@ -30,20 +30,6 @@ export function areSameLists<Item>(
     before.length === after.length &&
     before.every((item, index) => isSame(item, after[index] as Item))
   );
-}
-
-/** For each side, the items that the other side lacks. Two items are the same if `keyOf` gives the same key. */
-export function listUnshared<Item>(
-  lists: Both<readonly Item[]>,
-  keyOf: (item: Item) => unknown = (item) => item,
-): Both<readonly Item[]> {
-  // Most lists are unchanged, and need no sets.
-  if (areSameLists(lists.old, lists.new, (old, current) => keyOf(old) === keyOf(current)))
-    return { old: [], new: [] };
-  return mapBoth(lists, (items, side) => {
-    const otherKeys = new Set(lists[otherOf(side)].map(keyOf));
-    return items.filter((item) => !otherKeys.has(keyOf(item)));
-  });
 }
 
 /** The names that both lists have, in the order of each list; undefined if that order is the same. */

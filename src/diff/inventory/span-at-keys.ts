@@ -1,4 +1,7 @@
-/** Finds where the files of a side define something. */
+/**
+ * Finds the position of a setting in the files of a typed inventory, such as that of `tags.web.order`, so that its
+ * change can point there.
+ */
 import { findEntry, type Document, type Node } from '../../formats/yaml/node.js';
 import type { Span } from '../../base/source/source.js';
 

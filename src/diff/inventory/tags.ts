@@ -14,9 +14,9 @@ import type { TagRenames } from './match-tags.js';
 import { addedOrRemoved, type Change, type Side } from '../model/model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { jsonValue } from './compared-values.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, type Both, keepUnshared } from '../model/both.js';
 import { createChange, createMembershipChange, compareLabels } from './create-change.js';
-import { pairByName, indexByName, isOnBothSides, listUnshared } from './pair-lists.js';
+import { pairByName, indexByName, isOnBothSides, areSameLists } from './pair-lists.js';
 
 /** Returns the changes of the definitions, and then those of the members. Each part is sorted by the name of the tag. */
 export function compareTags(
@@ -79,7 +79,7 @@ function spanOfField({ documents }: Side, tag: Tag, key: string): Span {
 function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: NewName): Change[] {
   const tags = mapBoth(sides, ({ resolved }) => resolved.inventory.tags);
   const listUnsharedTags = memoizePairs((old: readonly Tag[], current: readonly Tag[]) =>
-    listUnshared({ old, new: current }, ({ name }) => newName(name)),
+    keepChanged({ old, new: current }, ({ name }) => newName(name)),
   );
   const changes = new Map<string, SharedChange>();
   for (const pair of pairs) {
@@ -100,7 +100,7 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
           tags: listIncluders(chain),
         }));
       }
-    const listedOnOneSide = listUnshared(listed, newName);
+    const listedOnOneSide = keepChanged(listed, newName);
     for (const side of ['new', 'old'] as const)
       for (const name of new Set(listedOnOneSide[side].map(newName))) {
         const tag = tags.new.get(name);
@@ -117,6 +117,19 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
       }
   }
   return [...changes.values()].sort((left, right) => byCodePoint(left.name, right.name));
+}
+
+/** Keeps the items that only one side has. This runs for each host, so it first checks for equal lists, which is faster. */
+function keepChanged<Item>(
+  lists: Both<readonly Item[]>,
+  nameOf: (item: Item) => string,
+): Both<readonly Item[]> {
+  const areEqual = areSameLists(
+    lists.old,
+    lists.new,
+    (old, current) => nameOf(old) === nameOf(current),
+  );
+  return areEqual ? { old: [], new: [] } : keepUnshared(lists, nameOf);
 }
 
 /** The tags through which a host gets the last one of a chain; undefined if it lists that one itself. */

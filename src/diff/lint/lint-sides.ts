@@ -1,6 +1,7 @@
 /**
- * Runs `lint` on the sides of a comparison, with the files and inventories that they have loaded.
- * Loads late: only the gate needs it.
+ * Runs `lint` on the two sides of a comparison, with the files and inventories that they have already loaded. The new
+ * side is linted at once, and the old side only on request.
+ * Loads late: only the gate, `--fail-on`, needs it.
  */
 import type { OpenOptions } from '../../analysis/analysis.js';
 import { isMixed } from '../../ansible/environments/environment.js';
@@ -64,12 +65,13 @@ export async function openSideLinter(
 ): Promise<SideLinter> {
   const opened = await openSide(sides.new, reading);
   const asDiagnostic = ({ code, span }: GateWarning): Diagnostic => diagnostic(code, span, '');
-  const fruitful = new Set<LintRule>();
+  const rulesWithFindings = new Set<LintRule>();
+  // The warnings of `diff` itself go through `lint` too, so that its comments and levels apply to them.
   const { warned, ...current } = lintSide(
     { ...opened, earlier: [...opened.earlier, ...others.map(asDiagnostic)] },
-    sharedRules.map((rule) => watchRule(rule, () => fruitful.add(rule))),
+    sharedRules.map((rule) => watchRule(rule, () => rulesWithFindings.add(rule))),
   );
-  const ownCodes = new Set(others.map(({ code }) => code));
+  const codesOfDiff = new Set(others.map(({ code }) => code));
   const openOld = once(async (): Promise<OpenedSide> => {
     const old = await openSide(sides.old, reading);
     return { ...old, settings: { ...old.settings, levelOf: opened.settings.levelOf } };
@@ -77,13 +79,13 @@ export async function openSideLinter(
   return {
     current: {
       ...current,
-      findings: current.findings.filter(({ code }) => !ownCodes.has(code)),
+      findings: current.findings.filter(({ code }) => !codesOfDiff.has(code)),
       others: others.filter((warning) => warned.has(identify(asDiagnostic(warning)))),
     },
     isAboutAbsence: (code) => recordOf(code).about === 'absence',
     isAboutUnreadableFile: (code) => recordOf(code).about === 'unreadable file',
     lintOld: async (rules) =>
-      lintSide(await openOld(), rules === 'all' ? sharedRules : [...fruitful]),
+      lintSide(await openOld(), rules === 'all' ? sharedRules : [...rulesWithFindings]),
   };
 }
 
@@ -110,7 +112,7 @@ async function openSide(side: SideToLint, reading: OpenOptions): Promise<OpenedS
     opened: { root, inventoryFiles: inventory.sourceFiles.map(({ path }) => path) },
   };
   const settings = readConfiguredLevels(files.system);
-  // Stand-ins are no hosts of the project, so the rules that need hosts do not run.
+  // If made-up hosts stand in for unknown ones, the rules that need hosts do not run.
   if (inventory.unknownHosts !== undefined || environment === undefined) {
     const { inventoryFolders } = inventory.readSettings(undefined);
     const folder = inventoryFolders.find((path) => isWithin(root, path)) ?? root;
@@ -127,7 +129,7 @@ async function openSide(side: SideToLint, reading: OpenOptions): Promise<OpenedS
   };
 }
 
-/** It is resolved once more, because `lint` reads its comments, and judges it with its disabled hosts. */
+/** Resolves a typed inventory once more, because `lint` reads its comments, and also judges its disabled hosts. */
 async function openTypedSide(
   side: SideToLint,
   choice: PlaybookChoice,
@@ -154,13 +156,15 @@ async function openTypedSide(
   };
 }
 
-/** `warned` identifies each warning and error. */
+/**
+ * Runs the rules on one side, and keeps the warnings and errors. `warned` has the key of each, as `identify` gives it.
+ */
 function lintSide(
   { side, inputs, earlier, settings }: OpenedSide,
   rules: readonly LintRule[],
 ): LintedSide & { readonly warned: ReadonlySet<string> } {
-  const { system } = side.inventory.files;
-  const realPath = (path: string): string => system.realPath(path);
+  const { files } = side.inventory;
+  const realPath = (path: string): string => files.system.realPath(path);
   const { findings, secrets } = runSteps(
     collectFindings(inputs, { settings, realPath, earlier }, rules),
   );
@@ -173,7 +177,12 @@ function lintSide(
       severity !== 'hint' && recordOf(code).about !== 'machine' && (!needsNewCore || isOnNewCore()),
   );
   const diagnostics = warnings.map((finding) => finding.diagnostic);
-  const isSecret = createSecretTest(side, diagnostics, secrets);
+  const isSensitive = overlapTest([
+    ...secrets,
+    ...secretsOf(sortDiagnostics(side.inventory, diagnostics)),
+  ]);
+  const isSecret = (span: Span): boolean =>
+    isEncrypted(files, span.source.path) || isSensitive(span);
   // A rule may report one place for each host, and through each link.
   const byPlace = groupedBy(
     warnings.map((finding) => toLintFinding(side, finding, isSecret)),
@@ -187,25 +196,13 @@ function lintSide(
   };
 }
 
-/** Returns a test for the places in a sensitive value, and in a file that is encrypted in Git. */
-function createSecretTest(
-  { inventory }: SideToLint,
-  diagnostics: readonly Diagnostic[],
-  secrets: readonly Span[],
-): (span: Span) => boolean {
-  const { files } = inventory;
-  const isSensitive = overlapTest([
-    ...secrets,
-    ...secretsOf(sortDiagnostics(inventory, diagnostics)),
-  ]);
-  return (span) => {
-    const stored = files.read(span.source.path);
-    const isEncrypted = stored.ok && isVaultText(stored.value.text);
-    return isEncrypted || files.isUnlocked(span.source.path) || isSensitive(span);
-  };
+/** Whether a file is encrypted in Git, even if it can be read here. */
+function isEncrypted(files: SideToLint['inventory']['files'], path: string): boolean {
+  const stored = files.read(path);
+  return (stored.ok && isVaultText(stored.value.text)) || files.isUnlocked(path);
 }
 
-/** The diagnostics of loading have the revision in the name of their file, which a review leaves out. */
+/** Converts a finding for the review. A file name such as `HEAD:site.yml` loses its revision. */
 function toLintFinding(
   { inventory }: SideToLint,
   finding: RuleFinding,
@@ -214,12 +211,11 @@ function toLintFinding(
   const { code, span, forGate, severity } = finding.diagnostic;
   const { source } = span;
   const name = source.path === '' ? source.name : displayName(inventory.files.system, source.path);
-  const place = source.name.endsWith(`:${name}`) ? { ...span, source: { ...source, name } } : span;
-  const isError = severity === 'error';
+  const hasRevision = source.name.endsWith(`:${name}`);
   return {
     code,
-    span: place,
-    isError,
+    span: hasRevision ? { ...span, source: { ...source, name } } : span,
+    isError: severity === 'error',
     description: forGate?.cause,
     ...nameFinding(finding, isSecret),
   };

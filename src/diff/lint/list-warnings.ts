@@ -1,6 +1,7 @@
 /**
- * Gathers the warnings of one inventory: the new findings of `lint`, and those that `diff` finds itself. It leaves
- * out what the new side accepts, and what is no part of the repository.
+ * Gathers the warnings of one inventory for `diff --fail-on warning`: the findings of `lint` that the old side lacks,
+ * and the warnings that the comparison has found itself. It leaves out those that the new side turns off, and those in
+ * files that are no part of the repository.
  * Loads late: only `--fail-on warning` needs it.
  */
 import { join } from 'node:path';
@@ -40,18 +41,25 @@ interface ComparedChange {
 
 export interface FoundWarnings
   extends Pick<Comparison, 'loadFailures'>, Pick<SideLinter, 'isAboutUnreadableFile'> {
-  /** Several may be about one mistake, or about a failure. */
+  /** They may repeat each other, or one of the `loadFailures`. */
   readonly warnings: readonly GateWarning[];
   readonly hasPrivateSources: boolean;
 }
 
+/** Undefined if the change touches nothing that could cause a warning. */
 export async function listWarnings(
   sides: Both<PlaySide>,
   { openLinter, machine, origins, loaded }: WarningRequest,
   { comparison, changed, ofCalls }: ComparedChange,
 ): Promise<FoundWarnings | undefined> {
-  const others = listProjectWarnings(sides, { changed, ofCalls });
-  const causes = [changed.reachable, changed.owners, changed.sources, comparison.changes, others];
+  const ofComparison = listProjectWarnings(sides, { changed, ofCalls });
+  const causes = [
+    changed.reachable,
+    changed.owners,
+    changed.sources,
+    comparison.changes,
+    ofComparison,
+  ];
   if (causes.every(({ length }) => length === 0)) return undefined;
   const linter = await openLinter({
     sides: mapBoth(sides, (side, key) => ({
@@ -59,22 +67,24 @@ export async function listWarnings(
       environment: origins[key].environment,
       diagnostics: loaded[key].diagnostics,
     })),
-    others,
+    others: ofComparison,
   });
-  const isOwn = (warning: GateWarning): boolean => isInRepository(origins.new, warning);
-  // The other files are linted with their own settings.
+  const isTracked = (warning: GateWarning): boolean => isInRepository(origins.new, warning);
+  // For a nested project that borrows the inventory, only its own files count. The others have their own settings.
   const candidates = linter.current.findings.filter(
-    (finding) => isOwn(finding) && isWithin(sides.new.borrower ?? '/', finding.span.source.path),
+    (finding) =>
+      isTracked(finding) && isWithin(sides.new.borrower ?? '/', finding.span.source.path),
   );
   const added = await findNewFindings(sides, linter, candidates);
   const isInIgnoredFile = createIgnoredTest(machine, origins.new, sides.new.root);
-  const isExcused = ({ code, text }: Pick<LintFinding, 'code' | 'text'>): boolean =>
-    linter.isAboutAbsence(code) && isInIgnoredFile(text);
+  // A name that seems to be missing may be set or read in a file that Git ignores.
+  const isExcused = (code: LintFinding['code'], name = ''): boolean =>
+    linter.isAboutAbsence(code) && isInIgnoredFile(name);
   const warnings = [
-    ...added.filter((finding) => !isExcused(finding)),
-    ...linter.current.others
-      .filter(isOwn)
-      .filter(({ code, subject = '' }) => !isExcused({ code, text: subject })),
+    ...added.filter(({ code, text }) => !isExcused(code, text)),
+    ...linter.current.others.filter(
+      (warning) => isTracked(warning) && !isExcused(warning.code, warning.subject),
+    ),
   ];
   return {
     warnings,
@@ -95,24 +105,26 @@ function isInRepository(origin: SideOrigin, { span }: GateWarning): boolean {
   );
 }
 
+/** Matches the paths of YAML, JSON and templates, and of the variables files without an extension. */
+const mayHoldVariables = /\.(?:ya?ml|json|j2)$|\/(?:group|host)_vars\/[^.]+$/;
+
 /** Returns a test for a name that is mentioned in a file of this machine which Git ignores. That file may set the name. */
 function createIgnoredTest(
   machine: Files,
   { isIgnored, isInstalled }: SideOrigin,
   root: string,
 ): (name: string) => boolean {
-  const listTexts = once(() =>
-    listProjectFiles(machine, root)
-      .filter((path) => isIgnored?.(path) === true && !isInstalled(path))
-      .filter((path) => /\.(?:ya?ml|json|j2)$|\/(?:group|host)_vars\/[^.]+$/.test(path))
-      .map((path) => machine.read(path))
-      .flatMap((source) => (source.ok ? source.value.text : [])),
-  );
+  const listTexts = once(() => {
+    const { files, varsParents } = walkProject(machine, root);
+    const varsFolders = varsParents.flatMap((parent) =>
+      varsKinds.map((kind) => join(parent, kind)),
+    );
+    return [...files, ...machine.walk(varsFolders, { maxEntries }).files].flatMap((path) => {
+      if (isIgnored?.(path) !== true || isInstalled(path) || !mayHoldVariables.test(path))
+        return [];
+      const source = machine.read(path);
+      return source.ok ? source.value.text : [];
+    });
+  });
   return (name) => name !== '' && listTexts().some((text) => hasWord(text, name));
-}
-
-function listProjectFiles(machine: Files, root: string): readonly string[] {
-  const { files, varsParents } = walkProject(machine, root);
-  const varsFolders = varsParents.flatMap((parent) => varsKinds.map((kind) => join(parent, kind)));
-  return [...files, ...machine.walk(varsFolders, { maxEntries }).files];
 }

@@ -1,11 +1,10 @@
 /**
- * Finds the warnings of `lint` that the old side lacks. A finding is its code, file and subject. It is not new if it
- * only has another line, or has left one file for another. A second one with the same identity is new.
+ * Finds the findings of `lint` that a change has introduced, by matching those of the new side with those of the old
+ * one. A finding that has only moved to another line or file is not new. If the new side has a finding twice and the
+ * old side once, one of them is new.
  */
-import { join } from 'node:path';
 import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
-import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { textAt } from '../../base/source/source.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
@@ -13,8 +12,12 @@ import { differs } from '../plays/changed-files.js';
 import { pairBy } from '../plays/pair-plays.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { LintedSide, LintFinding, SideLinter } from './side-linter.js';
+import { movePath } from '../sides/move-path.js';
 
-/** The old side is linted only as far as it takes to find each of `candidates` there. */
+/**
+ * Returns the new ones among `candidates`. The old side is first linted with only the rules that have found these,
+ * which usually matches them all.
+ */
 export async function findNewFindings(
   sides: Both<PlaySide>,
   linter: SideLinter,
@@ -34,7 +37,10 @@ export async function findNewFindings(
   );
 }
 
-/** The checks of a typed inventory also object to names that an ordinary one has had all along. */
+/**
+ * Whether a typed inventory is blamed for a name that the ordinary inventory before it already had. Only the former is
+ * checked for such names.
+ */
 function isConverted({ inventory }: PlaySide, { code, span }: LintFinding): boolean {
   const name = textAt(span);
   return (
@@ -45,7 +51,10 @@ function isConverted({ inventory }: PlaySide, { code, span }: LintFinding): bool
   );
 }
 
-/** The exact keys come first, so that of two equal findings the added one remains. */
+/**
+ * The new findings without an old counterpart. They are paired by four keys, from the most exact to the loosest, so
+ * that of two equal findings the added one remains.
+ */
 function listUnmatched(
   sides: Both<PlaySide>,
   findings: Both<readonly LintFinding[]>,
@@ -60,7 +69,7 @@ function listUnmatched(
   };
   const pairs = pairBy(findings, [
     (finding, key) =>
-      [finding.code, fileOf(finding, key), finding.text, around(finding)].join('\0'),
+      [finding.code, fileOf(finding, key), finding.text, textBefore(finding)].join('\0'),
     (finding, key) => [finding.code, fileOf(finding, key), finding.text].join('\0'),
     ({ code, text }) => [code, text].join('\0'),
     (finding, key) =>
@@ -70,7 +79,7 @@ function listUnmatched(
 }
 
 /** The line of a finding up to its place, and the line before it. */
-function around({ span: { source, start } }: LintFinding): string {
+function textBefore({ span: { source, start } }: LintFinding): string {
   return source.text
     .slice(Math.max(0, start - 300), start)
     .split('\n')
@@ -79,8 +88,9 @@ function around({ span: { source, start } }: LintFinding): string {
 }
 
 /**
- * Returns a test for the files of the new side whose findings the old side could not show. If the change repairs
- * a file, such as a playbook, that also holds for the unchanged files, which plays may only reach now.
+ * Returns a test for the files of the new side whose findings the old side could not show, because it could not read
+ * them. If the change repairs a file, such as a playbook, that also holds for all unchanged files, since the old plays
+ * may not have reached them.
  */
 function createHiddenTest(
   sides: Both<PlaySide>,
@@ -102,8 +112,7 @@ function createHiddenTest(
   };
 }
 
-/** Two copies of a project have different roots. */
+/** The path that a file of the side `key` has on the other side. It differs if two copies of a project are compared. */
 function toOtherSide(sides: Both<PlaySide>, key: SideKey, path: string): string {
-  const { root } = sides[key];
-  return isWithin(root, path) ? join(sides[otherOf(key)].root, relativePath(root, path)) : path;
+  return movePath(path, sides[key].root, sides[otherOf(key)].root);
 }

@@ -1,4 +1,7 @@
-/** What `diff` needs of `lint` for the gate. The command provides it, so this folder imports no rule. */
+/**
+ * The interface through which the gate, `diff --fail-on`, runs `lint` on the two sides of a change. `lint-sides.ts`
+ * implements it, and the command passes it in, so that the comparison itself loads no rule.
+ */
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { Code } from '../../base/diagnostics/codes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -16,20 +19,25 @@ export interface LintFinding extends GateWarning {
 }
 
 export interface LintedSide {
-  /** One for each place, with the comments and levels applied. */
+  /** The findings that the comments and the configured levels do not turn off, one for each position. */
   readonly findings: readonly LintFinding[];
   /** The paths of the files that could not be read or parsed. */
   readonly unreadable: ReadonlySet<string>;
 }
 
 export interface SideLinter {
-  /** The result of the new side, and those of `others` that its comments and levels do not accept. */
+  /**
+   * The result for the new side. `others` are the warnings of the request that its comments and levels do not turn off.
+   */
   readonly current: LintedSide & { readonly others: readonly GateWarning[] };
-  /** Whether the findings with this code say that nothing sets, reads or has a name. */
+  /** Whether the findings with this code say that a name is missing, such as a variable that nothing sets or reads. */
   readonly isAboutAbsence: (code: Code) => boolean;
-  /** Whether they say that a whole file cannot be parsed, wherever they point. */
+  /** Whether the findings with this code say that a whole file cannot be parsed. */
   readonly isAboutUnreadableFile: (code: Code) => boolean;
-  /** Lints the old side with the levels of the new one. `likely` runs only the rules that have found something there. */
+  /**
+   * Lints the old side with the levels of the new one. `likely` runs only the rules that have found something on the
+   * new side.
+   */
   readonly lintOld: (rules: 'likely' | 'all') => Promise<LintedSide>;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Finds the sources that a revision lacks because it cannot read their submodule. If that is not checked out, stand-ins
- * take their place. If it only lacks the recorded commit, as in a shallow clone, the inventory is not compared.
+ * Finds the sources of an inventory that a revision cannot read, because they lie in a submodule. If the submodule is
+ * not checked out at all, made-up hosts stand in for theirs. If it only lacks the recorded commit, as in a shallow
+ * clone, the inventory is not compared.
  */
 import { isAbsolute } from 'node:path';
 import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
@@ -24,7 +25,10 @@ export function findSourceSubmodule(
   );
 }
 
-/** Says which commit to fetch. Without it, the hosts of that source would count as added or removed. */
+/**
+ * The error for a source in a submodule that lacks the recorded commit; it says which to fetch. A comparison would show
+ * all hosts of that source as added or removed.
+ */
 export function explainUnfetched(system: System, origins: Origins): GitFailure | undefined {
   const sources = [origins.old, origins.new].flatMap(({ target, environment }) => [
     target,

@@ -1,6 +1,7 @@
 /**
- * Finds the damaged files of `group_vars` and `host_vars`. Ansible gives up on an ordinary inventory with such a file, so
- * `diff` may let it read a side without them.
+ * Finds the files in `group_vars` and `host_vars` that Ansible cannot load, such as those with invalid YAML. Ansible
+ * gives up on an ordinary inventory with such a file. To compare the rest anyway, `diff` loads that side again with
+ * these files emptied.
  */
 import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
 import { readSettings } from '../../ansible/ordinary/ask-ansible.js';
@@ -9,7 +10,7 @@ import { findLoadFault } from '../../analysis/playbooks/refusals/load-faults.js'
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { LoadOptions, SideOrigin } from './side.js';
 
-/** The end of a path, which is the same in two copies of a project. */
+/** Matches the end of a path, such as `/group_vars/web.yml`, which is the same in two copies of a project. */
 const belowVarsFolder = /[/\\](?:group|host)_vars[/\\].*/s;
 
 interface BrokenFile {
@@ -18,7 +19,7 @@ interface BrokenFile {
   readonly isOnBothSides: boolean;
 }
 
-/** Empty unless both sides have the inventory. */
+/** Lists the broken files of each side. Both lists are empty unless both sides have the inventory. */
 export function listBrokenFiles(
   origins: Both<SideOrigin>,
   options: LoadOptions,

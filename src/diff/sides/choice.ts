@@ -1,4 +1,7 @@
-/** What the user asks of `diff`, and the inventories that are chosen for it. */
+/**
+ * The request and the result of the first step of `diff`, which chooses the inventories to compare. The result is a
+ * list of inventories with their two sides, a refusal, or another project in which to choose again.
+ */
 import { ordinaryMember } from '../../analysis/discover/member.js';
 import type { NotFound } from '../../ansible/environments/find-inventory.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -8,14 +11,10 @@ import { isWithin } from '../../base/source/relative-path.js';
 import type { InventoryPair, PairOptions } from './pair-inventories.js';
 import { askGitForChanges, type Origins } from './side-environments.js';
 import type { LoadOptions } from './side.js';
+import type { Purpose } from './choose-repository.js';
 
 export interface SideOptions extends PairOptions, LoadOptions {
-  /** A published review must show nothing of a private source. */
-  readonly play: LoadOptions['play'] & {
-    readonly playbooks: readonly string[];
-    readonly asksForTasks: boolean;
-    readonly isPublished?: boolean;
-  };
+  readonly play: LoadOptions['play'] & Purpose;
 }
 
 export interface SideChoiceRequest {
@@ -26,19 +25,23 @@ export interface SideChoiceRequest {
   readonly scriptPath: string;
   /** True if the `files` of the options come from a search, and not from the user. */
   readonly isGuessed?: boolean;
-  /** These two give advice in terms of the command line. */
+  /** Words the error for an inventory that was not found, with advice in terms of the command line. */
   readonly explainNotFound: (
     system: System,
     notFound: NotFound,
     file: string | undefined,
   ) => Diagnostic;
+  /** If `file` is the folder of a typed inventory, notifies the user of the other sources there, which are not read. */
   readonly noteLeftOutSources: (system: System, file: string) => void;
 }
 
 export interface ChosenInventories {
   readonly kind: 'inventories';
   readonly pairs: readonly InventoryPair[];
-  /** The sources that the command line or the settings in use name. With `--recursive`, only if none is typed. */
+  /**
+   * The sources of the main inventory, which the command line or the settings in use name. Undefined if there is none,
+   * as after a search.
+   */
   readonly mainSources: readonly string[] | undefined;
   /** True if the command fails unless it can read each of them. */
   readonly areRequired: boolean;
@@ -49,7 +52,7 @@ export interface ChosenInventories {
 /** The choice of one inventory, which is compared whatever the change edits. */
 export async function chooseSole(system: System, origins: Origins): Promise<Choice> {
   const changed = await askGitForChanges(system, origins);
-  if (!changed.ok) return { kind: 'refusal', cause: changed.error };
+  if (!changed.ok) return refusal(changed.error);
   const environment = origins.new.environment ?? origins.old.environment;
   if (environment === undefined) throw new Error('neither side has the chosen inventory');
   const member = { ...ordinaryMember(system, environment), isRequired: true };
@@ -81,7 +84,11 @@ export interface FailedChoice {
   readonly cause: GitFailure | readonly Diagnostic[];
 }
 
-/** The project in which the sides are chosen: that of the working directory, of an operand, or the result of a search. */
+export function refusal(cause: FailedChoice['cause']): FailedChoice {
+  return { kind: 'refusal', cause };
+}
+
+/** The project in which the sides are to be chosen: that of the working directory, of an operand, or of a search. */
 export interface ProjectStart {
   readonly kind: 'project';
   readonly system: System;

@@ -1,6 +1,7 @@
 /**
- * Decides whose revisions `diff` compares, for one inventory and for several: those of the *project*, which is the
- * repository of the working directory, or those of another repository that holds the inventory.
+ * Decides in which Git repository `diff` resolves its revisions. Usually there is only one. But the inventory may be in
+ * a repository of its own, such as a submodule or a clone beside the playbooks. The choice is then between that one and
+ * the *project*, which is the repository of the working directory.
  */
 import { resolve } from 'node:path';
 import { fail, ok, type Result } from '../../base/data/result.js';
@@ -16,26 +17,22 @@ import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import type { Remainder } from '../model/comparison.js';
-import type { SideOptions } from './choice.js';
 import type { DiffOperand } from './operands.js';
 import { commitsOf } from './revision-range.js';
-import type { Machine } from './snapshots.js';
+import { type Machine, findOtherRepository } from './snapshots.js';
 import { hasPlaybooks } from './no-inventory.js';
 
 /** What the review is to be about, and who reads it. */
 export interface Purpose {
+  /** True for `--tasks`, `--files` and a gate. */
   readonly asksForTasks: boolean;
   /** The values of `--playbook`. */
   readonly playbooks: readonly string[];
-  readonly isPublished: boolean;
+  /** True for Markdown. A published review must show nothing that is kept out of the repository. */
+  readonly isPublished?: boolean;
 }
 
-export function purposeOf({ play }: SideOptions): Purpose {
-  const { asksForTasks, playbooks, isPublished = false } = play;
-  return { asksForTasks, playbooks, isPublished };
-}
-
-interface Request extends Purpose {
+interface RepositoryRequest extends Purpose {
   /** The absolute paths of the inventories. */
   readonly paths: readonly string[];
   readonly operands: readonly DiffOperand[];
@@ -47,47 +44,55 @@ interface Request extends Purpose {
 
 export async function chooseRepository(
   machine: Machine,
-  request: Request,
+  request: RepositoryRequest,
 ): Promise<Result<Repository, GitFailure>> {
   const { system } = machine;
   const { paths } = request;
-  const home = system.realPath(runFolder(system));
-  const lookup = await findRepository(system, paths[0] ?? home);
-  if (lookup.ok && lookup.value.repository.root === home) return ok(lookup.value.repository);
-  const opened = await openRepository(system, home);
-  if (!lookup.ok) return opened.ok && request.mayLackHistory ? opened : lookup;
+  const projectFolder = system.realPath(runFolder(system));
+  const lookup = await findRepository(system, paths[0] ?? projectFolder);
+  if (lookup.ok && lookup.value.repository.root === projectFolder)
+    return ok(lookup.value.repository);
+  const project = await openRepository(system, projectFolder);
+  if (!lookup.ok) return project.ok && request.mayLackHistory ? project : lookup;
   const ofInventory = lookup.value.repository;
-  if (!opened.ok || !(await readForeign(system, ofInventory))(home)) return ok(ofInventory);
+  // There is no choice if the working directory is in no repository, or belongs to that of the inventory.
+  if (!project.ok || !(await readForeign(system, ofInventory))(projectFolder))
+    return ok(ofInventory);
   const holdsAll = paths
     .slice(1)
     .every((path) => isWithin(ofInventory.root, system.realPath(path)));
-  return holdsAll ? await chooseBetween(machine, opened.value, ofInventory, request) : opened;
+  return holdsAll ? await chooseBetween(machine, project.value, ofInventory, request) : project;
 }
 
 /**
- * A submodule gives way to the project, whose revisions record both, unless the user names it. Tasks and files are
- * compared where their playbooks are. Otherwise, the inventory's repository is taken if it has the revisions.
+ * Chooses between the project and the inventory's own repository. The project is meant if the playbooks that are
+ * compared are there, or if the inventory is a submodule that the user has not named. Otherwise the inventory's
+ * repository is meant. If the one that is meant lacks the revisions, the other may be taken.
  */
 async function chooseBetween(
   machine: Machine,
   project: Repository,
   ofInventory: Repository,
-  request: Request,
+  request: RepositoryRequest,
 ): Promise<Result<Repository, GitFailure>> {
   const { system } = machine;
   const { operands } = request;
   const isSubmodule = !(await readForeign(system, project))(ofInventory.root);
+  // True for `REVISION:PATH`.
   const hasPath = operands.some((operand) => 'path' in operand && operand.path !== undefined);
   const isAboutProject =
     !hasPath &&
     ((isSubmodule && !request.isNamed) || comparesPlaysOf(machine, project, ofInventory, request));
-  // If the project lacks a revision, as a shallow clone does, that of the inventory would let any edit pass.
+  // No fallback here: in the inventory's repository, an edit of the project would pass unseen.
   if (isAboutProject && (!isSubmodule || (await isShallow(project)))) return ok(project);
-  // Even the names of its changed files, such as those in `host_vars`, are private.
-  if (!isSubmodule && request.isPublished)
-    return hasPath || request.asksForTasks
-      ? fail(refuseToPublish(system, ofInventory))
-      : ok(project);
+  // A published review must not even show the names of the changed files of another repository.
+  if (!isSubmodule && request.isPublished) {
+    if (!hasPath && !request.asksForTasks) return ok(project);
+    return fail({
+      problem: `\`${displayName(system, ofInventory.root)}\` is another Git repository, so Markdown does not show it`,
+      help: 'run the command there, or omit `--markdown`',
+    });
+  }
   if (hasPath) return ok(ofInventory);
   const [meant, other] = isAboutProject ? [project, ofInventory] : [ofInventory, project];
   for (const repository of [meant, other])
@@ -100,26 +105,23 @@ function comparesPlaysOf(
   { system, analysis: { files } }: Machine,
   project: Repository,
   ofInventory: Repository,
-  { asksForTasks, playbooks, isNamed }: Request,
+  { asksForTasks, playbooks, isNamed }: RepositoryRequest,
 ): boolean {
   if (!asksForTasks) return false;
   const isInProject = (playbook: string): boolean => {
     const path = system.realPath(resolve(system.cwd, playbook));
-    const isInInner = isWithin(project.root, ofInventory.root) && isWithin(ofInventory.root, path);
-    return isWithin(project.root, path) && !isInInner;
+    const isInNestedInventory =
+      isWithin(project.root, ofInventory.root) && isWithin(ofInventory.root, path);
+    return isWithin(project.root, path) && !isInNestedInventory;
   };
   if (playbooks.length > 0) return playbooks.some(isInProject);
   return !isNamed || (!hasPlaybooks(files, ofInventory.root) && hasPlaybooks(files, project.root));
 }
 
-function refuseToPublish(system: System, { root }: Repository): GitFailure {
-  return {
-    problem: `\`${displayName(system, root)}\` is another Git repository, so Markdown does not show it`,
-    help: 'run the command there, or omit `--markdown`',
-  };
-}
-
-/** "No differences" in the inventory's repository must not seem to speak for the one that the user is in. */
+/**
+ * Adds a remark to a review if the user is in another repository than the compared one. Otherwise "no differences"
+ * would seem to speak for that one.
+ */
 export async function doubtOtherRepository<Findings extends Pick<Remainder, 'doubts'>>(
   system: System,
   compared: Repository | undefined,
@@ -129,14 +131,4 @@ export async function doubtOtherRepository<Findings extends Pick<Remainder, 'dou
     return findings;
   const name = relativePath(system.realPath(system.cwd), compared.root);
   return { ...findings, doubts: [...findings.doubts, { kind: 'other-repository', name }] };
-}
-
-/** The repository of the working directory, unless that directory is inside the given one. */
-async function findOtherRepository(
-  system: System,
-  { root }: Repository,
-): Promise<Repository | undefined> {
-  if (isWithin(root, system.realPath(system.cwd))) return undefined;
-  const opened = await openRepository(system, system.cwd);
-  return opened.ok ? opened.value : undefined;
 }

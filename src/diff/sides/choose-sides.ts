@@ -1,6 +1,13 @@
 /**
- * Gives both sides of `diff` their environments. `find-project.ts` says which there are; this adds what only two
- * revisions need: an inventory may be on one side alone, be kept out of Git, or be missing, so that stand-ins take its place.
+ * The first step of `diff`: decides from the command line which inventories are compared, and finds the old and the new
+ * side of each.
+ *
+ *     diff main...HEAD            all environments of the project, or its only one
+ *     diff -i prod main...HEAD    the inventory that is named
+ *     diff old/ new/              the inventories of two copies of a project
+ *
+ * An inventory may be on one side only, be kept out of Git, or be missing. In the last case, made-up hosts later stand
+ * in for its hosts.
  */
 import { basename, dirname, isAbsolute, resolve } from 'node:path';
 import { openAnalysis } from '../../analysis/analysis.js';
@@ -11,7 +18,6 @@ import { notify } from '../../base/platform/notices.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import {
   pairInventories,
-  type ChooseRepository,
   type InventoryPair,
   type PairOptions,
   type SortedOperands,
@@ -37,6 +43,7 @@ import {
   type ChosenInventories,
   type FailedChoice,
   type ProjectStart,
+  refusal,
 } from './choice.js';
 import { dropEmptyFolders, withMissingSources, settlePrivateSources } from './complete-pair.js';
 import { findLostInventory } from './lost-inventory.js';
@@ -44,15 +51,17 @@ import { findProjectSides, nameSide, enterProject } from './project-sides.js';
 import { markUnasked } from '../../analysis/discover/member.js';
 import { isProjectFolder } from '../../analysis/discover/project-folder.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
-import { chooseRepository, purposeOf } from './choose-repository.js';
 
-/** The sides, with the machine and the words that have led to them. */
+/** The choice, with the machine, the operands and the values of `-i` as they are in the project where it was made. */
 interface ChosenSides extends Pick<PairOptions, 'operands' | 'files'> {
   readonly machine: Machine;
   readonly choice: ChosenInventories | FailedChoice;
 }
 
-/** If nothing leads to an inventory, a search may find the project that is meant, and the choice is made there. */
+/**
+ * If nothing leads to an inventory here, a search may find the project that is meant. The choice then starts again
+ * there.
+ */
 export async function chooseSides(here: System, asked: SideChoiceRequest): Promise<ChosenSides> {
   const { system, request, sorted } = await enterProject(here, asked);
   const machine = { system, analysis: openAnalysis(system) };
@@ -73,11 +82,8 @@ async function chooseInProject(
     !sorted.areSeveral &&
     sorted.paths.some((path) => isProjectFolder(machine.system, path));
   if (areProjects) return await chooseProjects(machine, request, sorted);
-
   if (!sorted.areSeveral)
-    return (
-      (await chooseAll(machine, request, sorted)) ?? (await chooseOne(machine, request, options))
-    );
+    return (await chooseAll(machine, request, sorted)) ?? (await chooseOne(machine, request));
   const files = [...options.files, ...sorted.paths];
   const { hasPassword, recursive: isRecursive } = options;
   const named = { scriptPath: request.scriptPath, files, hasPassword, isRecursive };
@@ -90,7 +96,10 @@ async function chooseInProject(
   return { kind: 'inventories', pairs, mainSources, areRequired: false };
 }
 
-/** All environments of the project. Undefined if the user names an inventory, or the project has no default one, or only that. */
+/**
+ * Chooses all environments of the project. Undefined if the user names an inventory, or if the project has no default
+ * inventory, or no other one beside it.
+ */
 async function chooseAll(
   machine: Machine,
   request: SideChoiceRequest,
@@ -104,23 +113,25 @@ async function chooseAll(
   if (namesInventory) return undefined;
   const usual = findEnvironment(system, { ...options, scriptPath });
   if (!usual.ok) return undefined;
-  const recursive = { ...request, options: { ...options, recursive: true } };
-  const pairs = await findPairs(machine, recursive, sorted, request);
+  const pairs = await findPairs(machine, request, sorted, { recursive: true });
   if ('kind' in pairs || pairs.length < 2) return undefined;
   const mainSources = [...usual.value.sources, ...usual.value.typed]
     .filter(isAbsolute)
     .map((path) => followFolders(system, path));
-  const marked = pairs.map((pair) => ({ ...pair, member: markUnasked(pair.member, mainSources) }));
-  const choice = { kind: 'inventories', pairs: marked, mainSources, areRequired: false } as const;
-  const main = pairs.find((pair) => isMain(pair, choice));
-  // If the change moves the only inventory, each side follows its own `ansible.cfg`.
-  const isMoved = sideKeys.every(
-    (key) => pairs.filter((pair) => pair[key].environment).length === 1,
+  const main = pairs.find((pair) => isMain(pair, { mainSources }));
+  // If the change moves the only inventory, it is compared as one, and each side follows its own `ansible.cfg`.
+  const hasOneOnEachSide = sideKeys.every(
+    (side) => pairs.filter((pair) => pair[side].environment).length === 1,
   );
-  return main && !(isMoved && main.old.environment === undefined) ? choice : undefined;
+  if (main === undefined || (hasOneOnEachSide && main.old.environment === undefined))
+    return undefined;
+  const marked = pairs.map((pair) => ({ ...pair, member: markUnasked(pair.member, mainSources) }));
+  return { kind: 'inventories', pairs: marked, mainSources, areRequired: false };
 }
 
-/** Compares the inventory that a command reads in each folder. If there is no such one, both folders are searched. */
+/**
+ * For two folders of projects: chooses the default inventory of each. If one has no default, both folders are searched.
+ */
 async function chooseProjects(
   machine: Machine,
   request: SideChoiceRequest,
@@ -130,12 +141,8 @@ async function chooseProjects(
   const words = { old, new: current };
   const origins = findProjectSides(machine, words, request);
   if (origins !== undefined) return await chooseSole(machine.system, origins);
-  if (forbidsSearch(request)) return await chooseOne(machine, request, request.options);
-  const recursive = {
-    ...request,
-    options: { ...request.options, recursive: true, areProjects: true },
-  };
-  const listed = await findPairs(machine, recursive, sorted, request);
+  if (forbidsSearch(request)) return await chooseOne(machine, request);
+  const listed = await findPairs(machine, request, sorted, { recursive: true, areProjects: true });
   if ('kind' in listed) return listed;
   const pairs = listed.map(dropEmptyFolders).map((pair) => ({
     ...pair,
@@ -144,13 +151,16 @@ async function chooseProjects(
       name: nameSide(machine.system, words[key], side.target),
     })),
   }));
-  const [only, other] = pairs;
-  return only !== undefined && other === undefined
+  const [only, second] = pairs;
+  return only !== undefined && second === undefined
     ? await chooseSole(machine.system, withMissingSources(only))
     : { kind: 'inventories', pairs, mainSources: undefined, areRequired: true };
 }
 
-/** Ordinary sources are merged, except folders that are searched, and operands in different folders. */
+/**
+ * Whether several ordinary sources on the command line are merged into one inventory, as `-i a -i b` are. They are not
+ * if `--recursive` is to search a folder among them, or if an operand lies in another folder than the rest.
+ */
 function isOneEnvironment(
   system: System,
   { paths, revisions }: SortedOperands,
@@ -166,10 +176,14 @@ function isOneEnvironment(
   return paths.every((path) => folders.has(folderOf(path)));
 }
 
+/**
+ * Chooses the one inventory that `words` name, or else the default one. If neither side has it, a search may find
+ * another.
+ */
 async function chooseOne(
   machine: Machine,
   request: SideChoiceRequest,
-  words: Pick<PairOptions, 'operands' | 'files'>,
+  words: Pick<PairOptions, 'operands' | 'files'> = request.options,
 ): Promise<Choice> {
   const usual = await findUsualSides(machine, request, words);
   if ('kind' in usual) return usual;
@@ -183,12 +197,14 @@ async function chooseOne(
     : undefined;
   if (completed !== undefined || !isAbsent(origins))
     return await chooseSole(machine.system, completed ?? origins);
-  return (await search(machine, request, usual)) ?? refuseAbsent(machine.system, request, usual);
+  return (
+    (await searchInstead(machine, request, usual)) ?? refuseAbsent(machine.system, request, usual)
+  );
 }
 
 /**
- * Whether private sources may be read for both sides, or get stand-ins. If the sides lack the inventory, that needs a
- * reason: nothing could differ in `diff PATH`, or in a project without playbooks whose inventory nobody has named.
+ * Whether the sides may get the private sources of the inventory, which are kept out of Git. If neither side has any
+ * part of the inventory, that is only worth it if something else can differ, such as the tasks of playbooks.
  */
 function mayComplete(
   { options }: SideChoiceRequest,
@@ -202,45 +218,55 @@ function mayComplete(
   return isNamed || hasPlaybooks(files, files.system.realPath(runFolder(files.system)));
 }
 
-/** Undefined if the user has named what is absent, or the project has nothing to compare. */
-async function search(
+/**
+ * Searches for inventories, because neither side has the default one. Undefined if the user has named the absent
+ * inventory, or if the project has nothing to compare.
+ */
+async function searchInstead(
   machine: Machine,
   request: SideChoiceRequest,
   { isDefault, located, origins }: UsualSides,
 ): Promise<Choice | undefined> {
   if (!isDefault) return undefined;
   const { system } = machine;
-  const { options } = request;
-  const project = 'code' in located && !forbidsSearch(request) ? findProject(system) : undefined;
+  const isOnDisk = !('code' in located);
+  const project = isOnDisk || forbidsSearch(request) ? undefined : findProject(system);
+  // The inventory that this machine suggests is taken, unless the change edits an `ansible.cfg`.
   const guessed =
-    project?.system.project === undefined ? startWithMeant(request, project) : undefined;
+    project && project.system.project === undefined ? startWithMeant(request, project) : undefined;
   if (guessed !== undefined && !(await editsSettings(system, origins))) return guessed;
-  const sorted = { paths: [], revisions: options.operands, areSides: false, areSeveral: true };
-  const recursive = { ...request, options: { ...options, recursive: true } };
-  const listed = await findPairs(machine, recursive, sorted, request);
-  // This machine may show only one of several inventories, because the change has hidden another from the search.
+  const sorted = {
+    paths: [],
+    revisions: request.options.operands,
+    areSides: false,
+    areSeveral: true,
+  };
+  const listed = await findPairs(machine, request, sorted, { recursive: true });
+  // The guess is wrong if there is another inventory, which the edited `ansible.cfg` has ceased to name.
   if (guessed !== undefined && ('kind' in listed || !listed.some(findLostInventory)))
     return guessed;
   if ('kind' in listed) return listed.kind === 'project' ? listed : undefined;
   return await chooseAmong(machine, request, listed.map(dropEmptyFolders));
 }
 
-/** Undefined if none of the inventories that a search has found is worth comparing. */
+/** Chooses the inventories that a search has found. Undefined if none of them is worth comparing. */
 async function chooseAmong(
   machine: Machine,
   request: SideChoiceRequest,
   pairs: readonly InventoryPair[],
 ): Promise<Choice | undefined> {
   const { system } = machine;
-  const { options } = request;
-  const [only, other] = pairs;
+  const [only, second] = pairs;
   if (only === undefined || (forbidsSearch(request) && !pairs.every(isAbsent))) return undefined;
-  if (other !== undefined)
+  if (second !== undefined)
     return { kind: 'inventories', pairs, mainSources: undefined, areRequired: true };
 
   if (hasOtherSettings(machine, only) || isUnrecognized(only)) return undefined;
   if (!isAbsent(only)) notify(system, `using \`${only.file}\`, the only inventory here`);
-  return await chooseSole(system, withMissingSources(settlePrivateSources(machine, only, options)));
+  return await chooseSole(
+    system,
+    withMissingSources(settlePrivateSources(machine, only, request.options)),
+  );
 }
 
 async function editsSettings(system: System, origins: UsualSides['origins']): Promise<boolean> {
@@ -248,58 +274,55 @@ async function editsSettings(system: System, origins: UsualSides['origins']): Pr
   return changed.ok && changed.value.some((path) => basename(path) === 'ansible.cfg');
 }
 
-/** The inventories of a search, else those of the project above, else what the playbooks call for. */
+/**
+ * Finds the inventories below the operands, with `overrides` of the options. If a recursive search finds none, it tries
+ * the project above the working directory, and then assumes an inventory for the playbooks.
+ */
 async function findPairs(
   machine: Machine,
   request: SideChoiceRequest,
   sorted: SortedOperands,
-  asTyped = request,
+  overrides: Partial<PairOptions> = {},
 ): Promise<readonly InventoryPair[] | Choice> {
-  // A search starts in another repository only if the user names a path there.
-  const choose: ChooseRepository = (paths, operands) =>
-    chooseRepository(machine, {
-      ...purposeOf(request.options),
-      paths,
-      operands,
-      isNamed: true,
-      mayLackHistory: request.options.files.length > 0,
-    });
-  const options = { ...request.options, chooseRepository: choose };
-  const pairs = await pairInventories(machine, sorted, options, options.play.playbooks);
+  const options = { ...request.options, ...overrides };
+  const pairs = await pairInventories(machine, sorted, options);
   if (pairs.ok) return pairs.value;
-  const refusal = { kind: 'refusal', cause: pairs.error } as const;
-  if (pairs.error.isEmpty !== true || !options.recursive) return refusal;
-  const isHere = options.files.length + sorted.paths.length === 0;
-  const above = isHere ? lookUpward(machine.system, asTyped) : undefined;
+  if (pairs.error.isEmpty !== true || !options.recursive) return refusal(pairs.error);
+  const namesNoPath = options.files.length + sorted.paths.length === 0;
+  const above = namesNoPath ? lookUpward(machine.system, request) : undefined;
   if (above !== undefined) return above;
-  const assuming = { ...options, assume: assumeInventory };
-  const assumed = await pairInventories(machine, sorted, assuming, options.play.playbooks);
-  if (!assumed.ok) return refusal;
+  const assumed = await pairInventories(machine, sorted, { ...options, assume: assumeInventory });
+  if (!assumed.ok) return refusal(pairs.error);
   return assumed.value.map((pair) =>
     pair.file.endsWith(noInventory) ? { ...pair, file: 'no inventory' } : pair,
   );
 }
 
+/** Starts again in the project above the working directory, if there is one. */
 function lookUpward(system: System, request: SideChoiceRequest): Choice | undefined {
-  const project =
-    system.project !== undefined || forbidsSearch(request) ? undefined : findProject(system);
-  const above = project?.system;
-  if (above?.project === undefined) return undefined;
+  if (system.project !== undefined || forbidsSearch(request)) return undefined;
+  const project = findProject(system);
+  const above = project.system;
+  if (above.project === undefined) return undefined;
   const guessed = request.options.recursive ? undefined : startWithMeant(request, project);
   if (guessed !== undefined) return guessed;
   notify(system, `using the project in \`${displayName(above, above.project)}\``);
   return { kind: 'project', system: above, request };
 }
 
-/** Takes the one inventory that `explain` would take. */
+/**
+ * Starts again with the one inventory of the project that the user must mean, as `explain` does. Undefined if there is
+ * no such inventory.
+ */
 function startWithMeant(
   request: SideChoiceRequest,
-  project: FoundProject | undefined,
+  project: FoundProject,
 ): ProjectStart | undefined {
   const { options } = request;
-  const guessed =
-    project &&
-    useMeant({ system: project.system, files: options.files, file: request.file }, project);
+  const guessed = useMeant(
+    { system: project.system, files: options.files, file: request.file },
+    project,
+  );
   if (guessed === undefined) return undefined;
   const { system, files, file } = guessed;
   return {
@@ -314,7 +337,7 @@ function forbidsSearch({ options }: SideChoiceRequest): boolean {
   return options.open.runsSources;
 }
 
-/** Whether the sides have it, but in no known format, such as an empty file. */
+/** Whether the sides have the inventory, but in no known format, as with an empty file. */
 function isUnrecognized(pair: InventoryPair): boolean {
   const formats = [pair.old, pair.new].map(({ analysis, environment }) =>
     findFormat(analysis.files.system, environment?.sources ?? []),
@@ -322,7 +345,7 @@ function isUnrecognized(pair: InventoryPair): boolean {
   return !isAbsent(pair) && formats.every((format) => format === 'unknown');
 }
 
-/** Whether it is named only by an `ansible.cfg` that Ansible would not use. */
+/** Whether the inventory is named only by an `ansible.cfg` that Ansible would not use. */
 function hasOtherSettings({ system, analysis }: Machine, { member }: InventoryPair): boolean {
   const { origin, config } = member.environment;
   if (origin !== 'configured' || config === undefined) return false;

@@ -1,4 +1,8 @@
-/** Gives sources to an inventory that a search has come across, and that cannot be compared as the sides have it. */
+/**
+ * Prepares an inventory that a search has found, but whose hosts the two sides do not have. Its sources may be kept out
+ * of Git, or its folder may hold nothing but `group_vars`. A source that ends up missing is later replaced by made-up
+ * hosts.
+ */
 import { join } from 'node:path';
 import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { patternOf } from '../../analysis/playbooks/model.js';
@@ -15,7 +19,10 @@ import { mapBoth } from '../model/both.js';
 import { narrowEnvironment } from '../../analysis/discover/member.js';
 import { listTypedSources } from '../../ansible/environments/configured-sources.js';
 
-/** Gives both sides the private sources of the inventory, or withholds them. */
+/**
+ * Lets both sides read the sources that are kept out of Git from this machine. For a published review, it withholds
+ * them instead.
+ */
 export function settlePrivateSources(
   machine: Machine,
   pair: InventoryPair,
@@ -31,8 +38,8 @@ export function settlePrivateSources(
 }
 
 /**
- * Folders that have only `group_vars` on both sides lack their hosts, so they count as missing sources. Compared as
- * they are, they would pass with no host at all.
+ * Marks the inventory as absent if neither side has a file of hosts in its folders. Compared as it is, it would pass
+ * with no host at all.
  */
 export function dropEmptyFolders(pair: InventoryPair): InventoryPair {
   if (!hasOnlyEmptyFolders(pair)) return pair;
@@ -48,7 +55,10 @@ export function dropEmptyFolders(pair: InventoryPair): InventoryPair {
   };
 }
 
-/** Whether its folders have no source. That is no lack if all plays are for `localhost`, which needs none. */
+/**
+ * Whether its folders have no file of hosts, although the project needs one. It needs none if all plays are for
+ * `localhost`.
+ */
 export function lacksHosts(system: System, pair: InventoryPair): boolean {
   if (!hasOnlyEmptyFolders(pair)) return false;
   const plays = [pair.old, pair.new].flatMap(({ analysis, environment }) =>
@@ -61,16 +71,17 @@ function hasOnlyEmptyFolders(pair: InventoryPair): boolean {
   return !isAbsent(pair) && !hasSource(pair.old) && !hasSource(pair.new);
 }
 
-function hasSource(origin: SideOrigin): boolean {
-  const { environment } = origin;
-  const { files } = origin.analysis;
+function hasSource({ environment, analysis: { files } }: SideOrigin): boolean {
   if (environment === undefined) return false;
   const { sources, config } = environment;
   const settings = files.withConfig(config).config();
   return listSourceFiles(files.system, sources, readIgnoredNames(settings)).length > 0;
 }
 
-/** Leaves an inventory as it is if a side has it. */
+/**
+ * If neither side has the inventory, gives both the sources that they would have, so that made-up hosts can replace
+ * those.
+ */
 export function withMissingSources(pair: InventoryPair): InventoryPair {
   if (!isAbsent(pair)) return pair;
   const sides = mapBoth(pair, (origin, key) => ({ ...origin, environment: pair.expected[key] }));

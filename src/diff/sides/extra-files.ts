@@ -1,4 +1,7 @@
-/** The files of `-e @FILE` that a side of `diff` lacks. */
+/**
+ * Handles the files of extra variables, `-e @FILE`, that a side of `diff` lacks. A file that Git does not track is read
+ * from the disk for both sides. For a tracked one that a side lacks, there is a warning.
+ */
 import type { Files } from '../../ansible/files/files.js';
 import { listExtraFiles } from '../../ansible/vars-files/extra-vars.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -10,7 +13,7 @@ import { startOf } from '../../base/source/source.js';
 import { otherOf, sideKeys, type Both } from '../model/both.js';
 import { readThrough } from './mixed-files.js';
 
-/** The files that neither a revision nor the index has, such as one that a step of CI has written. */
+/** The files of `-e` that neither a revision nor the index has, such as one that a step of CI has written. */
 export async function listUntrackedExtraFiles(
   disk: Files,
   revisions: readonly RevisionTree[],
@@ -23,7 +26,7 @@ export async function listUntrackedExtraFiles(
   return untracked;
 }
 
-/** Lets a revision read some files from the disk. No folder lists them. */
+/** Lets a revision read the files at `paths` from the disk. They do not appear in the listing of their folder. */
 export function withFilesOfDisk(
   tree: RevisionTree,
   disk: System,
@@ -40,11 +43,11 @@ export function withFilesOfDisk(
  */
 export function checkExtraFiles(sides: Both<Files>): readonly Diagnostic[] {
   return listExtraFiles(sides.new).flatMap((path) => {
-    const [lacking, other] = sideKeys.filter((key) => !sides[key].read(path).ok);
+    const [lacking, alsoLacking] = sideKeys.filter((key) => !sides[key].read(path).ok);
     if (lacking === undefined) return [];
     const name = displayName(sides.new.system, path);
     const message =
-      other === undefined
+      alsoLacking === undefined
         ? `only the ${otherOf(lacking)} side has \`${name}\`, so the ${lacking} side is read without this file of \`-e\``
         : `neither side has \`${name}\`, which Git tracks, so both are read without this file of \`-e\``;
     return diagnostic('ansible/uncertain-value', startOf({ path, name, text: '' }), message, {

@@ -1,4 +1,8 @@
-/** Finds both sides of the one inventory that a command line of `diff` names, or that `get` would read. */
+/**
+ * Finds the two sides of a single inventory: the one that the command line of `diff` names, or else the default one. It
+ * takes two steps. `findPlaces` opens the revisions and decides at which path each side looks. `openPlaces` then finds
+ * the sources that each side has there.
+ */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { findFormat, resolveSources } from '../../ansible/environments/source-format.js';
@@ -9,7 +13,7 @@ import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
-import type { Comparison, DiffOperand } from './operands.js';
+import { type Comparison, type DiffOperand, listPathOperands } from './operands.js';
 import { commitsOf } from './revision-range.js';
 import {
   borrowEnvironment,
@@ -18,13 +22,15 @@ import {
   followFolders,
   type Origins,
   type SideRequest,
+  mapSources,
 } from './side-environments.js';
 import { openSnapshots, snapshotOfDisk, type Machine, type Snapshot } from './snapshots.js';
 import { listNamed } from '../../ansible/environments/find-environment.js';
 import { chooseRepository, type Purpose } from './choose-repository.js';
+import { mainSourceOf } from './side.js';
 
 interface SingleRequest extends SideRequest {
-  /** What `get` would read on this machine, if `files` is empty. */
+  /** The default inventory on this machine. Undefined if `files` name one, or there is none. */
   readonly onDisk: Environment | undefined;
   readonly purpose: Purpose;
   /** True if this machine has the inventory that `-i` or a setting names, so that it needs no repository. */
@@ -35,10 +41,10 @@ interface SingleRequest extends SideRequest {
 interface SidePlace {
   readonly snapshot: Snapshot;
   readonly target: string;
-  /** Sources beside the target, which `-i` names. */
-  readonly others: readonly string[];
-  /** Set if the side has its own default inventory. It says whether that may be outside the target. */
-  readonly accepts?: ((path: string) => boolean) | undefined;
+  /** The sources to read there: all that `-i` names, or else just the target. */
+  readonly sources: readonly string[];
+  /** Set if the side first looks for its own default inventory. That is taken if it has a source within this folder. */
+  readonly defaultWithin?: string | undefined;
 }
 
 export async function findSides(
@@ -48,23 +54,25 @@ export async function findSides(
 ): Promise<Result<Origins, GitFailure>> {
   const { system } = machine;
   const { old, new: current } = comparison;
-  const paths = [old, current].flatMap((side) => (side.kind === 'path' ? side.argument : []));
+  const paths = listPathOperands(comparison);
   const [file] = request.files;
   if (paths.length > 0 && file !== undefined)
     return fail({ problem: `expected one inventory, got ${file} and ${paths.join(' and ')}` });
-  const places =
-    old.kind === 'path' && current.kind === 'path'
-      ? ok(
-          mapBoth({ old, new: current }, ({ argument }) => ({
-            snapshot: snapshotOfDisk(machine, 'path', argument),
-            target: resolve(system.cwd, argument),
-            others: [],
-          })),
-        )
-      : await findPlaces(machine, comparison, { ...request, files: [...paths, ...request.files] });
+  if (old.kind === 'path' && current.kind === 'path') {
+    const onDisk = mapBoth({ old, new: current }, ({ argument }) => {
+      const target = resolve(system.cwd, argument);
+      return { snapshot: snapshotOfDisk(machine, 'path', argument), target, sources: [target] };
+    });
+    return openPlaces(system, onDisk, request);
+  }
+  const places = await findPlaces(machine, comparison, {
+    ...request,
+    files: [...paths, ...request.files],
+  });
   return places.ok ? openPlaces(system, places.value, request) : places;
 }
 
+/** Opens the sides in Git. At least one operand is a revision. */
 async function findPlaces(
   machine: Machine,
   comparison: Comparison,
@@ -84,36 +92,43 @@ async function findPlaces(
   if (!opened.ok) return fail(missingFile(system, operands) ?? opened.error);
   const repository = opened.value;
   const { root } = repository;
-  const own = mapBoth(comparison, (operand) => operandPath(system, repository, operand));
-  const shared =
-    target === undefined ? (own.old ?? own.new ?? root) : await followTarget(system, target);
+  const operandPaths = mapBoth(comparison, (operand) => operandPath(system, repository, operand));
+  // The path for a side that has no `REVISION:PATH` of its own.
+  const sharedPath =
+    target === undefined
+      ? (operandPaths.old ?? operandPaths.new ?? root)
+      : await followTarget(system, target);
   const commits = await commitsOf(repository, operands, comparison.fromMergeBase);
-  if (!commits.ok) return fail(withPathHelp(system, commits.error));
-  const outside = [own.old, own.new].find((path) => path !== undefined && !isWithin(root, path));
+  if (!commits.ok) return fail(withRevisionHelp(system, commits.error));
+  const outside = [operandPaths.old, operandPaths.new].find(
+    (path) => path !== undefined && !isWithin(root, path),
+  );
   if (outside !== undefined)
     return fail({ problem: `\`${outside}\` is outside the repository \`${root}\`` });
   const [oldCommit, newCommit] = commits.value;
   const snapshots = await openSnapshots(machine, repository, { old: oldCommit, new: newCommit });
   if (!snapshots.ok) return snapshots;
-  const { isIgnored } = snapshots.value;
-  const sources = named.map((path) => (path === target ? shared : followFolders(system, path)));
-  const chosen = followFolders(system, onDisk?.typed[0] ?? onDisk?.sources[0] ?? root);
-  const isDefault =
-    named.length === 0 &&
-    target !== undefined &&
-    !(onDisk?.origin === 'found' && isIgnored(chosen));
+  const isIgnored = (path: string): boolean => snapshots.value.new.isIgnored?.(path) === true;
+  const namedSources = named.map((path) =>
+    path === target ? sharedPath : followFolders(system, path),
+  );
+  const sources = namedSources.length > 0 ? namedSources : [sharedPath];
+  const isIgnoredFind =
+    onDisk?.origin === 'found' && isIgnored(followFolders(system, mainSourceOf(onDisk) ?? root));
+  const usesDefault = named.length === 0 && target !== undefined && !isIgnoredFind;
   return ok(
-    mapBoth(own, (path, key): SidePlace => {
-      const snapshot = snapshots.value[key];
-      if (path !== undefined) return { snapshot, target: path, others: [] };
-      const other = own[otherOf(key)] ?? shared;
-      // An ignored inventory is only read if the revision's side names another path.
-      const isNamed = snapshot.kind === 'working tree' && other !== shared && isIgnored(shared);
+    mapBoth(operandPaths, (path, side): SidePlace => {
+      const snapshot = snapshots.value[side];
+      if (path !== undefined) return { snapshot, target: path, sources: [path] };
+      // The working tree reads an ignored inventory only if the other side names another path to compare it with.
+      const otherPath = operandPaths[otherOf(side)] ?? sharedPath;
+      const readsIgnored =
+        snapshot.kind === 'working tree' && otherPath !== sharedPath && isIgnored(sharedPath);
       return {
-        snapshot: isNamed ? snapshotOfDisk(machine, 'working tree') : snapshot,
-        target: shared,
-        others: sources.length > 1 || !sources.includes(shared) ? sources : [],
-        accepts: isDefault ? (source) => isWithin(root, source) : undefined,
+        snapshot: readsIgnored ? snapshotOfDisk(machine, 'working tree') : snapshot,
+        target: sharedPath,
+        sources,
+        defaultWithin: usesDefault ? root : undefined,
       };
     }),
   );
@@ -157,64 +172,65 @@ function openPlaces(
   if (!located.old.ok) return located.old;
   if (!located.new.ok) return located.new;
   const environments = { old: located.old.value, new: located.new.value };
-  const origins = mapBoth(places, ({ snapshot, target, others }, key) => {
+  const origins = mapBoth(places, ({ snapshot, target, sources }, key) => {
     const { files } = snapshot.analysis;
-    const [own, other] = [environments[key], environments[otherOf(key)]];
-    const sources = others.length > 0 ? others : [target];
+    const environment = environments[key];
+    const other = environments[otherOf(key)];
     // A file that says nothing about its format, such as an empty one, has that of the other side.
     const isUnclear =
-      other?.typed.length === 0 && findFormat(files.system, own?.sources ?? sources) === 'unknown';
-    if (!isUnclear) return { ...snapshot, target, environment: own };
+      other?.typed.length === 0 &&
+      findFormat(files.system, environment?.sources ?? sources) === 'unknown';
+    if (!isUnclear) return { ...snapshot, target, environment };
     const expected = other.origin === 'named' ? { ...other, sources } : other;
     return { ...snapshot, target, environment: borrowEnvironment(files, expected) };
   });
   return ok(dropMissingSources(origins));
 }
 
+/** The environment that one side has at its place; undefined if it has none. */
 function findAt(
   system: System,
-  { snapshot, target, others, accepts }: SidePlace,
+  { snapshot, target, sources, defaultWithin }: SidePlace,
   request: SideRequest,
 ): Result<Environment | undefined, GitFailure> {
   const { files } = snapshot.analysis;
-  const own = accepts && findOnSide(files, { ...request, files: [] });
-  if (own?.ok === false) return own;
-  const follow = (paths: readonly string[]): readonly string[] =>
-    paths.map((path) => followFolders(system, path));
-  const environment = own?.value && {
-    ...own.value,
-    sources: follow(own.value.sources),
-    typed: follow(own.value.typed),
-  };
-  if (environment?.sources.some((source) => accepts?.(source)) === true) return ok(environment);
-  // The working directory is no source, although it may hold some.
-  const named = findOnSide(files, { ...request, files: others.length > 0 ? others : [target] });
-  const isSearch = accepts !== undefined && files.system.kindOf(target) === 'folder';
-  return named.ok && isSearch && named.value?.typed.length === 0 ? ok(undefined) : named;
+  const findNamed = (named: readonly string[]): ReturnType<typeof findOnSide> =>
+    findOnSide(files, { ...request, files: named });
+  if (defaultWithin === undefined) return findNamed(sources);
+  const ofSide = findNamed([]);
+  if (!ofSide.ok) return ofSide;
+  const environment =
+    ofSide.value && mapSources(ofSide.value, (path) => followFolders(system, path));
+  if (environment?.sources.some((source) => isWithin(defaultWithin, source)))
+    return ok(environment);
+  const atTarget = findNamed(sources);
+  // A folder that nobody has named, such as the working directory, is no ordinary source, although it may hold some.
+  const isOrdinary = atTarget.ok && atTarget.value?.typed.length === 0;
+  return isOrdinary && files.system.kindOf(target) === 'folder' ? ok(undefined) : atTarget;
+}
+
+/** Outside a repository, an operand that does not exist was parsed as a revision. This reports it if it looks like a file. */
+function missingFile(system: System, operands: readonly DiffOperand[]): GitFailure | undefined {
+  const revisions = operands.filter((operand) => operand.kind === 'revision');
+  // Beside a path, anything but `HEAD`, `main~1` and the like is a file. Otherwise only a name such as `old.yml` is.
+  const looksLikeFile = (word: string): boolean =>
+    revisions.length === operands.length
+      ? /\.ya?ml$/.test(word)
+      : word !== 'HEAD' && !/[~^@{}]/.test(word);
+  const missing = revisions.find(
+    ({ revision, path }) => path === undefined && looksLikeFile(revision),
+  );
+  return (
+    missing && {
+      problem: `\`${missing.revision}\` does not exist, and \`${system.cwd}\` is not in a Git repository`,
+    }
+  );
 }
 
 /**
- * Outside a repository, reports a nonexistent operand as a missing file, unless it looks like a
- * revision.
+ * The absolute path in a `REVISION:PATH` operand. As in Git, it starts at the root, unless it begins with `./` or
+ * `../`.
  */
-function missingFile(system: System, operands: readonly DiffOperand[]): GitFailure | undefined {
-  const areRevisions = operands.every((operand) => operand.kind === 'revision');
-  const missing = operands.find(
-    (operand) =>
-      operand.kind === 'revision' &&
-      operand.path === undefined &&
-      (areRevisions
-        ? /\.ya?ml$/.test(operand.revision)
-        : operand.revision !== 'HEAD' && !/[~^@{}]/.test(operand.revision)),
-  );
-  return missing?.kind === 'revision'
-    ? {
-        problem: `\`${missing.revision}\` does not exist, and \`${system.cwd}\` is not in a Git repository`,
-      }
-    : undefined;
-}
-
-/** Returns the absolute path of the inventory in a `REVISION:PATH` operand. */
 function operandPath(
   system: System,
   { root }: Repository,
@@ -230,16 +246,14 @@ function operandPath(
  * Adds help to an "unknown revision" failure. The user may have meant a path that does not exist,
  * or a path that `--git` treats as a revision.
  */
-function withPathHelp(system: System, failure: GitFailure): GitFailure {
+function withRevisionHelp(system: System, failure: GitFailure): GitFailure {
   const { unknown, help } = failure;
   if (unknown === undefined || help !== undefined) return failure;
-  if (system.kindOf(resolve(system.cwd, unknown)) !== undefined)
-    return {
-      ...failure,
-      help: 'a file or folder with that name exists; omit `--git` to compare it',
-    };
+  const exists = system.kindOf(resolve(system.cwd, unknown)) !== undefined;
   return {
     ...failure,
-    help: `there is no such file in \`${system.cwd}\` either; for a deleted file, use -i`,
+    help: exists
+      ? 'a file or folder with that name exists; omit `--git` to compare it'
+      : `there is no such file in \`${system.cwd}\` either; for a deleted file, use -i`,
   };
 }

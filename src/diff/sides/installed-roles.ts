@@ -1,4 +1,7 @@
-/** Gives a revision the roles and collections that are installed in the work tree, where Git ignores them. */
+/**
+ * Roles and collections are often installed into the project, as by `ansible-galaxy`, where Git ignores them. No
+ * revision has them, but its plays need them. This lets a revision read them from the disk.
+ */
 import { basename, dirname, sep } from 'node:path';
 import { memo } from '../../base/data/memo.js';
 import type { RevisionTree } from '../../base/git/revision-tree.js';
@@ -7,18 +10,15 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { looksLikeRole } from '../../ansible/files/role-folder.js';
 import { readThrough, joinNames } from './mixed-files.js';
 
-interface InstalledRoles {
-  readonly tree: RevisionTree;
-  /** Whether an absolute path is in one of them. */
-  readonly isInstalled: (path: string) => boolean;
-}
-
-/** A role that the revision has itself is never completed from the disk. */
+/**
+ * Returns the tree with the installed roles and collections. A role that the revision has itself gets no file from the
+ * disk.
+ */
 export function addInstalledRoles(
   tree: RevisionTree,
   disk: System,
   isIgnored: IgnoreTest,
-): InstalledRoles {
+): RevisionTree {
   const { system } = tree;
   const answers = new Map<string, boolean>();
   const isInstalled = (path: string): boolean =>
@@ -40,7 +40,7 @@ export function addInstalledRoles(
       pick(path).kindOf(path) ?? (listInstalled(path).length > 0 ? 'folder' : undefined),
     listFolder: (folder) => joinNames(system.listFolder(folder), listInstalled(folder)),
   });
-  return { tree: { ...tree, system: withInstalled, isInstalled }, isInstalled };
+  return { ...tree, system: withInstalled, isInstalled };
 }
 
 function isRoleOrCollection(disk: System, path: string): boolean {

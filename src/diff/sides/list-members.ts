@@ -1,4 +1,7 @@
-/** Lists the inventories that the operands of a `diff` of several stand for on one side. */
+/**
+ * Lists the inventories on one side of a `diff` of several. The operands are files, or folders that `--recursive`
+ * searches. Each result is a `Member`: a typed inventory, or the ordinary sources of one environment.
+ */
 import { dirname, join } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
@@ -46,20 +49,28 @@ export function listMembers(
     if (notFound.cause === 'ambiguous') failure = describeAmbiguity(system, notFound.folder);
   });
   const expanded = expandOperands(analysis, { ...search, locate, takesOrdinary: true });
-  const [folder = '', other] = search.operands;
+  const [folder = '', secondOperand] = search.operands;
   const isEmptyFolder =
-    expanded.value.length === 0 && other === undefined && system.kindOf(folder) === 'folder';
+    expanded.value.length === 0 &&
+    secondOperand === undefined &&
+    system.kindOf(folder) === 'folder';
   const assumed = (isEmptyFolder ? search.assume?.(files, folder) : undefined) ?? [];
   const existing = expanded.value.flatMap((member) =>
     splitFolder(files, member, search.changed ?? []),
   );
-  const listed = [...existing, ...assumed.map((each) => ordinaryMember(system, each))];
+  const listed = [
+    ...existing,
+    ...assumed.map((environment) => ordinaryMember(system, environment)),
+  ];
   const all = [...listed, ...listNested(files, search, listed)];
   const members = [...groupedBy(all, ({ name }) => name).values()].map(([first]) => first);
   return { members, isComplete: expanded.diagnostics.length === 0 || assumed.length > 0, failure };
 }
 
-/** A nested project that can borrow no inventory gets a missing source, for which there are stand-ins. */
+/**
+ * Lists the inventories for the nested projects that have none of their own. Such a project borrows those of the
+ * project around it. If it cannot, it gets a source that does not exist, so that made-up hosts stand in.
+ */
 function listNested(
   files: Files,
   { operands, isRecursive, addsNested }: MemberSearch,
@@ -67,8 +78,8 @@ function listNested(
 ): readonly Member[] {
   if (addsNested !== true || !isRecursive || listed.length === 0) return [];
   const folders = operands.filter((path) => files.system.kindOf(path) === 'folder');
-  const nested = folders.map((root) => listNestedProjects(files, root, listed));
-  return nested.flat().flatMap(({ config, members }): readonly Member[] => {
+  const nested = folders.flatMap((root) => listNestedProjects(files, root, listed));
+  return nested.flatMap(({ config, members }): readonly Member[] => {
     if (members.length > 0) return members;
     const borrower = dirname(config);
     const sources = [join(borrower, noInventory)];
@@ -78,7 +89,10 @@ function listNested(
   });
 }
 
-/** A value of `-i` that Git ignores is looked up on this machine, where it is one inventory and is not searched. */
+/**
+ * Like `listMembers`, but a value of `-i` that Git ignores, which no snapshot has, is looked up on this machine. It
+ * counts as one inventory there, and is not searched.
+ */
 export function listWithIgnored(
   machine: Machine,
   snapshot: Snapshot,
@@ -86,6 +100,7 @@ export function listWithIgnored(
 ): Listing {
   const listing = listMembers(snapshot, search);
   if (listing.isComplete) return listing;
+  // The first `flagCount` operands are the values of `-i`.
   const { operands, flagCount = 0 } = search;
   const ignored = operands.slice(0, flagCount).filter((operand) => {
     const paths = listSourceFiles(machine.analysis.files.system, [operand]);
@@ -94,9 +109,9 @@ export function listWithIgnored(
   if (ignored.length === 0) return listing;
   if (!search.isRecursive || operands.every((path) => machine.system.kindOf(path) === 'file'))
     return listMembers(machine, search);
-  const others = operands.filter((path) => !ignored.includes(path));
+  const tracked = operands.filter((path) => !ignored.includes(path));
   const listings = [
-    listMembers(snapshot, { ...search, operands: others, flagCount: flagCount - ignored.length }),
+    listMembers(snapshot, { ...search, operands: tracked, flagCount: flagCount - ignored.length }),
     listMembers(machine, { ...search, operands: ignored, isRecursive: false }),
   ];
   return {
@@ -106,7 +121,10 @@ export function listWithIgnored(
   };
 }
 
-/** `words` are the operands as the user wrote them. */
+/**
+ * The error for the first operand that leads to no inventory on either side. `words` are the operands as the user wrote
+ * them.
+ */
 export function findEmptyOperand(
   machine: Machine,
   snapshots: Both<Snapshot>,

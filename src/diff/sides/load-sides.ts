@@ -1,30 +1,36 @@
-/** Loads both sides of one inventory, and lists what they could not read. */
+/**
+ * Loads both sides of one inventory, and lists what they could not read. The review shows those gaps as *doubts*:
+ * things that it could not check.
+ */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import { startOf } from '../../base/source/source.js';
-import { awaitBoth, mapBoth, type Both } from '../model/both.js';
+import { awaitBoth, type Both } from '../model/both.js';
 import type { Doubt } from '../model/comparison.js';
-import type { SideKey } from '../model/model.js';
 import { listBrokenFiles } from './broken-vars.js';
 import type { Origins } from './side-environments.js';
 import { loadSide, type LoadedSide, type LoadOptions, type SideOrigin } from './side.js';
 
+/** The name and the messages of a loaded side, without its content. */
 export type SideOutcome = Omit<LoadedSide, 'side' | 'inventory'>;
 
-/** What a typed inventory has replaced need not be readable. The typed one then counts as added. */
+/**
+ * Loads the old side and then the new one. If a typed inventory replaces ordinary sources that have errors and that the
+ * user has not named, the old side counts as empty, with a warning.
+ */
 export async function loadSides(
   system: System,
   origins: Both<SideOrigin>,
   options: LoadOptions,
 ): Promise<Both<LoadedSide>> {
   const sides = await loadBoth(system, origins, options);
-  const [old, current] = [origins.old.environment, origins.new.environment];
-  const isOptional = old?.typed.length === 0 && old.origin !== 'named';
-  const successor = current?.typed[0];
+  const old = origins.old.environment;
+  const isUnnamedOrdinary = old?.typed.length === 0 && old.origin !== 'named';
+  const successor = origins.new.environment?.typed[0];
   const error = sides.old.diagnostics.find(({ severity }) => severity === 'error');
-  if (!isOptional || successor === undefined || error === undefined) return sides;
+  if (!isUnnamedOrdinary || successor === undefined || error === undefined) return sides;
   const absent = { ...origins.old, target: successor, environment: undefined };
   const message = `\`${sides.old.name.path}\` is not compared: ${error.message}`;
   const span = startOf({ path: old.sources[0] ?? '', name: sides.old.name.path, text: '' });
@@ -34,8 +40,10 @@ export async function loadSides(
 }
 
 /**
- * A file of variables that stops Ansible on the old side, and is still damaged on the new one, counts as unread. For the
- * gate, so does one that only one side cannot load, which is then a finding of the review.
+ * Loads both sides. A side that fails because of broken variables files is loaded again with these emptied, in two
+ * cases:
+ * - The old side fails, and the file is broken on both sides.
+ * - There is a gate (`--fail-on`), and the file is broken on one side only. It then becomes a finding of the review.
  */
 async function loadBoth(
   system: System,
@@ -43,23 +51,25 @@ async function loadBoth(
   options: LoadOptions,
 ): Promise<Both<LoadedSide>> {
   const sides = await awaitBoth(origins, (origin) => loadSide(system, origin, options));
-  if (sides.old.valid && (sides.new.valid || options.play.failOn === undefined)) return sides;
-  const broken = mapBoth(listBrokenFiles(origins, options), (files) =>
-    files
-      .filter(({ isOnBothSides }) =>
-        isOnBothSides ? !sides.old.valid : options.play.failOn !== undefined,
-      )
-      .map(({ path }) => path),
-  );
-  const loadAgain = async (key: SideKey): Promise<LoadedSide> => {
-    if (sides[key].valid || broken[key].length === 0) return sides[key];
-    const open = { ...options.open, emptiedFiles: broken[key] };
-    return await loadSide(system, origins[key], { ...options, open });
-  };
-  return await awaitBoth<SideKey, LoadedSide>({ old: 'old', new: 'new' }, loadAgain);
+  const hasGate = options.play.failOn !== undefined;
+  if (sides.old.valid && (sides.new.valid || !hasGate)) return sides;
+  const broken = listBrokenFiles(origins, options);
+  return await awaitBoth(sides, async (side, key) => {
+    const emptiedFiles = broken[key]
+      .filter(({ isOnBothSides }) => (isOnBothSides ? !sides.old.valid : hasGate))
+      .map(({ path }) => path);
+    if (side.valid || emptiedFiles.length === 0) return side;
+    return await loadSide(system, origins[key], {
+      ...options,
+      open: { ...options.open, emptiedFiles },
+    });
+  });
 }
 
-/** The errors in the files of a side. A source that is missing, encrypted or not run is no such error, and neither is the lack of Ansible. */
+/**
+ * The errors that are mistakes in the files of a side. A source that is missing, encrypted or not run is no mistake,
+ * and neither is the lack of Ansible.
+ */
 export function listStoppingErrors({
   diagnostics,
   unreadSources,
@@ -85,13 +95,13 @@ export function distinctWarnings(sides: readonly SideOutcome[]): readonly Diagno
   );
 }
 
-/** The private sources that the sides have read. Their changes are in no revision. */
+/** One doubt for each source that was read although it is kept out of Git, since no revision shows its changes. */
 export function listPrivate(system: System, { privateSources }: SideOrigin): readonly Doubt[] {
   const paths = privateSources?.areRead === true ? privateSources.paths : [];
   return paths.map((path) => ({ kind: 'private-source', name: displayName(system, path) }));
 }
 
-/** The sources without which the sides were compared. */
+/** One doubt for each source that was left out of the comparison, because it is missing or could not be read. */
 export function listLeftOut(
   system: System,
   { missing }: Pick<Origins, 'missing'>,

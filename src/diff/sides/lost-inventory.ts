@@ -1,13 +1,12 @@
 /**
  * The warning for a change after which `ansible.cfg` does not lead Ansible to the inventory, so that its plays find no
- * host. `lint` cannot report that, because a project may well leave the inventory to `-i`.
+ * host. An example is a change that deletes the line `inventory = hosts`, but keeps the file `hosts`. `lint` cannot
+ * report that, because a project may well leave the inventory to `-i`.
  */
-import { join } from 'node:path';
 import { describeEnvironment } from '../../ansible/environments/environment.js';
 import { isNamedBy } from '../../ansible/environments/inventory-setting.js';
 import { readLeniently } from '../../ansible/environments/source-format.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
-import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import type { Span } from '../../base/source/source.js';
 import {
   readSettingsFile,
@@ -22,10 +21,11 @@ import { isKeptOutOfGit } from './private-sources.js';
 import type { SideOrigin } from './side.js';
 import { readConfiguredLevels } from '../../lint/settings.js';
 import type { SideOptions } from './choice.js';
+import { movePath } from './move-path.js';
 
 const code = 'lint/lost-inventory';
 
-/** Adds the warning for `--fail-on warning`, unless the new side accepts its code. */
+/** Adds the warning for `--fail-on warning`, unless the settings of the new side turn it off or into a hint. */
 export function warnOfLostInventory(
   origins: Both<SideOrigin>,
   comparison: Comparison,
@@ -42,10 +42,7 @@ export function warnOfLostInventory(
   return { ...comparison, warnings: [warning, ...(comparison.warnings ?? [])] };
 }
 
-/**
- * Finds the warning, if the change has lost the inventory. That requires an `ansible.cfg` of the old side that names
- * it.
- */
+/** Returns the warning if an `ansible.cfg` names the inventory on the old side, and the change has broken that link. */
 export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning | undefined {
   const { old, new: current } = origins;
   if (old.environment?.origin !== 'configured') return undefined;
@@ -55,19 +52,21 @@ export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning |
   const { system } = current.analysis.files;
   // Two copies of a project have different roots.
   const roots = mapBoth(origins, ({ analysis }) => runFolder(analysis.files.system));
-  const toNewSide = (path: string): string =>
-    isWithin(roots.old, path) ? join(roots.new, relativePath(roots.old, path)) : path;
+  const toNewSide = (path: string): string => movePath(path, roots.old, roots.new);
   const path = toNewSide(setting.origin);
-  if (!system.kindOf(path) && (isKeptOutOfGit(current, path) || isNamedElsewhere(current, path)))
-    return undefined;
+  if (!system.kindOf(path) && mayLackConfig(current, path)) return undefined;
   const after = readSettingsFile(system, path);
   const named = after.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
   const exists = (source: string): boolean => system.kindOf(source) !== undefined;
-  const earlier = setting.value.filter((source) => old.analysis.files.system.kindOf(source));
-  const sources = earlier.map(toNewSide);
-  const dropped = sources.filter((source) => exists(source) && !isNamedBy(system, named, source));
+  const oldSources = setting.value
+    .filter((source) => old.analysis.files.system.kindOf(source))
+    .map(toNewSide);
+  // The sources that are still there, but that the setting has ceased to name.
+  const dropped = oldSources.filter(
+    (source) => exists(source) && !isNamedBy(system, named, source),
+  );
   const nonexistent = named.filter((source) => !exists(source) && !isKeptOutOfGit(current, source));
-  const list = (paths: readonly string[]): string =>
+  const quote = (paths: readonly string[]): string =>
     `\`${describeEnvironment(system, { sources: paths })}\``;
   const file = `\`${displayName(system, path)}\``;
   const warn = (description: string): DescribedWarning => ({
@@ -78,23 +77,25 @@ export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning |
   });
   if (dropped.length > 0 && named.length === 0)
     return warn(
-      `${file} ${after.file ? 'no longer names' : 'is removed, and it named'} the inventory ${list(dropped)}, which is still there. Without -i, Ansible finds none of its hosts.`,
+      `${file} ${after.file ? 'no longer names' : 'is removed, and it named'} the inventory ${quote(dropped)}, which is still there. Without -i, Ansible finds none of its hosts.`,
     );
   const added = nonexistent.filter((source) => !setting.value.map(toNewSide).includes(source));
   if (dropped.length > 0 && added.length > 0)
     return warn(
-      `${file} names ${list(added)}, which does not exist, in place of the inventory ${list(dropped)}, which is still there.`,
+      `${file} names ${quote(added)}, which does not exist, in place of the inventory ${quote(dropped)}, which is still there.`,
     );
-  return nonexistent.length === named.length &&
-    nonexistent.some((source) => sources.includes(source))
-    ? warn(`${file} still names the inventory ${list(nonexistent)}, which is no longer there.`)
-    : undefined;
+  const namesOnlyMissing = nonexistent.length === named.length;
+  if (namesOnlyMissing && nonexistent.some((source) => oldSources.includes(source)))
+    return warn(
+      `${file} still names the inventory ${quote(nonexistent)}, which is no longer there.`,
+    );
+  return undefined;
 }
 
-/** Whether another `ansible.cfg` than that at `path` names the inventory, as after a move. */
-function isNamedElsewhere({ environment }: SideOrigin, path: string): boolean {
-  const config = environment?.origin === 'configured' ? environment.config : undefined;
-  return config !== undefined && config !== path;
+/** A missing `ansible.cfg` is no loss if Git would not track it, or if one at another path names the inventory. */
+function mayLackConfig(side: SideOrigin, path: string): boolean {
+  const config = side.environment?.origin === 'configured' ? side.environment.config : undefined;
+  return isKeptOutOfGit(side, path) || (config !== undefined && config !== path);
 }
 
 /** The place of the key `inventory` in the `ansible.cfg` at `path`, or else the start of that file. */

@@ -26,7 +26,15 @@ export interface Comparison {
 const head: DiffOperand = { kind: 'revision', revision: 'HEAD', path: undefined };
 const workingTree: DiffOperand = { kind: 'working tree' };
 
-/** Parses at most two operands. */
+/** The operands that are paths, as the user wrote them. */
+export function listPathOperands({ old, new: current }: Comparison): readonly string[] {
+  return [old, current].flatMap((operand) => (operand.kind === 'path' ? operand.argument : []));
+}
+
+/** Matches `A..B` and `A...B`, in which either revision may be empty, but not a path such as `../a` or `a/../b`. */
+const rangePattern = /^(?!\.{0,2}\/)(.*?)(\.\.\.?)(?!\/)(.*)$/;
+
+/** Parses at most two operands. A missing old side is `HEAD`, and a missing new side is the working tree. */
 export function comparisonOf(
   system: System,
   words: readonly string[],
@@ -36,13 +44,14 @@ export function comparisonOf(
   if (first === undefined) return { old: head, new: workingTree, fromMergeBase: false };
   const isPath = (operand: string): boolean =>
     !onlyRevisions && operand !== '' && system.kindOf(resolve(system.cwd, operand)) !== undefined;
+  // An operand that starts with `/`, `./` or `../` is a path even if it does not exist.
   const operandOf = (operand: string): DiffOperand =>
     isPath(operand) || (!onlyRevisions && /^\.{0,2}\//.test(operand))
       ? { kind: 'path', argument: operand }
       : revisionOf(operand);
   if (second !== undefined)
     return { old: operandOf(first), new: operandOf(second), fromMergeBase: false };
-  const range = isPath(first) ? null : /^(?!\.{0,2}\/)(.*?)(\.\.\.?)(?!\/)(.*)$/.exec(first);
+  const range = isPath(first) ? null : rangePattern.exec(first);
   if (range !== null) {
     const [, from = '', dots, to = ''] = range;
     return {
@@ -58,8 +67,8 @@ export function comparisonOf(
 }
 
 /**
- * Splits `REVISION:PATH`. Ignores colons in braces and a leading colon, which have other meanings
- * in Git.
+ * Splits `REVISION:PATH`. A colon in braces, as in `main@{10:30}`, and a leading one, as in `:/fix`, belong to the
+ * revision.
  */
 function revisionOf(argument: string): Extract<DiffOperand, { kind: 'revision' }> {
   const [, revision, path] = /^((?:[^:{}]|\{[^{}]*\}?|\})+):(.*)$/s.exec(argument) ?? [];

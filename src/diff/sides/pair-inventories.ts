@@ -1,6 +1,7 @@
 /**
- * Pairs up the environments of two revisions or two folders, for a `diff` of several. Each side is
- * searched on its own, and an environment may exist on one side only.
+ * Finds all inventories of two revisions or two folders, and pairs them up, for a `diff` of several. Each side is
+ * searched on its own, so an inventory may exist on one side only. Between revisions, each pair also learns which
+ * changed files affect it.
  */
 import { isAbsolute, join, resolve } from 'node:path';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
@@ -8,15 +9,10 @@ import { resolveSources } from '../../ansible/environments/source-format.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import {
-  findRepository,
-  resolveRevision,
-  type GitFailure,
-  type Repository,
-} from '../../base/git/repository.js';
+import { findRepository, resolveRevision } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder, type Viewpoint } from '../../base/source/display-name.js';
-import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { relativePath } from '../../base/source/relative-path.js';
 import {
   affectedEnvironments,
   type AffectingFile,
@@ -31,7 +27,7 @@ import {
   type SearchFailure,
 } from './list-members.js';
 import { pairMembers } from './pair-members.js';
-import { comparisonOf, type DiffOperand } from './operands.js';
+import { comparisonOf } from './operands.js';
 import { resolveRangeIn, withPathHelp } from './revision-range.js';
 import {
   borrowEnvironment,
@@ -39,6 +35,7 @@ import {
   followFolders,
   isAbsent,
   type Origins,
+  mapSources,
 } from './side-environments.js';
 import {
   inProject,
@@ -47,11 +44,14 @@ import {
   type Machine,
   type Snapshot,
 } from './snapshots.js';
+import { chooseRepository, type Purpose } from './choose-repository.js';
+import { mainSourceOf } from './side.js';
+import { movePath } from './move-path.js';
 
 export interface InventoryPair extends Origins {
   /** The display name of the inventory. */
   readonly file: string;
-  /** That of the new side, if it has one. */
+  /** The inventory as the search has found it, on the new side if that has it. */
   readonly member: Member;
   /** The environment that each side would have, if its sources existed. */
   readonly expected: Both<Environment>;
@@ -76,16 +76,11 @@ export interface PairOptions {
   readonly git: boolean;
   /** Without a password, an encrypted `inventory.yaml` counts as ours. */
   readonly hasPassword: boolean;
+  /** Gives the inventory of a folder in which the search finds none. */
   readonly assume?: MemberSearch['assume'];
   /** True if two folders are compared as projects, so that each is read as if the command were typed in it. */
   readonly areProjects?: boolean;
 }
-
-/** Gives the repository whose revisions are compared, for the absolute paths of the inventories. */
-export type ChooseRepository = (
-  paths: readonly string[],
-  operands: readonly DiffOperand[],
-) => Promise<Result<Repository, GitFailure>>;
 
 export interface SortedOperands {
   readonly paths: readonly string[];
@@ -111,6 +106,7 @@ export async function sortOperands(
   return { paths, revisions, areSides, areSeveral: recursive || (namesSeveral && !areSides) };
 }
 
+/** Whether an operand is a path. One that does not exist is a path if it starts with `/`, `./` or `../`. */
 async function isPath(system: System, word: string, prefersRevisions: boolean): Promise<boolean> {
   const path = resolve(system.cwd, word);
   if (word === '' || system.kindOf(path) === undefined) return /^\.{0,2}\//.test(word);
@@ -119,25 +115,28 @@ async function isPath(system: System, word: string, prefersRevisions: boolean): 
   return !lookup.ok || !(await resolveRevision(lookup.value.repository, word)).ok;
 }
 
-/** The pairs are sorted by path. `playbooks` are the values of `--playbook`. */
+/** The pairs are sorted by path. */
 export async function pairInventories(
   machine: Machine,
   { paths, revisions, areSides }: SortedOperands,
-  options: PairOptions & { readonly chooseRepository: ChooseRepository },
-  playbooks: readonly string[],
+  options: PairOptions & { readonly play: Purpose },
 ): Promise<Result<readonly InventoryPair[], SearchFailure>> {
   const { system } = machine;
-  const { files, recursive: isRecursive, hasPassword, assume } = options;
+  const { files, recursive: isRecursive, hasPassword, assume, play } = options;
   const [oldFolder = '', newFolder = ''] = paths;
   if (areSides) return pairFolders(machine, { old: oldFolder, new: newFolder }, options);
   const words = files.length + paths.length === 0 ? [system.project ?? '.'] : [...files, ...paths];
   const comparison = comparisonOf(system, revisions, true);
-  const chosen = await options.chooseRepository(
-    words.map((word) => resolve(system.cwd, word)),
-    [comparison.old, comparison.new],
-  );
+  const chosen = await chooseRepository(machine, {
+    ...play,
+    paths: words.map((word) => resolve(system.cwd, word)),
+    operands: [comparison.old, comparison.new],
+    // The search only starts in another repository if the user names a path there.
+    isNamed: true,
+    mayLackHistory: files.length > 0,
+  });
   if (!chosen.ok) return fail(withPathHelp(system, chosen.error, revisions));
-  // The repository was chosen for a lone path, and a value of `-i` may lie anywhere.
+  // Only several operands have to be in the repository. It was chosen for a single one, and `-i` may point anywhere.
   const range = await resolveRangeIn(
     system,
     chosen.value,
@@ -148,15 +147,13 @@ export async function pairInventories(
   const { repository, changed } = range.value;
   const snapshots = await openSnapshots(machine, repository, range.value);
   if (!snapshots.ok) return snapshots;
-  const operands = resolveSources(system, words).map((path) => followFolders(system, path));
-  const addsNested = playbooks.length === 0;
   const search = {
-    operands,
+    operands: resolveSources(system, words).map((path) => followFolders(system, path)),
     flagCount: files.length,
     isRecursive,
     hasPassword,
     assume,
-    addsNested,
+    addsNested: play.playbooks.length === 0,
     changed,
   };
   const listed = mapBoth(snapshots.value, (snapshot) => listWithIgnored(machine, snapshot, search));
@@ -169,10 +166,13 @@ export async function pairInventories(
   if (failure !== undefined) return fail(failure);
   const members = mapBoth(listed, (side) => side.members);
   const pairs = openPairs(snapshots.value, members, { old: system, new: system });
-  return ok(addCauses(system, pairs, changed, playbooks));
+  return ok(addCauses(system, pairs, changed, play.playbooks));
 }
 
-/** An inventory that neither side has gets no causes, but keeps the changed files that it would read. */
+/**
+ * Gives each pair its `causes`, the changed files that affect it. An inventory that neither side has gets none, but
+ * keeps in `changed` the files that it would read.
+ */
 function addCauses(
   system: System,
   pairs: readonly InventoryPair[],
@@ -186,19 +186,17 @@ function addCauses(
       first.new.analysis.files,
       environments,
       environments.length === 0 ? [] : changed,
-      {
-        playbooks,
-        machine: system,
-      },
+      { playbooks, machine: system },
     );
   const affected = findAffected(pairs.flatMap(listEnvironments));
   const ofAbsent = findAffected(pairs.filter(isAbsent).map(({ expected }) => expected.new));
-  const isOwn = ({ role }: AffectingFile): boolean =>
-    /^(?:inventory|include|hosts|state|variables)$/.test(role);
-  const owned = new Set(
+  const isPartOfInventory = ({ role }: AffectingFile): boolean =>
+    ['inventory', 'include', 'hosts', 'state', 'variables'].includes(role);
+  // A file that is part of some inventory matters only to the inventories that it affects.
+  const inventoryFiles = new Set(
     [...affected.values()]
       .flat()
-      .filter(isOwn)
+      .filter(isPartOfInventory)
       .map(({ file }) => file),
   );
   return pairs.map((pair) => {
@@ -206,7 +204,8 @@ function addCauses(
     const causingFiles = new Set(
       (causes ?? ofAbsent.get(pair.expected.new))?.map(({ file }) => file),
     );
-    const mayMatter = (file: string): boolean => causingFiles.has(file) || !owned.has(file);
+    const mayMatter = (file: string): boolean =>
+      causingFiles.has(file) || !inventoryFiles.has(file);
     return {
       ...pair,
       causes,
@@ -216,6 +215,7 @@ function addCauses(
   });
 }
 
+/** Pairs the inventories below two folders. Git is not involved. */
 function pairFolders(
   machine: Machine,
   folders: Both<string>,
@@ -258,7 +258,10 @@ function pairFolders(
   return ok(pairs);
 }
 
-/** What the search finds on one side only may still be there on the other, such as a file without hosts. */
+/**
+ * Gives each pair of inventories its two sides. If the search has found one on a single side, the other side looks at
+ * the same paths, since it may have a file there that the search skips, such as one without hosts.
+ */
 function openPairs(
   snapshots: Both<Snapshot>,
   members: Both<readonly Member[]>,
@@ -269,39 +272,38 @@ function openPairs(
   for (const pair of pairMembers(members, roots)) {
     const member = pair.new ?? pair.old;
     if (member === undefined) continue;
-    const home = pair.new ? 'new' : 'old';
+    const foundOn = pair.new ? 'new' : 'old';
     const expected = mapBoth(pair, (environment, key) =>
       environment
         ? narrowEnvironment(environment)
-        : move(narrowEnvironment(member), roots[home], roots[key]),
+        : move(narrowEnvironment(member), roots[foundOn], roots[key]),
     );
     const origins = mapBoth(snapshots, (snapshot, key) => {
       const wanted = expected[key];
       const environment = pair[key] ? wanted : borrowEnvironment(snapshot.analysis.files, wanted);
-      return { ...snapshot, target: wanted.typed[0] ?? wanted.sources[0] ?? '', environment };
+      return { ...snapshot, target: mainSourceOf(wanted) ?? '', environment };
     });
     const { path, environment } = member;
     const file = environment.borrower
       ? member.name
-      : describeEnvironment(viewpoints[home], path ? { sources: [path] } : environment);
+      : describeEnvironment(viewpoints[foundOn], path ? { sources: [path] } : environment);
     pairs.push({ ...dropMissingSources(origins), file, member, expected, causes: [], changed: [] });
   }
   return pairs.sort((left, right) => byCodePoint(left.new.target, right.new.target));
 }
 
+/** The same environment in another copy of the project. A source that is not absolute is a list of hosts. */
 function move(environment: Environment, from: string, to: string): Environment {
-  const { sources, typed, config, borrower } = environment;
-  const moved = (path: string): string =>
-    isAbsolute(path) && isWithin(from, path) ? join(to, relativePath(from, path)) : path;
+  const { config, borrower } = environment;
+  const moved = (path: string): string => (isAbsolute(path) ? movePath(path, from, to) : path);
   return {
-    ...environment,
-    sources: sources.map(moved),
-    typed: typed.map(moved),
+    ...mapSources(environment, moved),
     config: config && moved(config),
     borrower: borrower && moved(borrower),
   };
 }
 
+/** The environments of both sides, or only one if they are equal. */
 function listEnvironments(pair: Origins): readonly Environment[] {
   const [old, current] = [pair.old.environment, pair.new.environment];
   const areEqual = JSON.stringify(old) === JSON.stringify(current);

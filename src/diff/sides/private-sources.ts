@@ -1,7 +1,10 @@
 /**
- * A private source is one that Git ignores, or that is *foreign*: outside the repository, or in a clone within it. No
- * revision has it, so both sides read it from this machine, or else it is withheld from both. What Git tracks beside it
- * comes from each revision. With an ignored `prod/hosts`, an edit of the tracked `prod/group_vars/web.yml` therefore still shows.
+ * Handles the *private* sources of an inventory: those that Git ignores, and the *foreign* ones, which lie outside the
+ * repository or in a clone within it. No revision has such a source. So either both sides read it from this machine, or
+ * it is withheld from both, as it is for a review that will be published.
+ *
+ * What Git tracks beside it still comes from each revision. With an ignored `prod/hosts`, an edit of the tracked
+ * `prod/group_vars/web.yml` therefore shows.
  */
 import { dirname, isAbsolute, join, sep } from 'node:path';
 import { createAnalysis } from '../../analysis/analysis.js';
@@ -20,13 +23,19 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { listTypedDependencies } from '../../analysis/discover/typed-dependencies.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { readThrough, joinNames } from './mixed-files.js';
-import { dropMissingSources, followFolders, isAbsent, type Origins } from './side-environments.js';
+import {
+  dropMissingSources,
+  followFolders,
+  isAbsent,
+  type Origins,
+  mapSources,
+} from './side-environments.js';
 import type { SideOrigin } from './side.js';
 import type { Machine } from './snapshots.js';
 
 /**
- * `environment` is the inventory as this machine has it, if it has one. Undefined if no source is private. An ignored
- * source that the sides have left out beside a tracked one stays left out.
+ * Returns sides that read the private sources from the disk if `areRead`, and that hide them otherwise. Undefined if no
+ * source is private. `environment` is the inventory as this machine has it, if it has one.
  */
 export function withPrivateSources<Sides extends Origins>(
   machine: Machine,
@@ -39,29 +48,35 @@ export function withPrivateSources<Sides extends Origins>(
   if (repository === undefined || isIgnored === undefined || isForeign === undefined)
     return undefined;
   const scope = { disk: files.system, root: repository.root, isIgnored, isForeign };
-  const follow = (path: string): string => followFolders(files.system, path);
-  const onDisk = environment && {
-    ...environment,
-    sources: throughProgramLink(files.system, environment).sources.map(follow),
-    typed: environment.typed.map(follow),
-  };
-  const listPrivate = (each: Environment | undefined): readonly string[] =>
-    each?.sources.flatMap((source) => listPrivatePaths(scope, origins, source, areRead)) ?? [];
+  const onDisk =
+    environment &&
+    mapSources(throughProgramLink(files.system, environment), (path) =>
+      followFolders(files.system, path),
+    );
+  const listPrivate = (candidate: Environment | undefined): readonly string[] =>
+    candidate?.sources.flatMap((source) => listPrivatePaths(scope, origins, source, areRead)) ?? [];
   const ofSides = [origins.new.environment, origins.old.environment];
-  const usesDisk = isAbsent(origins) || ofSides.some((each) => listPrivate(each).length > 0);
-  const paths = [...new Set([usesDisk ? onDisk : undefined, ...ofSides].flatMap(listPrivate))];
+  const privateOnSides = ofSides.flatMap(listPrivate);
+  // If the sides have a complete inventory in Git, an ignored source that only this machine adds stays left out.
+  if (privateOnSides.length === 0 && !isAbsent(origins)) return undefined;
+  const privateOnDisk = listPrivate(onDisk);
+  const paths = [...new Set([...privateOnDisk, ...privateOnSides])];
   if (paths.length === 0) return undefined;
   const isPrivate = (path: string): boolean => paths.some((source) => isWithin(source, path));
   const typed = [onDisk, ...ofSides].flatMap((each) => each?.typed ?? []);
   const parts = listParts(files, paths, [...new Set(typed)]);
   const sides = mapBoth(origins, (origin): SideOrigin => {
-    const own = origin.environment;
+    const original = origin.tree ?? { system: files.system, withUntracked: files.system };
+    const tree = {
+      ...original,
+      system: (areRead ? addPrivate : withhold)(original.system, scope, parts),
+    };
     // Each side follows its own `ansible.cfg`, unless the inventory of this machine is private too.
-    const used = listPrivate(onDisk).length > 0 ? onDisk : own;
+    const used = privateOnDisk.length > 0 ? onDisk : origin.environment;
     return {
-      ...withOtherFiles(machine, origin, (side) =>
-        (areRead ? addPrivate : withhold)(side, scope, parts),
-      ),
+      ...origin,
+      tree,
+      analysis: createAnalysis(machine.system, files.atRevision(tree)),
       environment: used && {
         ...used,
         typed: used.typed.filter((path) => areRead || !isPrivate(path)),
@@ -79,18 +94,8 @@ export function isKeptOutOfGit(side: SideOrigin, path: string): boolean {
   return repository !== undefined && isIgnoredByGit(analysis.files, repository.root, path);
 }
 
-/** The same side, with the files that `alter` makes of its own. */
-function withOtherFiles(
-  { system, analysis: { files } }: Machine,
-  origin: SideOrigin,
-  alter: (side: System) => System,
-): SideOrigin {
-  const before = origin.tree ?? { system: files.system, withUntracked: files.system };
-  const tree = { ...before, system: alter(before.system) };
-  return { ...origin, tree, analysis: createAnalysis(system, files.atRevision(tree)) };
-}
-
-interface Scope {
+/** This machine, and the tests that say which of its paths are kept out of Git. */
+interface GitScope {
   readonly disk: System;
   /** The top folder of the repository. */
   readonly root: string;
@@ -99,11 +104,11 @@ interface Scope {
 }
 
 /**
- * Decides what is private about a source: all of it, nothing, or those of its files that lead to a foreign place.
- * A folder is private if Git ignores its sources, even if it tracks the `group_vars` there.
+ * Lists what is private about one source: the whole source, nothing, or those of its files that are links to a foreign
+ * place. A folder is private as a whole if Git ignores its sources, even if it tracks the `group_vars` there.
  */
 function listPrivatePaths(
-  { disk, isIgnored, isForeign }: Scope,
+  { disk, isIgnored, isForeign }: GitScope,
   origins: Both<SideOrigin>,
   source: string,
   areRead: boolean,
@@ -132,14 +137,19 @@ function listPrivatePaths(
   );
 }
 
-interface Parts {
+/** Everything that belongs to the private sources. */
+interface PrivateParts {
   /** The folders of the sources. A source that is a folder is its own. */
   readonly folders: readonly string[];
   /** The sources, the folders of variables beside them, and the files that a typed inventory reads. */
   readonly paths: readonly string[];
 }
 
-function listParts(files: Files, sources: readonly string[], typed: readonly string[]): Parts {
+function listParts(
+  files: Files,
+  sources: readonly string[],
+  typed: readonly string[],
+): PrivateParts {
   const folders = findSourceFolders(files.system, sources);
   const paths = [
     ...sources,
@@ -151,8 +161,15 @@ function listParts(files: Files, sources: readonly string[], typed: readonly str
   return { folders, paths };
 }
 
-/** Adds the parts that the side lacks. It reads those outside the repository from the disk in any case. */
-function addPrivate(side: System, { disk, isIgnored, isForeign }: Scope, { paths }: Parts): System {
+/**
+ * Returns the files of a side, with the private parts that it lacks added from the disk. A side reads the paths outside
+ * the repository from the disk anyway.
+ */
+function addPrivate(
+  side: System,
+  { disk, isIgnored, isForeign }: GitScope,
+  { paths }: PrivateParts,
+): System {
   const isPart = (path: string): boolean => paths.some((part) => isWithin(part, path));
   const holdsPart = (path: string): boolean => paths.some((part) => isWithin(path, part));
   const isKeptOut = (path: string): boolean => isIgnored(path) || isForeign(path);
@@ -174,13 +191,14 @@ function addPrivate(side: System, { disk, isIgnored, isForeign }: Scope, { paths
 }
 
 /**
- * Hides the foreign parts, and the rest of their folders unless the repository is in there too. The
- * side lacks the ignored parts in any case. The folders stay, so that no other `group_vars` count as theirs.
+ * Returns the files of a side without the foreign parts, and without the rest of their folders unless the repository is
+ * in there too. Ignored parts need no hiding, because no side has them. The folders themselves stay, so that the
+ * `group_vars` of another folder are not taken for theirs.
  */
 function withhold(
   side: System,
-  { disk, root, isForeign }: Scope,
-  { folders, paths }: Parts,
+  { disk, root, isForeign }: GitScope,
+  { folders, paths }: PrivateParts,
 ): System {
   const hidden = [...folders, ...paths]
     .flatMap((path) => [path, disk.realPath(path)])

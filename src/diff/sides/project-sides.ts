@@ -1,4 +1,7 @@
-/** Finds the sides of `diff` if an operand is the folder of a project. */
+/**
+ * Handles the operands of `diff` that are the folders of whole projects, as in `diff main...HEAD infra/` or `diff
+ * old-copy/ new-copy/`. Such a folder stands for the inventory that a command would read if it were typed there.
+ */
 import { join, resolve } from 'node:path';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
 import { findProject } from '../../ansible/environments/find-project.js';
@@ -6,23 +9,27 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { dropMissingSources, type Origins } from './side-environments.js';
-import type { SideOrigin } from './side.js';
+import { type SideOrigin, mainSourceOf } from './side.js';
 import { inProject, snapshotOfDisk, type Machine } from './snapshots.js';
 import { noInventory } from '../../base/text/stand-in-names.js';
 import { isProjectFolder } from '../../analysis/discover/project-folder.js';
 import { sortOperands, type SortedOperands } from './pair-inventories.js';
 import type { SideChoiceRequest, ProjectStart } from './choice.js';
 
-/** Sorts the operands. `diff [REVISIONS] FOLDER` is taken as if the command were typed in that folder. */
+/**
+ * Sorts the operands into paths and revisions. If the only path is the last operand and a project, the result has that
+ * project as its `system`, and a request without that operand.
+ */
 export async function enterProject(
   system: System,
   request: SideChoiceRequest,
 ): Promise<Omit<ProjectStart, 'kind'> & { readonly sorted: SortedOperands }> {
   const { options } = request;
   const sorted = await sortOperands(system, options);
-  const [word, other] = sorted.paths;
-  const isFolder = word !== undefined && other === undefined && word === options.operands.at(-1);
-  if (!isFolder || options.recursive || !isProjectFolder(system, word))
+  const [word, secondPath] = sorted.paths;
+  const endsWithOnlyPath =
+    word !== undefined && secondPath === undefined && word === options.operands.at(-1);
+  if (!endsWithOnlyPath || options.recursive || !isProjectFolder(system, word))
     return { system, request, sorted };
   const project = resolve(system.cwd, word);
   return await enterProject(project === system.cwd ? system : overlay(system, { project }), {
@@ -31,7 +38,10 @@ export async function enterProject(
   });
 }
 
-/** Finds both sides for two operands. Undefined if a side has no inventory, or several and no default. */
+/**
+ * Finds both sides for the two operands in `words`. Undefined if a side has no inventory, or has several and no
+ * default.
+ */
 export function findProjectSides(
   machine: Machine,
   words: Both<string>,
@@ -41,10 +51,7 @@ export function findProjectSides(
   return old && current && dropMissingSources({ old, new: current });
 }
 
-/**
- * Finds the side for one operand. The folder of a project stands for the inventory that a command reads there. Any
- * other path is itself an inventory.
- */
+/** Finds the side for one operand. Any path but the folder of a project is itself an inventory. */
 function findSide(
   machine: Machine,
   word: string,
@@ -58,18 +65,22 @@ function findSide(
     scriptPath,
     hasPassword: options.hasPassword,
   });
+  // A search must not choose the sources that `--run-sources` runs.
   const searches =
     !located.ok && located.error.cause === 'nothing-named' && !options.open.runsSources;
   const searched = searches ? findProject(overlay(system, { cwd: path })) : undefined;
   const environment = located.ok ? located.value : searched?.meant;
   if (environment === undefined) return undefined;
-  const target = environment.typed[0] ?? environment.sources[0] ?? path;
+  const target = mainSourceOf(environment) ?? path;
   const hasSettings = isProject || system.kindOf(join(path, 'ansible.cfg')) === 'file';
   const reader = hasSettings ? inProject(machine, searched?.system.project ?? path) : machine;
   return { ...snapshotOfDisk(reader, 'path', nameSide(system, word, target)), target, environment };
 }
 
-/** Names a side after its inventory at `target` if the operand `word` holds that, and otherwise after the operand. */
+/**
+ * The name of a side in the output: the path of its inventory, `target`, if that lies below the operand `word`, and
+ * otherwise the operand.
+ */
 export function nameSide(system: System, word: string, target: string): string {
   const folder = resolve(system.cwd, word);
   const isInside = isWithin(folder, target) && !target.endsWith(noInventory);

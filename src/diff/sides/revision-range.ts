@@ -38,7 +38,7 @@ export async function resolveRange(
   return await resolveRangeIn(system, lookup.value.repository, paths, revisions);
 }
 
-/** Like `resolveRange`, in a repository that is chosen already. */
+/** Resolves at most two `revisions` in this repository, and checks that it contains all `paths`. */
 export async function resolveRangeIn(
   system: System,
   repository: Repository,
@@ -58,10 +58,10 @@ export async function resolveRangeIn(
     return fail({ problem: 'REVISION:PATH only works for a single inventory' });
   const commits = await commitsOf(repository, operands, comparison.fromMergeBase);
   if (!commits.ok) {
+    // `unknown` is the word that names no revision. It may have been meant as a path.
     const { unknown, help = 'to choose a file or folder, use -i PATH' } = commits.error;
-    return unknown === undefined
-      ? commits
-      : fail({ ...commits.error, help: pathHelp(system, unknown) ?? help });
+    if (unknown === undefined) return commits;
+    return fail({ ...commits.error, help: pathHelp(system, unknown) ?? help });
   }
   const [old, newCommit] = commits.value;
   if (old === undefined) throw new Error('the old side of a range is not a revision');
@@ -74,7 +74,10 @@ export function failureText({ problem, help }: GitFailure): string {
   return (help === undefined ? problem : `${problem}; ${help}`).replaceAll('`', '');
 }
 
-/** The commit of each operand; undefined for one that is not a revision. */
+/**
+ * Resolves each operand to its commit, or to undefined if it is no revision. With `fromMergeBase`, as for `A...B`, the
+ * merge base takes the place of the first commit.
+ */
 export async function commitsOf(
   repository: Repository,
   operands: readonly DiffOperand[],
@@ -93,7 +96,7 @@ export async function commitsOf(
   return base.ok ? ok([base.value, newCommit]) : base;
 }
 
-/** For a failure to find the repository: the first revision may have been meant as a path. */
+/** Adds help to a failure to find the repository, if the first of the `revisions` was probably meant as a path. */
 export function withPathHelp(
   system: System,
   failure: GitFailure,

@@ -1,4 +1,7 @@
-/** Reads the templates, roles and task files of the services of one side. */
+/**
+ * Reads the files that the services of a typed inventory use on one side of `diff`: their templates, the files that
+ * they copy, and their roles and task files. `inventory/` compares the contents.
+ */
 import { dirname } from 'node:path';
 import type { Files } from '../../ansible/files/files.js';
 import { findServiceCode } from '../../analysis/playbooks/service-code.js';
@@ -21,38 +24,41 @@ export function readTemplates(
   { path: inventoryPath, services }: Inventory,
   playbookFolder: string | undefined,
 ): ReadonlyMap<string, TemplateFile> {
-  const templates = new Map<string, TemplateFile | undefined>();
+  const templates = new Map<string, TemplateFile>();
   const folders = { playbookFolder, inventoryFolder: dirname(inventoryPath) };
-  const read = ({ template }: Config, key: string): TemplateFile | undefined => {
-    const content = template?.inline ? ok(new Uint8Array()) : readBytes(system, key);
-    if (!content.ok) return undefined;
-    const included = [...(template ? findIncludedTemplates(system, template, folders) : [])].map(
-      ([name, { paths, bytes }]) =>
-        [name, bytes && toFile(system, paths.at(-1) ?? name, bytes)] as const,
-    );
-    return { ...toFile(system, key, content.value), included: new Map(included) };
-  };
   for (const { components } of services.values())
     for (const { config } of serviceFiles(components)) {
       const key = locate(config);
-      if (key !== undefined) memo(templates, key, () => read(config, key));
+      if (key === undefined || templates.has(key)) continue;
+      const { template } = config;
+      const content = template?.inline ? ok(new Uint8Array()) : readBytes(system, key);
+      if (!content.ok) continue;
+      const included = new Map<string, TemplateFile | undefined>();
+      for (const [name, { paths, bytes }] of template
+        ? findIncludedTemplates(system, template, folders)
+        : [])
+        included.set(name, bytes && toFile(system, paths.at(-1) ?? name, bytes));
+      templates.set(key, { ...toFile(system, key, content.value), included });
     }
-  return new Map([...templates].flatMap(([path, file]) => (file ? [[path, file] as const] : [])));
+  return templates;
 }
 
-/** The absolute path of the file. An inline template, of which only the includes are read, is known by its position. */
+/**
+ * The key of a template or copied file in `Side.templates`: its absolute path. For an inline template, of which only
+ * the includes are read, the key is its position.
+ */
 export function locate({ template, copy }: Config): string | undefined {
   const file = template?.file ?? copy;
   if (template?.inline) return `${template.source.path}\n${template.start}`;
   return file && pathFrom(file.span.source, file.value);
 }
 
-/** By the name of the service. */
+/** Maps the name of each service to the contents of its roles and task files. */
 export function readServiceTasks(
-  all: Files,
+  projectFiles: Files,
   { path, services }: Inventory,
 ): ReadonlyMap<string, ServiceTasks> {
-  const { system } = all;
+  const { system } = projectFiles;
   const contents = new Map<string, TemplateFile | undefined>();
   const read = (folder: string, paths: readonly string[]): ServiceTasks['files'] =>
     new Map(
@@ -67,7 +73,7 @@ export function readServiceTasks(
         ]),
     );
   return new Map(
-    findServiceCode(all, path, [...services.values()]).map(({ service, roles, files }) => [
+    findServiceCode(projectFiles, path, [...services.values()]).map(({ service, roles, files }) => [
       service.name,
       {
         roles: new Map(roles.map((role) => [role.name, read(role.path, role.files())])),

@@ -1,4 +1,8 @@
-/** Finds what an inventory is on each side of `diff`, where it may have other sources or another format. */
+/**
+ * Finds the environment of one inventory on each side of `diff`. An environment is the list of sources that Ansible
+ * merges for a run. It may differ between the sides, because a change can add or remove a source, or convert it to
+ * another format.
+ */
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { findRoot } from '../../analysis/playbooks/find-playbooks.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -15,8 +19,8 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
-import { mapBoth, type Both } from '../model/both.js';
-import type { UncomparedFile } from '../model/model.js';
+import { mapBoth, type Both, sideKeys } from '../model/both.js';
+import type { UncomparedFile, SideKey } from '../model/model.js';
 import type { SideOrigin } from './side.js';
 
 export interface SideRequest {
@@ -26,6 +30,7 @@ export interface SideRequest {
   readonly hasPassword: boolean;
 }
 
+/** Where both sides of one inventory come from. */
 export interface Origins extends Both<SideOrigin> {
   /** The sources of Ansible's settings that neither side has. */
   readonly missing: readonly string[];
@@ -38,7 +43,10 @@ export function isAbsent({ old, new: current }: Both<SideOrigin>): boolean {
   return old.environment === undefined && current.environment === undefined;
 }
 
-/** The files of a revision are known by their real folders. A link to a file is an inventory of its own. */
+/**
+ * Resolves the links among the folders of a path, because Git knows its files by their real folders. A link to a file
+ * is kept, since it is an inventory of its own.
+ */
 export function followFolders(system: System, path: string): string {
   if (!isAbsolute(path)) return path;
   return system.kindOf(path) === 'folder'
@@ -46,14 +54,24 @@ export function followFolders(system: System, path: string): string {
     : join(system.realPath(dirname(path)), basename(path));
 }
 
-/** The environment that `get` would read there; undefined if there is none. */
+/** Applies a function to the paths of all sources of an environment. */
+export function mapSources(environment: Environment, map: (path: string) => string): Environment {
+  return {
+    ...environment,
+    sources: environment.sources.map(map),
+    typed: environment.typed.map(map),
+  };
+}
+
+/** The environment that a command such as `get` would read among the files of one side; undefined if there is none. */
 export function findOnSide(
   { system, revision }: Files,
   request: SideRequest,
 ): Result<Environment | undefined, GitFailure> {
+  // An `ansible.cfg` that Git does not track applies to each revision too.
+  const configs = revision?.withUntracked ?? system;
   const withSettings = overlay(system, {
-    readFile: (path) =>
-      ((path.endsWith('.cfg') ? revision?.withUntracked : undefined) ?? system).readFile(path),
+    readFile: (path) => (path.endsWith('.cfg') ? configs : system).readFile(path),
   });
   const located = findEnvironment(withSettings, request);
   if (located.ok) return located;
@@ -62,6 +80,7 @@ export function findOnSide(
     : ok(undefined);
 }
 
+/** The error for a folder that has a typed inventory under each of its possible names. */
 export function describeAmbiguity({ cwd }: System, folder: string): GitFailure {
   return {
     problem: `\`${displayName({ cwd }, folder)}\` contains both \`${inventoryNames.join('` and `')}\``,
@@ -69,7 +88,10 @@ export function describeAmbiguity({ cwd }: System, folder: string): GitFailure {
   };
 }
 
-/** The environment of the other side, in the format that these files have here. */
+/**
+ * For a side on which no inventory was found: gives it the sources of the `other` side, in the format that they have on
+ * this one. Undefined if they are typed only on this side.
+ */
 export function borrowEnvironment({ system }: Files, other: Environment): Environment | undefined {
   const sources = other.typed.length > 0 ? other.typed : other.sources;
   const format = findFormat(system, sources);
@@ -79,45 +101,36 @@ export function borrowEnvironment({ system }: Files, other: Environment): Enviro
 }
 
 /**
- * Drops the sources that a side lacks, because they were added or removed. One that the command line
- * names beside others, and that neither side has, stays and is an error.
+ * Drops the sources that a side lacks, because the change adds or removes them. A side has no inventory if it lacks
+ * all its sources, or a typed one. A source that the command line names beside others, and that neither side has, stays,
+ * so that loading it gives an error.
  */
-export function dropMissingSources(written: Both<SideOrigin>): Origins {
-  const origins = mapBoth(written, (origin) => ({
-    ...origin,
-    environment:
-      origin.environment && throughProgramLink(origin.analysis.files.system, origin.environment),
-  }));
-  const all = [origins.old, origins.new].flatMap(({ environment }) => environment?.sources ?? []);
-  const lacking = mapBoth(
+export function dropMissingSources(origins: Both<SideOrigin>): Origins {
+  const environments = mapBoth(
     origins,
     ({ analysis, environment }) =>
-      new Set(
-        [...all, ...(environment?.typed ?? [])].filter(
-          (path) => isAbsolute(path) && analysis.files.system.kindOf(path) === undefined,
-        ),
-      ),
+      environment && throughProgramLink(analysis.files.system, environment),
   );
-  const isNowhere = (path: string): boolean => lacking.old.has(path) && lacking.new.has(path);
-  const isNamed = [origins.old, origins.new].some(
-    ({ environment }) => environment?.origin === 'named',
-  );
-  const present = mapBoth(origins, (origin, key): SideOrigin => {
-    const { environment } = origin;
-    const exists = (path: string): boolean => !lacking[key].has(path);
+  const existsOn = (side: SideKey, path: string): boolean =>
+    !isAbsolute(path) || origins[side].analysis.files.system.kindOf(path) !== undefined;
+  const isNowhere = (path: string): boolean => !existsOn('old', path) && !existsOn('new', path);
+  const isNamed = sideKeys.some((side) => environments[side]?.origin === 'named');
+  const present = mapBoth(environments, (environment, side): SideOrigin => {
+    const exists = (path: string): boolean => existsOn(side, path);
     if (!environment?.sources.some(exists) || !environment.typed.every(exists))
-      return { ...origin, environment: undefined };
+      return { ...origins[side], environment: undefined };
     const sources = environment.sources.filter(
       (path) => exists(path) || (isNamed && isNowhere(path)),
     );
-    return { ...origin, environment: { ...environment, sources } };
+    return { ...origins[side], environment: { ...environment, sources } };
   });
-  // Of two folders, each has its own path for an inventory that only one has.
-  const isLone = !present.old.environment !== !present.new.environment;
-  return { ...present, missing: isNamed || isLone ? [] : [...new Set(all.filter(isNowhere))] };
+  // If two folders are compared and only one has the inventory, the path in the other folder is no missing source.
+  const isOnOneSide = !present.old.environment !== !present.new.environment;
+  const allSources = new Set(sideKeys.flatMap((side) => environments[side]?.sources ?? []));
+  return { ...present, missing: isNamed || isOnOneSide ? [] : [...allSources].filter(isNowhere) };
 }
 
-/** The project around an environment, which is read only when it is opened. */
+/** Finds the root of the project around an environment. Its playbooks are only read when `open` is called. */
 export function locateProject(
   system: System,
   files: Files,

@@ -1,6 +1,7 @@
 /**
- * Loads and resolves one side of `diff`, whatever the formats of its sources. All files of a revision
- * are read from its commit. States that Git does not track are read from this machine.
+ * Loads one side of `diff`: reads the sources of its inventory, whatever their formats, and resolves the hosts with
+ * their variables. All files of a revision come from its commit. Only a state file that Git does not track is read from
+ * this machine.
  */
 import { dirname, isAbsolute, join } from 'node:path';
 import type { OpenOptions } from '../../analysis/analysis.js';
@@ -29,7 +30,7 @@ import {
 import type { RevisionTree } from '../../base/git/revision-tree.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { isNowhere, startOf, type Source, type Span } from '../../base/source/source.js';
+import { isNowhere, startOf, type Span } from '../../base/source/source.js';
 import { standInSource } from '../../base/text/stand-in-names.js';
 import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
@@ -58,7 +59,9 @@ export interface LoadOptions {
   readonly open: OpenOptions;
   /** `failOn` is the level of the gate, if there is one. */
   readonly play: PlayOptions & { readonly failOn?: string | undefined };
-  /** The groups of the stand-ins in `open`. Ansible reads them first, from a made-up source. */
+  /**
+   * The groups of the made-up hosts that stand in for unknown ones. Ansible reads them first, from a made-up source.
+   */
   readonly firstSource?: StandIn;
 }
 
@@ -69,11 +72,16 @@ export interface LoadedSide {
   readonly inventory?: OpenInventory | undefined;
   /** If the side is a revision, file names are prefixed with it. */
   readonly diagnostics: readonly Diagnostic[];
-  /** Those among them about sources that were not read. Beside a typed inventory, they are warnings. */
+  /** The diagnostics about sources that were not read. Beside a typed inventory, they are only warnings. */
   readonly unreadSources: readonly Diagnostic[];
-  /** The paths of the sources that have stand-ins, and of the changed files that these sources name. */
+  /** The paths of the sources that made-up hosts replace, and of the changed files that these sources name. */
   readonly replacedFiles?: readonly string[];
   readonly valid: boolean;
+}
+
+/** The path that names an environment: its typed inventory, or else its first source. */
+export function mainSourceOf(environment: Environment | undefined): string | undefined {
+  return environment?.typed[0] ?? environment?.sources[0];
 }
 
 export async function loadSide(
@@ -82,37 +90,53 @@ export async function loadSide(
   options: LoadOptions,
 ): Promise<LoadedSide> {
   const { kind, name, commit, target, tree, environment } = origin;
-  const first = environment?.typed[0] ?? environment?.sources[0] ?? target;
-  const path = describeEnvironment(system, { sources: [first] });
-  const otherSources = (environment?.sources.length ?? 1) - 1;
+  const { diagnostics, ...content } = await readOrigin(system, origin, options);
+  const all = [...new Set([...content.unreadSources, ...diagnostics])];
   const exists = environment !== undefined;
-  const isSearchedFolder = !exists && origin.analysis.files.system.kindOf(target) === 'folder';
-  const describe = (
-    { value, diagnostics }: Outcome<Pick<LoadedSide, 'side' | 'inventory'>>,
-    unreadSources: readonly Diagnostic[],
-  ): LoadedSide => ({
-    ...value,
-    name: { kind, name, commit, path, otherSources, exists, isSearchedFolder },
-    diagnostics: [...new Set([...unreadSources, ...diagnostics])].map((each) =>
-      tree === undefined || kind !== 'revision' ? each : withRevision(each, name, tree),
-    ),
-    unreadSources,
-    valid: !hasErrors(unreadSources) && !hasErrors(diagnostics),
-  });
-  const empty = { side: emptySide(target) };
-  const refusals = listRefusals(origin, options.open);
-  if (environment === undefined || refusals.length > 0)
-    return describe({ value: empty, diagnostics: [] }, refusals);
-  const opened = await openEnvironment(origin, environment, options);
-  const { isSound, format } = opened.value;
-  const unreadSources = listUnread(opened.value, environment);
-  if (format !== 'typed' && !isSound) return describe({ ...opened, value: empty }, unreadSources);
-  const { value, diagnostics } = await readSide(system, opened.value, options.play);
-  const all = sortDiagnostics(opened.value, [...opened.diagnostics, ...diagnostics]);
-  return describe({ value, diagnostics: all }, unreadSources);
+  return {
+    ...content,
+    name: {
+      kind,
+      name,
+      commit,
+      path: describeEnvironment(system, { sources: [mainSourceOf(environment) ?? target] }),
+      otherSources: (environment?.sources.length ?? 1) - 1,
+      exists,
+      isSearchedFolder: !exists && origin.analysis.files.system.kindOf(target) === 'folder',
+    },
+    diagnostics:
+      tree && kind === 'revision' ? all.map((each) => withRevision(each, name, tree)) : all,
+    valid: !hasErrors(all),
+  };
 }
 
-/** The made-up source lies beside the first one of this side, so that it brings no other `group_vars`. */
+/** The side is empty if it has no inventory, or an ordinary one that Ansible cannot read. */
+async function readOrigin(
+  system: System,
+  origin: SideOrigin,
+  options: LoadOptions,
+): Promise<Omit<LoadedSide, 'name' | 'valid'>> {
+  const { environment, target } = origin;
+  const refusals = listRefusals(origin, options.open);
+  if (environment === undefined || refusals.length > 0)
+    return { side: emptySide(target), diagnostics: [], unreadSources: refusals };
+  const { value: inventory, diagnostics } = await openEnvironment(origin, environment, options);
+  const unreadSources = listUnread(inventory, environment);
+  if (inventory.format !== 'typed' && !inventory.isSound)
+    return { side: emptySide(target), diagnostics, unreadSources };
+  const side = await readSide(system, inventory, options.play);
+  return {
+    side: side.value,
+    inventory,
+    diagnostics: sortDiagnostics(inventory, [...diagnostics, ...side.diagnostics]),
+    unreadSources,
+  };
+}
+
+/**
+ * Opens the inventory. A made-up `firstSource` is put beside the first real source, so that it brings no other
+ * `group_vars`.
+ */
 function openEnvironment(
   { analysis }: SideOrigin,
   environment: Environment,
@@ -129,6 +153,10 @@ function openEnvironment(
   );
 }
 
+/**
+ * The diagnostics about the sources that were not read, including the warnings about such a file in a folder of
+ * sources.
+ */
 function listUnread(inventory: OpenInventory, { sources }: Environment): readonly Diagnostic[] {
   const read = new Set(inventory.sourceFiles.map(({ path }) => path));
   const isUnread = ({ span: { source } }: Diagnostic): boolean =>
@@ -138,7 +166,10 @@ function listUnread(inventory: OpenInventory, { sources }: Environment): readonl
   return [...inventory.unreadSources, ...inventory.warnings.filter(isUnread)];
 }
 
-/** The errors that are certain before Ansible starts. A part of an environment is not compared. */
+/**
+ * The errors of an ordinary inventory that are certain without asking Ansible, such as a source that is missing or
+ * withheld. With any of them, the side is not loaded at all.
+ */
 export function listRefusals(origin: SideOrigin, options: OpenOptions): readonly Diagnostic[] {
   const { environment, analysis } = origin;
   if (environment?.typed.length !== 0) return [];
@@ -170,12 +201,15 @@ export function hasUnreadSources(
   return findUnreadSources(system, ordinary, options).length > 0;
 }
 
-/** The hosts with their variables files, and what the services and exports of a typed inventory read. */
+/**
+ * Reads all that is compared: the hosts with their variables files, and the exports and the files of services of a
+ * typed inventory.
+ */
 async function readSide(
   system: System,
   inventory: OpenInventory,
   play: PlayOptions,
-): Promise<Outcome<Pick<LoadedSide, 'side' | 'inventory'>>> {
+): Promise<Outcome<Side>> {
   const { files, loaded } = inventory;
   const whole = inventory.select(everything);
   const view = await viewAsPlayDecrypted(inventory, whole.value, play);
@@ -196,7 +230,7 @@ async function readSide(
     templates: readTemplates(files.system, whole.value.inventory, settings.playbookFolder),
   };
   const diagnostics = [whole, applied, view].flatMap((step) => step.diagnostics);
-  return { value: { side, inventory }, diagnostics };
+  return { value: side, diagnostics };
 }
 
 /** The layers of a host that the inventory would list in these groups, without variables files. */
@@ -218,42 +252,33 @@ interface AppliedExports {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Fills in exports that have no value from the inventory's state. States in S3 are not read. */
+/**
+ * An export without a written value gets one when the inventory is applied. This fills in those values from the
+ * inventory's state file. A state in S3 is not read.
+ */
 async function withApplied(
   states: System,
   { exports, workspace }: LoadedInventory,
 ): Promise<AppliedExports> {
   const [entry] = workspace.files;
-  const needsState = exports.some(({ value }) => value === undefined);
-  const declaration =
-    entry === undefined || !needsState
-      ? undefined
-      : stateDeclarationOf(
-          entry,
-          startOf(workspace.documents[0]?.source ?? emptySource(entry.path)),
-        );
-  if (declaration === undefined || declaration.type === 's3') return { exports, diagnostics: [] };
+  const unchanged = { exports, diagnostics: [] };
+  if (entry === undefined || exports.every(({ value }) => value !== undefined)) return unchanged;
+  const source = workspace.documents[0]?.source ?? { path: entry.path, name: entry.path, text: '' };
+  const declaration = stateDeclarationOf(entry, startOf(source));
+  if (declaration === undefined || declaration.type === 's3') return unchanged;
   const read = await readState(states, declaration);
-  if (read.kind !== 'present')
-    return { exports, diagnostics: read.kind === 'broken' ? [read.diagnostic] : [] };
-  return {
-    exports: exports.map((ownExport) => {
-      const appliedExport =
-        ownExport.value === undefined ? findApplied(read.state, ownExport) : undefined;
-      return appliedExport === undefined
-        ? ownExport
-        : {
-            ...ownExport,
-            value: markSecrets(appliedExport.value, ownExport),
-            sensitive: ownExport.sensitive || appliedExport.sensitive,
-          };
-    }),
-    diagnostics: [],
+  if (read.kind === 'broken') return { exports, diagnostics: [read.diagnostic] };
+  if (read.kind !== 'present') return unchanged;
+  const fillIn = (declared: OwnExport): OwnExport => {
+    const applied = declared.value === undefined ? findApplied(read.state, declared) : undefined;
+    if (applied === undefined) return declared;
+    return {
+      ...declared,
+      value: markSecrets(applied.value, declared),
+      sensitive: declared.sensitive || applied.sensitive,
+    };
   };
-}
-
-function emptySource(path: string): Source {
-  return { path, name: path, text: '' };
+  return { exports: exports.map(fillIn), diagnostics: [] };
 }
 
 /** A side without an inventory. */
@@ -274,17 +299,14 @@ function withRevision(
   revision: string,
   { system }: RevisionTree,
 ): Diagnostic {
-  const name = ({ source, start, end }: Span): Span => ({
-    source:
-      isNowhere({ source, start, end }) || system.kindOf(source.path) === undefined
-        ? source
-        : { ...source, name: `${revision}:${source.name}` },
-    start,
-    end,
-  });
+  const prefix = (span: Span): Span => {
+    const { source, start, end } = span;
+    if (isNowhere(span) || system.kindOf(source.path) === undefined) return span;
+    return { source: { ...source, name: `${revision}:${source.name}` }, start, end };
+  };
   return {
     ...original,
-    span: name(original.span),
-    related: original.related.map((related) => ({ ...related, span: name(related.span) })),
+    span: prefix(original.span),
+    related: original.related.map((related) => ({ ...related, span: prefix(related.span) })),
   };
 }

@@ -1,4 +1,7 @@
-/** What a side of `diff` reads: a revision, the working tree or the whole disk. Each has one analysis. */
+/**
+ * Opens the files that a side of `diff` reads. Such a *snapshot* is a revision, the working tree as Git sees it, or the
+ * whole disk. Each has its own analysis, which caches what is read from it.
+ */
 import { createAnalysis, openAnalysis, type Analysis } from '../../analysis/analysis.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { ok, type Result } from '../../base/data/result.js';
@@ -22,11 +25,11 @@ import { listUntrackedExtraFiles, withFilesOfDisk } from './extra-files.js';
 import { listExtraFiles } from '../../ansible/vars-files/extra-vars.js';
 
 export interface Snapshot extends Pick<SideName, 'kind' | 'name' | 'commit'> {
-  /** Set for a revision and for the working tree. */
+  /** Set for a revision and for the working tree, as are the two tests below. */
   readonly repository?: Repository;
-  /** Set for those too. */
+  /** Whether Git ignores a path. */
   readonly isIgnored?: IgnoreTest;
-  /** Set for those too. What belongs to the repository of the working directory is never foreign. */
+  /** Whether a path belongs neither to `repository` nor to the repository of the working directory. */
   readonly isForeign?: ForeignTest;
   /** Undefined to read all files on this machine. */
   readonly tree: RevisionTree | undefined;
@@ -41,10 +44,6 @@ export interface Snapshot extends Pick<SideName, 'kind' | 'name' | 'commit'> {
 export interface Machine {
   readonly system: System;
   readonly analysis: Analysis;
-}
-
-interface Snapshots extends Both<Snapshot> {
-  readonly isIgnored: IgnoreTest;
 }
 
 const never = (): boolean => false;
@@ -72,41 +71,39 @@ export function snapshotOfDisk({ analysis }: Machine, kind: SideName['kind'], na
 }
 
 /**
- * A side without a commit is the working tree. It lacks the files that Git ignores, and has the others as Git
- * would commit them, so that a clean one has no differences.
+ * Opens both sides in a repository. A side without a commit is the working tree. It lacks the files that Git ignores,
+ * and has the others as Git would commit them, so that a clean checkout has no differences.
  */
 export function openSnapshots(
   machine: Machine,
   repository: Repository,
   commits: Both<Commit | undefined>,
-): Opened {
+): OpenedSnapshots {
   const key = JSON.stringify([repository.root, commits.old, commits.new]);
   return memo(openedOn(machine), key, () => readSnapshots(machine, repository, commits));
 }
 
-type Opened = Promise<Result<Snapshots, GitFailure>>;
+type OpenedSnapshots = Promise<Result<Both<Snapshot>, GitFailure>>;
 
-/** The search for environments and the choice of a single one read the same sides. */
-const openedOn = oncePerObject((_machine: Machine) => new Map<string, Opened>());
+/** A cache, because the search for environments and the choice of a single one open the same sides. */
+const openedOn = oncePerObject((_machine: Machine) => new Map<string, OpenedSnapshots>());
 
 async function readSnapshots(
   machine: Machine,
   repository: Repository,
   commits: Both<Commit | undefined>,
-): Opened {
+): OpenedSnapshots {
   const { system } = machine;
-  const disk = machine.analysis.files.system;
+  const { files } = machine.analysis;
+  const disk = files.system;
   const blobs: Blobs = new Map();
-  const [ignored, isForeign, viewed] = await Promise.all([
+  const [ignored, isForeign, asCommitted] = await Promise.all([
     readIgnored(system, repository),
     readForeignToBoth(system, repository),
     commits.old && commits.new ? undefined : openCommitView(disk, repository, blobs),
   ]);
   if (!ignored.ok) return ignored;
-  if (viewed?.ok === false) return viewed;
-  const isIgnored = ignored.value;
-  const view = viewed?.value;
-  const workTree = view?.system ?? disk;
+  if (asCommitted?.ok === false) return asCommitted;
   const [before, after] = await Promise.all(
     [commits.old, commits.new].map(
       async (commit) => commit && (await openRevision(system, repository, commit, blobs)),
@@ -115,39 +112,55 @@ async function readSnapshots(
   if (before?.ok === false) return before;
   if (after?.ok === false) return after;
   const revisions = [before, after].flatMap((opened) => opened?.value ?? []);
-  const untracked = await listUntrackedExtraFiles(machine.analysis.files, revisions);
-  const inGit = { repository, isIgnored: isIgnored ?? never, isForeign };
+  // The files of `-e @FILE` come from the disk: all of them for the working tree, and the untracked ones for a revision.
+  const untrackedExtraFiles = await listUntrackedExtraFiles(files, revisions);
+  const ignoresFiles = ignored.value !== undefined;
+  const isIgnored = ignored.value ?? never;
+  const workTree = asCommitted?.value.system ?? disk;
   const ofDisk = snapshotOfDisk(machine, 'working tree');
-  const present = (revision: RevisionTree | undefined, commit: Commit | undefined): Snapshot => {
+  const toSnapshot = (revision: RevisionTree | undefined, commit: Commit | undefined): Snapshot => {
     const isExecutable =
-      revision?.isExecutable ?? (view?.trustsModes ? ofDisk.isExecutable : () => undefined);
-    const visible =
-      revision ??
-      (isIgnored || workTree !== disk ? hideIgnored(workTree, inGit.isIgnored) : undefined);
-    if (visible === undefined) return { ...ofDisk, ...inGit, isExecutable };
-    const fromDisk = revision ? untracked : new Set(listExtraFiles(machine.analysis.files));
-    const own = withFilesOfDisk(visible, workTree, fromDisk);
-    const { tree, isInstalled } = isIgnored
-      ? addInstalledRoles(own, disk, isIgnored)
-      : { tree: own, isInstalled: never };
-    const kind = commit ? 'revision' : 'working tree';
-    const analysis = createAnalysis(system, machine.analysis.files.atRevision(tree));
-    const name = commit?.revision ?? '';
-    return { kind, name, commit: commit?.id, ...inGit, tree, isInstalled, isExecutable, analysis };
+      revision?.isExecutable ??
+      (asCommitted?.value.trustsModes ? ofDisk.isExecutable : () => undefined);
+    const snapshot = { ...ofDisk, repository, isIgnored, isForeign, isExecutable };
+    const isPlainDisk = revision === undefined && !ignoresFiles && workTree === disk;
+    if (isPlainDisk) return snapshot;
+    const withExtraFiles = revision
+      ? withFilesOfDisk(revision, workTree, untrackedExtraFiles)
+      : withFilesOfDisk(hideIgnored(workTree, isIgnored), workTree, new Set(listExtraFiles(files)));
+    const tree = ignoresFiles ? addInstalledRoles(withExtraFiles, disk, isIgnored) : withExtraFiles;
+    return {
+      ...snapshot,
+      ...(commit && { kind: 'revision', name: commit.revision, commit: commit.id }),
+      tree,
+      isInstalled: tree.isInstalled ?? never,
+      analysis: createAnalysis(system, files.atRevision(tree)),
+    };
   };
   return ok({
-    old: present(before?.value, commits.old),
-    new: present(after?.value, commits.new),
-    isIgnored: isIgnored ?? never,
+    old: toSnapshot(before?.value, commits.old),
+    new: toSnapshot(after?.value, commits.new),
   });
 }
 
-/** If the revisions are those of a submodule, for example, the project around it is not foreign either. */
+/**
+ * Returns the test for `isForeign`. If a submodule is compared, for example, the project around it is not foreign
+ * either.
+ */
 async function readForeignToBoth(system: System, compared: Repository): Promise<ForeignTest> {
   const isForeign = await readForeign(system, compared);
-  if (isWithin(compared.root, system.realPath(system.cwd))) return isForeign;
-  const project = await openRepository(system, system.cwd);
-  if (!project.ok) return isForeign;
-  const isForeignToProject = await readForeign(system, project.value);
+  const project = await findOtherRepository(system, compared);
+  if (project === undefined) return isForeign;
+  const isForeignToProject = await readForeign(system, project);
   return (path) => isForeign(path) && isForeignToProject(path);
+}
+
+/** The repository of the working directory, unless that directory is inside the given one. */
+export async function findOtherRepository(
+  system: System,
+  { root }: Repository,
+): Promise<Repository | undefined> {
+  if (isWithin(root, system.realPath(system.cwd))) return undefined;
+  const opened = await openRepository(system, system.cwd);
+  return opened.ok ? opened.value : undefined;
 }

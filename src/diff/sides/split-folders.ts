@@ -1,6 +1,7 @@
 /**
- * An `ansible.cfg` may name a folder that only holds the folders of environments. Ansible does not read the `group_vars`
- * in those unless `-i` names one, so each is compared alone.
+ * Splits a configured inventory into its environments. An `ansible.cfg` may say `inventory = inventory/`, although that
+ * folder only holds the folders of environments. Ansible does not read their `group_vars` unless `-i` names one of
+ * them, so `diff` compares each alone.
  *
  *     inventory/staging/hosts      inventory/staging/group_vars/
  *     inventory/prod/hosts         inventory/prod/group_vars/
@@ -12,7 +13,10 @@ import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import type { Files } from '../../ansible/files/files.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 
-/** A folder with `group_vars` of its own is an inventory too, so only the parts with `changed` variables join it. */
+/**
+ * Returns the inventories to compare in place of `member`, which is just that one unless it has the layout above. If
+ * the outer folder has `group_vars` too, it stays, and only the subfolders with `changed` variables are added.
+ */
 export function splitFolder(
   files: Files,
   member: Member,
@@ -20,16 +24,16 @@ export function splitFolder(
 ): readonly Member[] {
   const { system } = files;
   const { environment } = member;
-  const [source = '', other] = environment.sources;
+  const [source = '', secondSource] = environment.sources;
   const isOneFolder =
-    environment.origin === 'configured' && environment.typed.length === 0 && other === undefined;
+    environment.origin === 'configured' &&
+    environment.typed.length === 0 &&
+    secondSource === undefined;
   if (!isOneFolder) return [member];
   const folders = [...new Set(listSourceFiles(system, [source]).map(dirname))];
-  if (
-    folders.includes(source) ||
-    folders.filter((folder) => hasGroupVars(files, folder)).length < 2
-  )
-    return [member];
+  const hasEnvironments =
+    !folders.includes(source) && folders.filter((folder) => hasGroupVars(files, folder)).length > 1;
+  if (!hasEnvironments) return [member];
   const toPart = (folder: string): Member => ({
     ...ordinaryMember(system, { ...environment, sources: [folder], origin: 'found' }),
     isPart: true,

@@ -1,4 +1,7 @@
-/** Finds the sides of the inventory that the command line names, or that `get` would read, and says why there are none. */
+/**
+ * Finds the two sides of the inventory that the command line names, or else of the default one, which a command such as
+ * `get` would read. It does not search for other inventories. If it fails, it says why.
+ */
 import { resolve } from 'node:path';
 import { findThroughLink } from '../../ansible/environments/find-inventory.js';
 import type { Environment } from '../../ansible/environments/environment.js';
@@ -6,7 +9,7 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { explainUnfetched } from './absent-submodules.js';
-import { comparisonOf } from './operands.js';
+import { comparisonOf, listPathOperands } from './operands.js';
 import type { PairOptions } from './pair-inventories.js';
 import type { Origins } from './side-environments.js';
 import type { Machine } from './snapshots.js';
@@ -15,15 +18,14 @@ import {
   listNamed,
   notifyOfOtherInventory,
 } from '../../ansible/environments/find-environment.js';
-import type { SideChoiceRequest, FailedChoice } from './choice.js';
-import { purposeOf } from './choose-repository.js';
+import { type SideChoiceRequest, type FailedChoice, refusal } from './choice.js';
 import { findSides } from './find-sides.js';
+import { mainSourceOf } from './side.js';
 
 export interface UsualSides {
   readonly origins: Origins;
-  /** What this machine has in the place of the inventory. */
+  /** The inventory as this machine has it, or the error which says that it has none. */
   readonly located: Environment | Diagnostic;
-
   /** True if an operand has a path, as in `diff PATH` and `diff REV:PATH`. */
   readonly hasPaths: boolean;
   /** True if an operand is a `REV:PATH`, or both are paths. The sides then have just what these name. */
@@ -47,51 +49,51 @@ export async function findUsualSides(
   const search = { scriptPath, hasPassword: options.hasPassword, files };
   const locate = (words: readonly string[]): Environment | Diagnostic => {
     const located = findEnvironment(system, { ...search, files: words });
-
     return located.ok ? located.value : explainNotFound(system, located.error, words[0]);
   };
-  const sides = [comparison.old, comparison.new];
-  const paths = sides.flatMap((side) => (side.kind === 'path' ? side.argument : []));
+  const paths = listPathOperands(comparison);
   // Without Git, each side must exist.
   const checked = files.length === 0 && paths.length === 2 ? paths : [];
   const errors = checked.map((path) => locate([path])).filter((located) => 'code' in located);
-  if (errors.length > 0) return { kind: 'refusal', cause: errors };
+  if (errors.length > 0) return refusal(errors);
   const located = locate([...files, ...paths]);
   const onDisk = files.length + paths.length === 0 && 'sources' in located ? located : undefined;
   if (onDisk?.origin === 'found') notifyOfOtherInventory(system, onDisk.sources[0] ?? '');
   for (const file of files.length === 1 ? files : paths) noteLeftOutSources(system, file);
-  const areSidesNamed = paths.length === 2 || sides.some((side) => 'path' in side && side.path);
+  const areSidesNamed =
+    paths.length === 2 ||
+    [comparison.old, comparison.new].some((side) => 'path' in side && side.path);
   const hasPaths = paths.length > 0 || areSidesNamed;
   const opened = await findSides(machine, comparison, {
     ...search,
     onDisk,
-    purpose: purposeOf(options),
+    purpose: options.play,
     mayLackHistory: !hasPaths && 'sources' in located && located.origin !== 'found',
   });
-  if (!opened.ok) return { kind: 'refusal', cause: opened.error };
+  if (!opened.ok) return refusal(opened.error);
   const origins = opened.value;
   const unfetched = explainUnfetched(system, origins);
-  if (unfetched !== undefined) return { kind: 'refusal', cause: unfetched };
+  if (unfetched !== undefined) return refusal(unfetched);
   const isDefault = !hasPaths && listNamed(system, files).length === 0;
   return { origins, located, hasPaths, areSidesNamed, isDefault };
 }
 
-/** For an inventory that neither side has. */
+/** The error for an inventory that neither side has. */
 export function refuseAbsent(
   system: System,
   { file }: SideChoiceRequest,
   { located, origins: { old, new: current } }: UsualSides,
 ): FailedChoice {
-  const path = 'code' in located ? current.target : (located.typed[0] ?? located.sources[0] ?? '');
+  const path = 'code' in located ? current.target : (mainSourceOf(located) ?? '');
   const isOnDisk =
     'code' in located ? system.kindOf(path) === 'file' : system.kindOf(path) !== undefined;
   if (current.kind === 'working tree' && isOnDisk) {
     const problem = `Git ignores the inventory \`${displayName(system, path)}\`, so no revision has it`;
     const help = 'commit it, or compare two files or folders: `diff OLD NEW`';
-    return { kind: 'refusal', cause: { problem, help } };
+    return refusal({ problem, help });
   }
   if (file === undefined && 'code' in located && old.target === current.target)
-    return { kind: 'refusal', cause: [located] };
+    return refusal([located]);
   const problem = `inventory \`${current.target}\` does not exist on either side`;
-  return { kind: 'refusal', cause: { problem } };
+  return refusal({ problem });
 }

@@ -1,4 +1,8 @@
-/** What a change has edited, from its text alone: which roles and variables, and which names the edited parts read. */
+/**
+ * Reads from the text of the changed files which roles and variables a change edits, and which names the edited parts
+ * read. Nothing is evaluated, because this runs before there are hosts: it helps to choose the made-up hosts for an
+ * inventory that cannot be read.
+ */
 import { basename } from 'node:path';
 import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { pushAll } from '../../base/data/arrays.js';
@@ -21,7 +25,7 @@ import { classifyPath } from '../../ansible/files/path-kind.js';
 export interface EditedText {
   /** The changed files outside `group_vars` and `host_vars` that a play may reach. */
   readonly files: readonly ChangedFile[];
-  /** The names of the roles that have one of them. */
+  /** The names of the roles that contain one of these files. */
   readonly roles: ReadonlySet<string>;
   /**
    * For each side, the names of the variables whose definition in these files the other side lacks or writes
@@ -39,24 +43,27 @@ export function readEditedText(
   inGit: readonly string[],
   owners: readonly Owner[],
 ): EditedText {
-  const all = mapBoth(sides, ({ inventory }) => inventory.files);
-  const owned = new Set(owners.flatMap(({ paths }) => [...paths.old, ...paths.new]));
+  const filesOf = mapBoth(sides, ({ inventory }) => inventory.files);
+  const variablesFiles = new Set(owners.flatMap(({ paths }) => [...paths.old, ...paths.new]));
   const files = listReachable(
     sides,
     listChanged(sides, inGit).filter(
-      (file) => !owned.has(file.old) && !owned.has(file.new) && differs(all, file),
+      (file) =>
+        !variablesFiles.has(file.old) && !variablesFiles.has(file.new) && differs(filesOf, file),
     ),
   );
   const variables = { old: new Set<string>(), new: new Set<string>() };
   const code: string[] = [];
   const conditions: string[] = [];
   for (const file of joinRenamed(files, sides.new.renamedPlaybooks)) {
+    // A YAML file is split into units, such as tasks and variables. Any other file is compared line by line.
     const { old, new: current } = mapBoth(file, (path, key) =>
-      /\.ya?ml$/.test(path) ? listUnits(all[key], key, path) : undefined,
+      /\.ya?ml$/.test(path) ? listUnits(filesOf[key], key, path) : undefined,
     );
     if (old === undefined || current === undefined) {
       for (const { line, isNextEdited } of listEditedLines(sides, file)) {
         pushAll(code, listCode(line));
+        // An `if` whose next line is edited too has probably come or gone with its content.
         if (!isNextEdited) pushAll(conditions, listCode(line, /^(?:if|elif)$/));
       }
       continue;
@@ -69,7 +76,7 @@ export function readEditedText(
         pushAll(code, role === 'condition' ? [textOf(value)] : listCode(textOf(value)));
     }
   }
-  const roles = files.flatMap((file) => classifyPath({ files: all.new }, file.new).role ?? []);
+  const roles = files.flatMap((file) => classifyPath({ files: filesOf.new }, file.new).role ?? []);
   return {
     files,
     roles: new Set(roles.map((path) => basename(path))),
@@ -79,7 +86,10 @@ export function readEditedText(
   };
 }
 
-/** Each `when` that only one side has, unless it comes or goes with its task. Tasks with the same module count as the same. */
+/**
+ * The `when` conditions that are added to, or removed from, a task that both sides have. Edited tasks with the same
+ * module count as the same task.
+ */
 function listEditedConditions(edited: Both<readonly PlacedUnit[]>): readonly string[] {
   const moduleOf = ({ kind, leaves }: PlacedUnit): string =>
     leaves.find(({ scope }) => scope === 'module')?.keys[0] ?? kind;
@@ -95,6 +105,7 @@ function listEditedConditions(edited: Both<readonly PlacedUnit[]>): readonly str
   );
 }
 
+/** The lines of a file that only one side has. */
 function listEditedLines(
   sides: Both<PlaySide>,
   file: ChangedFile,
@@ -111,7 +122,9 @@ function listEditedLines(
   });
 }
 
-/** What stands between the braces of a template, or only in the statements whose keyword fits. */
+/**
+ * The Jinja code in a text, without its braces. With `keyword`, such as `/^if$/`, only the code of these statements.
+ */
 export function listCode(text: string, keyword = /^/): readonly string[] {
   return (text.includes('{') ? codeRanges(text, 'template') : []).flatMap(
     ({ start, end, statement = '' }) => (keyword.test(statement) ? text.slice(start, end) : []),

@@ -1,7 +1,7 @@
 /**
- * Shortens the lists of hosts in a comparison with *stand-ins*, the made-up hosts that take the place of unknown ones.
- * A *guest* is a stand-in for a group or host that no play names. A stand-in has *absorbed* those that it has
- * replaced, because they would get the same plays and variables; they are listed again here.
+ * Shortens the lists of hosts in a comparison that was made with *stand-ins*, the made-up hosts that take the place of
+ * unknown ones. The stand-in `⟦web⟧` means any host of the group `web`. A change that reaches all stand-ins is shown as
+ * reaching "any host".
  */
 import type { UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -39,14 +39,14 @@ export function foldStandIns(
       ? { ...doubt, uncompared: foldEntry(doubt.uncompared) }
       : doubt;
   };
-  const names = new Set(standIns.map(({ name }) => name));
+  const standInNames = new Set(standIns.map(({ name }) => name));
   const touched = new Set(comparison.changes.flatMap(({ hosts }) => hosts ?? []));
   return {
     ...comparison,
     hosts: {
-      old: comparison.hosts.old - names.size,
-      new: comparison.hosts.new - names.size,
-      touched: allHosts.filter((host) => touched.has(host) && !names.has(host)).length,
+      old: comparison.hosts.old - standInNames.size,
+      new: comparison.hosts.new - standInNames.size,
+      touched: allHosts.filter((host) => touched.has(host) && !standInNames.has(host)).length,
     },
     changes: comparison.changes.map(foldChange),
     notices: comparison.notices.map(foldChange),
@@ -56,27 +56,30 @@ export function foldStandIns(
   };
 }
 
+/** Removes a position in the made-up source of the stand-ins, which is no file that the user has. */
 function withoutMadeUpPlace(side: Change['old']): Change['old'] {
   return side?.span?.source.path.endsWith(standInSource) ? { ...side, span: undefined } : side;
 }
 
 /**
- * A list with all hosts but the guests becomes "any host". Otherwise it loses each stand-in that another one includes, as
- * `⟦web⟧` includes `⟦web:&prod⟧`.
+ * Returns a function that shortens one list of hosts. A list with all hosts becomes "any host". Any other list loses
+ * each stand-in that another one includes, as `⟦web⟧` includes `⟦web:&prod⟧`.
  */
 export function createFolder(
   standIns: UnknownHosts['standIns'],
   allHosts: readonly string[],
 ): (hosts: readonly string[]) => readonly string[] {
+  // A guest stands for a group or host that no play names. "Any host" does not require the guests.
   const guests = new Set(standIns.flatMap(({ name, visits }) => (visits ? name : [])));
+  // One stand-in may serve several groups that have the same plays and variables. The list names them all.
   const absorbedBy = new Map(standIns.map(({ name, absorbed = [] }) => [name, absorbed]));
   const everyone = allHosts.filter((host) => !guests.has(host));
   return oncePerObject((hosts: readonly string[]) => {
     const listed = new Set(hosts.flatMap((host) => [host, ...(absorbedBy.get(host) ?? [])]));
+    // The implicit `localhost` is no host of the inventory, so "any host" does not include it.
+    const hasImplicitHost = listed.has('localhost') && !everyone.includes('localhost');
     if (everyone.every((host) => listed.has(host)))
-      return listed.has('localhost') && !everyone.includes('localhost')
-        ? [anyHost, 'localhost']
-        : [anyHost];
+      return hasImplicitHost ? [anyHost, 'localhost'] : [anyHost];
     const isIncluded = (name: string): boolean => {
       if (guests.has(name)) return listed.has(hostOfNoGroup);
       if (!isStandInName(name)) return false;

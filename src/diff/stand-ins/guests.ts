@@ -1,8 +1,10 @@
 /**
- * Chooses the guests: stand-ins for the groups and hosts that have variables, but that no play names. One is invited if
- * its variables have changed, or if an edit reads them. It joins only the plays that read these variables, because it
- * would otherwise show changes in combinations of groups that no host has. An edit of `group_vars/prod.yml` thus gives
- * "a host of web that is also in prod".
+ * If the hosts of an inventory are not known, `diff` makes up one host, a *stand-in*, for each group that a play names.
+ * This adds the *guests*: stand-ins for the groups and hosts that have variables, but that no play names.
+ *
+ * A guest is needed if its variables have changed, or if an edit reads them. It joins only the plays that read these
+ * variables, because it would otherwise show changes in combinations of groups that no host has. An edit of
+ * `group_vars/prod.yml` thus gives "a host of web that is also in prod".
  */
 import type { StandInHost } from '../../ansible/layers/unknown-hosts.js';
 import { stringsIn } from '../../analysis/playbooks/fields.js';
@@ -17,35 +19,36 @@ import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { createTextTest } from '../tasks/reach/pair-playbooks.js';
 import { listCode, listIdentifiers, type EditedText } from './edited-text.js';
-import type { Owner } from './owners.js';
+import { type Owner, listEntriesOfAll } from './owners.js';
 
-interface Request {
+interface GuestRequest {
+  /** The groups and hosts that have variables. */
   readonly owners: readonly Owner[];
   readonly edited: EditedText;
-  /** The stand-ins of the plays, by their patterns as they are written. */
-  readonly byPattern: ReadonlyMap<string, readonly StandInHost[]>;
+  /** The stand-ins for the groups and hosts that plays name. */
+  readonly ofPlays: readonly StandInHost[];
 }
 
-/**
- * The most guests whose variables have changed, and the most whose variables an edit only reads. Each guest repeats the
- * comparison of its plays, and the second kind only shows the same edit with other values.
- */
-const [maxChanged, maxRead] = [200, 24];
+/** The most guests whose variables have changed. Each guest repeats the comparison of its plays. */
+const maxChanged = 200;
+/** The most guests whose variables an edit only reads. They show the same edit with other values, so fewer will do. */
+const maxRead = 24;
 
+/** `leftOut` names the groups and hosts that are beyond the limits. */
 export function inviteGuests(
   sides: Both<PlaySide>,
-  { owners, edited, byPattern }: Request,
+  { owners, edited, ofPlays }: GuestRequest,
 ): { readonly guests: readonly StandInHost[]; readonly leftOut: readonly string[] } {
-  const standIns = new Set([...byPattern.values()].flat().map(({ name }) => name));
-  const inPlays = new Set([...byPattern.values()].flat().flatMap(({ groups }) => groups));
+  const standIns = new Set(ofPlays.map(({ name }) => name));
+  const groupsOfPlays = new Set(ofPlays.flatMap(({ groups }) => groups));
   const realHosts = new Set(sides.new.inventory.listHosts());
   const unnamed = owners.filter(({ kind, name }) =>
     kind === 'group_vars'
-      ? name !== 'all' && !inPlays.has(name)
+      ? name !== 'all' && !groupsOfPlays.has(name)
       : !standIns.has(name) && !realHosts.has(name) && !controllerNames.has(name),
   );
-  const ofAll = owners.find(({ kind, name }) => kind === 'group_vars' && name === 'all');
   const candidates = unnamed.map((owner) => {
+    // A play that loads these files itself, as with `vars_files`, shows their changes without a guest.
     const isLoadedByPlay = sides.new
       .plays()
       .project.plays.some(({ node }) => node.source.text.includes(`${owner.kind}/${owner.name}/`));
@@ -56,7 +59,7 @@ export function inviteGuests(
   const patternsByNames = new Map<string, readonly string[]>();
   const guests = [...changed.slice(0, maxChanged), ...read.slice(0, maxRead)].map(
     ({ owner, names }): StandInHost => {
-      const words = addReaders(names, [...(ofAll?.listEntries() ?? []), ...owner.listEntries()]);
+      const words = addReaders(names, [...listEntriesOfAll(owners), ...owner.listEntries()]);
       const visits = memo(patternsByNames, words.join(), () => listReadingPatterns(sides, words));
       return owner.kind === 'group_vars'
         ? { name: nameStandIn([owner.name]), groups: [owner.name], visits }
@@ -67,7 +70,10 @@ export function inviteGuests(
   return { guests, leftOut: leftOut.map(({ owner }) => owner.name) };
 }
 
-/** Its variables that have changed, that an edit reads, or that list an edited role, as `roles_to_run: [app]` does. */
+/**
+ * The names of an owner's variables that have changed, that an edit reads, or that list an edited role, as
+ * `roles_to_run: [app]` does.
+ */
 function listConcernedNames(owner: Owner, { readWords, roles }: EditedText): readonly string[] {
   const entries = readWords.size + roles.size === 0 ? [] : owner.listEntries();
   const concerned = entries.filter(
@@ -80,20 +86,20 @@ function listConcernedNames(owner: Owner, { readWords, roles }: EditedText): rea
   return [...new Set([...owner.changedNames, ...concerned.map(({ key }) => key)])];
 }
 
-/** With the variables whose templates read one of the names, directly or not. */
+/** Returns the names, together with those of the variables whose templates read one of them, directly or not. */
 function addReaders(names: readonly string[], entries: readonly Entry[]): readonly string[] {
   const readers = new Map<string, string[]>();
-  for (const { key, value } of entries)
-    for (const word of stringsIn([value])
-      .flatMap((text) => listCode(text))
-      .flatMap(listIdentifiers))
-      memo(readers, word, () => []).push(key);
+  for (const { key, value } of entries) {
+    const code = stringsIn([value]).flatMap((text) => listCode(text));
+    for (const word of code.flatMap(listIdentifiers)) memo(readers, word, () => []).push(key);
+  }
   return [...reachableFrom(names, (name) => readers.get(name))].sort();
 }
 
-/** The patterns of the plays that have one of the names in any of their files. */
+/** The `hosts` patterns of the plays that have one of the names in any of their files. */
 function listReadingPatterns(sides: Both<PlaySide>, names: readonly string[]): readonly string[] {
-  const patterns = (names.length === 0 ? [] : [sides.new, sides.old]).flatMap((side) => {
+  if (names.length === 0) return [];
+  const patterns = [sides.new, sides.old].flatMap((side) => {
     const { project } = side.plays();
     const reads = createTextTest(project, (text) => names.some((name) => hasWord(text, name)));
     return project.plays.filter(reads).map(patternOf);

@@ -1,11 +1,11 @@
 /**
- * Loads both sides with stand-ins in the place of the sources that cannot be read. The sides are loaded twice: first
- * without any stand-in, which gives their plays and files, and then with the stand-ins that these call for.
+ * Loads both sides of an inventory that has sources which cannot be read, such as a script that may not run. Made-up
+ * hosts, the *stand-ins*, take the place of their hosts. The sides are loaded twice: first without any stand-in, which
+ * gives their plays and files, and then with the stand-ins that these call for.
  */
 import { basename, dirname } from 'node:path';
 import type { StandIn } from '../../ansible/ask/session.js';
 import type { UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { noInventory } from '../../base/text/stand-in-names.js';
@@ -18,6 +18,7 @@ import { loadSides } from '../sides/load-sides.js';
 import type { LoadedSide, LoadOptions, SideOrigin } from '../sides/side.js';
 import { planStandIns } from './plan-stand-ins.js';
 import { findReplaceable, listNamedBySources, type Replaceable } from './replaceable-sources.js';
+import { memo } from '../../base/data/memo.js';
 
 export interface StandInSettings {
   /**
@@ -44,11 +45,12 @@ export async function loadWithStandIns(
   settings: Settings,
   inGit: readonly string[],
 ): Promise<SidesWithStandIns | undefined> {
+  if (settings.standIns === 'none') return undefined;
   const isAccepted = settings.standIns === 'accepted';
-  const replaceable =
-    settings.standIns === 'none'
-      ? undefined
-      : findReplaceable(origins, { isAccepted, runsSources: settings.open.runsSources });
+  const replaceable = findReplaceable(origins, {
+    isAccepted,
+    runsSources: settings.open.runsSources,
+  });
   if (replaceable === undefined) return undefined;
   const present = mapBoth(origins, (origin) => ({
     ...origin,
@@ -57,7 +59,6 @@ export async function loadWithStandIns(
   const load = (hosts: UnknownHosts): Promise<Both<LoadedSide>> =>
     loadSides(system, present, withHosts(settings, replaceable, hosts));
   const bare = await load({ standIns: [], switches: [] });
-
   const sides = openLoadedSides(system, bare, present, { ...settings.play, inGit });
   if (sides === undefined || !bare.old.valid || !bare.new.valid)
     return { loaded: bare, doubts: [] };
@@ -65,18 +66,19 @@ export async function loadWithStandIns(
   const paths = replaceable.sources.map(({ path }) => path);
   const replacedFiles = [...paths, ...listNamedBySources(origins, paths, inGit)];
   const sources = replaceable.sources.flatMap(({ path, cause }): UnreadSource | [] => {
+    // A project without any inventory has a source that `diff` has made up, and that the review does not name.
     const isMadeUp = basename(path) === noInventory;
     const file = displayName(system, isMadeUp ? dirname(path) : path);
     if (cause !== 'private' && findSourceSubmodule(origins, path) !== undefined)
       return { file, cause: 'submodule' };
     return isMadeUp ? [] : { file, cause };
   });
-  const rename = (name: SideName): SideName =>
+  const withoutMadeUpName = (name: SideName): SideName =>
     basename(name.path) === noInventory ? { ...name, path: '', exists: false } : name;
   return {
     loaded: mapBoth(await load(hosts), (side) => ({
       ...side,
-      name: rename(side.name),
+      name: withoutMadeUpName(side.name),
       replacedFiles,
     })),
     doubts: [
@@ -86,21 +88,21 @@ export async function loadWithStandIns(
   };
 }
 
-/** The stand-ins are in a made-up source beside the first one, and the sources that they replace are empty. */
+/**
+ * The options that load a side with these stand-ins. They are in a made-up first source, and the sources that they
+ * replace are empty.
+ */
 function withHosts(
   options: LoadOptions,
   { sources, declaredGroups }: Replaceable,
   unknownHosts: UnknownHosts,
 ): LoadOptions {
-  const members = unknownHosts.standIns.flatMap(({ name, groups }) =>
-    (groups.length === 0 ? ['all'] : groups).map((group) => ({ group, name })),
-  );
-  const byGroup = groupedBy(members, ({ group }) => group);
-  const groups = [...new Set([...byGroup.keys(), ...declaredGroups])].map((group) => ({
-    name: group,
-    hosts: byGroup.get(group)?.map(({ name }) => name) ?? [],
-    children: [],
-  }));
+  const members = new Map<string, string[]>();
+  for (const { name, groups } of unknownHosts.standIns)
+    for (const group of groups.length === 0 ? ['all'] : groups)
+      memo(members, group, () => []).push(name);
+  for (const group of declaredGroups) memo(members, group, () => []);
+  const groups = [...members].map(([name, hosts]) => ({ name, hosts, children: [] }));
   const standIns = Object.fromEntries<StandIn>(sources.map(({ path }) => [path, { groups: [] }]));
   return { ...options, firstSource: { groups }, open: { ...options.open, standIns, unknownHosts } };
 }

@@ -1,4 +1,8 @@
-/** The groups and hosts that have variables in `group_vars`, `host_vars` or a static source, with what is set on both sides. */
+/**
+ * Lists the *owners* of variables: the groups and hosts that have files in `group_vars` or `host_vars`, and the groups
+ * with variables in a static source. If the hosts of an inventory are not known, these say which groups and hosts
+ * exist, and whose variables have changed.
+ */
 import { mapsOf } from '../../analysis/playbooks/fields.js';
 import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -14,9 +18,10 @@ import { listInlineVariables } from '../plays/inline-variables.js';
 export interface Owner {
   readonly kind: VarsKind;
   readonly name: string;
+  /** Its variables files on each side. */
   readonly paths: Both<readonly string[]>;
   readonly hasChanged: boolean;
-  /** Empty if its changed files are encrypted. */
+  /** The names of its variables that have changed. Empty if its changed files are encrypted. */
   readonly changedNames: readonly string[];
   /** Its variables on the new side. */
   readonly listEntries: () => readonly Entry[];
@@ -39,35 +44,42 @@ export function listOwners(sides: Both<PlaySide>): readonly Owner[] {
     );
   });
   const inline = mapBoth(sides, listInlineVariables);
-  const ofSources = [...inline.new.keys(), ...inline.old.keys()].map((name) => ({
-    key: undefined,
-    kind: 'group_vars' as const,
-    name,
-    path: '',
-  }));
-  const all = [...files, ...ofSources];
-  return Array.from(groupedBy(all, ({ kind, name }) => `${kind} ${name}`).values(), (group) => {
-    const [{ kind, name }] = group;
-    const paths = mapBoth(sides, (_side, key) =>
-      group.flatMap((file) => (file.key === key ? file.path : [])),
-    );
-    const inSources = mapBoth(inline, (byGroup) =>
-      kind === 'group_vars' ? (byGroup.get(name) ?? []) : [],
-    );
-    const listMaps = mapBoth(paths, (list, key) =>
-      once(() => [
-        ...inSources[key],
-        ...list.flatMap((path) => mapsOf(sides[key].plays().project.files.parseIf(path).root)),
-      ]),
-    );
-    const hasChanged = !haveSameText(sides, paths) || findChangedInMaps(inSources).length > 0;
-    return {
-      kind,
-      name,
-      paths,
-      hasChanged,
-      changedNames: hasChanged ? findChangedInMaps(mapBoth(listMaps, (list) => list())) : [],
-      listEntries: () => listMaps.new().flatMap(({ entries }) => entries),
-    };
-  });
+  const ofSources = [...inline.new.keys(), ...inline.old.keys()].map(
+    (name) => ({ kind: 'group_vars', name }) as const,
+  );
+  const mentions = [...files, ...ofSources];
+  return Array.from(
+    groupedBy(mentions, ({ kind, name }) => `${kind} ${name}`).values(),
+    (ofOwner) => {
+      const [{ kind, name }] = ofOwner;
+      const paths = mapBoth(sides, (_side, key) =>
+        ofOwner.flatMap((file) => ('path' in file && file.key === key ? file.path : [])),
+      );
+      const inSources = mapBoth(inline, (byGroup) =>
+        kind === 'group_vars' ? (byGroup.get(name) ?? []) : [],
+      );
+      const listMaps = mapBoth(paths, (list, key) =>
+        once(() => [
+          ...inSources[key],
+          ...list.flatMap((path) => mapsOf(sides[key].plays().project.files.parseIf(path).root)),
+        ]),
+      );
+      const hasChanged = !haveSameText(sides, paths) || findChangedInMaps(inSources).length > 0;
+      return {
+        kind,
+        name,
+        paths,
+        hasChanged,
+        changedNames: hasChanged ? findChangedInMaps(mapBoth(listMaps, (list) => list())) : [],
+        listEntries: () => listMaps.new().flatMap(({ entries }) => entries),
+      };
+    },
+  );
+}
+
+/** The variables of the group `all` on the new side. */
+export function listEntriesOfAll(owners: readonly Owner[]): readonly Entry[] {
+  return (
+    owners.find(({ kind, name }) => kind === 'group_vars' && name === 'all')?.listEntries() ?? []
+  );
 }

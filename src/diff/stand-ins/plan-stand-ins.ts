@@ -1,6 +1,7 @@
 /**
- * Decides which hosts stand in for the unknown ones. Both sides get the same: one for each group that a play names,
- * one that is in none of these, and the guests that the change calls for.
+ * If the hosts of an inventory are not known, `diff` compares made-up hosts, the *stand-ins*. This decides which there
+ * are. Both sides get the same: one for each group that a play names, one that is in none of these, and the *guests*,
+ * which stand for other groups and hosts whose variables the change concerns.
  * Loads late: only a project whose hosts are not known needs it.
  */
 import type { PlayRun } from '../../analysis/traces/steps.js';
@@ -13,7 +14,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { hostOfNoGroup, isStandInName, nameStandIn } from '../../base/text/stand-in-names.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, type Both, keepUnshared } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { readEditedText } from './edited-text.js';
 import { inviteGuests } from './guests.js';
@@ -37,13 +38,15 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
   );
   const patterns = mapBoth(runs, (list) => new Set(list.map(({ play }) => patternOf(play))));
   const byPattern = new Map<string, readonly StandInHost[]>();
-  const uses = new Map<string, Set<string>>();
+  // For each term of a pattern, such as `web` in `web:!db`: the patterns that have it, and how they use it.
+  const usesByTerm = new Map<string, Set<string>>();
   for (const key of ['new', 'old'] as const) {
     const resolve = createTermResolver(sides[key], owners);
     for (const run of runs[key]) {
       const pattern = patternOf(run.play);
-      for (const [sign, terms] of Object.entries(run.listTerms()))
-        for (const term of terms) memo(uses, term, () => new Set()).add(`${sign} ${pattern}`);
+      for (const [usage, terms] of Object.entries(run.listTerms()))
+        for (const term of terms)
+          memo(usesByTerm, term, () => new Set()).add(`${usage} ${pattern}`);
       const standIns = listForPlay(run, resolve, !patterns[otherOf(key)].has(pattern));
       byPattern.set(pattern, distinct([...(byPattern.get(pattern) ?? []), ...standIns]));
     }
@@ -53,12 +56,13 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
   const keyOfPlays = (group: string): string | undefined =>
     hasStaticSource || withVariables.has(group)
       ? undefined
-      : [...(uses.get(group) ?? [])].join('\n');
-  const { guests, leftOut } = inviteGuests(sides, { owners, edited, byPattern });
+      : [...(usesByTerm.get(group) ?? [])].join('\n');
+  const ofPlays = [...byPattern.values()].flat();
+  const { guests, leftOut } = inviteGuests(sides, { owners, edited, ofPlays });
   return {
     standIns: distinct([
       { name: hostOfNoGroup, groups: [] },
-      ...joinAlike(distinct([...byPattern.values()].flat()), keyOfPlays),
+      ...joinAlike(distinct(ofPlays), keyOfPlays),
       ...listMovedChildren(sides),
       ...guests,
     ]),
@@ -67,27 +71,25 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
   };
 }
 
-/** One for each group that a static source makes a child of another on only one side, since its hosts gain or lose plays. */
+/** A stand-in for each group that is the child of another on only one side, since its hosts gain or lose plays. */
 function listMovedChildren(sides: Both<PlaySide>): readonly StandInHost[] {
-  const links = mapBoth(
-    sides,
-    ({ inventory }) =>
-      new Map(
-        inventory
-          .listGroups()
-          .flatMap(({ name, children }) =>
-            name === 'all' ? [] : children.map((child) => [`${name}\n${child}`, child] as const),
-          ),
+  const links = mapBoth(sides, ({ inventory }) =>
+    inventory
+      .listGroups()
+      .flatMap(({ name, children }) =>
+        name === 'all' ? [] : children.map((child) => ({ parent: name, child })),
       ),
   );
-  return (['new', 'old'] as const).flatMap((key) =>
-    [...links[key]].flatMap(([link, child]) =>
-      links[otherOf(key)].has(link) ? [] : { name: nameStandIn([child]), groups: [child] },
-    ),
-  );
+  const moved = keepUnshared(links, ({ parent, child }) => `${parent}\n${child}`);
+  return [...moved.new, ...moved.old].flatMap(({ child }) => inGroups([child]));
 }
 
-/** The first of each name. */
+/** The stand-in for a host that is in all these groups; nothing without a group. */
+function inGroups(groups: readonly string[]): readonly StandInHost[] {
+  return groups.length === 0 ? [] : [{ name: nameStandIn(groups), groups }];
+}
+
+/** Keeps the first stand-in of each name. */
 function distinct(standIns: readonly StandInHost[]): readonly StandInHost[] {
   const names = new Set<string>();
   return standIns.filter(({ name }) => addIfNew(names, name));
@@ -113,7 +115,7 @@ function joinAlike(
   }));
 }
 
-/** What a term of a pattern stands for. */
+/** A group (`group_vars`) or a host (`host_vars`) that a term of a pattern stands for. */
 type Target = Pick<Owner, 'kind' | 'name'>;
 
 /**
@@ -126,30 +128,29 @@ function listForPlay(
   resolve: (term: string) => readonly Target[],
   isEdited: boolean,
 ): readonly StandInHost[] {
+  // In `web:&prod:!db`, `web` is added, `prod` is required and `db` is excluded.
   const { added, required, excluded } = run.listTerms();
+  /** One group for each term that stands for groups. */
   const listGroups = (terms: readonly string[]): readonly string[] =>
-    terms.flatMap((term) =>
-      resolve(term)
-        .slice(0, 1)
-        .flatMap(({ kind, name }) => (kind === 'group_vars' ? name : [])),
-    );
-  const others = listGroups(required);
-  const inGroups = (groups: readonly string[]): readonly StandInHost[] =>
-    groups.length === 0 ? [] : [{ name: nameStandIn(groups), groups }];
+    terms.flatMap((term) => {
+      const [target] = resolve(term);
+      return target?.kind === 'group_vars' ? target.name : [];
+    });
+  const requiredGroups = listGroups(required);
+  const firstGroup = listGroups(added.slice(0, 1));
   const targets = added.flatMap(resolve);
+  const selectsAll = targets.length + requiredGroups.length === 0;
+  const excludedGroups = isEdited || selectsAll ? listGroups(excluded) : [];
+  const excludedHosts = isEdited
+    ? excluded.flatMap(resolve).filter(({ kind }) => kind === 'host_vars')
+    : [];
   return [
     ...targets.flatMap(({ kind, name }) =>
-      kind === 'host_vars' ? { name, groups: others } : inGroups([name, ...others]),
+      kind === 'host_vars' ? { name, groups: requiredGroups } : inGroups([name, ...requiredGroups]),
     ),
-    ...(targets.length === 0 ? inGroups(others) : []),
-    ...listGroups(isEdited || targets.length + others.length === 0 ? excluded : []).flatMap(
-      (group) => inGroups([...listGroups(added.slice(0, 1)), ...others, group]),
-    ),
-    ...excluded
-      .flatMap(resolve)
-      .flatMap(({ kind, name }) =>
-        isEdited && kind === 'host_vars' ? { name, groups: listGroups(added.slice(0, 1)) } : [],
-      ),
+    ...(targets.length === 0 ? inGroups(requiredGroups) : []),
+    ...excludedGroups.flatMap((group) => inGroups([...firstGroup, ...requiredGroups, group])),
+    ...excludedHosts.map(({ name }) => ({ name, groups: firstGroup })),
   ];
 }
 
@@ -163,13 +164,14 @@ function createTermResolver(
 ): (term: string) => readonly Target[] {
   const realHosts = new Set(side.inventory.listHosts());
   const byName = new Map(owners.map((owner) => [owner.name, owner]));
-  const added = listCreated(side.plays().project).filter(({ how }) => how === 'add_host');
+  const addedByTasks = listCreated(side.plays().project).filter(({ how }) => how === 'add_host');
   return (term) => {
+    // No stand-in is needed for all hosts, a regular expression (`~…`), or a host that exists without one.
     const needsNone =
       /^(?:all|ungrouped|\*+|~.*|)$/.test(term) ||
       controllerNames.has(term) ||
       realHosts.has(term) ||
-      added.some((created) => canCreate(created, term));
+      addedByTasks.some((created) => canCreate(created, term));
     if (needsNone) return [];
     if (!/[*?[]/.test(term))
       return [

@@ -1,6 +1,7 @@
 /**
- * Finds the sources whose hosts can be replaced by made-up ones, the *stand-ins*: scripts and plugins that are not run,
- * missing paths, and *withheld* sources, which are kept out of Git and may not be read.
+ * Finds the sources of an inventory that cannot be read, and whose hosts `diff` may replace with made-up ones, the
+ * *stand-ins*. These are scripts and plugins that are not run, missing paths, and *withheld* sources, which are kept
+ * out of Git and may not be read.
  */
 import { basename, dirname, isAbsolute } from 'node:path';
 import { findSourceFiles } from '../../ansible/ask/source-files.js';
@@ -20,14 +21,14 @@ interface ReplaceableSource extends Pick<UnreadSource, 'cause'> {
 }
 
 export interface Replaceable {
-  /** That of a side which has one, preferably the new one. */
+  /** The environment of the new side, or else of the old one. */
   readonly environment: Environment;
   readonly sources: readonly ReplaceableSource[];
   /** The groups that a static file names as children. Ansible refuses an INI file if no source defines them. */
   readonly declaredGroups: readonly string[];
 }
 
-interface Request {
+interface StandInPolicy {
   /** True for `--without-hosts`. Without it, a typed inventory is compared without the sources beside it. */
   readonly isAccepted: boolean;
   readonly runsSources: boolean;
@@ -36,19 +37,17 @@ interface Request {
 /** Undefined if all sources can be read, or if one is a mistake that stand-ins would hide. */
 export function findReplaceable(
   origins: Both<SideOrigin>,
-  { isAccepted, runsSources }: Request,
+  { isAccepted, runsSources }: StandInPolicy,
 ): Replaceable | undefined {
   const environment = origins.new.environment ?? origins.old.environment;
   const sides = [origins.new, origins.old];
   const hasTyped = sides.some((side) => side.environment?.typed.length);
-  if (
-    environment === undefined ||
-    (hasTyped && !isAccepted && listWithheld(origins.new).length === 0)
-  )
-    return undefined;
+  const comparesOnlyTyped = hasTyped && !isAccepted && listWithheld(origins.new).length === 0;
+  if (environment === undefined || comparesOnlyTyped) return undefined;
   const unread = sides.flatMap((side) => listUnread(side, runsSources && !isAccepted));
   if (unread.length === 0 || unread.some(({ isMistake }) => isMistake)) return undefined;
-  const byPath = new Map(unread.toReversed().map(({ path, cause }) => [path, { path, cause }]));
+  // If both sides list a path, the cause on the new side counts.
+  const byPath = new Map(unread.toReversed().map((source) => [source.path, source]));
   return {
     environment,
     sources: [...byPath.values()].reverse(),
@@ -56,6 +55,7 @@ export function findReplaceable(
   };
 }
 
+/** The ordinary sources of a side, and the files in those that are folders. */
 function listFiles({ environment, analysis }: SideOrigin): readonly string[] {
   const sources = environment?.sources.filter((source) => isAbsolute(source)) ?? [];
   const { read } = findSourceFiles(analysis.files.system, sources, defaultIgnoredNames);
@@ -86,6 +86,7 @@ function listUnread(
   });
 }
 
+/** The groups that the INI files of a side list in a section such as `[web:children]`. */
 function listChildren(side: SideOrigin, unread: ReadonlyMap<string, unknown>): readonly string[] {
   return listFiles(side).flatMap((path) => {
     const source = unread.has(path) ? undefined : side.analysis.files.read(path);

@@ -1,6 +1,12 @@
 /**
- * Finds the switches around a change: variables whose default keeps an edited task or line from running, and that an
- * inventory is meant to set. With `app_enabled: false` taken at its word, no edit of that role would have an effect.
+ * Finds the *switches* around a change: variables whose default keeps an edited task or line from running, and that an
+ * inventory is meant to set. If the inventory is not known, their values must count as unknown. Otherwise no edit of
+ * this role would seem to have an effect:
+ *
+ *     app_enabled: false     in roles/app/defaults/main.yml
+ *     when: app_enabled      on its tasks
+ *
+ * A *guard* is the code of a condition or a loop, in a task or a template.
  */
 import { basename } from 'node:path';
 import { listRoles, readDefaults } from '../../analysis/playbooks/all-files.js';
@@ -16,12 +22,12 @@ import { collectFromNodes, listParts } from '../../formats/yaml/walk.js';
 import { sideKeys, type Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { listCode, listIdentifiers, type EditedText } from './edited-text.js';
-import type { Owner } from './owners.js';
+import { type Owner, listEntriesOfAll } from './owners.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 
 /**
- * Returns the names of the switches, whose values then count as unknown. A variable whose value changes is never a
- * switch, since the review is to show what that change does. A new variable may be one.
+ * Returns the names of the switches. A variable whose value changes is never a switch, since the review is to show what
+ * that change does. A new variable may be one.
  */
 export function findSwitches(
   sides: Both<PlaySide>,
@@ -29,30 +35,34 @@ export function findSwitches(
   owners: readonly Owner[],
 ): readonly string[] {
   const { project } = sides.new.plays();
-  const inEditedFiles = edited.files.flatMap((file) =>
+  const editedGuards = edited.files.flatMap((file) =>
     sideKeys.flatMap((key) => listGuards(sides[key].plays().project, file[key])),
   );
-  const ofOwners = owners.flatMap(({ changedNames }) => changedNames);
-  const names = [...new Set([...ofOwners, ...edited.variables.old, ...edited.variables.new])];
-  const changed = new Set([...ofOwners, ...edited.variables.old]);
-  const words = new Set(
-    [...inEditedFiles, ...listGuardsAround(project, edited.roles, names)].flatMap(listIdentifiers),
+  const changedInInventory = owners.flatMap(({ changedNames }) => changedNames);
+  const editedNames = [
+    ...new Set([...changedInInventory, ...edited.variables.old, ...edited.variables.new]),
+  ];
+  const changed = new Set([...changedInInventory, ...edited.variables.old]);
+  const guardWords = new Set(
+    [...editedGuards, ...listGuardsAround(project, edited.roles, editedNames)].flatMap(
+      listIdentifiers,
+    ),
   );
-  const deciding = new Set([...inEditedFiles.flatMap(listComparedNames), ...edited.conditionWords]);
-  const candidates = new Set([...words, ...edited.readWords]);
-  const ofAll = owners.find(({ kind, name }) => kind === 'group_vars' && name === 'all');
+  const deciding = new Set([...editedGuards.flatMap(listComparedNames), ...edited.conditionWords]);
+  const candidates = new Set([...guardWords, ...edited.readWords]);
   const defaults = (candidates.size === 0 ? [] : listRoles(project).installed).flatMap((role) =>
     readDefaults(project, role),
   );
   const values = new Map(
-    [...defaults, ...(ofAll?.listEntries() ?? [])].map(({ key, value }) => [key, value]),
+    [...defaults, ...listEntriesOfAll(owners)].map(({ key, value }) => [key, value]),
   );
   return [...candidates].filter((name) => {
     const value = values.get(name);
     if (value === undefined || changed.has(name)) return false;
+    if (!guardWords.has(name)) return isPlaceholder(value);
     // A default in a guard is a switch if it is off, as `app_enabled: false` is. Any other is one only if an edited
     // condition reads it, or an edited file compares it with a text, as in `tier == "gold"`.
-    return words.has(name) ? isOff(value) || deciding.has(name) : isPlaceholder(value);
+    return isOff(value) || deciding.has(name);
   });
 }
 
@@ -65,16 +75,16 @@ function listGuardsAround(
   const readsVariable = (text: string): boolean => variables.some((name) => hasWord(text, name));
   const listFiles = (role: Parameters<typeof listPart>[1]): readonly string[] =>
     listPart(project.files, role, 'tasks', 'handlers', 'templates');
-  const near = listRoles(project).installed.filter(
+  const nearRoles = listRoles(project).installed.filter(
     (role) =>
       roles.has(basename(role.path)) ||
       (variables.length > 0 &&
         listFiles(role).some((path) => project.files.readIf(path, readsVariable))),
   );
   const leadsThere = (text: string): boolean =>
-    near.some(({ path }) => hasWord(text, basename(path))) || readsVariable(text);
+    nearRoles.some(({ path }) => hasWord(text, basename(path))) || readsVariable(text);
   return [
-    ...near.flatMap(listFiles).flatMap((path) => listGuards(project, path)),
+    ...nearRoles.flatMap(listFiles).flatMap((path) => listGuards(project, path)),
     ...listFilesOfPlays(project)
       .filter((path) => /\.ya?ml$/.test(path) && project.files.readIf(path, leadsThere))
       .flatMap((path) => listGuards(project, path, leadsThere)),

@@ -1,0 +1,133 @@
+/**
+ * The steps of `diff` that follow the comparison of two inventories. They compare the projects around these: the
+ * variables as plays see them, and then the tasks and files of each host. The result also has the *doubts*, which say
+ * what could not be checked.
+ */
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import { mayReachCreatedHosts } from '../account/created-hosts.js';
+import { withoutUnpicked, listClaimedOwners } from '../account/unclaimed-files.js';
+import type { FileCoverage } from './account-for-change.js';
+import { listOwnLookups } from '../account/own-lookups.js';
+import { compareSearchPaths } from '../account/search-paths.js';
+import type { Both } from '../model/both.js';
+import { compareCalls, type CallFindings, type ComparedCalls } from './compare-calls.js';
+import {
+  comparePlaybooks,
+  decryptVariables,
+  type DiffPlayOptions,
+  type ComparedPlaybooks,
+} from './compare-playbooks.js';
+import { doubtUncompared, type Comparison, type Doubt } from '../model/comparison.js';
+import type { Diff, SideName } from '../model/model.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { anyOf } from '../model/secret-paths.js';
+import { createLabelTest } from '../secrets/find-labelled.js';
+import { createOriginTest } from '../secrets/unreadable-origins.js';
+import { listTemplates } from '../secrets/list-templates.js';
+import type { Machine } from '../sides/snapshots.js';
+import { startReviewWork, type ReviewWork } from '../tasks/reach/work-limit.js';
+import { findBumps, type Bump } from '../versions/find-bumps.js';
+import { mayStopGate } from '../warnings/may-stop-gate.js';
+import type { LoadedChange } from './judge-repair.js';
+import { listWarnings, type FoundWarnings } from '../lint/list-warnings.js';
+import type { OpenLinter } from '../lint/side-linter.js';
+
+export interface ProjectSettings {
+  readonly play: DiffPlayOptions;
+  /** Set for the gate, `--fail-on`, which may need the findings of `lint`. */
+  readonly openLinter?: OpenLinter | undefined;
+  /** Set if several inventories share the limit on the work. */
+  readonly work?: ReviewWork;
+}
+
+/** `claims` and `evidence` say which changed files and which edits the comparison covers. */
+export interface ProjectFindings extends Pick<FileCoverage, 'claims' | 'evidence'> {
+  readonly comparison: Comparison;
+  /** Set if tasks were compared. */
+  readonly calls?: ComparedCalls | undefined;
+  /** Only `--fail-on warning` looks for them. */
+  readonly warnings?: FoundWarnings | undefined;
+}
+
+interface ProjectChange extends LoadedChange {
+  /** The diff of the inventories. */
+  readonly listed: Diff;
+  readonly names: Both<SideName>;
+}
+
+export async function compareProjects(
+  { system, analysis }: Machine,
+  sides: Both<PlaySide>,
+  { origins, loaded, inGit, listed, names }: ProjectChange,
+  { play, openLinter, work = startReviewWork(play.asksForTasks) }: ProjectSettings,
+): Promise<Outcome<ProjectFindings>> {
+  const sources = { loaded, projects: sides };
+  // A value is secret if it comes from a file that a reader of the repository cannot read.
+  const isUnreadable = createOriginTest(system, origins, sources, play.isPublished);
+  const isOneInventory = isSameInventory(sides, names);
+  const change = { listed, inGit, isOneInventory };
+  const { value, diagnostics } = await comparePlaybooks(system, sides, change, play);
+  const { diff, notices, changed, claims, comparesTasks, omitsTasks } = value;
+  const { bumps, uncompared } = findBumps(sides, changed.differing, value.uncompared);
+  const isForPeople = play.audience === 'people';
+  const findsWarnings = play.failOn === 'warning' && openLinter !== undefined;
+  const isLabelledAsSecret = createLabelTest(() => listTemplates(sides, changed.all));
+  if (comparesTasks) await decryptVariables(sides, play.openKeyring);
+  const ofTasks: CallFindings = comparesTasks
+    ? compareCalls(sides, {
+        ...changed,
+        files: changed.reachable,
+        owners: listClaimedOwners(changed, claims),
+        changes: [...listed.changes, ...listed.reordered],
+        skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
+        work,
+        mayStopGate: play.failOn && mayStopGate,
+        findsWarnings,
+        diff,
+        uncompared,
+        bumps,
+        isOneInventory,
+        isForPeople,
+      })
+    : { loadFailures: [], warnings: [], doubts: doubtUncompared(uncompared) };
+  const { calls, evidence, unpicked, loadFailures, warnings: ofCalls } = ofTasks;
+  const comparison: Comparison = {
+    ...diff,
+    loadFailures,
+    isSecret: isForPeople ? anyOf([isUnreadable, isLabelledAsSecret]) : isUnreadable,
+    names,
+    comparesTasks,
+    omitsTasks,
+    notices,
+    mayReachCreatedHosts: comparesTasks && mayReachCreatedHosts(sides.new, diff.changes),
+    doubts: [...ofTasks.doubts, ...listProjectDoubts(sides, value, bumps)],
+    idleEdits: [],
+  };
+  const forLint = findsWarnings && { openLinter, machine: analysis.files, origins, loaded };
+  const warnings = forLint
+    ? await listWarnings(sides, forLint, { comparison, changed, ofCalls })
+    : undefined;
+  const coverage = withoutUnpicked(sides, { claims, evidence }, unpicked);
+  return { value: { comparison, calls, warnings, ...coverage }, diagnostics };
+}
+
+/** False if two inventories of one project are compared, such as staging and production. */
+function isSameInventory(sides: Both<PlaySide>, names: Both<SideName>): boolean {
+  return names.old.kind === 'path'
+    ? sides.old.root !== sides.new.root
+    : names.old.path === names.new.path;
+}
+
+/** What may affect the plays unseen: other search paths, other versions of roles and collections, and lookup plugins. */
+function listProjectDoubts(
+  sides: Both<PlaySide>,
+  { diff, changed, comparesTasks }: ComparedPlaybooks,
+  bumps: readonly Bump[],
+): readonly Doubt[] {
+  const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
+  return [
+    ...(comparesTasks || changed.reachable.length > 0 ? compareSearchPaths(sides) : []),
+    ...bumps.map(({ change }): Doubt => ({ kind: 'version-change', ...change })),
+    ...lookups.map((name): Doubt => ({ kind: 'own-lookup', name })),
+  ];
+}
