@@ -45,6 +45,7 @@ export function openNearNames(
   const candidates = once(() => listCandidates(names, knownNames));
   const byCase = once(() => groupedBy(candidates(), (name) => name.toLowerCase()));
   const byRest = once(() => groupedBy(candidates().flatMap(listOmissions), ({ rest }) => rest));
+  // The known names that have another word in the place of the omitted one.
   const listReplaced = ({ rest, word, at }: Omission): readonly NearName[] =>
     (byRest().get(rest) ?? [])
       .slice(0, maxAlike)

@@ -70,6 +70,7 @@ export function findRenderings(project: Project, path: string): readonly Renderi
       (index.get(place) ?? []).filter(
         ({ rendering, isGuess }) => rendering !== undefined || !isGuess || kind === 'files',
       );
+    // A name without a template wins. Otherwise guesses count too, and so do the names of the folders around the file.
     const certain = listAt(realPath).filter(({ isGuess }) => !isGuess);
     const namings = certain.length > 0 ? certain : pathAndParents(realPath).flatMap(listAt);
     if (namings.length > 0) return namings.flatMap(({ rendering }) => rendering ?? []);
@@ -99,6 +100,7 @@ function indexNamings(project: Project, role: string | undefined): NamingIndex {
   const byRole = indexScopes(project);
   const scopes = role === undefined ? [...byRole.values()].flat() : (byRole.get(role) ?? []);
   for (const alike of groupedBy(scopes, keyOfFiles).values()) {
+    // Scopes with the same files are read once, but each may inherit other `module_defaults`.
     const inherited = new Map(
       alike.map(findInheritedDefaults).map((defaults) => [defaults?.start, defaults] as const),
     );
@@ -128,6 +130,7 @@ function findTemplateDefaults(owners: readonly Node[]): Node | undefined {
     .findLast(({ key }) => shortPluginName(key) === 'template')?.value;
 }
 
+/** Adds the files that a `template` or `copy` task names in its `src`. */
 function addTask(index: NamingIndex, task: PlacedTask, inherited: Node | undefined): void {
   const src = textOf(nodeAt(task.args, 'src'));
   if (src === undefined || (task.action !== 'template' && task.action !== 'copy')) return;
@@ -147,6 +150,7 @@ export function readDelimiters(args: readonly Entry[]): TemplateOptions {
   );
 }
 
+/** Adds the files that the lookups in a task name. */
 function addLookups(index: NamingIndex, { node, place }: PlacedTask): void {
   const codes = collectFromNodes([node], (span): JinjaCode | undefined =>
     span.kind === 'string' && /(?:template|file)["']/.test(span.value)
@@ -164,6 +168,7 @@ function addNamedFiles(
   outer: Omit<Rendering, 'options'>,
 ): void {
   const { statements, named } = parseCode(code);
+  // The names that this text binds or passes in `template_vars`. The templates that it names see them too.
   const given = new Set(listBoundNames(statements));
   walkExpressions(statements, (node) => {
     if (node.type !== 'call') return;

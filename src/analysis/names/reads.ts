@@ -9,7 +9,7 @@
  * Jinja's own words, the names that a template binds, copied files and text that cannot be parsed have no reads.
  * Whether a play reaches a read is not decided here.
  */
-import { codeOfFile, noOptions } from '../jinja/parse-code.js';
+import { codeOfFile } from '../jinja/parse-code.js';
 import { listInventoryExpressions } from '../playbooks/jinja-codes.js';
 import { mayHaveName } from '../playbooks/word-search.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -20,7 +20,7 @@ import { findKind } from '../../ansible/files/file-kind.js';
 import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';
 import type { Project } from '../playbooks/model.js';
 import { mayRead } from '../playbooks/reads.js';
-import { indexNames } from '../search/name-index.js';
+import { indexNames, passesNone } from '../search/name-index.js';
 import { expectsUnset, optionalBy, type Guard, type NameRead } from '../jinja/read-model.js';
 import { findRenderings, type Rendering } from './read-renderings.js';
 import { isTestedAround } from './read-surroundings.js';
@@ -48,7 +48,7 @@ export function findReads(
   };
   const ofInventory = new Set(inventory.map(({ path }) => files.system.realPath(path)));
   const inFiles = indexNames(project)
-    .list(name, () => false)
+    .list(name, passesNone)
     .filter((path) => !ofInventory.has(files.system.realPath(path)) && hasName(path))
     .map((path) => listReadsOfFile(project, path));
   const inInventory = inventory
@@ -87,6 +87,10 @@ function distinct(reads: readonly NameRead[]): readonly NameRead[] {
   );
 }
 
+/**
+ * Reads a file as Ansible uses it: as YAML, as a template, or not at all if it is only copied or is a plugin. Where no
+ * play shows the use, the path decides.
+ */
 function readFile(project: Project, source: Source): readonly NameRead[] {
   const { path } = source;
   const { kind } = classifyPath(project, path);
@@ -108,7 +112,7 @@ function readYaml(project: Project, source: Source): readonly NameRead[] {
 }
 
 const readWithUsualDelimiters = oncePerObject((source: Source) =>
-  listReadsOfText(codeOfFile(source, noOptions)),
+  listReadsOfText(codeOfFile(source)),
 );
 
 /**
@@ -128,6 +132,7 @@ function readRendered(source: Source, renderings: readonly Rendering[]): readonl
   });
 }
 
+/** The reads in an inventory, or in the configuration of an inventory plugin. */
 function readInventory({ files }: Project, source: Source): readonly NameRead[] {
   const root = ['typed', 'dynamic', 'other'].includes(findKind(source))
     ? files.all.texts.parseTyped(source).value.root

@@ -55,7 +55,7 @@ export function listUnseenSetters(
   );
   const isSecret = classifySpelledName(name) !== undefined || name.includes('vault');
   const isOfRole = listWordsOfMissingRoles(project).has(prefixOf(name));
-  // Such a file is usually kept out of Git, so no commit shows a new name in it.
+  // An absent variables file is usually kept out of Git, so no commit shows a new name in it.
   const isInAbsentFile = isLoadedAt(scope, read, listAbsentVariables(project));
   const setters: UnseenSetter[] = [];
   const add = (kind: UnseenSetter['kind'], isLikely: boolean): number =>
@@ -109,7 +109,7 @@ export function includesUnreadFile(scope: NameScope, place: Span): boolean {
   return isLoadedAt(scope, place, includes);
 }
 
-/** Whether a play that evaluates a read loads one of the files. Any play may evaluate a read in the inventory. */
+/** Whether a play that evaluates a read loads one of the `files`. Any play may evaluate a read in the inventory. */
 function isLoadedAt(
   scope: NameScope,
   read: Span,
@@ -136,6 +136,7 @@ const listWordsOfMissingRoles = oncePerObject(
     ),
 );
 
+/** Shorter words start each other by chance. */
 const minRelatedLength = 4;
 
 /**
@@ -158,9 +159,13 @@ function prefixOf(name: string): string {
 const afterFlag = /(?:(?<![\w-])-e|extra[-_]vars)(?:.|\\\r?\n)*$/;
 /** Matches what follows the name in `release=1` and `{"release": 1}`. */
 const isAssigned = /^(?:=|\\?["']?:)/;
+/** How many characters before a name are searched for `-e`. */
 const maxCommandLength = 300;
 
-/** Whether the command has the variable in `-e`, or the project passes it somewhere, as in `-e "stage=test release=$1"`. */
+/**
+ * Whether this command got the variable with `-e`, or a script or document of the project passes it that way, as in
+ * `-e "stage=test release=$1"`.
+ */
 export function isPassed(project: Project, name: string): boolean {
   if (findExtraValue(project.files.all, name) !== undefined) return true;
   return listMentions(project, name).some(

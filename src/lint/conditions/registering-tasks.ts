@@ -70,6 +70,7 @@ export function openRegistrations(
     const reader = { source, owners, seesOwnResult: keyword !== 'when' && keyword !== 'that' };
     const definitions = listDefinitions(name, source.path) ?? [];
     const [nearest, earlier] = chooseDefinitions(project, definitions, reader, name);
+    // The earlier definitions count too, unless the nearest one certainly runs last.
     const [last] = nearest.map(findRegistration);
     const owner = owners.at(-1);
     const isLast = last !== undefined && owner !== undefined && isLastBefore(project, last, owner);

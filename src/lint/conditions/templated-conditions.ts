@@ -14,6 +14,10 @@ import { retired } from '../retired/retired-table.js';
 import type { LookUp } from './infer-type.js';
 import { ofValue } from './variable-types.js';
 
+/**
+ * Gives a hint for a condition with `{{ }}`. If the template is the whole condition, it does so only if that gives a
+ * boolean.
+ */
 export function checkTemplatedCondition(node: Node, lookUp: LookUp): Foldable | undefined {
   if (node.kind !== 'string' || !node.value.includes('{{') || !node.value.includes('}}'))
     return undefined;

@@ -1,7 +1,7 @@
 /**
  * Finds a read such as `groups['web']` that fails because no such group exists. Optional groups are common, so a read
- * is reported only if a play with hosts evaluates it without a guard. Nothing is reported if a source was not read, if
- * another inventory may have the group, or if a task may create it.
+ * is reported only if a play with hosts evaluates it, and it has no guard such as `default`. Nothing is reported if a
+ * source of the inventory was not read, if another inventory may have the group, or if a task may create it.
  */
 import { openCatalog } from '../../analysis/catalog/catalog.js';
 import { openFailingReads, type FailingStep } from '../../analysis/names/failing-reads.js';

@@ -41,6 +41,7 @@ export function findRefusedOptions(
   const plays = new Set(specs.flatMap((path) => listLoadingPlays(project, path)));
   if (plays.size === 0 || hosts.unread !== undefined) return [];
   const { planned, callsOf } = openCatalog(playsOf(project, hosts), {});
+  // The catalog evaluates each task for each host. A call that would fail has a fault, here the check of a role's arguments.
   const faults = planned
     .filter(({ play }) => plays.has(play))
     .flatMap((plannedPlay) => {

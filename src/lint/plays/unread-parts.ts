@@ -86,7 +86,7 @@ function reportGaps(use: LintedFiles['use']): readonly RuleFinding[] {
       listUnloadableFiles(use).has(project.files.system.realPath(span.source.path))
     )
       return [];
-    // The message on a submodule has the command in it.
+    // The message on a submodule that is not checked out has the command for that, so it needs no help.
     const [plural, help] =
       submodule === undefined ? (reportedGaps[kind] ?? []) : [inAbsentSubmodules];
     // This program's own roles read no variable that users name.

@@ -1,4 +1,7 @@
-/** Finds the lines of the project's `ansible.cfg` that Ansible ignores, or will drop. No message quotes a value. */
+/**
+ * Finds the lines of the project's `ansible.cfg` that Ansible ignores or will drop, such as `callback_whitelist` or a
+ * section `[default]`. `retired-table.ts` lists them. No message quotes a value, which may be a secret.
+ */
 import { minorOf } from '../../ansible/plugin-setup/python-packages.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { startOf, type Span } from '../../base/source/source.js';
@@ -22,6 +25,7 @@ export function findRetiredSettings(
     const source = readSource(system, file.path).value ?? fileStart(system, file.path).source;
     return { ...startOf(source), ...(source.text !== '' && file.locate(section, key)) };
   };
+  // An ignored key does no harm if the file also has the key that Ansible reads.
   const ofKeys = retired.deadKeys
     .filter(({ successor }) => !hasDefault(file, successor))
     .flatMap((dead) =>
