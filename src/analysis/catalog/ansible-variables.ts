@@ -18,6 +18,7 @@ import type { Argument } from '../host-files/model.js';
 import { isCommonFact } from '../templates/run-time-names.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { wordsIn } from './words.js';
+import { askShared } from '../host-files/ask-shared.js';
 
 /** Only templates read `ansible_managed` and the facts, and only the inventory reads `ansible_group_priority`. */
 export function isReadByAnsible(name: string): boolean {
@@ -34,7 +35,7 @@ export function readAnsibleVariables(
   skipsInherited = false,
 ): readonly (readonly [string, Argument])[] {
   const names = skipsInherited
-    ? listChangedSinceStart(viewpoint.step)(viewpoint.host).split(' ').filter(Boolean)
+    ? askShared(viewpoint, listChangedSinceStart, listChangedSinceStart).split(' ').filter(Boolean)
     : listNames(viewpoint);
   return names.flatMap((name) => {
     const written = readVariable(viewpoint, name);
@@ -58,24 +59,23 @@ export const beforeTasks = oncePerObject((start: Step): Step => ({ ...start, unt
  * }}"` also changes with `login`. Hosts that differ only in their addresses get the same answer, and so share their
  * calls.
  */
-const listChangedSinceStart = oncePerObject((step: Step) =>
-  step.run.interpreter.sharing.share((host) => {
-    const start = { step: beforeTasks(step.run.steps[0] ?? step), host };
-    const { ofValue } = wordsIn(step.run.interpreter.project);
-    const hasChanged = (setting: string): boolean => {
-      const names = new Set([setting]);
-      // Iterating over a set includes the names that the templates add meanwhile.
-      for (const name of names) {
-        const value = readVariable({ step, host }, name);
-        if (keyOf(value) !== keyOf(readVariable(start, name))) return true;
-        const node = nodeOf(value);
-        for (const word of node && containsTemplate(node) ? ofValue(node) : []) names.add(word);
-      }
-      return false;
-    };
-    return listNames({ step, host }).filter(hasChanged).join(' ');
-  }),
-);
+function listChangedSinceStart(viewpoint: Viewpoint): string {
+  const { steps, interpreter } = viewpoint.step.run;
+  const start = { step: beforeTasks(steps[0] ?? viewpoint.step), host: viewpoint.host };
+  const { ofValue } = wordsIn(interpreter.project);
+  const hasChanged = (setting: string): boolean => {
+    const names = new Set([setting]);
+    // Iterating over a set includes the names that the templates add meanwhile.
+    for (const name of names) {
+      const value = readVariable(viewpoint, name);
+      if (keyOf(value) !== keyOf(readVariable(start, name))) return true;
+      const node = nodeOf(value);
+      for (const word of node && containsTemplate(node) ? ofValue(node) : []) names.add(word);
+    }
+    return false;
+  };
+  return listNames(viewpoint).filter(hasChanged).join(' ');
+}
 
 /**
  * The names of these variables that may be set at a step. It may find too many, such as those that a later task sets. A

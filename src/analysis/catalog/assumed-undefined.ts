@@ -38,8 +38,8 @@ export function findGate(catalog: Catalog, step: Step, host: string): TaskStep |
 
 /** The unset names that a skipped task reads in its conditions or its loop, if values for them could make it run. */
 export function listUnsetNames(catalog: Catalog, step: TaskStep, host: string): readonly string[] {
-  return askShared({ step, host }, listUnsetNames, (anyHost) =>
-    tryAnyValues(catalog, step, anyHost),
+  return askShared({ step, host }, listUnsetNames, (asked) =>
+    tryAnyValues(catalog, step, asked.host),
   );
 }
 

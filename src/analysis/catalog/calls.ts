@@ -76,8 +76,8 @@ export function listCalls(
     engine.evaluate(list) ?? [
       exceededLimit(step, 'a task exceeds the limits on the work of templates'),
     ];
-  const conditions = findTaskDoubts(step, host);
-  if (conditions === undefined) {
+  const taskDoubts = findTaskDoubts(step, host);
+  if (taskDoubts === undefined) {
     const reason = findSkip(step, host);
     return 'kind' in reason
       ? skip(job, reason)
@@ -90,7 +90,7 @@ export function listCalls(
   const isFirst = runsOnce ? isFirstHost(step, host) : 'yes';
   if (isFirst === 'no') return skip(job, explainOtherHost(step, host));
   const doubts = [
-    ...describeDoubts(job, conditions),
+    ...describeDoubts(job, taskDoubts),
     ...(isFirst === 'may' ? [{ kind: 'once', written: 'it is the first host' } as const] : []),
   ];
   const loop = engine.evaluate(() => engine.observe(() => readItems(job, step, host)));
@@ -112,7 +112,10 @@ interface Loop extends Items {
   readonly notes: readonly string[];
 }
 
-/** Runs each pass, unless a whole entry of `hostvars` in an item fails the loop. */
+/**
+ * Runs each pass. If an item is a whole entry of `hostvars` in which a variable is undefined, that may instead fail
+ * this pass or the whole loop (`faults/failing-entries.ts`).
+ */
 function runLoop(
   job: Job,
   { doubts, passes }: Loop,
@@ -230,6 +233,7 @@ function runPass(job: Job, loop: Loop, pass: Pass<Raw>): readonly Entry[] {
   const locals = new Map(pass.locals);
   const scope = job.openScope(locals);
   const open = decideDoubts(job, scope, loop.doubts);
+  // A single doubt is one that does not hold.
   if ('written' in open) return open.when ? skipFor(job, scope, open.when.node, false) : [];
   const loopFailure = failure && describeFailure(job, failure);
   const conditions = [...open, ...describePass(pass, loop.inputs)];

@@ -37,7 +37,6 @@ import type { Source } from '../../base/source/source.js';
 interface FileQuestion extends CatalogQuestion {
   /** Without it, all hosts. */
   readonly host?: string | undefined;
-
   /** Without it, all tasks. */
   readonly tasks?: TaskChoice | undefined;
   /** For a caller that has evaluated some of the calls already. */
@@ -68,7 +67,10 @@ export interface Within {
 
 const allTasks: TaskChoice = { hasFile: () => true, hasStep: () => true };
 
-/** In the order in which they are first written. A second call with the same question renders nothing again. */
+/**
+ * The files, in the order in which they are first written. A second call with the same question renders nothing again.
+ * `ofServices` is the project from which the configs of services come.
+ */
 export function listHostFiles(
   plays: Plays,
   question: FileQuestion,
@@ -81,17 +83,11 @@ export function listHostFiles(
   const add = (playbook: string, runner: string, entries: readonly Entry[]): void => {
     for (const write of entries.flatMap((entry) => (entry.kind === 'call' ? entry.files : []))) {
       const host = findReceiver(hosts, runner, write);
+      if (only !== undefined && host !== only) continue;
       const { path } = write;
-      if (only === undefined || host === only)
-        addWrite(
-          memo(files, `${playbook}\n${host}\n${path}`, () => ({
-            host,
-            path,
-            playbook,
-            writes: [],
-          })),
-          write,
-        );
+      const key = `${playbook}\n${host}\n${path}`;
+      const file = memo(files, key, () => ({ host, path, playbook, writes: [] }));
+      addWrite(file, write);
     }
   };
   const mayWrite = (planned: PlannedPlay): boolean =>
@@ -99,6 +95,7 @@ export function listHostFiles(
     (only === undefined ||
       appliesTo(planned, only) !== 'no' ||
       mayDelegate(plays.project, planned, only));
+  /** Evaluates a task in full only if its destination may be one of the paths. */
   const listIfWanted = (step: Step, host: string, paths: readonly string[]): readonly Entry[] =>
     openCatalog(plays, ofDestinations)
       .callsOf(step)(host)
@@ -154,7 +151,10 @@ function listServiceCalls(
     ]);
 }
 
-/** The host that gets a file. A name of the controller that is not among the `hosts` of the inventory is `localhost`. */
+/**
+ * The host that gets a file from a task that runs for `runner`. A name of the controller that is not among the `hosts`
+ * of the inventory becomes `localhost`.
+ */
 export function findReceiver(
   hosts: ReadonlySet<string>,
   runner: string,
@@ -205,6 +205,7 @@ function mayLieBeside(earlier: FileWrite, later: FileWrite): boolean {
   return names[0] !== names[1] && !names.includes('');
 }
 
+/** The write with the condition under which a later write to the same destination does not replace it. */
 const asBeside = oncePerObject((write: FileWrite): FileWrite => {
   const condition = { kind: 'folder', written: 'the destination is a folder', inputs: [] } as const;
   return liesBeside(write) ? write : { ...write, conditions: [...write.conditions, condition] };
@@ -213,11 +214,11 @@ const asBeside = oncePerObject((write: FileWrite): FileWrite => {
 /** Whether a play may write a file on a host that it does not run on. */
 function mayDelegate(project: Project, { play }: PlannedPlay, host: string): boolean {
   // For any host but the controller, `delegate_to: localhost` does not count.
+  const delegation = controllerNames.has(host)
+    ? /delegate_to|local_action/
+    : /delegate_to: *(?![ "']*(?:localhost|127\.0\.0\.1))/;
   const delegates = (text: string): boolean =>
-    (controllerNames.has(host)
-      ? /delegate_to|local_action/
-      : /delegate_to: *(?![ "']*(?:localhost|127\.0\.0\.1))/
-    ).test(text) && /\b(?:template|copy)\b/.test(text);
+    delegation.test(text) && /\b(?:template|copy)\b/.test(text);
   return (
     delegates(play.node.source.text) ||
     listDistinctScopes(project, [play]).some((scope) =>

@@ -27,7 +27,7 @@ export function judgeHanding(
   path: string,
 ): Verdict {
   const { step } = viewpoint;
-  const value = askShared(viewpoint, `value of ${name}`, (host) => {
+  const value = askShared(viewpoint, `value of ${name}`, ({ host }) => {
     const job = openJob(step, host);
     const template = templateAt(nowhere, `{{ ${name} }}`);
     return job.engine.evaluate(() => openArguments(job, job.openScope()).read(template, [name]));

@@ -69,7 +69,7 @@ function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readon
   const unset = job.scopes.unsetAt(step);
   const inputs = listNamedInputs(job, scope, module, args);
   const missingNames = [
-    ...keepUndefined(job, [...ofArguments.excused]),
+    ...keepUndefined(job, ofArguments.excused),
     ...listMissingInFiles(files, unset),
   ];
   const inArgument =
@@ -90,7 +90,7 @@ function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readon
       notes: [...ofArguments.notes.keys()],
     },
     inArguments: hasFailingKeyword ? findFailingKeyword(job, scope) : inArgument,
-    lackedNames: [...missingNames, ...keepUndefined(job, [...ofKeywords.excused])],
+    lackedNames: [...missingNames, ...keepUndefined(job, ofKeywords.excused)],
   };
 }
 

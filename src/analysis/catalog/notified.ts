@@ -51,12 +51,11 @@ export function withNotified(steps: readonly Step[], view: HostSteps): readonly 
   const entries: Entry[] = [];
   const notes = new Map<Entry, Set<string>>();
   let pending: Notification[] = [];
-  let hasUnreadTasks = false as boolean;
+
   const add = (entry: Entry): void => {
     entries.push(entry);
     if (entry.kind === 'call')
       for (const name of entry.notifies) pending.push({ name, call: entry });
-    hasUnreadTasks ||= entry.kind === 'unknown' && hidesTasks(entry);
   };
   const note = (call: Call, text: string): unknown => memo(notes, call, () => new Set()).add(text);
   // Each group is one step outside the handlers, or all steps of one flush.
@@ -66,23 +65,24 @@ export function withNotified(steps: readonly Step[], view: HostSteps): readonly 
       view.entriesOf(group[0]).forEach(add);
       continue;
     }
-    const happens = isFlushed(flush, group[0], view.callsOf);
+    const happens = judgeFlush(flush, group[0], view.callsOf);
     const notifiedBefore = new Set(pending.map(({ name }) => name));
     // A task that could not be read may notify any handler.
-    const takesAll = hasUnreadTasks && flush.isLast;
+    const takesAll = flush.isLast && entries.some(hidesTasks);
     if (happens !== 'no') runHandlers(group, view, { pending, takesAll, add, note });
     // What a handler has notified may wait for the next flush.
     if (happens === 'yes') pending = pending.filter(({ name }) => !notifiedBefore.has(name));
   }
-  return entries.map((entry) =>
-    entry.kind === 'call' && notes.has(entry)
-      ? { ...entry, notes: [...entry.notes, ...(notes.get(entry) ?? [])] }
-      : entry,
-  );
+  return entries.map((entry) => {
+    const added = notes.get(entry);
+    return added && entry.kind === 'call' ? { ...entry, notes: [...entry.notes, ...added] } : entry;
+  });
 }
 
-/** Whether what could not be read may have tasks, as a role or an included file does. */
-function hidesTasks({ step, gap }: Extract<Entry, { kind: 'unknown' }>): boolean {
+/** Whether an entry stands for something unread that may have tasks, as a role or an included file does. */
+function hidesTasks(entry: Entry): boolean {
+  if (entry.kind !== 'unknown') return false;
+  const { step, gap } = entry;
   return (
     gap.isRole === true ||
     step?.kind === 'file' ||
@@ -91,7 +91,7 @@ function hidesTasks({ step, gap }: Extract<Entry, { kind: 'unknown' }>): boolean
 }
 
 /** Whether the host runs its notified handlers. `--skip-tags` can suppress that at the end of a section. */
-function isFlushed({ meta }: Flush, { run }: Step, callsOf: HostSteps['callsOf']): Verdict {
+function judgeFlush({ meta }: Flush, { run }: Step, callsOf: HostSteps['callsOf']): Verdict {
   if (meta === undefined) return run.interpreter.flags?.skipTags.length ? 'may' : 'yes';
   const call = callsOf(meta).find((entry) => entry.kind === 'call');
   if (call === undefined) return 'no';
@@ -108,7 +108,7 @@ interface FlushState {
   readonly note: (call: Call, text: string) => void;
 }
 
-const rivalDoubt = { written: 'Ansible picks it among the handlers of that name', inputs: [] };
+const pickedCondition = { written: 'Ansible picks it among the handlers of that name', inputs: [] };
 
 /**
  * Adds the entries of the handlers that may run in one flush. A handler may notify one that stands before it, so this
@@ -131,13 +131,14 @@ function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState)
   for (let count = -1; count !== waiting.size;) {
     count = waiting.size;
     for (const [handler, inside] of waiting) {
-      // Undefined if nothing has notified the handler, and false if Ansible may pick another. The start of a file always counts.
+      // Undefined if nothing has notified the handler, and false if Ansible may pick another.
+      // A step that is no handler, such as the start of a file of handlers, always counts.
       const isSure = findHandler(handler) === undefined || listPicked().get(handler);
       if (isSure === undefined) continue;
       waiting.delete(handler);
       for (const entry of inside.filter((step) => !isRepeat(step)).flatMap(view.entriesOf))
         if (entry.kind === 'call' && !isSure)
-          state.add({ ...entry, conditions: [...entry.conditions, rivalDoubt] });
+          state.add({ ...entry, conditions: [...entry.conditions, pickedCondition] });
         else if (entry.kind !== 'skipped') state.add(entry);
     }
   }
@@ -180,8 +181,8 @@ function followNotifications(
   return () => {
     for (const notification of pending.slice(next)) {
       const { name, call, isSeen } = notification;
-      // The answer is the same for all tasks between the same starts and ends of roles.
       const { time } = call.step;
+      // The answer is the same for all tasks between the same starts and ends of roles.
       const key = `${countBefore(roleBorders, (border) => border < time)} ${name}`;
       const reached = memo(answers, key, () => add(name, time));
       const text = isSeen ? undefined : describeOtherUse(call.step, reached, view);
@@ -204,20 +205,22 @@ function describeOtherUse(
 ): string | undefined {
   const role = listChain(notifier).findLast(({ kind }) => kind === 'role');
   if (role?.use === undefined || notifier.isHandler) return undefined;
-  const isOfUse = (handler: Step): boolean => loadOf(handler)?.role.scope.role === role.scope.role;
-  const [first] = handlers;
-  const name = first ? writtenName(first) : '';
+
+  const [handler] = handlers;
+  if (handler?.use?.role.path !== role.use.role.path) return undefined;
+  const isOfSameUse = loadOf(handler)?.role.scope.role === role.scope.role;
+  const name = writtenName(handler);
   // A handler without a fixed name can run for each use.
-  if (first?.use?.role.path !== role.use.role.path || isOfUse(first)) return undefined;
-  if (name === '' || isTemplated(name)) return undefined;
+  if (isOfSameUse || name === '' || isTemplated(name)) return undefined;
   const describe = (step: Step): string =>
     callsOf(step)
       .map((entry) => (entry.kind === 'call' ? describeValues(entry) : ''))
       .join();
-  const conditions = first.scope.conditions.slice(0, 2);
-  const scope = { ...role.scope, conditions, keywords: first.scope.keywords };
-  if (describe(first) === describe({ ...first, use: role.use, parents: role.parents, scope }))
+  // The same handler, with the parameters of the notifier's use. It keeps the conditions of its play and its flush.
+  const conditions = handler.scope.conditions.slice(0, 2);
+  const scope = { ...role.scope, conditions, keywords: handler.scope.keywords };
+  if (describe(handler) === describe({ ...handler, use: role.use, parents: role.parents, scope }))
     return undefined;
   const verb = handlers.length > 1 ? 'may' : 'does';
-  return `Ansible takes the handler from the last use of the role \`${role.use.role.name}\` (${lineOf(first.use.node)}), so it ${verb} not run for the other uses`;
+  return `Ansible takes the handler from the last use of the role \`${role.use.role.name}\` (${lineOf(handler.use.node)}), so it ${verb} not run for the other uses`;
 }

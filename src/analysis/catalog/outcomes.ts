@@ -24,13 +24,12 @@ import { askShared } from '../host-files/ask-shared.js';
 /** Undefined if the host does not get to the task. Hosts with the same outcome often share the list. */
 export function traceOutcome(catalog: Catalog, step: Step, host: string): Inputs | undefined {
   if (!catalog.hasHost(host)) return undefined;
-  return askShared({ step, host }, catalog, (anyHost) => {
-    if (!getsTo(step, anyHost)) return undefined;
-    const job = catalog.openJob(step as TaskStep, anyHost);
+  return askShared({ step, host }, catalog, (asked) => {
+    if (!getsTo(step, asked.host)) return undefined;
+    const job = catalog.openJob(step as TaskStep, asked.host);
     // The task as a whole, and each name that a map in `register` gives a part of the result.
     const names = [undefined, ...entriesOf(nodeAt(step.node, 'register')).map(({ key }) => key)];
-    const traceNames = (): Inputs =>
-      names.map((name) => traceShared(job, { step, host: anyHost }, name));
+    const traceNames = (): Inputs => names.map((name) => traceShared(job, asked, name));
     return job.engine.evaluate(() => [traceNames(), traceAnyItem(job)]) ?? [anything];
   });
 }
@@ -58,8 +57,8 @@ function traceAnyItem({ scopes, step, openScope }: TaskJob): Inputs {
 }
 
 /**
- * For a task that one host runs for all, as with `run_once`: the hosts that may run it. It gives one more than
- * `maxRunners`, to show that there are too many.
+ * For a task that one host runs for all, as with `run_once`: the hosts that may run it. The list ends one after
+ * `maxRunners`, which is enough to show that there are too many.
  */
 export function listRunners(step: Step): readonly string[] {
   return listWrites(step).isShared ? findFirstHosts(step).hosts.slice(0, maxRunners + 1) : [];

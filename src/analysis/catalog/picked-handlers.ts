@@ -68,6 +68,7 @@ function fits({ use }: Step, name: string, notified: string): boolean {
   const mayEqual = (wanted: string): boolean =>
     mayBe(name, wanted) || mayBe(wanted, name) || (isTemplated(name) && isTemplated(wanted));
   if (mayEqual(notified)) return true;
+  // As in `notify: "nginx : restart"`.
   const [, role, rest] = /^(\S+) : (.*)$/s.exec(notified) ?? [];
   if (use === undefined || role === undefined || rest === undefined) return false;
   const shortName = (text: string): string => text.replace(/^.*[./]/, '');
@@ -111,6 +112,7 @@ export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Pi
     let winner: Step | undefined;
     for (const { handler, name } of ranked) {
       const load = loadOf(handler);
+      // ansible-core 2.14 may run the same handler for another use of its role too.
       const mayStillWin =
         winner === undefined || (load?.isForOldCore && winner.node === handler.node);
       if (mayStillWin && name !== '' && fits(handler, name, wanted)) {
@@ -129,6 +131,7 @@ export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Pi
   };
 }
 
+/** Splits handlers into the blocks that Ansible makes of them. A new one starts with each file and each `block`. */
 function listBlocks(handlers: readonly Step[]): readonly (readonly Step[])[] {
   const blocks: Step[][] = [];
   let last: readonly unknown[] = [];

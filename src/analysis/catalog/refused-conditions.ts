@@ -99,7 +99,7 @@ function describeType(value: Value): string | undefined {
   if (value === null) return 'null';
   if (typeof value === 'string') return 'a string';
   if (typeof value === 'bigint' || typeof value === 'number') return 'a number';
-  const container = typeof value === 'object' ? openContainer(value) : undefined;
+  const container = openContainer(value);
   return container && `a ${container.kind}`;
 }
 

@@ -11,7 +11,7 @@ import { hasUnread } from '../host-files/unread.js';
 import { flagOf, itemsOf, textOf } from '../playbooks/fields.js';
 import type { RoleUse } from '../playbooks/model.js';
 import { keyOfValue, templateAt } from '../playbooks/nodes.js';
-import { listPart } from '../playbooks/roles.js';
+import { listPart, fileArgument } from '../playbooks/roles.js';
 import { optionsOf, type Value } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import type { Step, Viewpoint } from '../plays/trace.js';
@@ -22,7 +22,7 @@ import { type Fault, expressionFault } from './faults/model.js';
 import type { StepJob } from './job.js';
 
 export function entryPointOf(use: RoleUse): string {
-  return textOf(nodeAt(use.args, 'tasks_from')) ?? 'main';
+  return fileArgument(use.args, 'tasks') ?? 'main';
 }
 
 /** The specification that Ansible checks at a step, if that is the start of a role. */

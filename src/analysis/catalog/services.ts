@@ -67,7 +67,10 @@ export function listServicePlays(catalog: Catalog, host: string): readonly PlayE
   });
 }
 
-/** All services are one play for Ansible, so a dependency that an earlier one has run is left out. */
+/**
+ * All services are one play for Ansible, so this drops the tasks of a role dependency that an earlier service has run.
+ * `ran` has those dependencies, and gets the new ones.
+ */
 function withoutRepeats(entries: readonly Entry[], ran: Set<string>): readonly Entry[] {
   const keyOf = ({ step }: Entry): string =>
     step?.use?.how === 'dependency' && !step.isHandler && !allowsDuplicates(step, step.use)

@@ -128,7 +128,7 @@ function askTest<T>(
   );
 }
 
-/** Whether the first host of a host's batch skips the task. */
+/** Returns a function that says whether the first host of a host's batch skips the task. */
 function createFirstSkipsTest(step: TaskStep): (host: string) => boolean {
   const skips = (host: string): boolean => findTaskDoubts(step, host) === undefined;
   const size = findBatchSize(step);
@@ -147,6 +147,7 @@ function createFirstSkipsTest(step: TaskStep): (host: string) => boolean {
   return (host) => skipped.has(host);
 }
 
+/** Returns a function that says whether a host is the first of its batch to get to a task. */
 function createFirstTest(step: TaskStep): (host: string) => Verdict {
   const { run } = step;
   const size = findBatchSize(step) ?? 0;
@@ -160,6 +161,7 @@ function createFirstTest(step: TaskStep): (host: string) => Verdict {
   if (run.interpreter.hosts.world) return () => 'may';
   if (size > 1 && allArrive()) {
     const forOthers = followsUnevenFlush(step) ? 'may' : 'no';
+    // Each batch has `size` hosts, and all get to the task, so their positions decide.
     const firsts = new Set(inOrder.filter((_host, index) => index % size === 0));
     return (host) => (firsts.has(host) ? 'yes' : forOthers);
   }

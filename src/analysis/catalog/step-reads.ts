@@ -42,6 +42,7 @@ import {
 } from './words.js';
 import { basename } from 'node:path';
 import { nearFile, wordOfComputed } from './computed-files.js';
+import { trimmed } from '../../base/data/arrays.js';
 
 /**
  * The word for which hosts run which plays. Every step reads it, and tasks that change the groups or end a play write
@@ -105,13 +106,12 @@ const keywordReader = oncePerObject((project: Project) =>
     if (node.kind !== 'map') return withoutFolders(ofValue(node));
     return node.entries.flatMap(({ key, value }) => {
       if (key === 'name' && !containsTemplate(value)) return [];
-      const words = ofValue(
-        value,
-        // Keys such as `failed_when` and `ansible.builtin.assert` hold expressions without braces.
+      // Keys such as `failed_when` and `ansible.builtin.assert` hold expressions without braces, and so may `apply`.
+      const isCode =
         /(?:when|until|assert|debug)$/.test(key) ||
-          (key === 'register' && value.kind === 'map') ||
-          nodeAt(value, 'apply') !== undefined,
-      );
+        (key === 'register' && value.kind === 'map') ||
+        nodeAt(value, 'apply') !== undefined;
+      const words = ofValue(value, isCode);
       if (labelKey.test(key)) return withoutFolders(words);
       // These files are compared as variables.
       if (key === 'vars_files')
@@ -144,23 +144,16 @@ export function wordOfRole({ use }: Step): string {
  * same object in all.
  */
 export const listReads = oncePerObject((step: Step): readonly Words[] => {
-  const { kind, task, run } = step;
-  return [
-    ...listWrittenWords(step),
-    ...(isRepeated(step) ? [[wordOfRole(step)]] : []),
-    ...(kind === 'play'
-      ? [
-          [courseOfRun],
-          withoutFolders(
-            wordsIn(run.interpreter.project).ofValue(nodeAt(step.node, 'hosts') ?? step.node),
-          ),
-        ]
-      : []),
-    ...(kind === 'file' && checkTasks(step).length > 0
-      ? [[...unreadCode, wordOfPath(step.path ?? '')]]
-      : []),
-    ...(task && !steers(step) ? [listSourceWords(step, task)] : []),
-  ];
+  const { kind, task, run, node, path = '' } = step;
+  const lists = listWrittenWords(step);
+  if (isRepeated(step)) lists.push([wordOfRole(step)]);
+  if (kind === 'play') {
+    const { ofValue } = wordsIn(run.interpreter.project);
+    lists.push([courseOfRun], withoutFolders(ofValue(nodeAt(node, 'hosts') ?? node)));
+  }
+  if (kind === 'file' && checkTasks(step).length > 0) lists.push([...unreadCode, wordOfPath(path)]);
+  if (task && !steers(step)) lists.push(listSourceWords(step, task));
+  return trimmed(lists);
 });
 
 /**
@@ -221,6 +214,7 @@ function listSourceWords(step: Step, task: Task): Words {
       module === 'template' && freeForm === undefined ? resolveSources(step) : undefined;
     return paths?.flatMap(ofPath) ?? unknownTemplate;
   }
+  // The same task finds other files in another playbook or role.
   const place = [
     step.play.folder.path,
     ...[step.use, ...step.parents].map((use) => use?.role.path),
@@ -265,7 +259,7 @@ const guardOfKey =
   /^notlookup\(["'](?:ansible\.builtin\.)?varnames["'],["']\^["'][+~]item\.key[+~]["']\$["']\)$/;
 
 /** What the text of a step and of the keywords around it reads. */
-function listWrittenWords(step: Step): readonly Words[] {
+function listWrittenWords(step: Step): Words[] {
   const read = keywordReader(step.run.interpreter.project);
   const ofLoop = listLoopWords(step);
   if (ofLoop === undefined) return listWritten(step).map(read);

@@ -52,26 +52,27 @@ export const listWrites = oncePerObject((step: Step): Writes => {
   const action = task?.action ?? '';
   const { facts, isOpen } = listFacts(step);
   // `group_by` and `add_host` change the groups. `meta: end_host` ends a play for a host, and `meta: "{{ action }}"` may.
-  const steersRun =
+  const changesCourse =
     isOpen ||
     /^(?:group_by|add_host)$/.test(action) ||
     (action === 'meta' && /end_|\{/.test(stringsIn([node]).join()));
-  const given = kind === 'role' ? [...mapsOf(nodeAt(node, 'vars')), ...mapsOf(use?.params)] : [];
+  const roleParameters =
+    kind === 'role' ? [...mapsOf(nodeAt(node, 'vars')), ...mapsOf(use?.params)] : [];
   const variables = [
     ...facts,
-    ...listKeys(kind === 'play' ? [] : [...listDefinitions(step), ...given]),
+    ...listKeys(kind === 'play' ? [] : [...listDefinitions(step), ...roleParameters]),
   ];
   return {
     variables,
-    passedOn: isPrivateRole(step) ? listKeys(given) : variables,
+    passedOn: isPrivateRole(step) ? listKeys(roleParameters) : variables,
     others: [
       listRegistered(task?.node).map(({ name }) => name),
-      steersRun ? courseOfRun : [],
+      changesCourse ? courseOfRun : [],
       listRepeatedRoles(step.run).has(wordOfRole(step)) ? wordOfRole(step) : [],
     ].flat(),
     // `add_host` and `meta: end_play` affect other hosts, while `group_by` affects only its own.
     isShared:
-      (steersRun && /^(?:add_host|meta)$/.test(action)) ||
+      (changesCourse && /^(?:add_host|meta)$/.test(action)) ||
       hasFlag(step, 'run_once') ||
       hasFlag(step, 'delegate_facts'),
   };

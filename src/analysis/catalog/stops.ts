@@ -50,7 +50,11 @@ import { type StepJob, getsTo, nameStep } from './job.js';
 import { askShared } from '../host-files/ask-shared.js';
 
 export interface Stop {
-  /** `flush`: the handlers run before the play ends. `components`: the services apply theirs. */
+  /**
+   * - `step`: a task, or the start of a play, role or file.
+   * - `flush`: the handlers run at the end of a section of the play that is not its last.
+   * - `components`: the services of a typed inventory apply their binaries, configs and processes.
+   */
   readonly kind: 'step' | 'gap' | 'flush' | 'components';
   readonly step: Step;
   /** For the kind `gap`: what could not be read. */
@@ -68,7 +72,7 @@ export function listStops(run: PlayRun): readonly Stop[] {
   const steps = listSteps(run.steps, () => true);
   const listed = steps.filter(isListed);
   const atEnd = listed.filter((step) => flushOf(step)?.isLast);
-  const replaced = listReplaced(atEnd, listed);
+  const replaced = listReplaced(atEnd, listed, run);
   const isReplaced = (step: Step): boolean => replaced.has(findHandler(step) ?? step);
   const counterparts = findCounterparts(atEnd.filter((step) => !isReplaced(step)));
   return listed.flatMap((step): readonly Stop[] => {
@@ -78,31 +82,33 @@ export function listStops(run: PlayRun): readonly Stop[] {
       return flush.meta === undefined && addIfNew(flushes, flush)
         ? [{ kind: 'flush', step: itemAt(steps, 0) }]
         : [];
-    const before = (gaps.get(step.time) ?? []).map((missed): Stop => ({
-      kind: 'gap',
-      step: missed.step,
-      missed,
-    }));
+    const missedHere = [
+      ...(gaps.get(step.time) ?? []),
+      ...listLongPlay(step, steps).map(({ gap }) => ({ gap, step, isMetBy: () => true })),
+    ];
     gaps.delete(step.time);
+    const stops = missedHere.map((missed): Stop => ({ kind: 'gap', step: missed.step, missed }));
     if (step.kind !== 'end')
-      return [
-        ...before,
-        { kind: 'step', step, isReplaced: isReplaced(step), counterpart: counterparts.get(step) },
-      ];
-    const ofLimit = listLongPlay(step, steps).map(({ gap }): Stop => ({
-      kind: 'gap',
-      step,
-      missed: { gap, step, isMetBy: () => true },
-    }));
-    return [...before, ...ofLimit];
+      stops.push({
+        kind: 'step',
+        step,
+        isReplaced: isReplaced(step),
+        counterpart: counterparts.get(step),
+      });
+    return stops;
   });
 }
 
 /**
  * The handlers that never run although a task notifies their name, because Ansible always picks another with that name.
  */
-function listReplaced(atEnd: readonly Step[], steps: readonly Step[]): ReadonlySet<Step> {
+function listReplaced(
+  atEnd: readonly Step[],
+  steps: readonly Step[],
+  run: PlayRun,
+): ReadonlySet<Step> {
   const handlers = atEnd.filter((step) => findHandler(step) === step);
+  // The handlers that share their name with another.
   const rivals = [...groupedBy(handlers, writtenName).values()].filter(({ length }) => length > 1);
   if (rivals.length === 0) return new Set();
   // The earliest notification of a name may reach the most handlers.
@@ -110,8 +116,7 @@ function listReplaced(atEnd: readonly Step[], steps: readonly Step[]): ReadonlyS
     steps.toReversed().flatMap((step) => listNotified(step).map((name) => [name, step.time])),
   );
   // What could not be read may notify any topic.
-  for (const topic of itemAt(steps, 0).run.gaps.length > 0 ? handlers.flatMap(listTopics) : [])
-    earliest.set(topic, 0);
+  if (run.gaps.length > 0) for (const topic of handlers.flatMap(listTopics)) earliest.set(topic, 0);
   const pick = createPicker(handlers, { nameOf: writtenName, isLoaded: isAlwaysLoaded });
   const picked = new Set([...earliest].flatMap(([name, time]) => [...pick(name, time).keys()]));
   const names = [...earliest.keys()];
@@ -122,7 +127,10 @@ function listReplaced(atEnd: readonly Step[], steps: readonly Step[]): ReadonlyS
   );
 }
 
-/** What could not be read is a call too, with a `gap`. Hosts that make the same call share the object. */
+/**
+ * The calls that a host makes at a stop. What could not be read is a call too, with a `gap`. Hosts that make the same
+ * call share the object.
+ */
 export function listCallsAt(
   catalog: Catalog,
   { kind, step, missed, isReplaced, counterpart }: Stop,
@@ -135,11 +143,7 @@ export function listCallsAt(
   if (isReplaced === true || !catalog.hasHost(host) || !getsTo(step, host)) return [];
   if (kind === 'flush') return [flushAt(step)];
   const toGapCall = ({ gap }: { readonly gap: Gap }): Call =>
-    catalog.interpreter.keep(gap, step, () =>
-      catalog.interpreter.sharing.share((anyHost) =>
-        makeGapCall(catalog.openJob(step, anyHost), gap),
-      ),
-    )(host);
+    askShared({ step, host }, gap, (asked) => makeGapCall(catalog.openJob(step, asked.host), gap));
   if (missed) return mayMeetGap(missed, host) ? [toGapCall(missed)] : [];
   const entries = catalog.callsOf(step)(host);
   if (counterpart && entries.length > 0 && isCoveredBy(entries, catalog.callsOf(counterpart)(host)))
@@ -167,7 +171,7 @@ export function entryOf({ isRole, span }: Gap, { task }: Step): Node | undefined
   return task === undefined && isRole === true && 'kind' in span ? (span as Node) : undefined;
 }
 
-/** The parameters, `vars` and loop of a role's entry, or else of the task. */
+/** What a play passes to a role or file: the parameters, `vars` and loop of the role's `entry`, or else of the task. */
 export function listGiven({ task }: Step, entry: Node | undefined): MapNode['entries'] {
   const args = (task?.args.entries ?? []).filter(({ key }) => key !== 'name' && key !== 'role');
   return [
@@ -217,13 +221,13 @@ function makeGapCall(job: StepJob, gap: Gap): Call {
 
 /** All that the value of a variable at a step depends on. */
 export function traceName({ openJob }: Catalog, step: Step, host: string, name: string): Inputs {
-  return askShared({ step, host }, `trace ${name}`, (anyHost) => {
-    const { engine, scopes, openScope } = openJob(step, anyHost);
+  return askShared({ step, host }, `trace ${name}`, (asked) => {
+    const { engine, scopes, openScope } = openJob(step, asked.host);
     return engine.evaluate(() => scopes.traceName(openScope(), name)) ?? [anything];
   });
 }
 
-/** The layers that plays, roles and tasks give a step. */
+/** The maps of variables that plays, roles and tasks may give a step. */
 export function listLayersAt(step: Step, host: string): ScopeLayers['possible'] {
   return listWrittenLayers(step, host).possible;
 }
@@ -256,7 +260,7 @@ export function mayBeNotified(
   });
 }
 
-/** The groups of a host that is imagined for a play. */
+/** The groups that a made-up host needs to match the `hosts` of a play. */
 export function listGroupsOfPlay({ interpreter }: Catalog, play: Play): readonly string[] {
   return listImpliedGroups(planForAnyHost(interpreter, play).open().run.listTerms());
 }

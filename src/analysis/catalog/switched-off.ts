@@ -15,6 +15,7 @@ import { findHandler, isNamed, writtenName } from './picked-handlers.js';
 import { listWhens } from './refused-conditions.js';
 import { listNotified, type Stop } from './stops.js';
 import { askShared } from '../host-files/ask-shared.js';
+import { firstOfEach } from '../playbooks/project-files.js';
 
 interface SwitchedOff {
   /** The names that decide whether the task runs, and that nothing in the project sets. */
@@ -42,8 +43,8 @@ export function findSwitchedOff(
 
 /** What a task that the host skips would call. */
 export function listSkippedCalls(catalog: Catalog, step: Step, host: string): readonly Call[] {
-  return askShared({ step, host }, listSkippedCalls, (anyHost) =>
-    listCallsIfRun(catalog.openJob(step as TaskStep, anyHost), listConditions(step)),
+  return askShared({ step, host }, listSkippedCalls, (asked) =>
+    listCallsIfRun(catalog.openJob(step as TaskStep, asked.host), listConditions(step)),
   );
 }
 
@@ -86,5 +87,5 @@ function listConditions(step: Step): readonly OpenCondition[] {
     if (loop?.value.kind !== 'string') return whens;
     return [...whens, { kind: 'loop', written: `${loop.value.value} has items`, inputs: [] }];
   });
-  return [...new Map(all.map((condition) => [condition.written, condition])).values()];
+  return firstOfEach(all, ({ written }) => written);
 }

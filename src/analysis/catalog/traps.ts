@@ -26,6 +26,7 @@ import { findGathering } from './implicit-calls.js';
 import type { Call, Entry, Named, PlayEntries } from './model.js';
 import { getsTo } from './job.js';
 import { listWhens } from './refused-conditions.js';
+import { addIfNew } from '../../base/data/arrays.js';
 
 export type Trap =
   /** No task has a tag that the flags name. `tags` are those that exist. */
@@ -162,6 +163,7 @@ function findSkippedSetters(
     if (reader.kind === 'unknown') return [];
     const { time, run } = reader.step;
     return [...new Set(listNamesRead(reader))].flatMap((name): Trap | [] => {
+      // The tasks that may set the name: `include_vars`, `set_fact` and `register`.
       const loads = run.state.loaded
         .find([name])
         .filter(({ guesses }) =>
@@ -176,9 +178,8 @@ function findSkippedSetters(
         .sort((left, right) => left.time - right.time)
         .at(-1);
       const skipped = setter && listChain(setter).find((step) => isSelected(step) === 'no');
-      if (name === '' || setter === undefined || skipped === undefined || reported.has(name))
+      if (name === '' || setter === undefined || skipped === undefined || !addIfNew(reported, name))
         return [];
-      reported.add(name);
       const how = results.includes(setter) ? 'registers' : 'sets';
       return {
         kind: 'skipped setter',
@@ -192,7 +193,10 @@ function findSkippedSetters(
   });
 }
 
-/** Names the first reader of a fact in each run that has not gathered any yet. */
+/**
+ * For each run of a playbook, names the first task that reads a fact after the tags have skipped gathering, and before
+ * anything has gathered.
+ */
 function findSkippedGathering(plays: readonly PlayEntries[]): readonly Trap[] {
   return [...groupedBy(plays, ({ start }) => start?.step.run.state).values()].flatMap(
     (ofRun): Trap | [] => {
@@ -203,11 +207,11 @@ function findSkippedGathering(plays: readonly PlayEntries[]): readonly Trap[] {
         if (flag !== 'off') skipped ??= { flag, span };
         for (const reader of entries.filter((entry) => entry.kind === 'call')) {
           if (/^(?:setup|gather_facts)$/.test(reader.module)) return [];
-          const fact =
-            skipped &&
-            inputsOfCall(reader).find(({ kind, name }) => kind === 'unset' && isFact(name));
-          if (skipped && fact)
-            return { kind: 'skipped gathering', reader, name: fact.name, ...skipped };
+          if (skipped === undefined) continue;
+          const fact = inputsOfCall(reader).find(
+            ({ kind, name }) => kind === 'unset' && isFact(name),
+          );
+          if (fact) return { kind: 'skipped gathering', reader, name: fact.name, ...skipped };
         }
       }
       return [];

@@ -4,11 +4,9 @@
  * it is assumed to override nothing.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import { anything } from '../../formats/jinja/template-files.js';
-import { textOf } from '../playbooks/fields.js';
 import { isEncrypted, noteWrongKind, type Gap } from '../playbooks/project-files.js';
-import { findRoleFiles } from '../playbooks/roles.js';
+import { findRoleFiles, fileArgument } from '../playbooks/roles.js';
 import { findLoop } from '../playbooks/tasks.js';
 import { notSet, unknownValue } from '../playbooks/value.js';
 import { listIterations, type Pass } from '../plays/loops.js';
@@ -137,17 +135,15 @@ export function mayMeetGap({ gap, step, isMetBy }: GapWrite, host: string): bool
  * since it parses a file only if it needs it.
  */
 export function listBroken(step: Step, host: string): readonly Unknown[] {
-  const isLoading = step.kind !== 'task' || step.task?.action === 'include_vars';
-  if (!isLoading || step.kind === 'end' || !getsTo(step, host)) return [];
+  const isLoading =
+    step.kind === 'task' ? step.task?.action === 'include_vars' : step.kind !== 'end';
+  if (!isLoading || !getsTo(step, host)) return [];
+  const isReported = (gap: Gap): boolean =>
+    gap.kind !== 'encrypted' && !isAbsentOption(gap, step, host);
   const gaps =
     step.kind === 'file'
       ? checkTasks(step)
-      : [
-          ...listVarsGaps(step, host).filter(
-            (gap) => gap.kind !== 'encrypted' && !isAbsentOption(gap, step, host),
-          ),
-          ...checkEntryPoint(step),
-        ];
+      : [...listVarsGaps(step, host).filter(isReported), ...checkEntryPoint(step)];
   return gaps.map((gap) => toUnknown(gap, step));
 }
 
@@ -156,6 +152,7 @@ export function checkTasks({ run, path = '', postponed }: Step): readonly Gap[] 
   const { files } = run.interpreter.project;
   if (isEncrypted(files, path) || files.readIf(path, () => true) === undefined) return [];
   const { root, gap } = files.parseIf(path);
+  // The interpreter has noted the gap itself, unless it has put off parsing the file.
   if (root === undefined) return gap && postponed ? [gap] : [];
   const isList =
     root.kind === 'null' ||
@@ -165,22 +162,12 @@ export function checkTasks({ run, path = '', postponed }: Step): readonly Gap[] 
 
 /** The gap of a role that lacks the file which `tasks_from` names. */
 export function checkEntryPoint({ run, use, kind, node }: Step): readonly Gap[] {
+  if (kind !== 'role' || use === undefined) return [];
   const { files } = run.interpreter.project;
-  const from = kind === 'role' ? textOf(nodeAt(use?.args, 'tasks_from')) : undefined;
-  if (
-    use === undefined ||
-    from === undefined ||
-    findRoleFiles(files, use.role, 'tasks', use.args).length > 0
-  )
-    return [];
-  return [
-    files.note(
-      'missing-file',
-      from,
-      node,
-      `the role \`${use.role.name}\` has no task file \`${from}\``,
-    ),
-  ];
+  const from = fileArgument(use.args, 'tasks');
+  if (from === undefined || findRoleFiles(files, use.role, 'tasks', use.args).length > 0) return [];
+  const message = `the role \`${use.role.name}\` has no task file \`${from}\``;
+  return [files.note('missing-file', from, node, message)];
 }
 
 /** The files of variables that a play, a role or `include_vars` loads, and that were not read. */
@@ -203,6 +190,7 @@ export function listVarsGaps(step: Step, host: string): readonly Gap[] {
   return [state.loaded.find(undefined), state.unread].flatMap((writes) => {
     const write = writes[countWrites(writes, step.time)];
     const stacks = write?.step === step ? write.effects(host).map(({ change }) => change) : [];
+    // A stack with `giveUp` has the candidates of a computed name, of which most are never loaded.
     return stacks.flatMap((stack) => (stack.giveUp ? [] : gapsOf(stack(undefined))));
   });
 }

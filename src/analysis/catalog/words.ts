@@ -12,7 +12,6 @@ import { spellName, type JinjaNode } from '../../formats/jinja/template-files.js
 import { basename } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject, once, memo } from '../../base/data/memo.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { TemplateForm } from '../../formats/jinja/template-files.js';
 import { describeLookup } from '../../formats/jinja/template-files.js';
@@ -36,6 +35,7 @@ import {
   wordOfPattern,
   type Words,
 } from './host-words.js';
+import { isPlainText } from '../playbooks/project-files.js';
 
 export {
   anyGroup,
@@ -143,7 +143,7 @@ function readTemplate(
   // Iterating over a set includes the items that are added meanwhile.
   for (const path of paths) {
     words.add(wordOfPath(files.system.realPath(path)));
-    const text = files.readIf(path, (content) => !isVaultText(content))?.text;
+    const text = files.readIf(path, isPlainText)?.text;
     if (text === undefined) {
       for (const word of unreadCode) words.add(word);
       continue;

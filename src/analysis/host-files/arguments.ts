@@ -13,7 +13,7 @@ import { textAt } from '../playbooks/nodes.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Raw, Value } from '../../formats/jinja/expressions.js';
 import { verdictOf, type Verdict } from '../playbooks/value.js';
-import { openContainer, unknownFor, type Path } from '../templates/convert-value.js';
+import { openContainer, unknownFor, type Path, isKind } from '../templates/convert-value.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { describeFailure, traceWords } from './contents.js';
 import type { Renderer } from './renderer.js';
@@ -133,18 +133,18 @@ function readValue(
   job: ArgumentJob,
   part: ResultPart & { readonly raw: Value },
 ): Argument | undefined {
+  const { engine, failures } = job;
   const { raw: value, written, inputs, depth } = part;
   if (value === null || typeof value === 'string')
     return { kind: 'leaf', segments: [toValueSegment(written, value, inputs)] };
-  if (typeof value === 'object' && value.kind === 'omit') return undefined;
-  if (typeof value === 'object' && !job.engine.isOldCore) {
-    if (value.kind === 'range')
-      job.failures.push(`in \`${showFailingCode(written)}\`, ${bareRange}`);
-    if (value.kind === 'callable')
-      job.failures.push(
-        `\`${showFailingCode(written)}\` is a method, and no value; for a key of that name, write \`['${value.name}']\``,
-      );
-  }
+  if (isKind(value, 'omit')) return undefined;
+  // From 2.19 on, Ansible refuses these two as results.
+  if (isKind(value, 'range') && !engine.isOldCore)
+    failures.push(`in \`${showFailingCode(written)}\`, ${bareRange}`);
+  if (isKind(value, 'callable') && !engine.isOldCore)
+    failures.push(
+      `\`${showFailingCode(written)}\` is a method, and no value; for a key of that name, write \`['${value.name}']\``,
+    );
   if (isWholeEntry(value)) job.wholeEntries.push(value);
   const container = depth < maxDepth ? openContainer(value) : undefined;
   // The keys and the length of a secret are secret too.
@@ -167,6 +167,7 @@ function readValue(
   );
 }
 
+/** Renders a part as one leaf, under the code that leads to it. */
 function renderPart(job: ArgumentJob, { raw, written, inputs }: ResultPart): Argument {
   const segments = render(job, givenTemplate, raw).map((segment) =>
     'written' in segment

@@ -8,8 +8,8 @@ import type { Viewpoint } from '../plays/trace.js';
 export function askShared<T>(
   { step, host }: Viewpoint,
   key: unknown,
-  compute: (host: string) => T,
+  compute: (viewpoint: Viewpoint) => T,
 ): T {
   const { keep, sharing } = step.run.interpreter;
-  return keep(step, key, () => sharing.share(compute))(host);
+  return keep(step, key, () => sharing.share((anyHost) => compute({ step, host: anyHost })))(host);
 }

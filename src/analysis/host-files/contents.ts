@@ -18,7 +18,7 @@ import { keyOfFact } from '../templates/fact-keys.js';
 import { isInjectedFact } from '../templates/run-time-names.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { isGoAt, isInCode, withoutQuotedWords } from '../templates/syntax-errors.js';
-import { nameCulprit } from './name-culprit.js';
+import { nameCulprit, isSpelledOut } from './name-culprit.js';
 import { type Engine, givenTemplate, type Rendering } from './engine.js';
 import {
   inBrackets,
@@ -120,7 +120,9 @@ function toContent(
     message: describeFailure(renderer, result),
     span,
     inputs,
-    missingNames: keepWrittenNames(renderer, [...(lenient?.excused ?? [])], text + failingText),
+    missingNames: [...(lenient?.excused ?? [])].filter((name) =>
+      isSpelledOut(engine, name, text + failingText),
+    ),
     isLimited: result.kind === 'limit',
   } as const;
   if (result.kind !== 'undefined' || lenient === undefined || 'kind' in lenient.result)
@@ -144,17 +146,11 @@ export function traceWords({ scopes }: Renderer, scope: TemplateScope, text: str
   return [decisive('the template', text), inputs];
 }
 
-/** Keeps the names that the code or a variable spells out. Any other may be computed from a secret. */
-export function keepWrittenNames(
-  { engine }: Renderer,
-  names: readonly string[],
-  code: string,
-): readonly string[] {
-  return names.filter((name) => code.includes(name) || engine.isWritten(name));
-}
-
 /** Names the expression that fails, and what is wrong with it. It quotes no value. */
-export function describeFailure({ engine }: Renderer, failure: FileFailure): string {
+export function describeFailure(
+  { engine }: Pick<Renderer, 'engine'>,
+  failure: FileFailure,
+): string {
   const { kind, message, isSafeToShow, subject, place, problem, missingName } = failure;
   if (kind === 'limit') return tooMuchWork.message;
   if (kind === 'syntax') {
@@ -179,7 +175,7 @@ function describeMissing(
   key: string | undefined,
 ): string | undefined {
   const isWritten = (name: string | undefined): name is string =>
-    name !== undefined && (place?.text.includes(name) === true || engine.isWritten(name));
+    name !== undefined && isSpelledOut(engine, name, place?.text);
   if (!isWritten(subject)) return isWritten(key) ? `a value lacks the key \`${key}\`` : undefined;
   return !engine.controller.injectsFacts && isInjectedFact(subject)
     ? `\`${subject}\` is not defined, because \`inject_facts_as_vars\` is off; write \`ansible_facts.${keyOfFact(subject)}\``

@@ -12,7 +12,7 @@ import {
   type Inputs,
   type Segment,
 } from '../../formats/jinja/template-files.js';
-import type { Content, FileWrite, OpenCondition } from './model.js';
+import { type Content, type FileWrite, type OpenCondition, findFormula } from './model.js';
 
 /** They are made from secrets, and must not be shown. */
 export interface Digests {
@@ -97,34 +97,33 @@ function joinInRuns(textOf: (segment: Segment) => string): Digests['ofSegments']
   };
 }
 
+/** Returns a function that hashes a nested list of inputs. Only those of the kinds `decides` and `formula` count. */
 function createInputDigest(ofText: Digests['ofText']): Digests['ofInputs'] {
   const digests = new WeakMap<Input | Inputs, string>();
+  /** Without an operation, a single part keeps its digest, so that the nesting of lists does not count. */
   const join = (operation: string, parts: Inputs): string => {
     const partDigests = parts.map(digest).filter(Boolean);
-    return operation === '' && partDigests.length < 2
-      ? (partDigests[0] ?? '')
-      : ofText(`${operation}(${partDigests.join()})`);
+    if (operation === '' && partDigests.length < 2) return partDigests[0] ?? '';
+    return ofText(`${operation}(${partDigests.join()})`);
   };
   const compute = (part: Input | Inputs): string => {
     if (!('kind' in part)) {
-      // A formula decides in place of the other inputs of its list.
-      const formula = part.findLast((input) => 'kind' in input && input.kind === 'formula');
+      const formula = findFormula(part);
       return formula ? digest(formula) : join('', part);
     }
-    return part.kind === 'formula'
-      ? join(part.text, part.parts ?? []) || (part.name && ofText(part.name))
-      : ofText(`"${part.text}`);
+    // The quote keeps a text apart from an operation.
+    if (part.kind !== 'formula') return ofText(`"${part.text}`);
+    return join(part.text, part.parts ?? []) || (part.name && ofText(part.name));
   };
-  const decides = ({ kind }: Input): boolean => kind === 'decides' || kind === 'formula';
   const digest = (part: Input | Inputs): string => {
-    if ('kind' in part ? !decides(part) : part.length === 0) return '';
-    const earlier = digests.get(part);
-    if (earlier !== undefined) return earlier;
-    // A list that a template changes is among its own inputs.
-    digests.set(part, 'itself');
-    const result = compute(part);
-    digests.set(part, result);
-    return result;
+    const counts =
+      'kind' in part ? part.kind === 'decides' || part.kind === 'formula' : part.length > 0;
+    if (!counts) return '';
+    return memo(digests, part, () => {
+      // A list that a template changes is among its own inputs.
+      digests.set(part, 'itself');
+      return compute(part);
+    });
   };
   return digest;
 }

@@ -212,3 +212,11 @@ export function definedEntries<Key, Value>(
   for (const [key, value] of pairs) if (value !== undefined) map.set(key, value);
   return map;
 }
+
+/**
+ * A *formula* is the input that says what remains of code which is not known. It decides in place of the rest of its
+ * list.
+ */
+export function findFormula(inputs: Inputs): Input | Inputs | undefined {
+  return inputs.findLast((input) => 'kind' in input && input.kind === 'formula');
+}

@@ -18,14 +18,16 @@ export function nameCulprit(engine: Engine, { culprit, place }: FileFailure): st
   if (code === givenName) return '';
   const owner = engine.findOwner(text);
   const isInRenderedText = place?.text === text;
-  // Even the name of a variable may be computed from a secret.
   const isNamed =
-    owner !== undefined &&
-    !isInRenderedText &&
-    (engine.isWritten(owner.name) || place?.text.includes(owner.name) === true);
+    owner !== undefined && !isInRenderedText && isSpelledOut(engine, owner.name, place?.text);
   if (owner?.isSecret === true)
     return isNamed ? `in the template of \`${owner.name}\`, ` : 'in the template of a secret, ';
   return `in \`${showFailingCode(code)}\`${isNamed ? ` of \`${owner.name}\`` : ''}, `;
+}
+
+/** Whether a name is written in `code`, or in the template of a variable. Any other name may be computed from a secret. */
+export function isSpelledOut(engine: Engine, name: string, code?: string): boolean {
+  return code?.includes(name) === true || engine.isWritten(name);
 }
 
 const stringLiteral = /'(?:[^'\\]|\\.)*'?|"(?:[^"\\]|\\.)*"?/gs;

@@ -16,6 +16,8 @@ import {
 } from '../../formats/jinja/template-files.js';
 import type { Templates } from '../templates/convert-value.js';
 import type { Engine } from './engine.js';
+import { memo } from '../../base/data/memo.js';
+import { findFormula } from './model.js';
 
 const pinning = 'evaluate once';
 const label = decisive('the time at which it is evaluated', pinning);
@@ -44,18 +46,16 @@ const answers = new WeakMap<Input | Inputs, boolean>();
 /** Whether the inputs include volatile code. What an earlier `set_fact` has pinned does not count. */
 function isVolatile(part: Input | Inputs): boolean {
   if ('kind' in part && part.parts === undefined) return part === volatile;
-  const earlier = answers.get(part);
-  if (earlier !== undefined) return earlier;
-  // Lists may contain each other.
-  answers.set(part, false);
-  const answer = listDeciding(part).some(isVolatile);
-  answers.set(part, answer);
-  return answer;
+  return memo(answers, part, () => {
+    // Lists may contain each other.
+    answers.set(part, false);
+    return listDeciding(part).some(isVolatile);
+  });
 }
 
 /** The inputs inside a part that decide its value. In a list with a formula, only that formula does. */
 function listDeciding(part: Input | Inputs): Inputs {
   if ('kind' in part) return part.text === pinning ? [] : (part.parts ?? []);
-  const last = part.findLast((input) => 'kind' in input && input.kind === 'formula');
+  const last = findFormula(part);
   return last ? [last] : part;
 }

@@ -41,6 +41,7 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
   const loop = findLoop(step.task);
   if (loop === undefined) return { passes: [{ index: 0, locals: new Map() }], inputs: [] };
   const scope = scopes.open({ step, host, ignoresKeywords: true });
+  /** Reading an item counts as reading what the loop has read. */
   const withInputs = (raw: Raw, inputs: Inputs): Raw =>
     deferred(() => {
       engine.note(inputs);

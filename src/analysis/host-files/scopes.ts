@@ -38,7 +38,9 @@ export interface Scopes extends Tracer {
   readonly hasReadHostvars: (step: Step) => boolean;
 }
 
-/** `finderOf` gives the files that the lookups of a step read. */
+/**
+ * `finderOf` gives the files that the lookups of a step read. `findShared` gives the cached trace of an earlier task.
+ */
 export function createScopes(
   engine: Engine,
   finderOf: ScopeContext['finderOf'],
@@ -48,7 +50,10 @@ export function createScopes(
   const lookupsOfLoops = new Map<Step, Map<string, WrittenValues>>();
   const open: Scopes['open'] = (viewpoint, locals) => {
     const { step, host } = viewpoint;
-    if (locals === undefined && !(viewpoint.ignoresKeywords && hasKeywordVariables(step)))
+    // A loop does not see the variables that keywords such as `remote_user` set.
+    const isPlain =
+      locals === undefined && !(viewpoint.ignoresKeywords && hasKeywordVariables(step));
+    if (isPlain)
       return memo(
         memo(plainScopes, step, () => new Map()),
         host,
@@ -141,7 +146,10 @@ function openTask(
   return scope;
 }
 
-/** The input that tells the hole of `ansible_os_family` from that of `ansible_facts.os_family`, if `inject_facts_as_vars` is off. */
+/**
+ * With `inject_facts_as_vars` off, `ansible_os_family` is undefined while `ansible_facts.os_family` is not. This input
+ * makes their holes differ.
+ */
 export const missedFact = decisive('what it gets for a fact', 'a fact that is no variable');
 
 /** Records that a template has missed a name. `otherHost` is empty unless it was read through `hostvars`. */

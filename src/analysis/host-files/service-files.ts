@@ -3,7 +3,6 @@
  * drop-ins of systemd. They need no playbook, so their templates see the variables of an empty play.
  */
 import { dirname, resolve } from 'node:path';
-import { memo } from '../../base/data/memo.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { nowhere } from '../../base/source/source.js';
 import { listIncludeFolders } from '../../inventory/load/included-templates.js';
@@ -13,7 +12,7 @@ import { hidesContent } from '../../inventory/model/service-files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { mapAt } from '../playbooks/nodes.js';
 import { planForAnyHost } from '../plays/run-playbooks.js';
-import type { Interpreter, Step } from '../plays/trace.js';
+import type { Interpreter, Step, Viewpoint } from '../plays/trace.js';
 import { endOf } from '../traces/steps.js';
 import { copyFile, renderTemplate, renderTemplateAt } from './contents.js';
 import type { Renderer } from './renderer.js';
@@ -28,6 +27,7 @@ import {
 } from './model.js';
 import { createScopes } from './scopes.js';
 import { notReadable, openSources, type Access } from '../plays/sources.js';
+import { askShared } from './ask-shared.js';
 
 interface ConfigWriter {
   /** The step whose variables the templates of services see. */
@@ -43,32 +43,25 @@ export function openConfigWriter(
 ): ConfigWriter {
   const inventoryFolder = dirname(inventory.loaded?.inventory.path ?? inventory.path);
   const { playbookFolder } = inventory.readSettings(undefined);
-  const { project, sharing } = interpreter;
+  const { project } = interpreter;
   const folder = project.openFolder(playbookFolder ?? inventoryFolder);
   const play = { name: undefined, node: mapAt(nowhere, []), folder, importVars: [] };
   const step = endOf(planForAnyHost(interpreter, play).run());
   const engine = engineOf(step.run);
-  const writers = new Map<Config, (host: string) => FileWrite>();
-  const openWriter = (placed: PlacedConfig): ((host: string) => FileWrite) => {
+  const write = (placed: PlacedConfig, viewpoint: Viewpoint): FileWrite => {
     const { template = { file: undefined, source: placed.config.source } } = placed.config;
-    const folders = listIncludeFolders(template, { inventoryFolder, playbookFolder });
     const locate = (_subfolder: string, name: string): string | undefined =>
-      folders
+      listIncludeFolders(template, { inventoryFolder, playbookFolder })
         .flatMap((base) => [resolve(base, 'files', name), resolve(base, name)])
         .find((path) => project.files.system.kindOf(path));
-    return sharing.share((host) => {
-      const sources = openSources(access, { locate, home: undefined }, engine.note);
-      return writeConfig(
-        { access, engine, scopes: createScopes(engine, () => () => sources), sources },
-        placed,
-        step,
-        host,
-      );
-    });
+    const sources = openSources(access, { locate, home: undefined }, engine.note);
+    const scopes = createScopes(engine, () => () => sources);
+    return writeConfig({ access, engine, scopes, sources }, placed, viewpoint);
   };
   return {
     step,
-    write: (placed, host) => memo(writers, placed.config, () => openWriter(placed))(host),
+    write: (placed, host) =>
+      askShared({ step, host }, placed.config, (viewpoint) => write(placed, viewpoint)),
   };
 }
 
@@ -110,13 +103,12 @@ export function placeConfigs(
 function writeConfig(
   renderer: Renderer,
   { config, ...placed }: PlacedConfig,
-  step: Step,
-  host: string,
+  viewpoint: Viewpoint,
 ): FileWrite {
   const { engine, sources, scopes } = renderer;
   const { source } = placed;
   const render = (): Content => {
-    const scope = scopes.open({ step, host });
+    const scope = scopes.open(viewpoint);
     const { inline, isLiteral } = config.template ?? {};
     if (inline !== undefined && isLiteral)
       return { kind: 'copy', segments: [{ kind: 'text', text: inline.value }] };

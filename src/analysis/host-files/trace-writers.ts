@@ -49,6 +49,7 @@ import { findFirstHosts } from '../plays/writes.js';
 import type { PlayLayer, Stack } from '../plays/written-layers.js';
 import { unknownFor } from '../templates/convert-value.js';
 import type { TemplateScope } from '../templates/scopes.js';
+import { askShared } from './ask-shared.js';
 
 export interface Tracer {
   /** The scope of a step on a host. `locals` beat all variables. */
@@ -197,7 +198,7 @@ const indexRepeats = oncePerObject(({ steps }: PlayRun): ReadonlyMap<Step, numbe
   return new Map(repeats.flatMap((alike) => alike.map((step, index) => [step, index] as const)));
 });
 
-/** To a module, `yes` and `true` are the same argument, and so are `80` and `"80"`. */
+/** Gives an argument one spelling. To a module, `yes` and `true` are the same, and so are `80` and `"80"`. */
 function withPlainSpelling(node: Node, key: string): Node {
   if (key === 'mode' && node.kind === 'int')
     return textAt(node, node.value.toString(8).padStart(4, '0'));
@@ -207,24 +208,19 @@ function withPlainSpelling(node: Node, key: string): Node {
   return text === node.value ? node : textAt(node, text);
 }
 
-/** The text of a scalar as an argument in the form `key=value`. */
+/** Spells each word for a boolean as `true` or `false`. Any other text stays as it is. */
 export function spellingOf(text: string): string {
   if (/^(?:yes|true|on)$/i.test(text)) return 'true';
   return /^(?:no|false|off)$/i.test(text) ? 'false' : text;
 }
 
-/**
- * The conditions of a task that only a run decides, or undefined if the host skips it. They are cached, since each
- * later task that reads what it sets asks again.
- */
-const doubtsOf = oncePerObject((step: Step) =>
-  step.run.interpreter.sharing.share((host) => findTaskDoubts(step as TaskStep, host)),
-);
-
 /** The trace of the open conditions of a task, and of the includes around it. */
 function traceConditions(tracer: Tracer, viewpoint: Viewpoint): Inputs {
   const { step, host } = viewpoint;
-  const doubts = doubtsOf(step)(host);
+  // This is cached, since each later task that reads what the task sets asks again.
+  const doubts = askShared(viewpoint, traceConditions, (asked) =>
+    findTaskDoubts(step as TaskStep, asked.host),
+  );
   if (doubts === undefined) return [decisive('', 'skipped')];
   return describeDoubts(viewpoint, doubts).flatMap(({ written, when, include }): Inputs => {
     if (when === undefined)
@@ -246,6 +242,7 @@ export function traceVariable(tracer: Tracer, viewpoint: Viewpoint, name: string
   const { step, host } = viewpoint;
   const { below, above } = listLayers(step, host, [name]).possible;
   const layers = [...below, ...askView(viewpoint, (view) => view.listLayers(name)), ...above];
+  // The layers below this one cannot affect the value.
   const winner = layers.findLastIndex(
     ({ condition, hidesLower, vars, combines }) =>
       vars.entries.length > 0 &&
@@ -304,7 +301,7 @@ function traceLayer(tracer: Tracer, viewpoint: Viewpoint, name: string, layer: P
     settings,
     holds.flatMap((path) => files.parseIf(path).root ?? []),
   ].flat();
-  // A fact chooses among groups, or among files such as `Debian.yml`, by their names.
+  // If a fact chooses among groups, or among files such as `Debian.yml`, their names count too.
   const isChosen = condition !== undefined && /^(?:include_vars|vars_files|host)$/.test(kind);
   return [
     written === undefined || written.kind === 'unknown' ? decisive('', name) : [],
@@ -327,6 +324,7 @@ function listSetters(viewpoint: Viewpoint, name: string): readonly Write<unknown
 
   for (const write of listWritesOf(viewpoint.step, name).toReversed()) {
     visitChanges([write], viewpoint, (change, isCertain) => {
+      // The change is the files of an `include_vars`, or the variables of another task.
       const sets =
         typeof change === 'function'
           ? (change as Stack)([name]).some(({ isUnread }) => !isUnread)
@@ -334,6 +332,7 @@ function listSetters(viewpoint: Viewpoint, name: string): readonly Write<unknown
       if (sets) writes.push({ ...write, isCertain });
       return sets;
     });
+    // A file of `include_vars` hides no earlier `set_fact`, so only a certain fact ends the search.
     if (writes.at(-1)?.isCertain === true && facts.namesOf(write as Write<never>)) break;
   }
   return writes;

@@ -51,6 +51,7 @@ const decidedLoops = oncePerObject((_engine: Engine) =>
   oncePerObject((_step: Step) => new Map<string, boolean | Inputs>()),
 );
 
+/** Caches a trace by its key. */
 function traceOnce<T>(traces: Map<string, T | Inputs>, key: string, trace: () => T): T | Inputs {
   const earlier = traces.get(key);
   if (earlier !== undefined) return earlier;
@@ -129,6 +130,7 @@ export function createTracer(
   return tracer;
 }
 
+/** The trace of a written value: its text, and all that its templates read. */
 function traceValue(engine: Engine, scope: TemplateScope, name: string, node: Node): Inputs {
   engine.effort.traces++;
   if (isSensitive(node) || !containsTemplate(node)) return [decisive(name, keyOfValue(node))];

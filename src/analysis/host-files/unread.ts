@@ -15,7 +15,7 @@ import type { PlayRun, Step, Viewpoint } from '../plays/trace.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import type { Project } from '../playbooks/model.js';
-import type { Gap } from '../playbooks/project-files.js';
+import { type Gap, firstOfEach } from '../playbooks/project-files.js';
 import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
 import { listAssigned } from '../playbooks/tasks.js';
 import { askView } from '../plays/membership.js';
@@ -76,19 +76,13 @@ function listMetGaps(run: PlayRun, host: string): readonly Gap[] {
   for (let index = 0; index <= run.index; index++) count += runs[index]?.gaps.length ?? 0;
   return keep(run.gaps, count, () =>
     sharing.share((asked) =>
-      keepDistinct(
-        listGapsUpTo(run)
-          .filter(({ isMetBy }) => isMetBy(asked))
-          .map(({ gap }) => gap),
+      // A play may have hundreds of gaps, and each undefined name keeps the list. So one stands for all that are not encrypted.
+      firstOfEach(
+        listGapsUpTo(run).flatMap(({ isMetBy, gap }) => (isMetBy(asked) ? gap : [])),
+        (gap) => (gap.kind === 'encrypted' ? gap : 'other'),
       ),
     ),
   )(host);
-}
-
-/** The encrypted files, and one gap for all others. A play may have hundreds, and each undefined name keeps the list. */
-function keepDistinct(gaps: readonly Gap[]): readonly Gap[] {
-  const firstOther = gaps.find(({ kind }) => kind !== 'encrypted');
-  return gaps.filter((gap) => gap.kind === 'encrypted' || gap === firstOther);
 }
 
 function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
@@ -165,6 +159,6 @@ export function hasUnread(step: Step, host: string): boolean {
   return askShared(
     { step, host },
     hasUnread,
-    (anyHost) => listUnreadFiles({ step, host: anyHost }, true).length > 0,
+    (viewpoint) => listUnreadFiles(viewpoint, true).length > 0,
   );
 }

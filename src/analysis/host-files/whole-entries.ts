@@ -17,10 +17,10 @@ import {
   openContainer,
   templateOf,
   type FoundTemplate,
+  isKind,
 } from '../templates/convert-value.js';
 import { hostsOfEntries, type TemplateScope } from '../templates/scopes.js';
-import { describeFailure, keepWrittenNames } from './contents.js';
-import type { Renderer } from './renderer.js';
+import { describeFailure } from './contents.js';
 import { createEngine, givenExpression, type Engine } from './engine.js';
 import { createScopes } from './scopes.js';
 import type { FileFailure } from '../../formats/jinja/template-files.js';
@@ -42,33 +42,37 @@ const maxDepth = 12;
 
 /** Whether a value is `hostvars` itself, or the entry of a host in it. */
 export function isWholeEntry(value: Value): boolean {
-  if (typeof value !== 'object' || value?.kind !== 'dict') return false;
-  return hostsOfEntries.has(value) || value.listKnownValues !== undefined;
+  return (
+    isKind(value, 'dict') && (hostsOfEntries.has(value) || value.listKnownValues !== undefined)
+  );
 }
 
 /** The whole entries in a value. `open` evaluates a placeholder. A template inside the value counts only if it names `hostvars`. */
 export function listWholeEntries(raw: Raw, open: (raw: Raw) => Value, depth = 0): readonly Value[] {
-  if (typeof raw !== 'object' || raw === null || raw.kind === 'unknown' || depth > maxDepth)
-    return [];
+  if (isKind(raw, 'unknown') || depth > maxDepth) return [];
   const text = templateOf(raw);
   if (text !== '' && !text.includes('hostvars')) return [];
-  const value = raw.kind === 'template' ? open(raw) : raw;
+  const value = isKind(raw, 'template') ? open(raw) : raw;
   if (isWholeEntry(value)) return [value];
   const parts = openContainer(value)?.parts ?? [];
   return parts.flatMap(([, part]) => listWholeEntries(part, open, depth + 1));
 }
 
 /** The broken variables in one result of `listWholeEntries`. All hosts that run the step share the answer. */
-export function listBrokenIn(renderer: Renderer, step: Step, entry: Value): readonly BrokenEntry[] {
-  if (typeof entry !== 'object' || entry?.kind !== 'dict') return [];
-  const search = searchesOf(renderer.engine)(step);
+export function listBrokenIn(
+  task: { readonly engine: Engine; readonly step: Step },
+  entry: Value,
+): readonly BrokenEntry[] {
+  if (!isKind(entry, 'dict')) return [];
+  const { step } = task;
+  const search = searchesOf(task.engine)(step);
   return memo(search.results, entry, () => {
     const host = hostsOfEntries.get(entry);
     if (host !== undefined)
-      return step.run.interpreter.sharing.apart(() => listBrokenOf(renderer, search, step, host));
+      return step.run.interpreter.sharing.apart(() => listBrokenOf(search, step, host));
     // One host is enough to name, and the others would only use up the limit.
     for (const ofHost of entry.listKnownValues?.() ?? []) {
-      const broken = listBrokenIn(renderer, step, ofHost as Value);
+      const broken = listBrokenIn(task, ofHost as Value);
       if (broken.length > 0) return broken;
     }
     return [];
@@ -95,12 +99,7 @@ const searchesOf = oncePerObject(({ controller }: Engine) => {
   }));
 });
 
-function listBrokenOf(
-  renderer: Renderer,
-  search: EntrySearch,
-  step: Step,
-  host: string,
-): readonly BrokenEntry[] {
+function listBrokenOf(search: EntrySearch, step: Step, host: string): readonly BrokenEntry[] {
   if (search.templatesLeft <= 0) return [];
   const { engine } = search;
   const viewpoint = { step, host };
@@ -113,13 +112,12 @@ function listBrokenOf(
   const broken = templates.slice(0, search.templatesLeft).flatMap((template) => {
     const result = findUndefinedIn(engine, scope, template);
     if (result === undefined) return [];
-    const withEngine = { ...renderer, engine };
-    const names = result.subject === undefined ? [] : [result.subject];
+    const { subject } = result;
     const variable = `\`${String(template.path[2])}\` of \`${host}\``;
     return {
       template,
-      message: `a whole entry of \`hostvars\` is evaluated, and in ${variable}, ${describeFailure(withEngine, result)}`,
-      missingNames: keepWrittenNames(withEngine, names, ''),
+      message: `a whole entry of \`hostvars\` is evaluated, and in ${variable}, ${describeFailure(search, result)}`,
+      missingNames: subject !== undefined && engine.isWritten(subject) ? [subject] : [],
     };
   });
   search.templatesLeft -= templates.length;

@@ -28,6 +28,7 @@ import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 import { originOfResult, type Origin } from './origin.js';
 import { listParts } from '../../formats/yaml/walk.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
 /** The keys and list indexes that lead to a value, beginning with the variable. */
 export type Path = readonly (string | number)[];
@@ -89,7 +90,7 @@ export function listTemplates(node: Node, path: Path): readonly FoundTemplate[] 
   const visit = (child: Node, key: string | number): readonly FoundTemplate[] =>
     listTemplates(child, isSensitive(node) ? path : [...path, key]);
   if (node.kind === 'list') return node.items.flatMap(visit);
-  return node.kind === 'map' ? node.entries.flatMap(({ key, value }) => visit(value, key)) : [];
+  return entriesOf(node).flatMap(({ key, value }) => visit(value, key));
 }
 
 export function unknownBecause(obstacle: Obstacle): Unknown {
@@ -212,7 +213,17 @@ function watchReads(
 
 /** The text that `deferred` was given. It is empty for any other value. */
 export function templateOf(raw: Raw): string {
-  return typeof raw === 'object' && raw?.kind === 'template' ? raw.text : '';
+  return isKind(raw, 'template') ? raw.text : '';
+}
+
+type RawObject = Extract<Raw, object>;
+
+/** Whether a value of the engine is of a kind such as `dict` or `omit`. Scalars have no kind. */
+export function isKind<Kind extends RawObject['kind']>(
+  raw: Raw | undefined,
+  kind: Kind,
+): raw is RawObject & { readonly kind: Kind } {
+  return typeof raw === 'object' && raw?.kind === kind;
 }
 
 function findSecrecyFlag(
@@ -278,11 +289,11 @@ export interface Container {
  * with keys that are not texts.
  */
 export function openContainer(value: Value): Container | undefined {
-  if (typeof value !== 'object' || value === null) return undefined;
-  if (value.kind === 'list' || value.kind === 'tuple')
+  if (isKind(value, 'list') || isKind(value, 'tuple'))
     return { kind: 'list', parts: value.items.map((item) => ['', item]) };
-  const isLoaded: boolean = value.kind === 'dict' && value.entries instanceof Map;
-  if (value.kind !== 'dict' || !isLoaded) return undefined;
+  if (!isKind(value, 'dict')) return undefined;
+  const isLoaded: boolean = value.entries instanceof Map;
+  if (!isLoaded) return undefined;
   const parts = [...value.entries.values()].flatMap(({ key, value: part }) =>
     typeof key === 'string' ? [[key, part] as const] : [],
   );

@@ -1,7 +1,11 @@
 /**
- * Evaluates the templates in variables as ansible-core 2.19 and later do, without running anything.
- * A template is evaluated once for each host. If the next host gives it the same values, the result
- * is reused. One evaluator serves a whole command, which therefore shares the engine's limits.
+ * Evaluates the templates in variables as ansible-core 2.19 and later do, without running anything. For `url:
+ * "https://{{ domain }}"` on one host, it returns an `Evaluation`: the value, or the reason why it is not known, and
+ * whether a secret was read.
+ *
+ * Each template is evaluated in a *frame*, which records what it reads (`frames.ts`), once for each *scope*, the
+ * variables of one host (`scopes.ts`). If the next host gives it the same values, the result is reused. One evaluator
+ * serves a whole command, which therefore shares the limits of the Jinja engine.
  */
 import { asSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
@@ -54,7 +58,7 @@ import type { Evaluation, Lookup, TemplateInventory } from './template-inventory
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 
-export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'> {
+export interface Evaluator extends Pick<State, 'openScope' | 'scopeInHostvars'> {
   readonly inventory: TemplateInventory;
   /** Evaluates a value of a host with all its templates. `path` names it in the chain of a cycle. */
   readonly evaluate: (scope: TemplateScope, node: Node, path: Path) => Evaluation;
@@ -132,13 +136,10 @@ function openEvaluator(
   trial?: Trial,
 ): Evaluator {
   const state = createState(inventory, options, trial);
-  const { interpreter, stack, lookUp, openScope, scopeInHostvars, listPaths, isWritten } = state;
+  const { interpreter, stack, lookUp } = state;
   return {
+    ...state,
     inventory,
-    openScope,
-    scopeInHostvars,
-    listPaths,
-    isWritten,
     parts: { ...state, finish: (span, action) => finish(state, span, action) },
     listLookups: (scope, node) => {
       const { lookups = [], indirect = [] } = scope.frames.get(node) ?? {};
@@ -230,6 +231,7 @@ function evaluateTemplate(
     deferred(() => {
       const value = resolve(state, scope, node, path);
       frame = scope.frames.get(node);
+      // If the frame has its result already, null spares resolving the value again.
       return frame?.evaluation === undefined ? value : null;
     }),
   );
@@ -286,6 +288,7 @@ function resolve(state: State, scope: TemplateScope, node: StringNode, path: Pat
   }
   inherit(reader, frame);
   const { value = null, unknown } = frame;
+  // The result of `db_password: "{{ word }}"` is a password, although `word` is not.
   if ((typeof value === 'string' || typeof value === 'bigint') && state.isPasswordName(path))
     reader.hasPassword ||= isPlainSecret(String(path.at(-1)), {
       kind: 'unsafe',

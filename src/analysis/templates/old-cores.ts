@@ -15,7 +15,7 @@ import {
 } from '../../formats/jinja/expressions.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { OldCore } from './controller.js';
-import { isTemplate } from './convert-value.js';
+import { isTemplate, isKind } from './convert-value.js';
 import type { Frame } from './frames.js';
 import { globalNames, type TemplateScope } from './scopes.js';
 import { isOldCoreNote, type ResultNote } from './notes.js';
@@ -75,10 +75,6 @@ export function differsOn(core: OldCore, rendered: Rendered, { lookups }: Frame)
 /** Up to 2.18, the lookup fails for an undefined value even if nothing uses it, or else takes its default. */
 function failsAtOnce({ value, hasDefault }: LookedUp): boolean {
   return value === undefined ? !hasDefault : isKind(value, 'undefined');
-}
-
-function isKind(value: Raw | undefined, kind: string): boolean {
-  return typeof value === 'object' && value?.kind === kind;
 }
 
 /** Matches the methods and filters that give tuples, which an old core prints as `(1, 2)`. */

@@ -109,7 +109,10 @@ function readGroup({ inventory }: Evaluator, scope: TemplateScope, group: string
     : { kind: 'missing', scope, path, obstacle: undefined };
 }
 
-/** Follows the keys as far as the value is written as a public map or list. */
+/**
+ * The read of a variable and of keys below it. It follows the keys as far as the value is written as a map or list that
+ * is no secret.
+ */
 function readPath(
   { inventory }: Evaluator,
   scope: TemplateScope,

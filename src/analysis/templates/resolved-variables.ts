@@ -133,15 +133,13 @@ export interface WholeInventory extends Pick<
 }
 
 export function toTemplateInventory(
-  { listAll, viewAll, files, playbookDir, controller }: WholeInventory,
+  { listAll, viewAll, ...settings }: WholeInventory,
   listPlayNotes?: ListPlayNotes,
 ): TemplateInventory {
   const view = once(viewAll);
   const hosts = once(() => new Map(view().hosts.map((host) => [host.host.name, host])));
   return {
-    files,
-    playbookDir,
-    controller,
+    ...settings,
     read: once(() => {
       const all = listAll();
       const listed = all.listed ?? all;

@@ -36,6 +36,7 @@ export function findRunTimeObstacle(
 ): Obstacle | undefined {
   const isCopied = taskVariables !== undefined && hasAlias(name, taskVariables);
   if (!isCopied && optionalSetting.test(name)) return undefined;
+  // Only a task gets defaults for these.
   if (taskVariables === undefined && /^ansible_(?:(?:ssh_)?host|connection)$/.test(name))
     return undefined;
   if (isCopied || setByPlay.test(name))
@@ -44,13 +45,14 @@ export function findRunTimeObstacle(
       message: `\`${name}\` is only set while a play runs`,
       subject: name,
     };
-  return factPrefix.test(name) ? describeFact(name) : undefined;
+  return looksLikeFact(name) ? describeFact(name) : undefined;
 }
 
 export function describeFact(name: string): Obstacle {
   return { kind: 'fact', message: `\`${name}\` is a fact`, subject: name };
 }
 
+/** Whether a name is that of a fact, and not one that Ansible or the user sets. */
 export function isFact(name: string): boolean {
   return factPrefix.test(name) && !optionalSetting.test(name) && !setByPlay.test(name);
 }
@@ -75,7 +77,7 @@ export function hasAlias(name: string, variables: HostVariables): boolean {
 
 /** Whether gathering facts replaces a variable of this name. */
 export function isCommonFact(name: string): boolean {
-  return name.startsWith('ansible_') && commonFact.test(name);
+  return commonFact.test(name);
 }
 
 /** Whether the name starts as those of facts do. It may still be a setting, or a variable of the project. */

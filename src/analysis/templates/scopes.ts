@@ -147,7 +147,7 @@ export function createScopes(inventory: TemplateInventory, hooks: EvaluatorHooks
   };
 }
 
-/** The variables that Ansible adds, which no variable of the user can replace. */
+/** The value of a magic variable. Undefined for any other name, and if a variable of the user replaces it. */
 function findMagic(context: ScopeContext, scope: TemplateScope, name: string): Raw | undefined {
   const given = scope.variables.getMagic?.(name);
   if (given !== undefined) return context.convert(given, [name], scope);
@@ -183,6 +183,7 @@ function findGivenFact(context: ScopeContext, scope: TemplateScope, name: string
 /** Whether a template gets Ansible's value of a name, whatever the host's variables say. */
 export function isMagic({ isTask, variables }: TemplateScope, name: string): boolean {
   if (!isOwnName(name)) return false;
+  // Most of Ansible's names beat all variables, though a role has more of them than a task, and a task more than `hostvars`.
   if (isSetOnTop(name, 'role')) return isSetOnTop(name, isTask ? 'task' : 'hostvars');
   return variables.replacesMagic?.(name) !== true;
 }
@@ -221,9 +222,11 @@ function find(
   if (!isListOrMap(node)) return context.convert(node, [name], scope);
   if (context.inventory.controller?.oldCore !== undefined)
     frame.readsDiffering ||= context.trial?.failsAsWhole(scope, name) === true;
-  return memo((scope.converted ??= new Map<string, Raw>()), name, () =>
-    context.convert(node, [name], scope),
-  );
+  return convertOnce(scope, name, () => context.convert(node, [name], scope));
+}
+
+function convertOnce(scope: TemplateScope, name: string, convert: () => Raw): Raw {
+  return memo((scope.converted ??= new Map<string, Raw>()), name, convert);
 }
 
 /** Notes where Ansible replaces a variable that is set. */
@@ -235,6 +238,7 @@ function noteReplacements(scope: TemplateScope, name: string, frame: Frame): voi
   frame.readsDiffering ||= name === 'omit';
 }
 
+/** The value of a name that the host lacks. Ends the evaluation if only a run has it. */
 function findUnset(scope: TemplateScope, name: string, frame: Frame): string | undefined {
   // We generate a template for the path of the ssh socket of a jump host. Ansible evaluates it for the connection,
   // before it fills in the connection variables that a host lacks.
@@ -280,7 +284,7 @@ export const hostsOfEntries = /* @__PURE__ */ new WeakMap<object, string>();
 /** `vars`, or the entry of a host in `hostvars`. Its keys include facts, so it cannot be listed. */
 function allVariables(context: ScopeContext, scope: TemplateScope): Raw {
   const host = scope.isTask ? undefined : scope.host;
-  return memo((scope.converted ??= new Map<string, Raw>()), '', () => {
+  return convertOnce(scope, '', () => {
     const variables = lazyDict(
       (name) => {
         (context.current().indirect ??= []).push({ name, host });

@@ -8,11 +8,12 @@ import type { FileFailure } from '../../../formats/jinja/template-files.js';
 import type { Doubt } from '../../plays/open-conditions.js';
 import { parseWhen } from '../../templates/decide-condition.js';
 import type { TemplateScope } from '../../templates/scopes.js';
-import { describeFailure, keepWrittenNames } from '../../host-files/contents.js';
+import { describeFailure } from '../../host-files/contents.js';
 import type { Items } from '../../host-files/read-items.js';
 import { type Fault, expressionFault } from './model.js';
 import { findWrongInCondition } from './wrong-words.js';
 import type { TaskJob } from '../job.js';
+import { isSpelledOut } from '../../host-files/name-culprit.js';
 
 /** The fault of the first open `when` of a task, if nothing else is in doubt. */
 export function findFailingCondition(
@@ -87,7 +88,12 @@ export function listSubjects(failure: FileFailure | undefined): readonly string[
 }
 
 /** Of the names and keys that a task lacks, keeps the variables whose names are safe to show. */
-export function keepUndefined(job: TaskJob, names: readonly string[]): readonly string[] {
-  const unset = job.scopes.unsetAt(job.step);
-  return keepWrittenNames(job, names, job.step.node.source.text).filter((name) => unset.has(name));
+export function keepUndefined(
+  { engine, scopes, step }: TaskJob,
+  names: Iterable<string>,
+): readonly string[] {
+  const unset = scopes.unsetAt(step);
+  return [...names].filter(
+    (name) => unset.has(name) && isSpelledOut(engine, name, step.node.source.text),
+  );
 }

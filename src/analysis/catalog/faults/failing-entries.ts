@@ -47,7 +47,7 @@ const evaluatesTerms: ReadonlySet<string> = new Set(['nested', 'together']);
  */
 export function findFailingEntry(job: TaskJob, entries: readonly Value[]): Fault | undefined {
   if (!isNewCore(job.engine.controller)) return undefined;
-  const [broken] = entries.flatMap((entry) => listBrokenIn(job, job.step, entry));
+  const [broken] = entries.flatMap((entry) => listBrokenIn(job, entry));
   return broken && toEntryFault(job, broken);
 }
 
@@ -103,7 +103,7 @@ function listBrokenInItem(job: TaskJob, pass: Pass<Raw>): readonly BrokenEntry[]
     return 'value' in result ? result.value : null;
   };
   const entries = engine.evaluate(() => listWholeEntries(item, open)) ?? [];
-  return entries.flatMap((entry) => listBrokenIn(job, job.step, entry));
+  return entries.flatMap((entry) => listBrokenIn(job, entry));
 }
 
 /** Returns a function that tests once for each template whether the variables of the task leave it undefined too. */

@@ -42,7 +42,7 @@ export function findFailingKeyword(
     const [message] = failures;
     if (message === undefined) continue;
     const code = isRedacted(node) ? undefined : textOf(node);
-    const missingNames = keepUndefined(job, [...excused]);
+    const missingNames = keepUndefined(job, excused);
     return expressionFault(message, step.node, { code, missingNames });
   }
   return undefined;

@@ -1,8 +1,6 @@
 /** The fault of a call that always reports a change, and notifies a handler which its play does not have. */
-import { oncePerObject } from '../../../base/data/memo.js';
 import { itemsOf, stringsIn } from '../../playbooks/fields.js';
 import { handlersOfPlay } from '../../playbooks/handlers.js';
-import type { Play, Project } from '../../playbooks/model.js';
 import { isTemplated } from '../../jinja/name-pattern.js';
 import { findKeyword } from '../../plays/conditions.js';
 import type { Step } from '../../traces/steps.js';
@@ -26,7 +24,10 @@ export function findMissingHandler(call: Call): Fault | undefined {
   return name === undefined ? undefined : toFault({ kind: 'missing handler', name }, step.node);
 }
 
-/** Ansible looks for the handler only after a change. Most modules make none on a host that is up to date. */
+/**
+ * Whether a call reports a change in every run. Ansible looks for the handler only after one, and most modules make
+ * none on a host that is up to date.
+ */
 function alwaysChanges({ module, args, keywords }: Call): boolean {
   return (
     /^(?:command|shell|raw|script)$/.test(module) &&
@@ -35,11 +36,11 @@ function alwaysChanges({ module, args, keywords }: Call): boolean {
   );
 }
 
-const handlersByPlay = oncePerObject((project: Project) =>
-  oncePerObject((play: Play) => handlersOfPlay(project, play)),
-);
-
 /** The handlers of all services share one play, so that of one service lacks the others. */
 function mayHaveHandler({ run, play }: Step, name: string): boolean {
-  return play.service !== undefined || handlersByPlay(run.interpreter.project)(play).mayHave(name);
+  const { keep, project } = run.interpreter;
+  return (
+    play.service !== undefined ||
+    keep(play, handlersOfPlay, () => handlersOfPlay(project, play)).mayHave(name)
+  );
 }

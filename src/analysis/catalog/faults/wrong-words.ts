@@ -71,6 +71,9 @@ function isCertain(word: WrongWord): boolean {
   return word.module !== 'copy' && word.module !== 'template';
 }
 
+/**
+ * The wrong words among the module of a task and the given arguments. A module whose name is a template is not checked.
+ */
 function checkAt(step: TaskStep, args: CheckedCall['args']): readonly WrongWord[] {
   const { writtenModule, module } = callOf(step.task);
   if (module === 'include' || !/^[\w.]+$/.test(module)) return [];
