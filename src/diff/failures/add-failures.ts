@@ -1,4 +1,7 @@
-/** Gives the differences the failures of their new calls, before anything is worded. */
+/**
+ * Judges each call of the new side that has a fault, and adds the result to the comparison: the difference of that call
+ * gets a `failure`.
+ */
 import type { Call } from '../../analysis/catalog/model.js';
 import { memo } from '../../base/data/memo.js';
 import type { Both } from '../model/both.js';
@@ -6,7 +9,10 @@ import type { PlaySide } from '../plays/play-side.js';
 import { startWork, type CatalogDiff, type Difference } from '../tasks/differences.js';
 import { judgeCall } from './judge-call.js';
 
-/** A call that fails gets a difference even if it looks as before, as one does whose `when` fails. */
+/**
+ * A call that fails gets a difference even if it looks as before, as one does whose `when` fails. `findsWarnings` is
+ * true for `--fail-on warning`.
+ */
 export function addFailures(
   sides: Both<PlaySide>,
   compared: CatalogDiff,
@@ -14,11 +20,12 @@ export function addFailures(
 ): CatalogDiff {
   const byCall = new Map<Call | undefined, Map<string, Difference>>();
   const mayEvaluate = startWork(compared);
-  for (const { difference, ...faulty } of compared.faulty) {
-    if (!mayEvaluate(faulty.call.step, faulty.host)) continue;
+  for (const faulty of compared.faulty) {
+    const { call, host, difference } = faulty;
+    if (!mayEvaluate(call.step, host)) continue;
     const failure = judgeCall(sides, faulty, findsWarnings);
     if (failure !== undefined)
-      memo(byCall, faulty.call, () => new Map()).set(faulty.host, { ...difference, failure });
+      memo(byCall, call, () => new Map()).set(host, { ...difference, failure });
   }
   const unlisted = new Set([...byCall.values()].flatMap((byHost) => [...byHost.values()]));
   const differences = compared.differences.map((difference) => {

@@ -1,7 +1,11 @@
-/** Decides whether the fault that the catalog gives a call is new, whether it stops the gate, and which name is missing. */
+/**
+ * Judges one call of the new side that has a *fault*, such as an undefined variable. It decides whether the fault is
+ * new, whether the review shows it, and whether it stops the *gate*, which is `diff --fail-on`. A fault is
+ * *conditional* if only a run decides whether the task is reached, and *caught* if `ignore_errors`, a `rescue` or
+ * `failed_when` may let the host go on.
+ */
 import { missesFact } from '../../analysis/catalog/compared-calls.js';
-import { endsRun, type Fault } from '../../analysis/catalog/faults/model.js';
-import type { Call } from '../../analysis/catalog/model.js';
+import { endsRun } from '../../analysis/catalog/faults/model.js';
 import type { OpenCondition } from '../../analysis/host-files/model.js';
 import { asksFor } from '../../analysis/names/expectations.js';
 import { isGuest } from '../../analysis/traces/steps.js';
@@ -12,21 +16,24 @@ import type { SideKey } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import { mayChange, type Outcome } from '../model/task-changes.js';
-import type { Failure } from '../tasks/differences.js';
-import type { FaultyCall } from '../tasks/pair/faulty-calls.js';
+import type { Failure, FaultyCall } from '../tasks/differences.js';
+
 import { findLostName } from './lost-names.js';
 import { failedBefore } from './old-failures.js';
 
-/** Only with `findsWarnings` does it matter whether a fault under a condition is new. */
+/**
+ * Undefined if the fault is of no interest. `findsWarnings` is true for `--fail-on warning`, and only then does it
+ * matter whether a conditional fault is new.
+ */
 export function judgeCall(
   sides: Both<PlaySide>,
   faulty: FaultyCall,
   findsWarnings: boolean,
 ): Failure | undefined {
   const { call, fault, old, host } = faulty;
-  // No real host may have the combination of groups that a guest has.
+  // A guest is a made-up host for a group that no play names. Perhaps no real host has its combination of groups.
   const isOnRealHost = !isGuest(call.step, host);
-  const lost = fault.isCaught ? undefined : findLost(sides, faulty);
+  const lost = fault.isCaught ? undefined : findLostDefinition(sides, faulty);
   if (lost !== undefined)
     return {
       reason: isEvident(faulty) ? { kind: 'fault', fault } : { kind: 'lost-name', name: lost.name },
@@ -35,12 +42,15 @@ export function judgeCall(
       isNewIfReached: false,
       isShown: isOnRealHost || isEvident(faulty),
     };
-  if (!counts(faulty)) return undefined;
-  const names = listMissingNames(call, fault).map((name) => ({
+  if (!mayStopGate(faulty)) return undefined;
+  const lacksDefinition = fault.missingNames.length > 0 && !lacksFact(call);
+  // A name is expected if the play asks for it, as with `mandatory` or an assertion.
+  const names = (lacksDefinition ? fault.missingNames : []).map((name) => ({
     name,
     isExpected: asksFor(toNameScope(sides.new.plays()), call.step.run, name),
   }));
   const unasked = names.filter(({ isExpected }) => !isExpected);
+  // A name that the old call did not lack explains the most.
   const missingName =
     unasked.find(({ name }) => old?.fault?.missingNames.includes(name) !== true) ??
     unasked[0] ??
@@ -62,7 +72,10 @@ export function judgeCall(
   };
 }
 
-/** For a file that Ansible refuses only on this side. Like a call, it stops the gate unless only a run decides whether it is reached. */
+/**
+ * The status of a file that Ansible refuses to load only on this side. Like a call, it stops the gate unless only a run
+ * decides whether it is reached.
+ */
 export function judgeRefusal(
   { isCertain }: JudgedRefusal,
   side: SideKey,
@@ -77,7 +90,7 @@ export function judgeRefusal(
  * Whether a fault can stop the gate. A new assertion that is false may wait for a value of the run, and a build may
  * create the source of a new `copy`, so these two count only if they worked before.
  */
-function counts({ fault, old }: FaultyCall): boolean {
+function mayStopGate({ fault, old }: FaultyCall): boolean {
   if (fault.kind === 'false assertion') {
     const checks = old?.checks?.get('that') ?? [];
     const held = new Set(checks.flatMap(({ written, holds }) => (holds ? written : [])));
@@ -107,8 +120,8 @@ function isEvident({ call, fault, old }: FaultyCall): boolean {
   return endsRun(fault) || lacksFact(call);
 }
 
-/** A name that the call needs, and that the old side defined for it. That counts under any `when`. */
-function findLost(
+/** Finds a name that the call needs, and that the old side defined for it. That stops the gate under any `when`. */
+function findLostDefinition(
   sides: Both<PlaySide>,
   { call, fault, old, host, findOldStep }: FaultyCall,
 ): Failure['missingName'] {
@@ -122,7 +135,3 @@ function findLost(
 
 /** With `inject_facts_as_vars` off, `ansible_os_family` is undefined, but no definition of it is missing. */
 const lacksFact = oncePerObject(missesFact);
-
-function listMissingNames(call: Call, { missingNames }: Fault): readonly string[] {
-  return missingNames.length > 0 && lacksFact(call) ? [] : missingNames;
-}

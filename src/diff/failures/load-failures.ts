@@ -1,4 +1,8 @@
-/** Finds the files and roles that Ansible can no longer load, because they cannot be parsed or are gone. */
+/**
+ * Finds what Ansible can load on the old side, but not on the new one: files that can no longer be parsed, and
+ * playbooks, roles and included files that are gone. Each stops a run, and so fails `diff --fail-on`. A *gap* is a role
+ * or file that a play names and that could not be read.
+ */
 import { dirname, resolve } from 'node:path';
 import { mayExistElsewhere } from '../../analysis/catalog/faults/missing-parts.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -19,8 +23,8 @@ import { loadPlaybook } from '../../analysis/playbooks/refusals/loaded-refusals.
 import { findRequirements } from '../../analysis/playbooks/requirements.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import type { Both } from '../model/both.js';
-import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { type Both, mapBoth } from '../model/both.js';
+import { inHostOrder, type PlaySide, realPathOn } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
 import { listUncommittedRoles } from './uncommitted-roles.js';
 import { listRemovedSubmodules } from './removed-submodules.js';
@@ -32,7 +36,7 @@ import { textOf } from '../../analysis/playbooks/fields.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { findRoleFiles } from '../../analysis/playbooks/roles.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import type { Project, RoleUse } from '../../analysis/playbooks/model.js';
 
 export function listLoadFailures(
   sides: Both<PlaySide>,
@@ -47,7 +51,8 @@ export function listLoadFailures(
   ];
 }
 
-interface ParsedFile extends Pick<EditedFile, 'paths' | 'listHosts'> {
+/** A file that Ansible parses, and the kind of content that it must have. */
+interface FileToParse extends Pick<EditedFile, 'paths' | 'listHosts'> {
   readonly expected: Expected;
 }
 
@@ -55,44 +60,58 @@ function listUnparsed(
   sides: Both<PlaySide>,
   edited: readonly EditedFile[],
 ): readonly LoadFailure[] {
-  const plays = sides.new.plays();
-  const { project } = plays;
-  const { system } = project.files;
+  const side = sides.new;
+  const { project } = side.plays();
+  const byPath = new Map<string, FileToParse>();
+  const add = (file: FileToParse): unknown => byPath.set(file.paths.new, file);
   // No play uses a playbook that cannot be read, so it need not be among the edited files.
-  const playbooks = project.gaps.flatMap(({ kind, span }): ParsedFile | [] => {
-    if (kind !== 'invalid') return [];
-    const path = system.realPath(span.source.path);
-    const paths = { old: resolve(sides.old.root, sides.new.identify(path)), new: path };
-    return { expected: 'yaml', paths, listHosts: () => [] };
-  });
-  // Neither need a file to which a link in `group_vars` or `host_vars` leads.
-  const ofInventory = [...sides.new.inventory.varsFiles].flatMap(
-    ([path, file]): ParsedFile | [] => {
-      if (file.unread === undefined || file.isEncrypted) return [];
-      const old = resolve(sides.old.root, relativePath(sides.new.root, path));
-      const paths = { old, new: system.realPath(path) };
-      return { expected: 'map', paths, listHosts: () => listReachedHosts(sides.new, plays, file) };
-    },
-  );
-  const ofOwners = new Set(ofInventory.map(({ paths }) => paths.new));
-  const ofEdits = edited
-    .filter((file) => isParsed(file) && project.files.admits(file.paths.new))
-    .map((file): ParsedFile => {
-      const isOfOwner = ofOwners.has(file.paths.new) || findVarsParent(project, file.paths.new);
-      const ofVariables = isOfOwner ? 'map' : 'data';
-      return { ...file, expected: file.kind === 'variables' ? ofVariables : 'yaml' };
+  for (const path of listInvalidPlaybooks(side))
+    add({
+      expected: 'yaml',
+      paths: { old: resolve(sides.old.root, side.identify(path)), new: path },
+      listHosts: () => [],
     });
-  const byPath = new Map(
-    [...playbooks, ...ofInventory, ...ofEdits].map((file) => [file.paths.new, file]),
-  );
+  // The same holds for a file to which a link in `group_vars` or `host_vars` leads.
+  for (const [path, file] of side.inventory.varsFiles) {
+    if (file.unread === undefined || file.isEncrypted) continue;
+    const paths = {
+      old: resolve(sides.old.root, relativePath(side.root, path)),
+      new: realPathOn(side, path),
+    };
+    add({ expected: 'map', paths, listHosts: () => listReachedHosts(side, side.plays(), file) });
+  }
+  for (const file of edited) {
+    const path = file.paths.new;
+    if (!isParsed(file) || !project.files.admits(path)) continue;
+    // The files of groups and hosts must be maps.
+    const isOfGroupOrHost = byPath.get(path)?.expected === 'map' || findVarsParent(project, path);
+    const ofVariables = isOfGroupOrHost ? 'map' : 'data';
+    add({ ...file, expected: file.kind === 'variables' ? ofVariables : 'yaml' });
+  }
   return [...byPath.values()].flatMap(({ expected, paths, listHosts }) => {
-    const fault = findFault(sides.new, paths.new, expected);
-    if (fault === undefined || findFault(sides.old, paths.old, expected) !== undefined) return [];
-    if (expected === 'data' && isRefusedWithPlaybook(sides.new, fault)) return [];
-    const { span } = fault;
-    const reason = { kind: 'message', message: fault.reason } as const;
-    return { name: span.source.name, span, reason, hosts: inHostOrder(sides.new, listHosts()) };
+    const fault = findLoadFault(side.inventory.files, paths.new, expected);
+    if (fault === undefined) return [];
+    const isOld =
+      paths.old !== '' &&
+      findLoadFault(sides.old.inventory.files, paths.old, expected) !== undefined;
+    if (isOld || (expected === 'data' && isRefusedWithPlaybook(project, fault))) return [];
+    const { span, reason: message } = fault;
+    return {
+      name: span.source.name,
+      span,
+      reason: { kind: 'message', message },
+      hosts: inHostOrder(side, listHosts()),
+    };
   });
+}
+
+/** The real paths of the playbooks that are no valid YAML, or no list of plays. */
+export function listInvalidPlaybooks(side: PlaySide): readonly string[] {
+  return side
+    .plays()
+    .project.gaps.flatMap(({ kind, span }) =>
+      kind === 'invalid' ? realPathOn(side, span.source.path) : [],
+    );
 }
 
 function isParsed({ kind, paths, role }: EditedFile): boolean {
@@ -101,17 +120,10 @@ function isParsed({ kind, paths, role }: EditedFile): boolean {
   return role === undefined || /\.(?:ya?ml|json)$|[/\\]main$/.test(paths.new);
 }
 
-function findFault(
-  { inventory }: PlaySide,
-  path: string,
-  expected: Expected,
-): LoadFault | undefined {
-  return path === '' ? undefined : findLoadFault(inventory.files, path, expected);
-}
-
-/** Whether Ansible refuses a playbook for this file, which has its own entry. */
-function isRefusedWithPlaybook(side: PlaySide, { kind, span }: LoadFault): boolean {
-  const { project } = side.plays();
+/**
+ * Whether Ansible refuses a playbook because this file of variables is no map. The review has another entry for that.
+ */
+function isRefusedWithPlaybook(project: Project, { kind, span }: LoadFault): boolean {
   return (
     kind === 'no map' &&
     project.playbooks.some((playbook) =>
@@ -122,7 +134,10 @@ function isRefusedWithPlaybook(side: PlaySide, { kind, span }: LoadFault): boole
   );
 }
 
-/** A name without an extension is that of a playbook in a collection, which may only not be installed. */
+/**
+ * The imported playbooks that are missing on the new side alone. A name without an extension is left out: it is that of
+ * a playbook in a collection, which may only not be installed.
+ */
 function listLostPlaybooks(sides: Both<PlaySide>): readonly LoadFailure[] {
   const before = new Set(sides.old.plays().project.gaps.map(({ name }) => name));
   return sides.new
@@ -151,15 +166,17 @@ function listLostParts(
   });
   return [...groupedBy(needs, ({ gap }) => `${gap.kind} ${gap.name}`).values()].flatMap((group) => {
     const [{ call, gap }] = group;
-    if (!isLost(sides, call, gap)) return [];
-    const { name, span, message, kind } = gap;
+    const { name, span, message, kind, submodule } = gap;
+    if (submodule !== undefined) return [];
     const isRole = kind === 'missing-role';
-    const wasFound = isRole && !isMisspelledRole(sides, name);
+    const isMisspelled = isRole && isMisspelledRole(sides, name);
+    if (!isMisspelled && !isLost(sides, call, gap)) return [];
     return {
       name,
       isRole,
       span,
-      reason: wasFound ? { kind: 'lost-role', role: name } : { kind: 'message', message },
+      reason:
+        isRole && !isMisspelled ? { kind: 'lost-role', role: name } : { kind: 'message', message },
       hosts: inHostOrder(
         sides.new,
         group.map(({ host }) => host),
@@ -168,7 +185,7 @@ function listLostParts(
   });
 }
 
-/** Nothing can supply it, and the project has a role of nearly that name. */
+/** Whether nothing can supply a missing role, and the project has one of nearly that name. */
 function isMisspelledRole(sides: Both<PlaySide>, name: string): boolean {
   return listUncommittedRoles(sides).some(
     ({ subject, suggestion }) =>
@@ -176,39 +193,38 @@ function isMisspelledRole(sides: Both<PlaySide>, name: string): boolean {
   );
 }
 
-/** A new role may only not be installed, and a new file of `vars_files` may be kept out of Git. */
+/**
+ * Whether the change is to blame for a missing role or file. A new role may only not be installed, and a new file may
+ * be kept out of Git, so these count only if the old side had them. A new include of a file that belongs in Git counts
+ * too.
+ */
 function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
-  const old = sides.old.plays().project;
-  if (gap.submodule !== undefined) return false;
-  if (gap.kind === 'missing-role' && isMisspelledRole(sides, gap.name)) return true;
+  const { old, new: current } = mapBoth(sides, (side) => side.plays().project);
+  const wasMissing = (): boolean => listMissing(old).some(({ name }) => name === gap.name);
   if (gap.kind === 'missing-role')
     return (
       listRoleUses(old).some(({ role }) => role.name === gap.name) &&
-      !listMissing(old).some(({ name }) => name === gap.name) &&
-      findRequirements(sides.new.plays().project, gap) === undefined
+      !wasMissing() &&
+      findRequirements(current, gap) === undefined
     );
   if (gap.kind !== 'missing-file') return false;
+  // The role lacks the file that `tasks_from` names.
   if (step.use && checkEntryPoint(step).length > 0) {
     const { name, path } = step.use.role;
+    const lackedFile = ({ role, args }: RoleUse): boolean =>
+      role.name === name &&
+      textOf(nodeAt(args, 'tasks_from')) === gap.name &&
+      findRoleFiles(old.files, role, 'tasks', args).length === 0;
     // Another version of an installed role may have the file.
-    const isInGit = sides.new.plays().project.files.isOwn(path) && !sides.new.isInstalled(path);
-    return isInGit && !isTemplated(gap.name) && !lacksEntryPoint(old, name, gap.name);
+    const isInGit = current.files.isOwn(path) && !sides.new.isInstalled(path);
+    return isInGit && !isTemplated(gap.name) && !listRoleUses(old).some(lackedFile);
   }
-  const isOfVars = step.task?.action === 'include_vars';
-  const mayBeKeptOut = isOfVars
-    ? mayExistElsewhere(step, gap)
-    : mayBeIgnored(sides.new.plays().project, [dirname(gap.span.source.path)], gap.name);
-  if ((isOfVars || step.task?.action.endsWith('_tasks') === true) && !mayBeKeptOut)
-    return !listMissing(old).some(({ name }) => name === gap.name);
+  const action = step.task?.action ?? '';
+  const isMeantForGit =
+    action === 'include_vars'
+      ? !mayExistElsewhere(step, gap)
+      : action.endsWith('_tasks') &&
+        !mayBeIgnored(current, [dirname(gap.span.source.path)], gap.name);
+  if (isMeantForGit) return !wasMissing();
   return listNamedFiles(old).some(({ text, paths }) => text === gap.name && paths.length > 0);
-}
-
-/** Whether a project names a file in `tasks_from` that the role does not have. */
-function lacksEntryPoint(project: Project, roleName: string, file: string): boolean {
-  return listRoleUses(project).some(
-    ({ role, args }) =>
-      role.name === roleName &&
-      textOf(nodeAt(args, 'tasks_from')) === file &&
-      findRoleFiles(project.files, role, 'tasks', args).length === 0,
-  );
 }

@@ -1,4 +1,8 @@
-/** Where the old side defined a name that a task now lacks, and why a definition that still exists no longer counts. */
+/**
+ * Explains a variable that a task needs and has lost. It finds where the old side defined the name, such as
+ * `group_vars/web.yml:3`. If that definition still exists, it also finds why it no longer counts: the host has left the
+ * group, the play has dropped a role or a file, or the playbook has moved away from its `group_vars`.
+ */
 import { join } from 'node:path';
 import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
 import { findGivenValue, type GivenValue } from '../../analysis/traces/given-value.js';
@@ -9,10 +13,11 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, type Both } from '../model/both.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { type PlaySide, realPathOn } from '../plays/play-side.js';
 import type { MissingName } from '../model/task-changes.js';
 import type { Loss } from '../model/reasons.js';
 
+/** The task that reads the name, on both sides, and its host. */
 interface Reader {
   readonly steps: Both<Step>;
   readonly host: string;
@@ -39,8 +44,9 @@ export function findLostName(
   };
 }
 
-function identifyFile({ identify, inventory }: PlaySide, path: string): string {
-  return identify(inventory.files.system.realPath(path));
+/** Equal for a file and its counterpart on the other side. */
+function identifyFile(side: PlaySide, path: string): string {
+  return side.identify(realPathOn(side, path));
 }
 
 /** Gives the definitions of a name, grouped by their files. */
@@ -74,25 +80,32 @@ const listRoles = oncePerObject(
   ({ steps }: PlayRun) => new Set(steps.map(({ use }) => use?.role.name)),
 );
 
-/** Ansible reads `group_vars` and `host_vars` beside the inventory, and beside the playbook. */
+/**
+ * Set if the definition is in `group_vars` or `host_vars` beside the old playbook, and the new one is in another
+ * folder. Ansible reads these only beside the inventory and beside the playbook.
+ */
 function explainMove(
   sides: Both<PlaySide>,
   { steps }: Reader,
   { kind, span }: Definition,
 ): Loss | undefined {
-  const parent = findVarsParent(sides.old.plays().project, span.source.path);
+  const { project } = sides.old.plays();
+  const parent = findVarsParent(project, span.source.path);
   if (parent === undefined) return undefined;
   const home = identifyFile(sides.old, parent);
   const isBeside = mapBoth(
     steps,
     ({ play }, key) => sides[key].identify(play.folder.path) === home,
   );
-  const isOfInventory = sides.old.plays().project.inventoryFolders.includes(parent);
+  const isOfInventory = project.inventoryFolders.includes(parent);
   if (isOfInventory || !isBeside.old || isBeside.new) return undefined;
   return { kind: 'moved-playbook', varsFolder: relativePath(sides.old.root, join(parent, kind)) };
 }
 
-/** A definition inside the inventory does not name its group, so each group that the host has left counts. */
+/**
+ * Set if the host has left the group that defines the name. A definition inside the inventory does not name its group,
+ * so then each group that the host has left counts.
+ */
 function explainLeftGroup({ steps, host }: Reader, { kind, owner }: Definition): Loss | undefined {
   const groups = mapBoth(steps, ({ run }) => new Set(run.interpreter.hosts.listGroups(host)));
   const left = [...groups.old].filter(

@@ -1,6 +1,7 @@
 /**
- * Pairs the refusals of two sides one by one, so that an old refusal does not hide a new one in the same file. If both
- * sides have `becom`, and the change adds `with_item`, only the latter is reported.
+ * Finds the new *refusals* of a side. A refusal is a mistake for which Ansible refuses to load a file, such as an
+ * unknown keyword. Those of the two sides are paired one by one, so that an old one does not hide a new one in the same
+ * file: if both sides have `becom`, and the change adds `with_item`, only the latter is reported.
  */
 import type { JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -14,7 +15,7 @@ export interface Located {
 
 const maxContext = 200;
 
-/** A module is the same with or without it. */
+/** A module is the same with or without this prefix. */
 const ownCollection = /\bansible\.(?:builtin|legacy)\./g;
 
 function restOfLine({ source, start }: Span): string {
@@ -27,12 +28,15 @@ function lineAbove({ source, start }: Span): string {
   return (
     lines
       .slice(0, -1)
-      .findLast((line) => line.trim() !== '')
-      ?.trim() ?? ''
+      .map((line) => line.trim())
+      .findLast(Boolean) ?? ''
   );
 }
 
-/** What a refusal keeps if nothing near it is edited, if its task moves, and if its own line is edited. */
+/**
+ * The texts by which a refusal is recognised, in the order in which they are tried. It keeps the first if nothing near
+ * it is edited, the second if its task moves, and the third if its own line is edited.
+ */
 const marks: readonly ((span: Span) => string)[] = [
   (span) => `${lineAbove(span)}\n${restOfLine(span)}`,
   restOfLine,

@@ -1,4 +1,8 @@
-/** The likely mistakes that a change brings into a typed inventory. Each stops every play, so it fails the gate. */
+/**
+ * Finds the likely mistakes that a change brings into a typed inventory, among the diagnostics of loading it. Only
+ * those that stop every play count, and each fails `diff --fail-on`. A mistake is old if the old side has one with the
+ * same code on the same text.
+ */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { listMistakes, stopsPlays } from '../../base/diagnostics/likely-mistakes.js';
 import { positionAt } from '../../base/source/position.js';

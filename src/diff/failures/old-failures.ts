@@ -1,4 +1,11 @@
-/** Whether the old side failed in the same way, so that the fault of a call is not the change's doing. */
+/**
+ * Decides whether a task that fails on the new side would have failed before too, so that the change is not to blame.
+ * That is so in three cases:
+ *
+ * - its old version failed on this host in the same way;
+ * - it only lacks names without which the playbook could not run before, such as those of `-e`;
+ * - the host is new to a task that failed on all its earlier hosts.
+ */
 import { join } from 'node:path';
 import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
 import type { Fault } from '../../analysis/catalog/faults/model.js';
@@ -14,7 +21,7 @@ import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import type { MissingName } from '../model/task-changes.js';
-import type { FaultyCall } from '../tasks/pair/faulty-calls.js';
+import type { FaultyCall } from '../tasks/differences.js';
 
 /** `names` are those that the call lacks, and that its play does not ask for. */
 export function failedBefore(
@@ -31,8 +38,8 @@ export function failedBefore(
   );
 }
 
-/** The fault of an old call, if it ended at least the runs that the new fault ends. */
-function findEnding({ fault }: Call, current: Fault): Fault | undefined {
+/** The fault of an old call, if it stopped at least the runs that the `current` fault stops. */
+function findSeriousFault({ fault }: Call, current: Fault): Fault | undefined {
   const isAsSerious =
     fault !== undefined &&
     !fault.isCaught &&
@@ -41,16 +48,22 @@ function findEnding({ fault }: Call, current: Fault): Fault | undefined {
   return isAsSerious ? fault : undefined;
 }
 
-/** Its owners may have run a task with such a fault, with another version of Ansible, other values or after a build. */
+/**
+ * A task with such a fault may have worked for its owners: with another version of Ansible, with other values, or after
+ * a build. It excuses only the very same fault.
+ */
 const mayHaveWorked: ReadonlySet<Fault['kind']> = new Set([
   'wrong word',
   'false assertion',
   'missing source',
 ]);
 
-/** Whether the counterpart has failed too. One that only lacked names may have worked with `-e`, so it excuses only a lack of names. */
+/**
+ * Whether the old version of the call has failed too. One that only lacked names may have worked with `-e`, so it
+ * excuses only a lack of names, and only if the play did not ask for them all.
+ */
 function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
-  const before = old && findEnding(old, fault);
+  const before = old && findSeriousFault(old, fault);
   if (old === undefined || before === undefined) return false;
   if (mayHaveWorked.has(before.kind)) return keyOfFault(before) === keyOfFault(fault);
   if (before.missingNames.length === 0) return true;
@@ -63,12 +76,15 @@ function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
 /** Whether the playbook could not run on the host without this name before, as when one more task reads a value of `-e`. */
 function lackedName({ host, fault, oldCalls }: FaultyCall, name: string): boolean {
   return oldCalls.listMentioning(host, name).some((old) => {
-    const before = findEnding(old, fault);
+    const before = findSeriousFault(old, fault);
     return before?.kind === 'expression' && before.missingNames.includes(name);
   });
 }
 
-/** Whether another environment may set the name, and the playbook is meant only for that one, since it already lacked one of its variables. */
+/**
+ * Whether another environment, such as production beside staging, may set the name, and the playbook is meant only for
+ * that one. The sign is that the old playbook already lacked one of that environment's variables.
+ */
 function servesOtherEnvironment(side: PlaySide, faulty: FaultyCall, name: string): boolean {
   const { host, call } = faulty;
   const { names, hasVault } = readOtherEnvironments(call.step.run.interpreter.project);
@@ -83,7 +99,10 @@ function servesOtherEnvironment(side: PlaySide, faulty: FaultyCall, name: string
   );
 }
 
-/** What the `group_vars` have that lie beside neither this inventory nor a playbook, apart from those of tests. */
+/**
+ * The names in the `group_vars` of other inventories, and whether any of their files is encrypted. These are the
+ * folders that lie beside neither this inventory nor a playbook, apart from those of tests.
+ */
 const readOtherEnvironments = oncePerObject((project: Project) => {
   const { files, root } = project;
   const loaded = listLoadedParents(project);
@@ -104,10 +123,10 @@ function failedOnAllHosts({ fault, old, findOldStop, oldCalls }: FaultyCall): bo
   const oldStop = old === undefined ? findOldStop() : undefined;
   if (oldStop === undefined) return false;
   const common = listCommonFaults(oldCalls.listByWitness(oldStop)).get(keyOfFault(fault));
-  return common !== undefined && findEnding(common, fault) !== undefined;
+  return common !== undefined && findSeriousFault(common, fault) !== undefined;
 }
 
-/** For each fault that all witnesses have, one call with it. */
+/** For each fault that all of these hosts have, one call with it. */
 const listCommonFaults = oncePerObject(
   (byHost: readonly (readonly Call[])[]): ReadonlyMap<string, Call> => {
     const [first = [], ...others] = byHost.map(

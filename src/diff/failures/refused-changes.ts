@@ -1,6 +1,12 @@
 /**
- * The playbooks and includes that Ansible refuses on only one side, or for a new fault. Each file gives at most one entry.
- * Imports are only followed if a changed file has a refusal, or imports something else.
+ * Finds the playbooks and includes that Ansible refuses to load on only one side, or for a new reason. A *refusal* is
+ * one such reason, as the unknown keyword here:
+ *
+ *     - command: reboot
+ *       becom: true
+ *
+ * Each file gives at most one entry. Imports are only followed if a changed file has a refusal, or imports something
+ * else.
  */
 import { resolve } from 'node:path';
 import type { Catalog } from '../../analysis/catalog/catalog.js';
@@ -9,7 +15,6 @@ import {
   findRefusalsOfPlaybook,
   listRefusedCalls,
 } from '../../analysis/catalog/refused.js';
-import type { Play } from '../../analysis/playbooks/model.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { keyOfValue } from '../../analysis/playbooks/nodes.js';
 import { isEvidentPlaybook } from '../../analysis/playbooks/play-signs.js';
@@ -22,7 +27,7 @@ import { formatLocation } from '../../base/source/position.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
-import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { inHostOrder, type PlaySide, existsOn, realPathOn } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
@@ -30,6 +35,7 @@ import { namePlaybook } from '../tasks/context/name-playbook.js';
 import { listUnmatched, type Located } from './match-refusals.js';
 import type { PlaybookPair } from '../tasks/reach/pair-playbooks.js';
 import type { OpenCondition } from '../../analysis/host-files/model.js';
+import { listInvalidPlaybooks } from './load-failures.js';
 
 export interface RefusedChanges {
   readonly loadings: readonly RefusedLoading[];
@@ -40,9 +46,13 @@ export interface RefusedChanges {
 }
 
 /** One refusal, for all playbooks or includes that load it. */
-export interface RefusedLoading extends Omit<Finding, 'loading'>, Pick<Loading, 'module'> {
+export interface RefusedLoading extends Pick<
+  Finding,
+  'side' | 'module' | 'refusal' | 'isFurther' | 'count'
+> {
   /** Display names. */
   readonly playbooks: readonly string[];
+  /** The hosts that get to it, each with what only a run decides about that. */
   readonly reached: ReturnType<Loading['listHosts']>;
 }
 
@@ -50,6 +60,7 @@ export interface RefusedLoading extends Omit<Finding, 'loading'>, Pick<Loading, 
 interface Loading {
   /** The same on both sides. */
   readonly key: string;
+  /** `playbook`, `include_role` or `include_tasks`. */
   readonly module: string;
   /** The display name of the playbook. */
   readonly playbook: string;
@@ -60,9 +71,9 @@ interface Loading {
   }[];
 }
 
-interface Finding {
+/** The first refusal of one file in a loading that the other side does not have. */
+interface Finding extends Loading {
   readonly side: SideKey;
-  readonly loading: Loading;
   readonly refusal: JudgedRefusal;
   /** True if Ansible refuses the other side too, at another place. */
   readonly isFurther: boolean;
@@ -75,84 +86,82 @@ export function listRefusedChanges(
   edits: Edits,
   { catalogs, playbooks }: CatalogDiff,
 ): RefusedChanges {
-  const suspects = edits.files.filter((file) => mayChangeRefusals(catalogs, file));
-  const loadings = mapBoth(sides, (_side, key) => [
-    ...listPlaybooks(sides, key, catalogs, suspects),
+  const suspects = edits.files.filter((file) => mayChangeRefusals(sides, file));
+  const loadings = mapBoth(catalogs, (catalog, key) => [
+    ...listPlaybooks(sides, key, catalog, suspects),
     ...(suspects.length === 0 ? [] : playbooks).flatMap((pair) => listIncludes(sides, key, pair)),
   ]);
-  const realPathOf = (side: SideKey, { span }: JudgedRefusal): string =>
-    sides[side].inventory.files.system.realPath(span.source.path);
+  const realPathOf = (side: SideKey, { span }: JudgedRefusal | Gap): string =>
+    realPathOn(sides[side], span.source.path);
+  const locate = (key: SideKey, refusals: readonly JudgedRefusal[]): readonly Located[] =>
+    refusals.map((refusal) => ({ refusal, file: sides[key].identify(realPathOf(key, refusal)) }));
   const findings = (['new', 'old'] as const).flatMap((side) => {
     const others = groupedBy(loadings[otherOf(side)], ({ key }) => key);
-    const locate = (key: SideKey, refusals: readonly JudgedRefusal[]): readonly Located[] =>
-      refusals.map((refusal) => ({ refusal, file: sides[key].identify(realPathOf(key, refusal)) }));
     return loadings[side].flatMap((loading): readonly Finding[] => {
       const counterparts = others.get(loading.key) ?? [];
       const refused = [...new Set(counterparts.flatMap(({ refusals }) => refusals))];
+      // A refusal of the old side counts only if the new side loads the same, and works.
       if (side === 'old' && (counterparts.length === 0 || refused.length > 0)) return [];
       const added = listUnmatched(locate(side, loading.refusals), locate(otherOf(side), refused));
       const isFurther = refused.some(({ isCertain }) => isCertain);
       return Array.from(groupedBy(added, ({ file }) => file).values(), (inFile) => {
         const { refusal } = inFile.find((located) => located.refusal.isCertain) ?? inFile[0];
-        return { side, loading, refusal, isFurther, count: inFile.length };
+        return { ...loading, side, refusal, isFurther, count: inFile.length };
       });
     });
   });
   const alike = groupedBy(
     findings,
-    ({ side, loading, refusal }) => `${side} ${loading.module} ${formatLocation(refusal.span)}`,
+    ({ side, module, refusal }) => `${side} ${module} ${formatLocation(refusal.span)}`,
   );
-  // A playbook without hosts counts too, but an include that no host gets to does not.
-  const refused = Array.from(alike.values(), joinFindings).filter(
-    ({ module, reached }) => module === 'playbook' || reached.length > 0,
-  );
-  const paths = new Set(refused.map(({ side, refusal }) => realPathOf(side, refusal)));
-  const unread = listNewlyUnread(sides, edits);
-  for (const { gap } of unread)
-    paths.add(sides.new.inventory.files.system.realPath(gap.span.source.path));
-  return {
-    loadings: refused,
-    unread,
-    files: edits.files.filter((file) => paths.has(file.paths.old) || paths.has(file.paths.new)),
-  };
-}
-
-function joinFindings(group: readonly [Finding, ...Finding[]]): RefusedLoading {
-  const [{ side, loading, refusal, count }] = group;
-  return {
-    side,
-    module: loading.module,
-    refusal,
-    count,
+  const refused = Array.from(alike.values(), (group) => ({
+    ...group[0],
     isFurther: group.every(({ isFurther }) => isFurther),
-    playbooks: [...new Set(group.map((finding) => finding.loading.playbook))].filter(Boolean),
-    reached: group.flatMap((finding) => finding.loading.listHosts()),
-  };
+    playbooks: [...new Set(group.map(({ playbook }) => playbook))].filter(Boolean),
+    reached: group.flatMap(({ listHosts }) => listHosts()),
+  }))
+    // A playbook without hosts counts too, but an include that no host gets to does not.
+    .filter(({ module, reached }) => module === 'playbook' || reached.length > 0);
+  const unread = listNewlyUnread(sides, edits);
+  const paths = new Set([
+    ...refused.map(({ side, refusal }) => realPathOf(side, refusal)),
+    ...unread.map(({ gap }) => realPathOf('new', gap)),
+  ]);
+  const files = edits.files.filter(
+    (file) => paths.has(file.paths.old) || paths.has(file.paths.new),
+  );
+  return { loadings: refused, unread, files };
 }
 
-/** The playbooks that are no valid YAML on the new side alone. One that a play is known to need is listed as not compared. */
+/** The playbooks of a side that have no readable play, each with a function that gives its hosts. These are not known. */
+function indexInvalidPlaybooks(side: PlaySide): Map<string, () => readonly string[]> {
+  return new Map(listInvalidPlaybooks(side).map((path) => [path, () => []]));
+}
+
+/**
+ * The playbooks that are no valid YAML on the new side alone. One that is both edited and known to be invalid is left
+ * out, because the review lists it among the files that were not compared.
+ */
 function listNewlyUnread(sides: Both<PlaySide>, { files }: Edits): RefusedChanges['unread'] {
   const { old, new: current } = mapBoth(sides, (side) => side.plays().project);
-  const { system } = current.files;
-  const hostsByPath = new Map<string, () => readonly string[]>();
-  for (const { kind, span } of current.gaps)
-    if (kind === 'invalid') hostsByPath.set(system.realPath(span.source.path), () => []);
+  const hostsByPath = indexInvalidPlaybooks(sides.new);
   for (const { kind, paths, listHosts } of current.isNamed ? [] : files)
-    if (kind === 'playbook' && !hostsByPath.delete(paths.new) && system.kindOf(paths.new))
+    if (kind === 'playbook' && !hostsByPath.delete(paths.new) && existsOn(sides.new, paths.new))
       hostsByPath.set(paths.new, listHosts);
   return [...hostsByPath].flatMap(([path, listHosts]) => {
     const { gap } = current.files.parseIf(path);
     if (gap?.kind !== 'invalid') return [];
     const oldPath = resolve(sides.old.root, sides.new.identify(path));
-    if (old.files.system.kindOf(oldPath) && old.files.parseIf(oldPath).gap) return [];
+    if (existsOn(sides.old, oldPath) && old.files.parseIf(oldPath).gap) return [];
     return { gap, hosts: inHostOrder(sides.new, listHosts()) };
   });
 }
 
-function mayChangeRefusals(catalogs: Both<Catalog>, file: EditedFile): boolean {
+/** Whether an edited file has a refusal on either side, or imports something else. */
+function mayChangeRefusals(sides: Both<PlaySide>, file: EditedFile): boolean {
   const forms = listForms(file);
-  const findings = mapBoth(catalogs, (catalog, key) =>
-    forms.flatMap((form) => checkPath(catalog, file.paths[key], form)),
+  const findings = mapBoth(sides, (side, key) =>
+    forms.flatMap((form) => checkPath(side, file.paths[key], form)),
   );
   const imported = mapBoth(findings, (list) =>
     list.flatMap(({ imports }) => imports.map(({ node }) => keyOfValue(node))).join(),
@@ -174,32 +183,30 @@ function listForms({ kind, name, role }: EditedFile): readonly Form[] {
   return kind === 'tasks' ? ['tasks', 'handlers'] : [];
 }
 
-function readRoot({ plays }: Catalog, path: string): Node | undefined {
-  const { files } = plays.project;
-  return path !== '' && files.system.kindOf(path) ? files.parseIf(path).root : undefined;
+function readRoot(side: PlaySide, path: string): Node | undefined {
+  return existsOn(side, path) ? side.plays().project.files.parseIf(path).root : undefined;
 }
 
-function isEvident(catalog: Catalog, path: string): boolean {
-  const root = readRoot(catalog, path);
-  return root !== undefined && isEvidentPlaybook(catalog.plays.project, root);
+function looksLikePlaybook(side: PlaySide, path: string): boolean {
+  const root = readRoot(side, path);
+  return root !== undefined && isEvidentPlaybook(side.plays().project, root);
 }
 
-function checkPath(catalog: Catalog, path: string, form: Form): readonly Findings[] {
-  const root = readRoot(catalog, path);
-  return root === undefined ? [] : [checkFile(root, form)];
+function checkPath(side: PlaySide, path: string, form: Form): readonly Findings[] {
+  const root = readRoot(side, path);
+  return root ? [checkFile(root, form)] : [];
 }
 
-/** The playbooks that use one of the files, and those without a readable play. A playbook of the other side is one here too. */
+/** The playbooks of one side that use one of the `suspects`, and those without a readable play. */
 function listPlaybooks(
   sides: Both<PlaySide>,
   key: SideKey,
-  catalogs: Both<Catalog>,
+  { plays, interpreter }: Catalog,
   suspects: readonly EditedFile[],
 ): readonly Loading[] {
   const side = sides[key];
-  const { plays, interpreter } = catalogs[key];
+  const other = otherOf(key);
   const { project } = plays;
-  const { system } = project.files;
   const toLoading = (
     path: string,
     refusals: readonly JudgedRefusal[],
@@ -214,32 +221,29 @@ function listPlaybooks(
     refusals,
     listHosts: () => listHosts().map((host) => ({ host, conditions: [] })),
   });
-  const reached = findReachedPlaybooks(sides, catalogs, suspects);
-  const withoutPlays = new Map<string, () => readonly string[]>();
-  for (const { kind, span } of project.gaps)
-    if (kind === 'invalid') withoutPlays.set(system.realPath(span.source.path), () => []);
-  const other = otherOf(key);
+  const reached = findReachedPlaybooks(sides, suspects);
+  const withoutPlays = indexInvalidPlaybooks(side);
+  // An edit can break a playbook so much that it no longer looks like one. The other side then shows what it is.
   for (const { kind, paths, listHosts } of suspects)
     if (
       kind === 'playbook' &&
-      isEvident(catalogs[other], paths[other]) &&
+      looksLikePlaybook(sides[other], paths[other]) &&
       reached.has(side.identify(paths[key]))
     )
       withoutPlays.set(paths[key], listHosts);
   for (const { path } of withoutPlays.size === 0 ? [] : project.playbooks)
-    if (project.isNamed || isEvident(catalogs[key], path))
-      withoutPlays.delete(system.realPath(path));
-  const hostsOf = (play: Play): readonly string[] => listReachedHosts(side, plays, play);
+    if (project.isNamed || looksLikePlaybook(side, path))
+      withoutPlays.delete(realPathOn(side, path));
   return [
     ...project.playbooks
       .filter(({ path }) => reached.has(side.identify(path)))
       .map((book) =>
         toLoading(book.path, findRefusalsOfPlaybook(interpreter, book), () =>
-          book.plays.flatMap(hostsOf),
+          book.plays.flatMap((play) => listReachedHosts(side, plays, play)),
         ),
       ),
     ...[...withoutPlays].flatMap(([path, listHosts]) =>
-      checkPath(catalogs[key], path, 'playbook').map(({ refusals }) =>
+      checkPath(side, path, 'playbook').map(({ refusals }) =>
         toLoading(
           path,
           judgeRefusals(project, interpreter.controller?.version, refusals),
@@ -253,7 +257,6 @@ function listPlaybooks(
 /** The playbooks that use one of the files on either side, by the names that both sides give them. */
 function findReachedPlaybooks(
   sides: Both<PlaySide>,
-  catalogs: Both<Catalog>,
   files: readonly EditedFile[],
 ): ReadonlySet<string> {
   if (files.length === 0) return new Set();
@@ -261,11 +264,14 @@ function findReachedPlaybooks(
   const paths = new Set(files.flatMap((file) => [file.paths.old, file.paths.new]));
   return new Set(
     sideKeys.flatMap((key) => {
-      const { project } = catalogs[key].plays;
-      const isEdited = (path: string): boolean => paths.has(project.files.system.realPath(path));
-      return project.playbooks
-        .filter((book) => book.paths.some(isEdited) || book.plays.some((play) => users.has(play)))
-        .map(({ path }) => sides[key].identify(path));
+      const side = sides[key];
+      const isEdited = (path: string): boolean => paths.has(realPathOn(side, path));
+      return side
+        .plays()
+        .project.playbooks.filter(
+          (book) => book.paths.some(isEdited) || book.plays.some((play) => users.has(play)),
+        )
+        .map(({ path }) => side.identify(path));
     }),
   );
 }
@@ -286,10 +292,7 @@ function listIncludes(
       refusals: findRefusalsOfInclude(step),
       listHosts: () =>
         hosts.flatMap((host) =>
-          listRefusedCalls(step, host).map(({ conditions }) => ({
-            host,
-            conditions,
-          })),
+          listRefusedCalls(step, host).map(({ conditions }) => ({ host, conditions })),
         ),
     };
   });

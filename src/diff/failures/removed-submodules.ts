@@ -1,6 +1,7 @@
 /**
- * Finds the roles that a change removes with their submodule, if that cannot be read, as in a fresh clone. Both sides then
- * lack the role, so no call differs. A submodule that can be read is compared like a plain folder.
+ * Finds the roles that a change removes with their Git submodule while a play still uses them. If the submodule is not
+ * checked out, as in a fresh clone, both sides lack the role, so the comparison of tasks sees no difference. A
+ * submodule that can be read is compared like a plain folder.
  */
 import { findAbsentSubmodule, hasSubmodules } from '../../ansible/files/absent-submodules.js';
 import { listRolePlaces } from '../../analysis/playbooks/absent-submodules.js';
@@ -11,7 +12,7 @@ import {
 import { findRequirements } from '../../analysis/playbooks/requirements.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Both } from '../model/both.js';
-import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { inHostOrder, type PlaySide, existsOn } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
 import type { LoadFailure } from '../model/comparison.js';
 
@@ -45,7 +46,7 @@ function listRemovedNames({ old, new: current }: Both<PlaySide>): ReadonlySet<st
   const isRemovedSubmodule = (path: string): boolean =>
     files.system.kindOf(path) === 'folder' &&
     findAbsentSubmodule(files.all, path) !== undefined &&
-    current.inventory.files.system.kindOf(path) === undefined;
+    !existsOn(current, path);
   return new Set(
     (hasSubmodules(files.all, old.root) ? listMissingRoles(old) : [])
       .filter(({ gap, play }) =>

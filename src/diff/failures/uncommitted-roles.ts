@@ -21,16 +21,16 @@ import type { PlaySide } from '../plays/play-side.js';
 
 export const listUncommittedRoles = oncePerObject(
   (sides: Both<PlaySide>): readonly GateWarning[] => {
-    const gaps = listUnsupplied(sides.new.plays().project);
+    const { project } = sides.new.plays();
+    const gaps = listUnsupplied(project);
     if (gaps.length === 0) return [];
     const old = sides.old.allPlays().project;
     if (listUnsupplied(old).length > 0) return [];
     // To remove a role that a play still uses is a failure, and is reported as one.
-    const earlier = new Set([
-      ...listRoles(old).installed.map(({ name }) => name),
-      ...listMissing(old).map(({ name }) => name),
-    ]);
-    const present = listRoles(sides.new.plays().project).installed.map(({ name }) => name);
+    const earlier = new Set(
+      [...listRoles(old).installed, ...listMissing(old)].map(({ name }) => name),
+    );
+    const present = listRoles(project).installed.map(({ name }) => name);
     return gaps
       .filter(({ name }) => !earlier.has(name))
       .map(({ name, span }) => ({

@@ -1,6 +1,7 @@
 /**
- * Decides which arguments and keywords of a call are compared, and finds the values in which two calls differ. The name
- * of a task, its place and the spelling of its values are ignored.
+ * Decides which arguments and keywords of a call are compared, and finds the values in which two calls differ. A *call*
+ * is one use of a module on one host; the start of a play is one too, with the module `play`. The name of a task, its
+ * place and the spelling of its values are ignored.
  */
 import { gathersOnlyIfAsked } from '../../analysis/catalog/implicit-calls.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -17,21 +18,20 @@ import { pairBy } from '../plays/pair-plays.js';
 import { isBooleanKeyword, isBooleanOption } from '../model/boolean-options.js';
 import { respellFacts } from '../../analysis/templates/fact-keys.js';
 
-/** The arguments and the keywords, each in one spelling. */
+/**
+ * The arguments and keywords that are compared, each in one spelling. For example, `command: ls` has the argument
+ * `cmd`.
+ */
 export const partsOfCall = oncePerObject(
-  ({
-    module,
-    args,
-    keywords,
-    files,
-    step,
-  }: Call): Readonly<Record<'args' | 'keywords', ReadonlyMap<string, Argument>>> => {
-    const spelled = new Map<string, Argument>();
-    if (module === 'play' && !args.has('gather_facts') && gathersOnlyIfAsked(step))
-      spelled.set('gather_facts', textArgument('false'));
-    for (const [key, value] of args) {
-      // The content of a file counts, wherever it comes from.
+  (call: Call): Readonly<Record<'args' | 'keywords', ReadonlyMap<string, Argument>>> => {
+    const { module, files } = call;
+    const args = new Map<string, Argument>();
+    if (module === 'play' && !call.args.has('gather_facts') && gathersOnlyIfAsked(call.step))
+      args.set('gather_facts', textArgument('false'));
+    for (const [key, value] of call.args) {
+      // The content of a file is compared, wherever it comes from.
       if (files.length > 0 && (key === 'src' || key === 'content')) continue;
+      // The `become` of a play is compared in its tasks, and to gather facts is the default.
       if (
         module === 'play' &&
         (key === 'become' || (key === 'gather_facts' && isOn(value) === 'yes'))
@@ -39,22 +39,15 @@ export const partsOfCall = oncePerObject(
         continue;
       const segments = segmentsOf(value);
       if (takesCommand(module) && /^(?:_raw_params|cmd)$/.test(key))
-        spelled.set(
+        args.set(
           'cmd',
           segments ? { kind: 'leaf', segments: withoutLastNewline(segments) } : value,
         );
-      else
-        spelled.set(
-          key,
-          segments && /^(?:directory_)?mode$/.test(key)
-            ? { kind: 'leaf', segments: asMode(segments) }
-            : value,
-        );
+      else if (segments && /^(?:directory_)?mode$/.test(key))
+        args.set(key, { kind: 'leaf', segments: asMode(segments) });
+      else args.set(key, value);
     }
-    return {
-      args: spelled,
-      keywords: new Map([...keywords].filter(countsAsKeyword)),
-    };
+    return { args, keywords: new Map([...call.keywords].filter(countsAsKeyword)) };
   },
 );
 
@@ -75,8 +68,8 @@ function withoutLastNewline(segments: readonly Segment[]): readonly Segment[] {
 }
 
 /**
- * The name of the module without its collection. A call that stands for an unread role or file also has the name of
- * that, without spaces and with one spelling of facts.
+ * The name of the module without its collection. If the call stands for a role or file that was not read, its name
+ * follows, as in `role nginx`. That name may be a template, so its spaces and the spelling of its facts are ignored.
  */
 export function moduleOf({ module, gap }: Call): string {
   return gap
@@ -90,6 +83,7 @@ export function subjectOf(call: Call): Argument | undefined {
   return ['dest', 'path', 'name', 'cmd'].map((key) => args.get(key)).find(Boolean) ?? call.item;
 }
 
+/** A short name fits a module of any collection, but two full names must be equal. */
 export function haveSameModule({ old, new: current }: Both<Call>): boolean {
   return (
     moduleOf(old) === moduleOf(current) &&
@@ -121,25 +115,50 @@ export function listChangedParts(digests: Digests, calls: Both<Call>): readonly 
   const usesKeyValueSyntax = [calls.old, calls.new].some(
     ({ step: { task } }) => task && findModule(task.node)?.value.kind !== 'map',
   );
+  const isSameLeaf = (leaves: Both<readonly Segment[]>, change: PartChange): boolean => {
+    const texts = mapBoth(leaves, digests.ofSegments);
+    const types = [leaves.old, leaves.new].map(typeOfLeaf);
+    if (types[0] === types[1]) return texts.old === texts.new;
+    // In some places, a text equals the value that it spells, as `"80"` does `80`, or `"yes"` does `true`.
+    const isConverted = types.includes('boolean')
+      ? takesBoolean(calls.new, change)
+      : usesKeyValueSyntax || change.isKeyword;
+    return isConverted && types.includes('text') && spellingOf(texts.old) === spellingOf(texts.new);
+  };
+  const compare = (change: PartChange): readonly PartChange[] => {
+    const { old, new: current, keys } = change;
+    if (old?.kind === 'map' && current?.kind === 'map')
+      return [...new Set([...current.entries.keys(), ...old.entries.keys()])].flatMap((key) =>
+        compare({
+          ...change,
+          old: old.entries.get(key),
+          new: current.entries.get(key),
+          keys: [...keys, key],
+        }),
+      );
+    if (old?.kind === 'list' && current?.kind === 'list') {
+      const pairs = pairBy({ old: old.items, new: current.items }, [
+        (item) => digestArgument(digests, item),
+        ({ kind }) => kind,
+      ]);
+      const changes = pairs.flatMap((pair) => compare({ ...change, ...pair }));
+      const isOnlyReordered =
+        changes.length === 0 && pairs.some((pair, index) => pair.old !== old.items[index]);
+      return isOnlyReordered ? [change] : changes;
+    }
+    const isSame =
+      old?.kind === 'leaf' &&
+      current?.kind === 'leaf' &&
+      isSameLeaf({ old: old.segments, new: current.segments }, change);
+    return isSame ? [] : [change];
+  };
   return (['args', 'keywords'] as const).flatMap((part) => {
-    const isKeyword = part === 'keywords';
     const maps = mapBoth(calls, (call): Argument => ({
       kind: 'map',
       entries: partsOfCall(call)[part],
     }));
-    const takesBoolean = (keys: readonly string[]): boolean =>
-      leadsToBoolean(calls.new, isKeyword, keys);
-    const change = { ...maps, keys: [], isKeyword };
-    return compare(digests, change, { isSpelled: usesKeyValueSyntax || isKeyword, takesBoolean });
+    return compare({ ...maps, keys: [], isKeyword: part === 'keywords' });
   });
-}
-
-/** Says where a text counts as equal to the value that it spells, as `"80"` does to `80`, or `"yes"` to `true`. */
-interface Spelling {
-  /** True if a text may stand for a number. */
-  readonly isSpelled: boolean;
-  /** Whether it may stand for a boolean under these keys. */
-  readonly takesBoolean: (keys: readonly string[]) => boolean;
 }
 
 /**
@@ -147,11 +166,7 @@ interface Spelling {
  * a missing role and of `add_host` are variables, so they never count. A nested key counts only below a
  * keyword such as `module_defaults`, whose map holds options.
  */
-function leadsToBoolean(
-  { module, gap }: Call,
-  isKeyword: boolean,
-  keys: readonly string[],
-): boolean {
+function takesBoolean({ module, gap }: Call, { keys, isKeyword }: PartChange): boolean {
   const [key = '', inner] = keys;
   if (inner !== undefined)
     return (
@@ -162,46 +177,6 @@ function leadsToBoolean(
     );
   if (isKeyword || module === 'play') return isBooleanKeyword(key);
   return gap === undefined && module !== 'add_host' && isBooleanOption(key);
-}
-
-function compare(digests: Digests, change: PartChange, spelling: Spelling): readonly PartChange[] {
-  const { old, new: current, keys } = change;
-  const below = (parts: Both<Argument | undefined>, ...more: string[]): readonly PartChange[] =>
-    compare(digests, { ...change, ...parts, keys: [...keys, ...more] }, spelling);
-  if (old?.kind === 'map' && current?.kind === 'map')
-    return [...new Set([...current.entries.keys(), ...old.entries.keys()])].flatMap((key) =>
-      below({ old: old.entries.get(key), new: current.entries.get(key) }, key),
-    );
-  if (old?.kind === 'list' && current?.kind === 'list') {
-    const pairs = pairBy({ old: old.items, new: current.items }, [
-      (item) => digestArgument(digests, item),
-      ({ kind }) => kind,
-    ]);
-    const changes = pairs.flatMap((pair) => below(pair));
-    return changes.length > 0 || pairs.every((pair, index) => pair.old === old.items[index])
-      ? changes
-      : [change];
-  }
-  return old?.kind === 'leaf' &&
-    current?.kind === 'leaf' &&
-    isSameLeaf(digests, { old: old.segments, new: current.segments }, keys, spelling)
-    ? []
-    : [change];
-}
-
-function isSameLeaf(
-  digests: Digests,
-  leaves: Both<readonly Segment[]>,
-  keys: readonly string[],
-  { isSpelled, takesBoolean }: Spelling,
-): boolean {
-  const [texts, types] = [mapBoth(leaves, digests.ofSegments), mapBoth(leaves, typeOfLeaf)];
-  if (types.old === types.new) return texts.old === texts.new;
-  return (
-    ([types.old, types.new].includes('boolean') ? takesBoolean(keys) : isSpelled) &&
-    [types.old, types.new].includes('text') &&
-    spellingOf(texts.old) === spellingOf(texts.new)
-  );
 }
 
 export function typeOfLeaf([only, second]: readonly Segment[]):
@@ -215,7 +190,10 @@ export function typeOfLeaf([only, second]: readonly Segment[]):
   return typeof value === 'bigint' || typeof value === 'number' ? 'number' : 'text';
 }
 
-/** A string, or a name that is no key, filter, test, function or word of Jinja. */
+/**
+ * Matches a string, which it captures, or the name of a variable. In `db.port | int > 0 and mode == 'x'`, it matches
+ * `db`, `mode` and `'x'`.
+ */
 const stringOrVariable =
   /('[^']*'|"[^"]*")|(?<![\w.]|\| ?|\bis (?:not )?)(?!(?:and|or|not|in|is|if|else|[Tt]rue|[Ff]alse|[Nn]one)\b)[A-Za-z_]\w*\b(?!\()/g;
 
@@ -261,6 +239,7 @@ export function areRefusedAlike({ old, new: current }: Both<Call | undefined>): 
   return (old?.refusal === undefined) === (current?.refusal === undefined);
 }
 
+/** The variables, files and other inputs from which the arguments and keywords of a call were computed. */
 export function inputsOfArguments({ args, keywords }: Call): Inputs {
   return [...args.values(), ...keywords.values()].flatMap(listLeaves).map(inputsOf);
 }

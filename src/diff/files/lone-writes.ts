@@ -1,4 +1,7 @@
-/** The files that only one side writes, and that may still have a counterpart: under an unknown name, or on an unknown host. */
+/**
+ * Looks for a possible counterpart of a file that only one side writes. The other side may write it under a path that
+ * only a run knows, or on a host that is not known. In a path, `⟦item⟧` marks such an unknown part.
+ */
 import type { Digests } from '../../analysis/host-files/digests.js';
 import { showsHole, type FileWrite } from '../../analysis/host-files/model.js';
 import { fitsPattern } from '../../analysis/jinja/name-pattern.js';
@@ -6,17 +9,20 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import type { WritePair } from './pair-files.js';
 
-/** If a task now writes `/home/⟦item⟧/motd`, it is not known that it no longer writes `/home/ann/motd`. */
+/**
+ * Sets `mayStay` for a file that the new side may still write. If its task writes `/home/⟦item⟧/motd` there, it is not
+ * known that `/home/ann/motd` is dropped.
+ */
 export function doubtReplaced(pairs: readonly WritePair[]): readonly WritePair[] {
   const keyOfTask = (host: string, { name = '' }: FileWrite): string => `${host}\n${name}`;
-  const openPaths = new Map<string, Set<string>>();
+  const unknownPaths = new Map<string, Set<string>>();
   for (const { host, writes } of pairs)
     if (!writes.old && writes.new && showsHole(writes.new.path))
-      memo(openPaths, keyOfTask(host, writes.new), () => new Set()).add(writes.new.path);
+      memo(unknownPaths, keyOfTask(host, writes.new), () => new Set()).add(writes.new.path);
   return pairs.map((pair) => {
     const { old, new: current } = pair.writes;
     if (old === undefined || current !== undefined || showsHole(old.path)) return pair;
-    const candidates = [...(openPaths.get(keyOfTask(pair.host, old)) ?? [])];
+    const candidates = [...(unknownPaths.get(keyOfTask(pair.host, old)) ?? [])];
     return candidates.some((path) => fitsPattern(path.split(/⟦[^⟧]*⟧/), old.path))
       ? { ...pair, mayStay: true }
       : pair;
@@ -24,8 +30,9 @@ export function doubtReplaced(pairs: readonly WritePair[]): readonly WritePair[]
 }
 
 /**
- * For a comparison without hosts. If a play moves from one group to another, the hosts may be the same. So a file that
- * the new group gains is also compared with the one that the old group loses, as a possible change.
+ * Adds pairs for a comparison in which the hosts are not known. If a play moves from one group to another, the hosts
+ * may be the same. So a file that the new group gains is also compared with the one that the old group loses, as a
+ * possible change.
  */
 export function addFormerContents(
   pairs: readonly WritePair[],

@@ -1,4 +1,7 @@
-/** Pairs the files of both sides by playbook, host and destination, so that a task may move between roles. */
+/**
+ * Pairs the files that tasks write on the old and the new side, and keeps the pairs that differ. A *write* is what one
+ * task does to one destination. Files are paired by playbook, host and destination, so a task may move between roles.
+ */
 import type { Digests } from '../../analysis/host-files/digests.js';
 import {
   liesBeside,
@@ -8,8 +11,8 @@ import {
 } from '../../analysis/host-files/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, type Both } from '../model/both.js';
-import { pairBy } from '../plays/pair-plays.js';
+import { mapBoth, type Both, otherOf, sideKeys } from '../model/both.js';
+import { pairBy, isPaired, latestOf } from '../plays/pair-plays.js';
 import type { PlaySide } from '../plays/play-side.js';
 
 export interface WritePair {
@@ -21,64 +24,63 @@ export interface WritePair {
   readonly mayStay?: boolean;
 }
 
-/** Only those that differ. */
 export function pairFiles(
   sides: Both<PlaySide>,
   files: Both<readonly HostFile[]>,
-  { ofWrite }: Digests,
+  digests: Digests,
 ): readonly WritePair[] {
   const identify = mapBoth(sides, (side) => {
     const names = new Map<string, string>();
     return (playbook: string): string => memo(names, playbook, side.identify);
   });
-  const playbooks = mapBoth(
-    sides,
-    (side, key) =>
-      new Set(
-        [
-          '',
-          ...side
-            .plays()
-            .takeVisible()
-            .planned.map(({ playbook }) => playbook),
-        ].map(identify[key]),
-      ),
-  );
+  // The files of services have the empty path as their playbook.
+  const playbooks = mapBoth(sides, (side, key) => {
+    const { planned } = side.plays().takeVisible();
+    return new Set(['', ...planned.map(({ playbook }) => playbook)].map(identify[key]));
+  });
   const byPlace = mapBoth(files, (all) => groupedBy(all, ({ host, path }) => `${host}\n${path}`));
   return [...new Set([...byPlace.new.keys(), ...byPlace.old.keys()])].flatMap((place) => {
-    const own = mapBoth(byPlace, (all): readonly HostFile[] => all.get(place) ?? []);
-    return pairBy(own, [({ playbook }, key) => identify[key](playbook)]).flatMap((pair) => {
-      // A playbook that is new or gone is compared with any other that writes the file.
-      const findCounterpart = (key: 'old' | 'new', other: 'old' | 'new'): HostFile | undefined =>
-        pair[key] ??
-        (playbooks[key].has(identify[other](pair[other]?.playbook ?? ''))
-          ? undefined
-          : own[key][0]);
-      const lists = {
-        old: findCounterpart('old', 'new')?.writes ?? [],
-        new: findCounterpart('new', 'old')?.writes ?? [],
-      };
+    const atPlace = mapBoth(byPlace, (all): readonly HostFile[] => all.get(place) ?? []);
+    return pairBy(atPlace, [({ playbook }, key) => identify[key](playbook)]).flatMap((pair) => {
+      const { host, playbook } = latestOf(pair);
+      const lists = mapBoth(pair, (file, key) => {
+        if (file !== undefined) return file.writes;
+        // A playbook that is new or gone is compared with any other that writes the file.
+        const hasPlaybook = playbooks[key].has(identify[otherOf(key)](playbook));
+        return hasPlaybook ? [] : (atPlace[key][0]?.writes ?? []);
+      });
       // If one side has no writer, the file certainly comes or goes, however many tasks write it on the other.
-      const counts = [lists.old, lists.new].map(
-        (writes) => writes.filter((write) => !liesBeside(write)).length,
-      );
       const hasRivals =
-        lists.old.length > 0 && lists.new.length > 0 && counts.some((count) => count > 1);
-      const host = (pair.new ?? pair.old)?.host ?? '';
-      return pairWrites(lists, ofWrite)
-        .map(excuseUndefined)
-        .filter((writes) => differ(writes, ofWrite))
-        .map((writes) => ({ host, writes, hasRivals }));
+        lists.old.length > 0 &&
+        lists.new.length > 0 &&
+        sideKeys.some((key) => lists[key].filter((write) => !liesBeside(write)).length > 1);
+      return pairWrites(lists, digests).map((writes) => ({ host, writes, hasRivals }));
     });
   });
 }
 
-function differ({ old, new: current }: WritePair['writes'], ofWrite: Digests['ofWrite']): boolean {
-  return !old || !current || ofWrite(old) !== ofWrite(current);
+type Writes = WritePair['writes'];
+
+/** Pairs the writes of one file, and keeps the pairs that differ. If the tasks have only changed places, the last such place counts. */
+function pairWrites(lists: Both<readonly FileWrite[]>, { ofWrite }: Digests): readonly Writes[] {
+  const differ = (writes: Writes): boolean =>
+    !isPaired(writes) || ofWrite(writes.old) !== ofWrite(writes.new);
+  const changed = pairBy(lists, [
+    ofWrite,
+    ({ conditions }) => conditions.map(({ written }) => written).join(),
+    () => '',
+  ]).filter(differ);
+  const inOrder = lists.new.map((write, index) => ({ old: lists.old[index], new: write }));
+  return (changed.length > 0 ? changed : inOrder.filter(differ).slice(-1))
+    .map(excuseUndefined)
+    .filter(differ);
 }
 
-/** Turns the names that neither side defines into holes. A variables file that Git ignores may set them. */
-function excuseUndefined(writes: WritePair['writes']): WritePair['writes'] {
+/**
+ * If a template fails on both sides and lacks no new name, the undefined names become parts that only a run knows. A
+ * file of variables that Git ignores may set them.
+ */
+function excuseUndefined(writes: Writes): Writes {
   const { old, new: current } = mapBoth(writes, (write) =>
     write?.content.kind === 'fails' ? write.content.withHoles?.names : undefined,
   );
@@ -90,19 +92,3 @@ const excuseNames = oncePerObject((write: FileWrite): FileWrite => {
   const content = withHoles(write.content);
   return content.kind === 'text' ? { ...write, content } : write;
 });
-
-/** Only those that differ. If the writers have merely changed places, the last such place counts. */
-function pairWrites(
-  lists: Both<readonly FileWrite[]>,
-  ofWrite: Digests['ofWrite'],
-): readonly WritePair['writes'][] {
-  const isChanged = (writes: WritePair['writes']): boolean => differ(writes, ofWrite);
-  const changed = pairBy(lists, [
-    ofWrite,
-    ({ conditions }) => conditions.map(({ written }) => written).join(),
-    () => '',
-  ]).filter(isChanged);
-  if (changed.length > 0) return changed;
-  const byPlace = lists.new.map((write, index) => ({ old: lists.old[index], new: write }));
-  return byPlace.filter(isChanged).slice(-1);
-}

@@ -1,4 +1,8 @@
-/** Large files of many hosts often change in the same lines of a loop over all hosts. One pair of them then stands for all. */
+/**
+ * Saves work when a large file changes in the same way on many hosts, as `/etc/hosts` does when a template loops over
+ * all hosts. The files may differ between hosts elsewhere, but the review shows only the changed lines. So all pairs
+ * with the same changed lines get the contents of the first such pair, which are then compared once.
+ */
 import type { Digests } from '../../analysis/host-files/digests.js';
 import type { Content, Segment } from '../../analysis/host-files/model.js';
 import { itemAt } from '../../base/data/arrays.js';
@@ -6,11 +10,12 @@ import { memo } from '../../base/data/memo.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { WritePair } from './pair-files.js';
 
-/** Smaller files are compared one by one. */
+/** Smaller files are compared one by one. A segment is a piece of rendered text, or a part that only a run knows. */
 const minSegments = 200;
 
 export function shareContents(pairs: readonly WritePair[], digests: Digests): readonly WritePair[] {
-  const [numbers, firsts] = [new Map<Segment, number>(), new Map<string, Both<Content>>()];
+  const numbers = new Map<Segment, number>();
+  const contentsByChange = new Map<string, Both<Content>>();
   return pairs.map((pair) => {
     const { old, new: current } = pair.writes;
     if (
@@ -19,19 +24,24 @@ export function shareContents(pairs: readonly WritePair[], digests: Digests): re
       old.content.segments.length < minSegments
     )
       return pair;
-    const middles = cutEqualLines(
+    const changedParts = cutEqualLines(
       { old: old.content.segments, new: current.content.segments },
       digests,
     );
     const key = JSON.stringify([
-      mapBoth(middles, (own) =>
-        own.map((one) => (one.kind === 'text' ? one.text : memo(numbers, one, () => numbers.size))),
+      mapBoth(changedParts, (segments) =>
+        segments.map((segment) =>
+          segment.kind === 'text' ? segment.text : memo(numbers, segment, () => numbers.size),
+        ),
       ),
       current.source,
       old.content.notes,
       current.content.notes,
     ]);
-    const contents = memo(firsts, key, () => ({ old: old.content, new: current.content }));
+    const contents = memo(contentsByChange, key, () => ({
+      old: old.content,
+      new: current.content,
+    }));
     return {
       ...pair,
       writes: mapBoth({ old, new: current }, (write, side) =>
@@ -41,7 +51,7 @@ export function shareContents(pairs: readonly WritePair[], digests: Digests): re
   });
 }
 
-/** Without the whole lines at the start and at the end that both sides have. */
+/** Cuts off the whole lines that both sides have at the start and at the end. */
 function cutEqualLines(
   contents: Both<readonly Segment[]>,
   { ofSegments }: Digests,
@@ -50,16 +60,16 @@ function cutEqualLines(
   const textOf = (segment: Segment): string =>
     'text' in segment ? segment.text : ofSegments([segment]);
   const countEqual = (limit: number, indexOf: (count: number) => number): number => {
-    let whole = 0;
+    let untilLineBreak = 0;
     for (let count = 0; count < limit; count++) {
       const text = textOf(itemAt(old, indexOf(count)));
       if (text !== textOf(itemAt(current, indexOf(count)))) break;
-      if (text.includes('\n')) whole = count;
+      if (text.includes('\n')) untilLineBreak = count;
     }
-    return whole;
+    return untilLineBreak;
   };
   const shorter = Math.min(old.length, current.length);
   const start = countEqual(shorter, (count) => count);
   const end = countEqual(shorter - start, (count) => -1 - count);
-  return mapBoth(contents, (own) => own.slice(start, own.length - end));
+  return mapBoth(contents, (segments) => segments.slice(start, segments.length - end));
 }

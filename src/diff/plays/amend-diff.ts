@@ -1,4 +1,7 @@
-/** Adds the changes of plays to a diff, each once. */
+/**
+ * Adds the changes in the `group_vars` and `host_vars` beside the playbooks to the diff of the inventories. A change
+ * that the inventory already shows for a host is not listed again.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { findExposure } from '../inventory/exposed-sides.js';
 import { keyOfCompared } from '../inventory/compared-values.js';
@@ -7,16 +10,19 @@ import type { Change, Diff, Side, SideKey } from '../model/model.js';
 import type { Difference } from '../../inventory/resolve/node-differences.js';
 import type { Both } from '../model/both.js';
 
-/** `additions` are what the variables folders beside the playbooks show. */
+/**
+ * `differences` are the values behind the `additions`. They may show that a side has a secret in plain text, which
+ * makes it *exposed*.
+ */
 export function amendDiff(
   diff: Diff,
   additions: readonly Change[],
   sides: Both<Side>,
   differences: readonly Difference[],
 ): Diff {
-  const { changes: seen, reordered } = splitReorders(additions);
-  // A file that cannot be read may have taken a secret from the other side. If neither side can read it, only the old one is exposed.
-  const unread = seen.filter(({ subject }) => subject === 'file');
+  const { changes, reordered } = splitReorders(additions);
+  // If the new side cannot read a file, it may have encrypted a value that the old side has in plain text, and the other way round.
+  const unread = changes.filter(({ subject }) => subject === 'file');
   const exposure = findExposure(sides.old, sides.new, differences);
   const exposed = new Set([
     ...diff.exposedSides,
@@ -25,7 +31,7 @@ export function amendDiff(
   ]);
   return {
     ...diff,
-    changes: [...diff.changes, ...omitListed(diff.changes, seen)],
+    changes: [...diff.changes, ...omitListed(diff.changes, changes)],
     reordered: [...diff.reordered, ...reordered],
     exposedSides: [...exposed],
     replacedTexts: [...diff.replacedTexts, ...exposure.replacedTexts],
@@ -36,25 +42,17 @@ function keyOfValues({ name, old, new: current }: Change): string {
   return [name, keyOfCompared(old?.value), keyOfCompared(current?.value)].join('\n');
 }
 
-function withoutHosts(change: Change, shown: ReadonlySet<string>): Change | [] {
-  if (change.subject !== 'variable' || shown.size === 0) return change;
-  const hosts = change.hosts?.filter((host) => !shown.has(host)) ?? [];
-  return hosts.length === 0 ? [] : { ...change, hosts };
-}
-
-/** Drops the hosts for which the inventory already shows the same change. */
-function omitListed(listed: readonly Change[], seen: readonly Change[]): readonly Change[] {
-  const byKey = groupedBy(
-    listed.filter(({ subject }) => subject === 'variable'),
-    keyOfValues,
+/** Drops the unreadable files that are `listed` already, and the hosts for which the same change of a variable is. */
+function omitListed(listed: readonly Change[], additions: readonly Change[]): readonly Change[] {
+  const byValues = groupedBy(listed, (change) =>
+    change.subject === 'variable' ? keyOfValues(change) : undefined,
   );
   const files = new Set(listed.flatMap(({ subject, name }) => (subject === 'file' ? name : [])));
-  return seen
-    .filter(({ subject, name }) => subject !== 'file' || !files.has(name))
-    .flatMap((change) =>
-      withoutHosts(
-        change,
-        new Set(byKey.get(keyOfValues(change))?.flatMap(({ hosts = [] }) => hosts)),
-      ),
-    );
+  return additions.flatMap((change) => {
+    if (change.subject === 'file' && files.has(change.name)) return [];
+    const shown = new Set(byValues.get(keyOfValues(change))?.flatMap(({ hosts = [] }) => hosts));
+    if (change.subject !== 'variable' || shown.size === 0) return change;
+    const hosts = change.hosts?.filter((host) => !shown.has(host)) ?? [];
+    return hosts.length === 0 ? [] : { ...change, hosts };
+  });
 }

@@ -1,4 +1,11 @@
-/** Lists the files that differ between the sides, apart from those that the inventory's comparison covers. */
+/**
+ * Lists the files that differ between the sides of `diff`, and narrows that list down to those which need a look at the
+ * plays:
+ *
+ * 1. `listChanged` gives all files that may have changed.
+ * 2. `listCandidates` drops those that the comparison of the inventories has covered.
+ * 3. `listReachable` drops those that no play or inventory can use.
+ */
 import { listExtraVars } from '../../ansible/vars-files/extra-vars.js';
 import { dirname, join } from 'node:path';
 import { isPlaybook, mayBeReached } from '../../analysis/file-users/may-be-reached.js';
@@ -15,14 +22,17 @@ import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { historyFolder } from '../../inventory/state/file-history.js';
 import { haveSameSettings, type IgnoredLine } from '../model/settings-text.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, type Both, sideKeys } from '../model/both.js';
 import type { OwnerFiles } from './changed-folders.js';
-import type { PlaySide } from './play-side.js';
+import { type PlaySide, existsOn, listSourcePaths, realPathOn } from './play-side.js';
 
 /** The path on each side, where it need not exist. */
 export type ChangedFile = Both<string>;
 
-/** It may list equal files too. Of two copies of a project, it lists all. */
+/**
+ * For two revisions, these are the paths that Git shows as changed. For two copies of a project, they are all files,
+ * also the equal ones.
+ */
 export function listChanged(
   sides: Both<PlaySide>,
   inGit: readonly string[],
@@ -44,46 +54,49 @@ export function joinRenamed(
   return [...new Set(files.map((file) => byOld.get(file.old) ?? byNew.get(file.new) ?? file))];
 }
 
+/** `owners` has the changed `group_vars` and `host_vars`, which count as covered if their values were compared. */
 export function listCandidates(
   sides: Both<PlaySide>,
   owners: readonly OwnerFiles[],
   all: readonly ChangedFile[],
 ): readonly ChangedFile[] {
   const isCovered = mapBoth(sides, (side, key) =>
-    coverageTest(
+    createCoverageTest(
       side,
-      owners.flatMap((own) => (own.side.isCompared(own.parent) ? own.paths[key] : [])),
+      owners.flatMap((owner) => (owner.side.isCompared(owner.parent) ? owner.paths[key] : [])),
     ),
   );
   return all.filter(
-    (file) => !isCovered.old(file.old) && !isCovered.new(file.new) && !onlyNamesSides(sides, file),
+    (file) =>
+      !isCovered.old(file.old) && !isCovered.new(file.new) && !onlySwitchesInventory(sides, file),
   );
 }
 
 /**
- * Whether an `ansible.cfg` only changes its `inventory`, from the sources of the old side to those of the new one,
- * and sets up a typed inventory.
+ * Whether the only edit of an `ansible.cfg` is that `inventory` names the sources of the new side instead of those of
+ * the old side. The lines that enable a typed inventory may be added too.
  */
-function onlyNamesSides(sides: Both<PlaySide>, file: ChangedFile): boolean {
+function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolean {
   if (!file.new.endsWith('.cfg')) return false;
   const files = mapBoth(sides, ({ inventory }) => inventory.files);
   const isTyped = sides.new.inventory.format === 'typed';
   const isIgnored: IgnoredLine = (line, section) =>
     section === '[inventory]' ? isTyped && setUpLines.has(line) : /^inventory\s*[=:]/.test(line);
   if (!differs(files, file) || !haveSameSettings(files, file, isIgnored)) return false;
-  const { old, new: current } = mapBoth(sides, ({ inventory, unreadSources }, key) => {
+  return sideKeys.every((key) => {
+    const { inventory, unreadSources } = sides[key];
     const { system } = inventory.files;
     const named = readSettingsFile(system, file[key]).get(settings.DEFAULT_HOST_LIST)?.value ?? [];
-    const sources = [inventory.path, ...inventory.sourceFiles.map(({ path }) => path)];
+    const sources = [inventory.path, ...listSourcePaths(sides[key])];
     return (
       unreadSources.length === 0 &&
       sources.every((source) => isNamedBy(system, named, source)) &&
       named.every((setting) => sources.some((source) => isNamedBy(system, [setting], source)))
     );
   });
-  return old && current;
 }
 
+/** All files of two copies of a project. Without any play, only those in the folders of the inventories count. */
 function pairCopies(sides: Both<PlaySide>): readonly ChangedFile[] {
   const hasPlays = [sides.old, sides.new].some((side) => side.plays().project.plays.length > 0);
   const names = [sides.old, sides.new].flatMap(({ inventory, root }) => {
@@ -96,6 +109,7 @@ function pairCopies(sides: Both<PlaySide>): readonly ChangedFile[] {
     .filter((file) => !leadsToSameFolder(sides, file));
 }
 
+/** Whether a path is a link that leads to the same folder on both sides, or to the same place in each copy. */
 function leadsToSameFolder(sides: Both<PlaySide>, file: ChangedFile): boolean {
   const targets = mapBoth(sides, ({ inventory: { files }, root }, key) => {
     if (files.system.kindOf(file[key]) !== 'folder') return [];
@@ -105,7 +119,10 @@ function leadsToSameFolder(sides: Both<PlaySide>, file: ChangedFile): boolean {
   return targets.old.some((target) => targets.new.includes(target));
 }
 
-/** What lies in `files/` is copied, whatever its name. */
+/**
+ * Whether a path is in a folder of another tool, such as `.venv`. Nothing below `files/` is, since a task may copy all
+ * of it.
+ */
 function isOfTools(name: string): boolean {
   return /(?:^|\/)(?:node_modules|\.(?:git|hg|svn|terraform|tox|venv|cache))(?:\/|$)/.test(
     name.replace(/(?:^|\/)files\/.*/s, ''),
@@ -126,31 +143,36 @@ function listAllFiles(system: System, start: string): readonly string[] {
   return files;
 }
 
-/** The cheap answers come first, because most changes are in these files. */
-function coverageTest(
-  { inventory, side, unreadSources }: PlaySide,
+/** Returns a function that says whether the comparison of the inventories has covered a file. */
+function createCoverageTest(
+  side: PlaySide,
   varsFiles: readonly string[],
 ): (path: string) => boolean {
-  const { system } = inventory.files;
-  const toSet = (paths: readonly string[]): ReadonlySet<string> =>
-    new Set(paths.flatMap((path) => [path, system.realPath(path)]));
-  const unread = toSet(unreadSources);
-  const own = toSet([
-    ...side.documents.map(({ source }) => source.path),
-    ...inventory.sourceFiles.map(({ path }) => path),
+  const { inventory } = side;
+  const withRealPaths = (paths: readonly string[]): ReadonlySet<string> =>
+    new Set(paths.flatMap((path) => [path, realPathOn(side, path)]));
+  const unread = withRealPaths(side.unreadSources);
+  const compared = withRealPaths([
+    ...side.side.documents.map(({ source }) => source.path),
+    ...listSourcePaths(side),
     ...varsFiles,
-    ...listExtraVars(inventory.files).flatMap((one) =>
-      typeof one === 'string' ? [] : one.source.path,
+    ...listExtraVars(inventory.files).flatMap((extra) =>
+      typeof extra === 'string' ? [] : extra.source.path,
     ),
   ]);
-  const others = once(() => toSet(listTypedFiles(inventory)));
-  // The earlier versions of a state change with it.
-  const histories = once(() => new Set([...others()].map(historyFolder)));
+  // These are slow to find, and most changes are in the files above.
+  const typedFiles = once(() => withRealPaths(listTypedFiles(inventory)));
+  // A state file has a folder with its earlier versions, which changes with it.
+  const histories = once(() => new Set([...typedFiles()].map(historyFolder)));
   return (path) =>
-    !unread.has(path) && (own.has(path) || others().has(path) || histories().has(dirname(path)));
+    !unread.has(path) &&
+    (compared.has(path) || typedFiles().has(path) || histories().has(dirname(path)));
 }
 
-/** Of a file of secrets, only the path is compared. A template may be used by a play too. */
+/**
+ * The files on which a typed inventory depends. A file of secrets is left out, because only its path is compared, and
+ * so is a template, because a play may use it too.
+ */
 function listTypedFiles({ loaded, files, path }: OpenInventory): readonly string[] {
   if (loaded === undefined) return [];
   const { own, ofUpstreams } = listTypedDependencies(files.store(), path);
@@ -164,25 +186,27 @@ export function listReachable(
   sides: Both<PlaySide>,
   files: readonly ChangedFile[],
 ): readonly ChangedFile[] {
-  return files.filter((file) => mayMatter(sides, file));
-}
-
-/** Whether a file may be reached on a side that has it. */
-function mayMatter(sides: Both<PlaySide>, file: ChangedFile): boolean {
-  return (['new', 'old'] as const).some((key) => {
-    const { inventory, root, unreadSources } = sides[key];
-    const sources = [...inventory.sourceFiles.map(({ path }) => path), ...unreadSources];
-    const exists = inventory.files.system.kindOf(file[key]) !== undefined;
-    // Whatever names an edited file only on the old side has changed too.
-    const counts =
-      key === 'new' ||
-      isPlaybook(inventory.files, file.old) ||
-      !sides.new.inventory.files.system.kindOf(file.new);
-    return exists && counts && mayBeReached(inventory.files, root, sources, file[key]);
+  const mayBeReachedOn = (side: PlaySide, path: string): boolean =>
+    existsOn(side, path) &&
+    mayBeReached(
+      side.inventory.files,
+      side.root,
+      [...listSourcePaths(side), ...side.unreadSources],
+      path,
+    );
+  return files.filter((file) => {
+    if (mayBeReachedOn(sides.new, file.new)) return true;
+    // If only the old side uses a file that still exists, what named it has changed too. But nothing names a playbook.
+    const needsOldSide =
+      isPlaybook(sides.old.inventory.files, file.old) || !existsOn(sides.new, file.new);
+    return needsOldSide && mayBeReachedOn(sides.old, file.old);
   });
 }
 
-/** False if only the mode has changed. A folder is a submodule or a link, which Git has compared. */
+/**
+ * Whether the content of a file differs, and not only its mode. A folder always counts: it is a submodule or a link
+ * that Git shows as changed.
+ */
 export function differs(sides: Both<Files>, file: ChangedFile): boolean {
   const { old, new: current } = mapBoth(sides, (files, key) =>
     files.system.kindOf(file[key]) === undefined ? undefined : files.system.readFile(file[key]),

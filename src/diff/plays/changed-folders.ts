@@ -1,4 +1,7 @@
-/** Finds the groups and hosts whose files differ in any `group_vars` or `host_vars` folder of a project. */
+/**
+ * Finds the groups and hosts whose files differ in any `group_vars` or `host_vars` folder of a project. The group or
+ * host is the *owner* of its files: `web` owns `group_vars/web.yml`, and all in `group_vars/web/`.
+ */
 import { dirname, join } from 'node:path';
 import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { decodeLeniently } from '../../base/source/decode.js';
@@ -19,15 +22,13 @@ export interface OwnerFiles {
 }
 
 export function findChangedOwners(sides: Both<PlaySide>): readonly OwnerFiles[] {
-  const isShared =
+  const isOneProject =
     sides.old.inventory.files === sides.new.inventory.files && sides.old.root === sides.new.root;
-  const owners = mapBoth(sides, (side) => listOwners(side, isShared));
-  return [...new Map([...owners.old, ...owners.new])].flatMap(
-    ([id, { kind, owner, parent, side }]) => {
-      const paths = mapBoth(owners, (own) => own.get(id)?.files ?? []);
-      return haveSameText(sides, paths) ? [] : { kind, owner, parent, side, paths };
-    },
-  );
+  const owners = mapBoth(sides, (side) => listOwners(side, isOneProject));
+  return [...new Map([...owners.old, ...owners.new])].flatMap(([id, owner]) => {
+    const paths = mapBoth(owners, (ofSide) => ofSide.get(id)?.paths ?? []);
+    return haveSameText(sides, paths) ? [] : { ...owner, paths };
+  });
 }
 
 export function haveSameText(sides: Both<PlaySide>, paths: Both<readonly string[]>): boolean {
@@ -45,15 +46,19 @@ function readText({ inventory }: PlaySide, path: string): string | undefined {
   return 'bytes' in read ? decodeLeniently(read.bytes) : undefined;
 }
 
-type Owner = Omit<OwnerFiles, 'paths'> & { readonly files: readonly string[] };
+/** The files of an owner on one side. */
+type Owner = Omit<OwnerFiles, 'paths'> & { readonly paths: readonly string[] };
 
-/** If both sides are in the same project, only the folders beside the inventories can differ. */
-function listOwners(side: PlaySide, isShared: boolean): ReadonlyMap<string, Owner> {
+/**
+ * The keys are the same on both sides. If the sides are two inventories of one project, only the folders beside the
+ * inventories can differ, and no other is listed.
+ */
+function listOwners(side: PlaySide, isOneProject: boolean): ReadonlyMap<string, Owner> {
   const { inventory, root, identify } = side;
   const { system } = inventory.files;
   const { inventoryFolders, extensions, readsVarsFiles, sops } = inventory.readSettings(undefined);
   const parents = [
-    ...(isShared ? [] : walkOutsideRoles(inventory.files, root).varsParents),
+    ...(isOneProject ? [] : walkOutsideRoles(inventory.files, root).varsParents),
     ...inventoryFolders.map((folder) => system.realPath(folder)),
   ];
   const owners = new Map<string, Owner>();
@@ -69,7 +74,7 @@ function listOwners(side: PlaySide, isShared: boolean): ReadonlyMap<string, Owne
         owner,
         parent: dirname(folder.path),
         side,
-        files: folder.findFiles(owner),
+        paths: folder.findFiles(owner),
       });
   return owners;
 }

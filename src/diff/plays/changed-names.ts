@@ -1,71 +1,52 @@
-/** Finds the variables in which two lists of layers can differ. An unchanged file is one object in both. */
-import type { PlayLayers } from '../../ansible/layers/play-view.js';
-import { memo } from '../../base/data/memo.js';
+/**
+ * Finds the variables that can have another value after a change. Each side gives a list of maps, such as the files of
+ * one group, in the order in which Ansible applies them. A variable counts if the list of its values differs.
+ */
 import { mapBoth, type Both } from '../model/both.js';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
-import type { Layer } from '../../inventory/resolve/layer.js';
+import type { MapNode, Entry } from '../../formats/yaml/node.js';
 import { isSameInOrder } from '../inventory/key-order.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { itemAt } from '../../base/data/arrays.js';
 
-/** The layers that only one list has; all of them if the others are in another order. */
-function listUnshared(left: readonly Layer[], right: readonly Layer[]): readonly Layer[] {
-  const inLeft = new Set(left.map(({ vars }) => vars));
-  const shared = right.map(({ vars }) => vars).filter((vars) => inLeft.has(vars));
-  const inBoth = new Set(shared);
-  const own = left.filter(({ vars }) => inBoth.has(vars));
-  const isInOrder =
-    own.length === shared.length && own.every(({ vars }, index) => vars === shared[index]);
-  return [...left, ...right].filter(({ vars }) => !isInOrder || !inBoth.has(vars));
-}
+type Maps = Both<readonly MapNode[]>;
 
-function listNames(layers: readonly Layer[]): Set<string> {
-  const names = new Set<string>();
-  for (const vars of new Set(layers.map((layer) => layer.vars)))
-    for (const { key } of vars.entries) names.add(key);
-  return names;
-}
-
-/** Like `findChangedNames`, for maps that are applied in this order. */
-export function findChangedInMaps(maps: Both<readonly MapNode[]>): readonly string[] {
-  const { old, new: current } = mapBoth(maps, (list) => ({
-    below: list.map((vars): Layer => ({
-      kind: 'task vars',
-      name: undefined,
-      order: undefined,
-      vars,
-    })),
-    above: [],
-  }));
-  return findChangedNames(old, current);
-}
-
-/** The variables whose values, in the order of their layers, are not the same. */
-export function findChangedNames(old: PlayLayers, current: PlayLayers): readonly string[] {
-  const names = listNames([
-    ...listUnshared(old.below, current.below),
-    ...listUnshared(old.above, current.above),
-  ]);
+/** Each argument is one level of precedence, so a value that moves from one to another counts as changed. */
+export function findChangedInMaps(...levels: readonly Maps[]): readonly string[] {
+  const listEntries = (maps: Iterable<MapNode>): readonly Entry[] =>
+    [...maps].flatMap(({ entries }) => entries);
+  const names = new Set(listEntries(new Set(levels.flatMap(listUnshared))).map(({ key }) => key));
   if (names.size === 0) return [];
-  const valuesOf = ({
-    below,
-    above,
-  }: PlayLayers): ReadonlyMap<string, readonly (Node | undefined)[]> => {
-    const values = new Map<string, (Node | undefined)[]>();
-    for (const { vars } of below)
-      for (const { key, value } of vars.entries)
-        if (names.has(key)) memo(values, key, () => []).push(value);
-    // An undefined item marks a value that is above the inventory.
-    for (const { vars } of above)
-      for (const { key, value } of vars.entries)
-        if (names.has(key)) memo(values, key, () => []).push(undefined, value);
-    return values;
-  };
-  const [before, after] = [valuesOf(old), valuesOf(current)];
-  const isSame = (left: Node | undefined, right: Node | undefined): boolean =>
-    left && right ? left === right || isSameInOrder(left, right) : left === right;
-  return [...names].filter((name) => {
-    const [left = [], right = []] = [before.get(name), after.get(name)];
-    return (
-      left.length !== right.length || left.some((value, index) => !isSame(value, right[index]))
-    );
-  });
+  const byName = levels.map((level) =>
+    mapBoth(level, (maps) =>
+      groupedBy(listEntries(maps), ({ key }) => (names.has(key) ? key : undefined)),
+    ),
+  );
+  return [...names].filter((name) =>
+    byName.some((level) => !haveSameValues(level.old.get(name), level.new.get(name))),
+  );
+}
+
+/**
+ * The maps that only one side has. An unchanged file is one object on both sides, so its values need no comparison.
+ * If such files are in another order, the result has all maps.
+ */
+function listUnshared({ old, new: current }: Maps): readonly MapNode[] {
+  const inOld = new Set(old);
+  const sharedInNew = current.filter((map) => inOld.has(map));
+  const shared = new Set(sharedInNew);
+  const sharedInOld = old.filter((map) => shared.has(map));
+  const isInOrder =
+    sharedInOld.length === sharedInNew.length &&
+    sharedInOld.every((map, index) => map === sharedInNew[index]);
+  return [...old, ...current].filter((map) => !isInOrder || !shared.has(map));
+}
+
+function haveSameValues(old: readonly Entry[] = [], current: readonly Entry[] = []): boolean {
+  return (
+    old.length === current.length &&
+    old.every(({ value }, index) => {
+      const counterpart = itemAt(current, index).value;
+      return value === counterpart || isSameInOrder(value, counterpart);
+    })
+  );
 }

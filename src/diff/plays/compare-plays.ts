@@ -1,24 +1,21 @@
-/** Compares the values that hosts get from the `group_vars` and `host_vars` beside the playbooks, which the inventory alone does not show. */
+/**
+ * Compares the values that hosts get from the `group_vars` and `host_vars` beside the playbooks. Ansible reads these
+ * folders only for the plays next to them, so the comparison of the inventories does not show them.
+ */
 import { describePlay, type Play } from '../../analysis/playbooks/model.js';
 import { warnOfGaps } from '../../analysis/playbooks/gap-messages.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { MapNode } from '../../formats/yaml/node.js';
-import { matchHosts } from '../inventory/match-hosts.js';
-import { findTagRenames } from '../inventory/match-tags.js';
 import type { Change, Diff } from '../model/model.js';
 import type { OwnerFiles } from './changed-folders.js';
-import { compareFolders, type SeenChange } from './compare-views.js';
-import { pairRuns } from './pair-runs.js';
-import { mapBoth, type Both } from '../model/both.js';
-import type { PlaySide } from './play-side.js';
+import { compareFolders, type ChangeInPlays } from './compare-views.js';
+import { mapBoth, type Both, sideKeys } from '../model/both.js';
+import { type PlaySide, inHostOrder, realPathOn } from './play-side.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { keyOfCompared } from '../inventory/compared-values.js';
 import { amendDiff } from './amend-diff.js';
-import { createAllowance } from '../derived/allowance.js';
 import { joinDerived } from '../derived/collect.js';
 import { readVariables } from './read-variables.js';
 
@@ -28,34 +25,34 @@ export interface PlayChanges {
   readonly warnings: readonly Diagnostic[];
 }
 
+/** `owners` has the changed files of each group and host. */
 export function comparePlays(sides: Both<PlaySide>, owners: readonly OwnerFiles[]): PlayChanges {
-  const { old, new: current } = mapBoth(sides, ({ side }) => side.resolved);
-  const { pairs } = matchHosts(old, current);
-  const comparison = {
-    sides,
-    pairs,
-    renames: findTagRenames(old, current),
-    allowance: createAllowance(),
-  };
   const changedFolders = new Set(owners.map(({ side, parent }) => relativePath(side.root, parent)));
   const isBesideChange = ({ folder }: Play): boolean =>
-    [sides.old, sides.new].some(({ root }) => changedFolders.has(relativePath(root, folder.path)));
-  const inFolders = compareFolders(comparison, pairRuns(sides, pairs, isBesideChange));
-  const withVars = mapBoth(sides, ({ side }, key) => ({
-    ...side,
+    sideKeys.some((key) => changedFolders.has(relativePath(sides[key].root, folder.path)));
+  const inFolders = compareFolders(sides, isBesideChange);
+  const changes = mergeChanges(
+    sides.new,
+    inFolders.flatMap(({ changes }) => changes),
+  );
+  const differences = inFolders.flatMap((folder) => folder.differences);
+  const withVars = mapBoth(sides, (side, key) => ({
+    ...side.side,
     otherVars: readMaps(
-      sides[key],
+      side,
       owners.flatMap(({ paths }) => paths[key]),
     ),
   }));
-  const seen = mergeSeen(inFolders.changes, current);
   return {
-    amend: (diff) => amendDiff(diff, seen, withVars, inFolders.differences),
+    amend: (diff) => amendDiff(diff, changes, withVars, differences),
     warnings: warnOfUnreadPlays(sides),
   };
 }
 
-/** What only the old side lacks makes the values in it look added. */
+/**
+ * Warns of the playbooks that could not be read. One that only the old side cannot read counts too, because its values
+ * look added.
+ */
 function warnOfUnreadPlays(sides: Both<PlaySide>): readonly Diagnostic[] {
   const { old, new: current } = mapBoth(sides, (side) =>
     side.plays().project.gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit'),
@@ -69,7 +66,8 @@ function warnOfUnreadPlays(sides: Both<PlaySide>): readonly Diagnostic[] {
   ];
 }
 
-function keyOf({ name, old, new: current, cause }: Change): string {
+/** Equal for changes with the same values, places and cause, whichever hosts have them. */
+function keyOfChange({ name, old, new: current, cause }: Change): string {
   const aspects = [old, current].flatMap((aspect) => [
     keyOfCompared(aspect?.value),
     aspect?.span?.source.path,
@@ -78,41 +76,29 @@ function keyOf({ name, old, new: current, cause }: Change): string {
   return [name, ...aspects, cause?.kind, cause?.reason].join('\n');
 }
 
-interface Merged {
-  change: Change;
-  readonly hosts: Set<string>;
-  readonly plays: Set<Play>;
+/** Joins the changes that the plays of several folders see alike, with all their hosts and plays. */
+function mergeChanges(side: PlaySide, all: readonly ChangeInPlays[]): readonly Change[] {
+  return Array.from(groupedBy(all, ({ change }) => keyOfChange(change)).values(), (alike) => {
+    const [{ change }, ...others] = alike;
+    const plays = new Set(alike.flatMap((member) => member.plays));
+    return {
+      ...change,
+      ...(others.some((member) => member.change.derived) && {
+        derived: joinDerived(alike.flatMap((member) => member.change.derived ?? [])),
+      }),
+      hosts: inHostOrder(
+        side,
+        alike.flatMap((member) => member.change.hosts ?? []),
+      ),
+      cause: change.cause && { ...change.cause, plays: [...new Set([...plays].map(describePlay))] },
+    };
+  });
 }
 
-/** Joins what several plays see alike. */
-function mergeSeen(seen: readonly SeenChange[], { hosts }: ResolvedInventory): readonly Change[] {
-  const merged = new Map<string, Merged>();
-  for (const { change, seenBy } of seen) {
-    const entry = memo(merged, keyOf(change), (): Merged => ({
-      change,
-      hosts: new Set(),
-      plays: new Set(),
-    }));
-    for (const host of change.hosts ?? []) entry.hosts.add(host);
-    if (change.derived !== undefined && change !== entry.change)
-      entry.change = {
-        ...entry.change,
-        derived: joinDerived([...(entry.change.derived ?? []), ...change.derived]),
-      };
-    for (const play of seenBy) entry.plays.add(play);
-  }
-  const order = new Map(hosts.map(({ host }, index) => [host.name, index]));
-  return Array.from(merged.values(), ({ change, hosts: names, plays }) => ({
-    ...change,
-    hosts: [...names].sort((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0)),
-    cause: change.cause && { ...change.cause, plays: [...new Set([...plays].map(describePlay))] },
-  }));
-}
-
-/** Of the paths that links give a file, the one beside the inventory has been parsed already. */
+/** Reads each file once. If links give a file several paths, it takes the one that the inventory has parsed already. */
 function readMaps(side: PlaySide, paths: readonly string[]): readonly MapNode[] {
-  const { varsFiles, files } = side.inventory;
-  return [...groupedBy(paths, (path) => files.system.realPath(path)).values()].flatMap(
+  const { varsFiles } = side.inventory;
+  return [...groupedBy(paths, (path) => realPathOn(side, path)).values()].flatMap(
     (same) => readVariables(side, same.find((path) => varsFiles.has(path)) ?? same[0]) ?? [],
   );
 }

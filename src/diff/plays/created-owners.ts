@@ -1,4 +1,8 @@
-/** The groups and hosts that only a run gives their members: `localhost`, and those of `group_by` and `add_host`. */
+/**
+ * Answers questions about the *owner* of a file in `group_vars` or `host_vars`, that is, the group or host after which
+ * it is named. The inventory need not have the owner: `localhost` always exists, and `group_by` and `add_host` create
+ * groups and hosts during a run.
+ */
 import {
   listFillers,
   listCreated,
@@ -14,12 +18,20 @@ export function mayExist(
   { kind, owner }: Pick<OwnerFiles, 'kind' | 'owner'>,
 ): boolean {
   const { groups, hosts } = readInventory(side);
-  return kind === 'group_vars'
-    ? groups.has(owner) || findFillers(side, owner).length > 0
-    : hosts.has(owner) || owner === 'localhost' || findCreators(side, owner).length > 0;
+  if (kind === 'group_vars') return groups.has(owner) || findFillers(side, owner).length > 0;
+  return (
+    hosts.has(owner) ||
+    owner === 'localhost' ||
+    listCreated(side.plays().project).some(
+      (created) => created.kind === 'host' && (created.isOpen || canCreate(created, owner)),
+    )
+  );
 }
 
-/** Whether only a play can give the files of a group or host to anyone, so that the comparison of the inventories misses them. */
+/**
+ * Whether no host of the inventory gets the owner's files, but a host in a play may. The comparison of the inventories
+ * misses such files.
+ */
 export function isOnlyOfPlays(
   side: PlaySide,
   { kind, owner }: Pick<OwnerFiles, 'kind' | 'owner'>,
@@ -28,18 +40,12 @@ export function isOnlyOfPlays(
   const hasMember = kind === 'host_vars' ? read.hosts.has(owner) : read.membersOf(owner).length > 0;
   return !hasMember && mayExist(side, { kind, owner });
 }
-/** The `group_by` and `add_host` that may put a host into a group. */
+
+/** The `group_by` and `add_host` tasks that may put a host into a group, or into one of its children. */
 export function findFillers(side: PlaySide, group: string): readonly Created[] {
   return listFillers(
     side.plays().project,
     group,
     (name) => readInventory(side).groups.get(name)?.children,
-  );
-}
-
-/** The `add_host` tasks that may create a host of this name. */
-function findCreators(side: PlaySide, host: string): readonly Created[] {
-  return listCreated(side.plays().project).filter(
-    (created) => created.kind === 'host' && (created.isOpen || canCreate(created, host)),
   );
 }

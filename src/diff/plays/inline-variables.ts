@@ -3,13 +3,14 @@ import { listAllGroupLayers } from '../../ansible/layers/open-inventory.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import { findFillers } from './created-owners.js';
-import type { PlaySide } from './play-side.js';
+import { type PlaySide, listSourcePaths } from './play-side.js';
 import type { Created } from '../../analysis/playbooks/run-time.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { findChangedInMaps } from './changed-names.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { haveSameText } from './changed-folders.js';
 
+/** Maps the name of each group to the maps of variables that the inventory's sources give it. */
 export function listInlineVariables({
   inventory,
 }: PlaySide): ReadonlyMap<string, readonly MapNode[]> {
@@ -31,12 +32,15 @@ interface EditedGroup {
   readonly listFillers: () => readonly Created[];
 }
 
-/** The comparison of the inventories shows such an edit only if a member gets the value. A play can add other members. */
+/**
+ * Lists the groups whose variables the change edits inside the inventory. The comparison of the inventories shows such
+ * an edit only if a member gets the value, but a play can add other members with `group_by` or `add_host`.
+ */
 export const listEditedGroups = oncePerObject((sides: Both<PlaySide>): readonly EditedGroup[] => {
-  const paths = mapBoth(sides, ({ inventory }) => inventory.sourceFiles.map(({ path }) => path));
-  // After a conversion, tags have the values of the groups.
+  const paths = mapBoth(sides, listSourcePaths);
+  // If the change converts an ordinary inventory to a typed one, the values move from the groups to tags.
   const isConversion = sides.old.inventory.format !== sides.new.inventory.format;
-  // A typed inventory also takes values from its upstreams.
+  // A typed inventory can change although its text stays, since it also takes values from other inventories.
   const isUnchanged = sides.new.inventory.format !== 'typed' && haveSameText(sides, paths);
   if (isConversion || isUnchanged) return [];
   const inline = mapBoth(sides, listInlineVariables);

@@ -1,4 +1,7 @@
-/** Opens the projects of two loaded sides, so that a renamed playbook is the same on both. */
+/**
+ * Opens the projects around two loaded inventories. If the change renames a playbook, they are opened a second time
+ * with that knowledge, so that both of its paths count as one file.
+ */
 import type { System } from '../../base/platform/system.js';
 import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -33,6 +36,7 @@ function openSide(
   { tree, isInstalled, repository, privateSources, analysis, environment }: SideOrigin,
 ): OpenSide | undefined {
   const unreadSources = [...unread.map(({ span }) => span.source.path), ...replacedFiles];
+  // Sources that are kept out of Git may lie outside the repository. The project is then where Ansible is run.
   const isOutside = privateSources && repository && !isWithin(repository.root, side.folder);
   const home = isOutside === true ? runFolder(analysis.files.system) : undefined;
   const borrower = environment?.borrower;

@@ -1,17 +1,25 @@
-/** Pairs the plays of both sides. */
+/** Finds the counterpart of each item of the new side among those of the old side: for any two lists, and for plays. */
 import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from './play-side.js';
+import type { SideKey } from '../model/model.js';
+import { itemAt } from '../../base/data/arrays.js';
 
+/** An item and its counterpart. One of them is missing if the item is added or removed. */
 type Pair<T> = Both<T | undefined>;
 
-/** Pairs by each key in turn, and equal keys in their order. What remains has no counterpart. */
+/**
+ * Pairs the items that have the same first key, then those of the rest that have the same second key, and so on. Items
+ * with equal keys are paired in their order. To keep an item out of one round, a key function returns the name of its
+ * side, which the other side never has.
+ * The result has all new items in their order, and then the old ones without a counterpart.
+ */
 export function pairBy<T>(
   items: Both<readonly T[]>,
-  keys: readonly ((item: T, side: 'old' | 'new') => string)[],
+  keys: readonly ((item: T, side: SideKey) => string)[],
 ): readonly Pair<T>[] {
   const counterparts = new Map<T, T>();
   const unpaired = new Set(items.old);
@@ -31,11 +39,28 @@ export function pairBy<T>(
   ];
 }
 
+export function isPaired<Item extends Pair<unknown>>(
+  pair: Item,
+): pair is Item & Both<NonNullable<Item['old']>> {
+  return pair.old !== undefined && pair.new !== undefined;
+}
+
+/** The one or two items of a pair, the old one first. */
+export function listPresent<T>(pair: Pair<T>): readonly T[] {
+  return [pair.old, pair.new].filter((item) => item !== undefined);
+}
+
+/** The new item of a pair, or else the old one. The pair must have one. */
+export function latestOf<T>(pair: Pair<T>): T {
+  return pair.new ?? itemAt(listPresent(pair), 0);
+}
+
+/** Two plays are the same if they agree in at least two of these: the file, the `name` and the `hosts`. */
 export function pairPlays(
   sides: Both<PlaySide>,
   isCompared: (play: Play) => boolean,
 ): readonly Pair<Play>[] {
-  const fileOf = (play: Play, side: 'old' | 'new'): string =>
+  const fileOf = (play: Play, side: SideKey): string =>
     play.service ? 'service' : sides[side].identify(play.node.source.path);
   const hostsOf = ({ node }: Play): string => stringsIn(itemsOf(nodeAt(node, 'hosts'))).join();
   return pairBy(

@@ -1,21 +1,25 @@
-/** Pairs the plays of both sides, each with the hosts that one of them applies to. */
+/**
+ * Lists the plays whose variables `diff` compares. Each is paired with its version on the other side, and has the hosts
+ * on which either version may run.
+ */
 import { resolve } from 'node:path';
 import { appliesTo } from '../../analysis/traces/open-plays.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { HostPair } from '../inventory/match-hosts.js';
-import { pairPlays } from './pair-plays.js';
+import { pairPlays, latestOf } from './pair-plays.js';
 import type { PlaySide } from './play-side.js';
 
 export interface RunPair {
-  /** As messages name it: on the new side, if that has it. */
+  /** The new version of the play, or the old one if it is removed. */
   readonly play: Play;
-  /** The folder of the playbook, or where it would be. */
+  /** The folder of its playbook. On a side that lacks the play, this is the same place below that side's root. */
   readonly folders: Both<string>;
   readonly hosts: readonly HostPair[];
 }
 
+/** Omits the plays that run on none of the `hosts`. */
 export function pairRuns(
   sides: Both<PlaySide>,
   hosts: readonly HostPair[],
@@ -27,13 +31,15 @@ export function pairRuns(
       const path = relativePath(sides[other].root, plays[other]?.folder.path ?? '');
       return play?.folder.path ?? resolve(sides[key].root, path);
     });
-    const runs = mapBoth(plays, (play, key) => (play ? sides[key].plays().listPlanned(play) : []));
+    // A play has several places if several playbooks import it.
+    const places = mapBoth(plays, (play, key) =>
+      play ? sides[key].plays().listPlanned(play) : [],
+    );
     const reached = hosts.filter((pair) =>
       sideKeys.some((key) =>
-        runs[key].some((planned) => appliesTo(planned, pair[key].host.name) !== 'no'),
+        places[key].some((planned) => appliesTo(planned, pair[key].host.name) !== 'no'),
       ),
     );
-    const play = plays.new ?? plays.old;
-    return play && reached.length > 0 ? { play, folders, hosts: reached } : [];
+    return reached.length > 0 ? { play: latestOf(plays), folders, hosts: reached } : [];
   });
 }

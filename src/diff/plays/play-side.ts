@@ -1,4 +1,7 @@
-/** One side of `diff`, with the project around its inventory. */
+/**
+ * One side of `diff`, old or new, with the project around its inventory: the root folder, the plays, and names for its
+ * files that are the same on both sides. The sides are two revisions of one folder, or two copies of a project.
+ */
 import { dirname, resolve, join, basename } from 'node:path';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { findRoot } from '../../analysis/playbooks/find-playbooks.js';
@@ -16,9 +19,12 @@ import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { Side, SideKey } from '../model/model.js';
 
+/** A side whose inventory is loaded, and whose project has not been looked for yet. */
 export interface OpenSide {
+  /** The resolved hosts, and the documents that they come from. */
   readonly side: Side;
   readonly inventory: OpenInventory;
+  /** Set if the files come from a revision of Git. */
   readonly tree: RevisionTree | undefined;
   /** Whether a path is in a role or collection that Git ignores. */
   readonly isInstalled: (path: string) => boolean;
@@ -26,7 +32,7 @@ export interface OpenSide {
   readonly unreadSources: readonly string[];
   /** Where its project is looked for, if the inventory is not in it. */
   readonly home?: string | undefined;
-  /** The folder of the nested project that has borrowed the inventory. */
+  /** The folder of a nested project, if it has no inventory of its own and uses this one. */
   readonly borrower?: string | undefined;
 }
 
@@ -34,17 +40,21 @@ export interface PlaySide extends OpenSide {
   readonly root: string;
   /** Reads the playbooks on its first call. */
   readonly plays: () => Plays;
-  /** With the playbooks that the user has not named. */
+  /** Like `plays`, but also with the playbooks that `--playbook` does not name. */
   readonly allPlays: () => Plays;
   /** Whether the `group_vars` and `host_vars` in a folder are compared for all who read them. */
   readonly isCompared: (folder: string) => boolean;
-  /** The same for a file and its counterpart on the other side. A renamed playbook has its new name. */
+  /**
+   * Gives a name that is equal for a file and its counterpart on the other side. That is mostly its path below the
+   * root. A renamed playbook has its new name, and a file in the `group_vars` or `host_vars` of the inventory has one
+   * such as `0:group_vars/all.yml`, with the index of the inventory's folder.
+   */
   readonly identify: (path: string) => string;
   /** The old and the new path of each playbook that the change renames or moves. Both sides have the same list. */
   readonly renamedPlaybooks: readonly Both<string>[];
 }
 
-/** `system` is this machine. */
+/** `system` is this machine, and `playbooks` are the paths that the user has given with `--playbook`. */
 export function openPlaySides(
   system: System,
   sides: Both<OpenSide>,
@@ -52,7 +62,9 @@ export function openPlaySides(
   renamedPlaybooks: readonly Both<string>[] = [],
 ): Both<PlaySide> {
   const roots = findRoots(system, sides);
-  const named = playbooks.map((path) => locatePlaybook(system, path));
+  const named = playbooks
+    .map((written) => resolve(system.cwd, written))
+    .map((path) => join(system.realPath(dirname(path)), basename(path)));
   return mapBoth(sides, (open, key) => {
     const { inventory, side } = open;
     const root = roots[key];
@@ -69,7 +81,7 @@ export function openPlaySides(
     const namedOnSide = named.map(toThisRoot).map((path) => renames.get(path)?.[key] ?? path);
     const folders = inventory
       .readSettings(undefined)
-      .inventoryFolders.map((folder) => inventory.files.system.realPath(folder));
+      .inventoryFolders.map((folder) => realPathOn(open, folder));
     const identify = (path: string): string => {
       const index = folders.findIndex(
         (folder) =>
@@ -80,11 +92,11 @@ export function openPlaySides(
       const latest = renamed ? toThisRoot(renamed.new) : path;
       return isWithin(root, latest) ? relativePath(root, latest) : latest;
     };
-    const request = { root, within: open.borrower };
+
     const opener = (paths: readonly string[]): (() => Plays) =>
       once(() =>
         openPlays(
-          openProjectOf(inventory, { ...request, playbooks: paths }),
+          openProjectOf(inventory, { root, within: open.borrower, playbooks: paths }),
           inventory,
           side.resolved,
         ),
@@ -106,11 +118,26 @@ export function openPlaySides(
   });
 }
 
-function locatePlaybook(system: System, written: string): string {
-  const path = resolve(system.cwd, written);
-  return join(system.realPath(dirname(path)), basename(path));
+/** Whether a side has a file or folder. An empty path stands for a file that the side lacks. */
+export function existsOn({ inventory }: OpenSide, path: string): boolean {
+  return path !== '' && inventory.files.system.kindOf(path) !== undefined;
 }
 
+export function realPathOn({ inventory }: OpenSide, path: string): string {
+  return inventory.files.system.realPath(path);
+}
+
+/** False if made-up hosts take the place of a source that was not read, such as a dynamic inventory. */
+export function areHostsKnown({ inventory }: Pick<OpenSide, 'inventory'>): boolean {
+  return inventory.unknownHosts === undefined;
+}
+
+/** The files that define the hosts and groups. */
+export function listSourcePaths({ inventory }: OpenSide): readonly string[] {
+  return inventory.sourceFiles.map(({ path }) => path);
+}
+
+/** The hosts and groups of a side, as Ansible gets them. */
 export const readInventory = oncePerObject(({ side }: PlaySide) => readBack(side.resolved));
 
 export function targetsLocalhost({ node }: Play): boolean {
@@ -141,12 +168,16 @@ function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
   return hasPlaybooks('old') && hasPlaybooks('new') ? copies : roots;
 }
 
-/** The innermost folders around the inventories, or around two named projects, whose names differ, unless one holds the other. */
+/**
+ * Finds the folders of two copies of a project, such as `/a/old` and `/a/new` for the inventories in `/a/old/hosts` and
+ * `/a/new/hosts`. They are the innermost folders whose names differ, around the inventories or around two named
+ * projects. Undefined if one holds the other.
+ */
 export function findCopies(system: System, sides: Both<OpenSide>): Both<string> | undefined {
   const projects = mapBoth(sides, ({ inventory }) => inventory.files.system.project);
-  const areTwo = projects.old !== projects.new;
+  const areTwoProjects = projects.old !== projects.new;
   const parents = mapBoth(sides, ({ side }, key) =>
-    pathAndParents(system.realPath((areTwo ? projects[key] : undefined) ?? side.folder)),
+    pathAndParents(system.realPath((areTwoProjects ? projects[key] : undefined) ?? side.folder)),
   );
   const depth = parents.new.findIndex(
     (folder, index) => basename(folder) !== basename(parents.old[index] ?? ''),
@@ -160,7 +191,7 @@ const rankHosts = oncePerObject(
   ({ inventory }: PlaySide) => new Map(inventory.listHosts().map((host, rank) => [host, rank])),
 );
 
-/** Hosts that the inventory lacks come last. */
+/** Sorts hosts into the order of the inventory, each once. Hosts that the inventory lacks come last. */
 export function inHostOrder(side: PlaySide, hosts: readonly string[]): readonly string[] {
   const ranks = rankHosts(side);
   return [...new Set(hosts)].sort(

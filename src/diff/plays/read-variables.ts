@@ -1,33 +1,25 @@
-/** Reads a file of variables on one side, wherever it lies. */
+/**
+ * Reads a file of variables on one side of `diff`, whether it belongs to the inventory, to a play or to a role. The
+ * values of installed roles and collections are marked as secrets, so that no review shows them.
+ */
 import { mapsOf } from '../../analysis/playbooks/fields.js';
-import type { ParsedFile } from '../../analysis/playbooks/project-files.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import { readVarsFile } from '../../inventory/vars-files/read-vars-file.js';
-import type { PlaySide } from './play-side.js';
+import { type PlaySide, realPathOn } from './play-side.js';
 
-/** The values of installed roles and collections are not shown. */
-function parseShown(side: PlaySide, path: string): ParsedFile {
-  const { files, inventoryFolders } = side.plays().project;
-  // An inventory may lie outside the project, and installed content inside the inventory's folder.
-  const isInstalled = side.isInstalled(path) || (files.admits(path) && files.isInstalled(path));
-  const isOwn =
-    !isInstalled &&
-    inventoryFolders.some((folder) => isWithin(side.inventory.files.system.realPath(folder), path));
-  const varsFile = isOwn
-    ? readVarsFile(side.inventory.files, { kind: 'group_vars', owner: '', path })
-    : undefined;
-  if (varsFile !== undefined && varsFile.unread === undefined) return { root: varsFile.vars };
-  const parsed = files.parseIf(path);
-  return parsed.root && (isInstalled || files.isInstalled(path))
-    ? { root: asSensitive(parsed.root) }
-    : parsed;
-}
-/** Undefined if the file cannot be read. */
+/** Gives one map, or none if the file holds something else. Undefined if the file cannot be read. */
 export function readVariables(side: PlaySide, path: string): readonly MapNode[] | undefined {
   const loaded = side.inventory.varsFiles.get(path);
   if (loaded !== undefined) return loaded.unread ? undefined : [loaded.vars];
-  const { root } = parseShown(side, path);
-  return root && mapsOf(root);
+  const { files, inventoryFolders } = side.plays().project;
+  // An inventory may lie outside the project, and installed content inside the inventory's folder.
+  const isInstalled = side.isInstalled(path) || (files.admits(path) && files.isInstalled(path));
+  if (!isInstalled && inventoryFolders.some((folder) => isWithin(realPathOn(side, folder), path))) {
+    const varsFile = readVarsFile(side.inventory.files, { kind: 'group_vars', owner: '', path });
+    if (varsFile !== undefined && varsFile.unread === undefined) return [varsFile.vars];
+  }
+  const { root } = files.parseIf(path);
+  return root && mapsOf(isInstalled || files.isInstalled(path) ? asSensitive(root) : root);
 }

@@ -10,8 +10,8 @@ import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { listChanged, type ChangedFile } from './changed-files.js';
-import { pairBy } from './pair-plays.js';
-import type { PlaySide } from './play-side.js';
+import { pairBy, isPaired } from './pair-plays.js';
+import { type PlaySide, existsOn } from './play-side.js';
 
 interface Playbook {
   readonly path: string;
@@ -30,15 +30,14 @@ export function findRenamedPlaybooks(
   sides: Both<PlaySide>,
   inGit: readonly string[],
 ): readonly ChangedFile[] {
-  const files = mapBoth(sides, ({ inventory }) => inventory.files);
   const changed = listChanged(sides, inGit).filter((file) => /\.ya?ml$/.test(file.new));
-  const lonePaths = mapBoth(files, (_files, key) => {
+  const pathsOfOneSide = mapBoth(sides, (_side, key) => {
     const other = otherOf(key);
-    return changed.flatMap((file) => (files[other].system.kindOf(file[other]) ? [] : file[key]));
+    return changed.flatMap((file) => (existsOn(sides[other], file[other]) ? [] : file[key]));
   });
-  if (lonePaths.old.length === 0 || lonePaths.new.length === 0) return [];
-  const playbooks = mapBoth(lonePaths, (paths, key) =>
-    paths.flatMap((path) => readPlaybook(files[key], path) ?? []),
+  if (pathsOfOneSide.old.length === 0 || pathsOfOneSide.new.length === 0) return [];
+  const playbooks = mapBoth(pathsOfOneSide, (paths, key) =>
+    paths.flatMap((path) => readPlaybook(sides[key].inventory.files, path) ?? []),
   );
   return pairMostSimilar(playbooks).map((pair) => mapBoth(pair, ({ path }) => path));
 }
@@ -71,9 +70,7 @@ function pairMostSimilar(playbooks: Both<readonly Playbook[]>): readonly Both<Pl
 function listPossiblePairs(playbooks: Both<readonly Playbook[]>): readonly Both<Playbook>[] {
   if (playbooks.old.length * playbooks.new.length <= maxPairs)
     return playbooks.new.flatMap((current) => playbooks.old.map((old) => ({ old, new: current })));
-  return pairBy(playbooks, [({ text }) => text, ({ path }) => basename(path)]).flatMap(
-    ({ old, new: current }) => (old && current ? { old, new: current } : []),
-  );
+  return pairBy(playbooks, [({ text }) => text, ({ path }) => basename(path)]).filter(isPaired);
 }
 
 function measureSimilarity({ old, new: current }: Both<Playbook>): number {

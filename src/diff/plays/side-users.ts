@@ -1,4 +1,7 @@
-/** Who uses a file on one side of `diff`, and which hosts that means. */
+/**
+ * Finds the *users* of a file on one side of `diff`, and their hosts. A user is a play that runs, renders or loads the
+ * file; a group or host whose variables it holds; or `all`, for a source of the inventory.
+ */
 import { isPlay, type FileUse, type FileUser } from '../../analysis/file-users/file-users.js';
 import { findFileUse, type NameScope } from '../../analysis/names/scope.js';
 import { listHostsOfPlay, type Plays } from '../../analysis/traces/open-plays.js';
@@ -6,7 +9,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import type { ChangedFile } from './changed-files.js';
-import { readInventory, targetsLocalhost, type PlaySide } from './play-side.js';
+import { readInventory, targetsLocalhost, type PlaySide, existsOn } from './play-side.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 
 /** The files in which the names of a side are looked for. */
@@ -22,16 +25,20 @@ const hostsOfPlays = oncePerObject((plays: Plays) =>
   oncePerObject((play: Play) => listHostsOfPlay(plays, play)),
 );
 
-/** With `localhost` if a play names it, although the inventory need not have it. */
+/**
+ * The hosts of a user. They include `localhost` if a play names it, although the inventory need not have it, and the
+ * hosts that a task may add to a group.
+ */
 export function listReachedHosts(side: PlaySide, plays: Plays, user: FileUser): readonly string[] {
   if (user === 'all') return plays.inventory.listHosts();
   if (isPlay(user))
     return [...hostsOfPlays(plays)(user), ...(targetsLocalhost(user) ? ['localhost'] : [])];
   const { kind, owner } = user;
-  const read = readInventory(side);
-  if (kind === 'host_vars') return read.hosts.has(owner) || owner === 'localhost' ? [owner] : [];
-  const members = new Set(read.membersOf(owner));
-  return [...read.hosts].filter(
+  const inventory = readInventory(side);
+  if (kind === 'host_vars')
+    return inventory.hosts.has(owner) || owner === 'localhost' ? [owner] : [];
+  const members = new Set(inventory.membersOf(owner));
+  return [...inventory.hosts].filter(
     (host) =>
       members.has(host) ||
       plays.project.plays.some((play) => plays.mayJoin(play, host, owner) !== undefined),
@@ -42,7 +49,9 @@ const allHosts = oncePerObject(({ inventory }: PlaySide) => [
   ...new Set([...inventory.listHosts(), 'localhost']),
 ]);
 
-/** In the order of the inventory. `localhost` comes last unless the inventory has it. */
+/**
+ * Sorts hosts into the order of the inventory, and drops those that it lacks. Only `localhost` is kept, as the last.
+ */
 export function sortHosts(side: PlaySide, hosts: ReadonlySet<string>): readonly string[] {
   return allHosts(side).filter((host) => hosts.has(host));
 }
@@ -53,11 +62,14 @@ export interface SideUsers extends FileUse {
   readonly plays: Plays;
 }
 
-/** What the named playbooks do not reach may be a file of another one. A playbook can lose hosts. */
+/**
+ * Finds the users of a file on the side `sideKey`. If no playbook of `--playbook` uses it, the others are asked too.
+ * For a playbook, the users on the old side are added, because an edit can take hosts away from it.
+ */
 export function findReaches(
   sides: Both<PlaySide>,
   file: ChangedFile,
-  own: SideKey,
+  sideKey: SideKey,
 ): readonly SideUsers[] {
   const findOn = (key: SideKey): readonly SideUsers[] => {
     for (const open of [sides[key].plays, sides[key].allPlays]) {
@@ -66,10 +78,10 @@ export function findReaches(
     }
     return [];
   };
-  const reaches = findOn(own);
+  const reaches = findOn(sideKey);
   const mayBePlaybook = reaches[0] ? reaches[0].kind === 'playbook' : /\.ya?ml$/.test(file.old);
-  const isInOld = sides.old.inventory.files.system.kindOf(file.old) !== undefined;
-  if (own === 'old' || !mayBePlaybook || !isInOld) return reaches;
+
+  if (sideKey === 'old' || !mayBePlaybook || !existsOn(sides.old, file.old)) return reaches;
   const wasPlaybook = sides.old.allPlays().project.playbooks.some(({ path }) => path === file.old);
   return wasPlaybook ? [...reaches, ...findOn('old')] : reaches;
 }

@@ -1,6 +1,7 @@
 /**
- * Handles the files that a change moves out of Git and into `.gitignore`. Whoever runs Ansible probably still has them, so
- * the new side keeps their old content, and each is a doubt. The copy on this machine is not read: it may hold secrets now.
+ * Handles the files that a change removes from Git and adds to `.gitignore`, such as a file of passwords. Whoever runs
+ * Ansible probably still has them, so the new side keeps their old content, and the review lists each as not compared.
+ * The copy on this machine is not read, because it may hold secrets by now.
  */
 import { join } from 'node:path';
 import { createAnalysis } from '../../analysis/analysis.js';
@@ -9,17 +10,18 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { mapBoth, type Both } from '../model/both.js';
-import type { UncomparedFile } from '../model/model.js';
+import type { UncomparedFile, SideKey } from '../model/model.js';
 import { readThrough, joinNames } from '../sides/mixed-files.js';
 import type { Origins } from '../sides/side-environments.js';
 import type { SideOrigin } from '../sides/side.js';
 import { onBothSides } from './changed-files.js';
-import type { PlaySide } from './play-side.js';
+import { type PlaySide, listSourcePaths } from './play-side.js';
 import { findReaches, listReachedHosts, sortHosts } from './side-users.js';
 
 /**
- * Gives these files to the new side. Undefined if a play used none of them, or if that is done already.
- * `system` is this machine, and `inGit` has the paths that Git shows as changed.
+ * Returns the `origins` of both sides, in which the new one has these files again. Undefined if no play used any of
+ * them, or if they have been added already. `system` is this machine, and `inGit` has the paths that Git shows as
+ * changed.
  */
 export function addUntrackedFiles(
   system: System,
@@ -28,14 +30,15 @@ export function addUntrackedFiles(
   inGit: readonly string[],
 ): Origins | undefined {
   if (sides === undefined || origins.untracked !== undefined) return undefined;
-  const untracked = inGit
-    .filter((path) => hasLeftGit(system, origins, path) && !isSource(sides.old, path))
-    .flatMap((path) => {
-      const uncompared = describe(sides, path);
-      return uncompared ? { path, uncompared } : [];
-    });
+  // The sources of hosts that are kept out of Git have their own rules, in `sides/private-sources.ts`.
+  const sources = new Set([...listSourcePaths(sides.old), ...sides.old.unreadSources]);
+  const untracked = inGit.flatMap((path) => {
+    const isUntracked = hasLeftGit(system, origins, path) && !sources.has(path);
+    const uncompared = isUntracked && describeFile(sides, path);
+    return uncompared ? { path, uncompared } : [];
+  });
   if (untracked.length === 0) return undefined;
-  // A role that is installed in its place is compared as it is.
+  // If a role has left Git and is installed at the same path, the installed copy is compared.
   const lacking = untracked
     .map(({ path }) => path)
     .filter((path) => !origins.new.isInstalled(path));
@@ -46,11 +49,14 @@ export function addUntrackedFiles(
   };
 }
 
-/** A file that was committed in spite of an older rule may be gone for good, unless this machine still has it. */
+/**
+ * Whether the change removes a file from Git, and the new side ignores it. If the old side ignored it too, it was
+ * committed in spite of that rule, and may be gone for good. It then counts only if this machine still has it.
+ */
 function hasLeftGit(system: System, origins: Both<SideOrigin>, path: string): boolean {
   const root = origins.new.repository?.root;
   const files = mapBoth(origins, ({ analysis }) => analysis.files);
-  const isInGit = (key: 'old' | 'new'): boolean =>
+  const isInGit = (key: SideKey): boolean =>
     files[key].system.kindOf(path) !== undefined && !origins[key].isInstalled(path);
   if (root === undefined || isInGit('new') || !isInGit('old')) return false;
   // A rule such as `roles/web/` fits a submodule only as a folder.
@@ -62,13 +68,8 @@ function hasLeftGit(system: System, origins: Both<SideOrigin>, path: string): bo
   );
 }
 
-/** The sources of hosts that are kept out of Git have their own rules, in `sides/private-sources.ts`. */
-function isSource({ inventory, unreadSources }: PlaySide, path: string): boolean {
-  return unreadSources.includes(path) || inventory.sourceFiles.some((file) => file.path === path);
-}
-
 /** Undefined for a file that nothing used, such as a log that was committed by mistake. */
-function describe(sides: Both<PlaySide>, path: string): UncomparedFile | undefined {
+function describeFile(sides: Both<PlaySide>, path: string): UncomparedFile | undefined {
   const { system } = sides.new.inventory.files;
   const [reach] = findReaches(sides, onBothSides(path), 'old');
   if (reach === undefined) return undefined;
@@ -83,6 +84,7 @@ function describe(sides: Both<PlaySide>, path: string): UncomparedFile | undefin
   };
 }
 
+/** The origin of the new side, in which these files and folders are read from the old side. */
 function withOldFiles(
   system: System,
   origins: Both<SideOrigin>,

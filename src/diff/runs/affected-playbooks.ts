@@ -1,4 +1,8 @@
-/** Finds the playbooks in which a call or a file changes, may change or is added. A removal affects none, since Ansible undoes nothing. */
+/**
+ * Finds the playbooks that must run to bring a change to the hosts, with the affected hosts of each play. A playbook
+ * counts if a call or a file in it changes, may change or is added. A removed task affects none, since Ansible undoes
+ * nothing. A *stop* is a task or another place of a playbook.
+ */
 import { isDeploy } from '../../analysis/catalog/catalog.js';
 import { listPlaybooks } from '../../analysis/file-users/loaded-places.js';
 import { listStops, type Stop } from '../../analysis/catalog/stops.js';
@@ -11,13 +15,17 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { ComparedCalls } from '../compare/compare-calls.js';
 import type { WordedComparison } from '../model/comparison.js';
 import type { Difference } from '../tasks/differences.js';
+import { areHostsKnown, existsOn } from '../plays/play-side.js';
+import { hasNeverTag } from '../files/call-parts.js';
+import { latestOf } from '../plays/pair-plays.js';
 
+/** The playbook of our collection that applies the services of a typed inventory. */
 export const deployPlaybook = 'inventory_script.core.deploy';
 
 export interface AffectedPlaybook {
   /** Its path, or `deployPlaybook`. */
   readonly path: string;
-  /** All places of its new side. */
+  /** All stops of its new side. */
   readonly stops: readonly Stop[];
   /** The affected hosts of each play. Those under `undefined` may be in any play. */
   readonly plays: Map<Play | undefined, Set<string>>;
@@ -25,6 +33,7 @@ export interface AffectedPlaybook {
   readonly needs: Set<string>;
 }
 
+/** `worded` is the review as it is shown. */
 export function listAffected(
   calls: ComparedCalls,
   worded: WordedComparison,
@@ -32,92 +41,103 @@ export function listAffected(
   const { sides, compared, writes, skipped } = calls;
   const affected = new Map<string, AffectedPlaybook>();
   const add = (
-    path: string,
+    paths: readonly string[],
     play: Play | undefined,
-    hosts: readonly string[],
-    needs: readonly string[] = [],
+    hosts: Iterable<string>,
+    needs: Iterable<string> = [],
   ): void => {
-    const own = memo(affected, path, () => ({
-      path,
-      stops: listStopsOf(calls, path),
-      plays: new Map(),
-      needs: new Set<string>(),
-    }));
-    for (const host of hosts) memo(own.plays, play, () => new Set()).add(host);
-    for (const option of needs) own.needs.add(option);
+    for (const path of paths) {
+      const playbook = memo(affected, path, () => ({
+        path,
+        stops: listStopsOf(calls, path),
+        plays: new Map(),
+        needs: new Set<string>(),
+      }));
+      for (const host of hosts) memo(playbook.plays, play, () => new Set()).add(host);
+      for (const option of needs) playbook.needs.add(option);
+    }
   };
   const playbooksOf = createPlaybookFinder(calls);
-  const isShown = createShownTest(calls, worded);
   const rewritten = new Set(writes.flatMap(({ writes: { new: write } }) => write?.path ?? []));
-  for (const difference of compared.differences.filter(isShown)) {
-    const step = findAffectedStep(difference, rewritten);
-    for (const path of step ? playbooksOf(step, difference.standIn) : [])
-      add(path, difference.calls.new?.step.play, [difference.host], listNeeds(difference));
+  for (const difference of listShownDifferences(calls, worded)) {
+    const {
+      calls: { old, new: current },
+      standIn,
+      host,
+    } = difference;
+    // A removed call counts if it stopped the host although it was skipped, or if another write of its file takes over.
+    const hasEffect = old?.isIdle === true || old?.files.some(({ path }) => rewritten.has(path));
+    const call = current ?? (hasEffect ? old : undefined);
+    if (call)
+      add(playbooksOf(call.step, standIn), current?.step.play, [host], listNeeds(difference));
   }
+  // The edited tasks that every host seems to skip, but may run.
   for (const { step, key, hosts } of skipped.flatMap(({ doubtful }) => doubtful))
-    for (const path of key === 'new' ? playbooksOf(step, undefined) : [])
-      add(path, step.play, hosts);
+    if (key === 'new') add(playbooksOf(step), step.play, hosts);
+  // What was not read or compared may affect any playbook of its hosts.
   const doubted = listDoubtedHosts(worded);
-  for (const { stops, hosts, standIn } of doubted.size === 0 ? [] : compared.playbooks) {
-    const own = hosts.filter((host) => doubted.has(host) && host !== otherHost);
-    const step = own.length > 0 ? stops.new[0]?.step : undefined;
-    for (const path of step ? playbooksOf(step, standIn) : []) add(path, undefined, own);
+  for (const {
+    stops: {
+      new: [first],
+    },
+    hosts,
+    standIn,
+  } of compared.playbooks) {
+    const doubtedHosts = hosts.filter((host) => doubted.has(host) && host !== otherHost);
+    if (first && doubtedHosts.length > 0)
+      add(playbooksOf(first.step, standIn), undefined, doubtedHosts);
   }
-  // A playbook that others import may not be meant to run alone.
+  // A playbook that others import may not be meant to run alone, so these are affected too.
   const planned = new Set(compared.catalogs.new.planned.map(({ playbook }) => playbook));
   const { playbooks, isNamed } = sides.new.plays().project;
-  for (const { path, paths } of isNamed ? [] : playbooks.filter((one) => planned.has(one.path)))
+  for (const { path, paths } of playbooks.filter((outer) => !isNamed && planned.has(outer.path)))
     for (const { plays, needs } of paths.flatMap((inner) =>
       inner === path ? [] : (affected.get(inner) ?? []),
     ))
-      for (const [play, hosts] of plays) add(path, play, [...hosts], [...needs]);
-  const { system } = sides.new.inventory.files;
+      for (const [play, hosts] of plays) add([path], play, hosts, needs);
   return [...affected.values()].filter(
-    ({ path }) => path === deployPlaybook || system.kindOf(path),
+    ({ path }) => path === deployPlaybook || existsOn(sides.new, path),
   );
 }
 
-/** A removed call counts if it stopped the host although it was skipped, or if an earlier write of its file now decides that. */
-function findAffectedStep(
-  { calls: { old, new: current } }: Difference,
-  rewritten: ReadonlySet<string>,
-): Step | undefined {
-  const hasEffect = old?.isIdle === true || old?.files.some(({ path }) => rewritten.has(path));
-  return current?.step ?? (hasEffect ? old?.step : undefined);
-}
-
-/** False for a host that no entry of the review names, as after a difference that is only one of spelling. */
-function createShownTest(
-  { sides }: ComparedCalls,
+/**
+ * Leaves out the differences of a host that no entry of the review names, such as those that are only ones of spelling.
+ * The entry of a delegated task may name another host, so it stays.
+ */
+function listShownDifferences(
+  { sides, compared }: ComparedCalls,
   { tasks, files }: WordedComparison,
-): (difference: Difference) => boolean {
+): readonly Difference[] {
   const entries = [...tasks, ...files].filter(({ status }) => !status.startsWith('no longer'));
-  const named = new Set(entries.flatMap(({ hosts }) => hosts));
-  const areKnown = sides.new.inventory.unknownHosts === undefined;
-  return ({ host, calls }) =>
-    entries.length > 0 &&
-    (named.has(host) ||
-      host === otherHost ||
-      !areKnown ||
-      (calls.new ?? calls.old)?.keywords.has('delegate_to') === true);
+  if (entries.length === 0) return [];
+  if (!areHostsKnown(sides.new)) return compared.differences;
+  const shownHosts = new Set([otherHost, ...entries.flatMap(({ hosts }) => hosts)]);
+  return compared.differences.filter(
+    ({ host, calls }) => shownHosts.has(host) || latestOf(calls).keywords.has('delegate_to'),
+  );
 }
 
-/** Returns a function that gives the playbooks of the new side in which a step of either side counts. */
+/**
+ * Returns a function that gives the playbooks of the new side in which a step of either side counts. `standIn` is set
+ * if the step was compared for a made-up host. The step of a service has an empty `playbook`.
+ */
 function createPlaybookFinder({
   sides,
   compared,
-}: ComparedCalls): (step: Step, standIn: string | undefined) => readonly string[] {
+}: ComparedCalls): (step: Step, standIn?: string) => readonly string[] {
   const { project } = sides.new.plays();
   const paths = new Map<PlayRun, string>();
   const played = new Set<Play>();
   for (const { stops, standIn } of compared.playbooks) {
-    const first = standIn === undefined ? stops.new[0]?.step.run.playbook : undefined;
-    for (const { step } of first ? stops.old : []) paths.set(step.run, first ?? '');
-    for (const { step } of first ? stops.new : []) {
+    const playbook = stops.new[0]?.step.run.playbook;
+    if (standIn !== undefined || !playbook) continue;
+    for (const { step } of stops.old) paths.set(step.run, playbook);
+    for (const { step } of stops.new) {
       paths.set(step.run, step.run.playbook);
       played.add(step.play);
     }
   }
+  /** The playbooks that apply the services. */
   const listAppliers = once(() => {
     const appliers = project.playbooks.filter(({ path }) =>
       project.files.readIf(path, (text) =>
@@ -130,37 +150,39 @@ function createPlaybookFinder({
     if (standIn === undefined)
       return run.playbook === '' ? listAppliers() : [paths.get(run) ?? []].flat();
     // A play without hosts runs nowhere, unless `add_host` creates some, or the inventory is not known.
-    const runs = played.has(play) || sides.new.inventory.unknownHosts !== undefined;
+    const runs = played.has(play) || !areHostsKnown(sides.new);
     return runs ? listPlaybooks(project, play).map(({ path }) => path) : [];
   };
 }
 
-/** The services count as a part of each playbook that applies them. */
+/** The stops of a playbook, with those of the services if it applies them. The services have an empty path. */
 function listStopsOf(
   { compared: { playbooks, catalogs } }: ComparedCalls,
   path: string,
 ): readonly Stop[] {
-  const listCompared = (own: string): readonly Stop[] =>
+  const listCompared = (wanted: string): readonly Stop[] =>
     playbooks.flatMap(({ stops, standIn }) =>
-      standIn === undefined && stops.new[0]?.step.run.playbook === own ? stops.new : [],
+      standIn === undefined && stops.new[0]?.step.run.playbook === wanted ? stops.new : [],
     );
-  const own = listCompared(path);
+  const compared = listCompared(path);
   const planned = catalogs.new.planned.filter(({ playbook }) => playbook === path);
-  const isDeploying =
-    planned.length === 0 || own.length === 0 || planned.some(({ play }) => isDeploy(play));
-  return [
-    ...(own.length > 0
-      ? own
-      : planned.filter(({ play }) => !isDeploy(play)).flatMap((one) => listStops(one.run()))),
-    ...(isDeploying ? listCompared('') : []),
-  ];
+  const ordinary = planned.filter(({ play }) => !isDeploy(play));
+  // A playbook that was not compared is affected through the services that it applies, or through an import.
+  if (compared.length === 0)
+    return [...ordinary.flatMap((play) => listStops(play.run())), ...listCompared('')];
+  const appliesServices = planned.length === 0 || ordinary.length < planned.length;
+  return appliesServices ? [...compared, ...listCompared('')] : compared;
 }
 
+/**
+ * The options without which a run skips a call: `-e` for a variable that switches it on or that is the pattern in
+ * `hosts: "{{ target }}"`, and `--tags` for the tag `never`.
+ */
 function listNeeds({ switches = [], calls: { new: call } }: Difference): readonly string[] {
-  const tags = call?.conditions.some(({ kind }) => kind === 'never') ? call.tags : [];
-  const tag = tags.find((one) => one !== 'never') ?? tags[0];
-  const isOpen = call?.conditions.some(({ kind }) => kind === 'play');
-  const pattern = isOpen && call ? textOf(nodeAt(call.step.play.node, 'hosts')) : undefined;
+  const tags = call && hasNeverTag(call) ? call.tags : [];
+  const tag = tags.find((name) => name !== 'never') ?? tags[0];
+  const hasOpenHosts = call?.conditions.some(({ kind }) => kind === 'play');
+  const pattern = hasOpenHosts ? textOf(nodeAt(call?.step.play.node, 'hosts')) : undefined;
   const target = /^\{\{\s*(\w+)\s*\}\}$/.exec(pattern ?? '')?.[1] ?? [];
   return [
     ...switches.concat(target).map((name) => `-e ${name}=…`),

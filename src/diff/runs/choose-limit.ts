@@ -1,4 +1,8 @@
-/** Chooses the `--limit` of a run. It must not change what the run does on the affected hosts. */
+/**
+ * Chooses the `--limit` for a suggested `ansible-playbook` command. A limit must not change what the run does on the
+ * affected hosts. A *trap* is a task through which it could, such as one that reads the facts of a host outside the
+ * limit; the command then gets no limit. A *stop* is a task or another place of the playbook.
+ */
 import type { Trap } from '../model/runs.js';
 import { delegatesFacts } from '../../analysis/catalog/outcomes.js';
 import type { Stop } from '../../analysis/catalog/stops.js';
@@ -6,12 +10,14 @@ import { anyGroup, groupWord, playHosts } from '../../analysis/catalog/words.js'
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { canCreate } from '../../analysis/playbooks/run-time.js';
 import { isFact } from '../../analysis/templates/run-time-names.js';
-import { otherHost, type PlayRun, type Step } from '../../analysis/traces/steps.js';
+import { otherHost, type PlayRun } from '../../analysis/traces/steps.js';
 import type { ComparedCalls } from '../compare/compare-calls.js';
-import { readInventory, type PlaySide } from '../plays/play-side.js';
+import { readInventory, areHostsKnown } from '../plays/play-side.js';
 import { fetchesFile, findReader, listSetNames } from './find-reader.js';
+import { addIfNew } from '../../base/data/arrays.js';
+import { hostsOfRuns, listPlayRuns, runsOnAny } from '../tasks/reach/play-runs.js';
 
-/** A longer list gives way to a group. */
+/** For more hosts than this, the limit names a group. */
 const maxListed = 20;
 
 /** A name with another character would be read as a pattern. */
@@ -30,35 +36,27 @@ export function chooseLimit(
   affected: readonly string[],
 ): Limit {
   const side = calls.sides.new;
-  const { hosts: inventoryHosts } = readInventory(side);
-  const listed = affected.filter((host) => inventoryHosts.has(host));
-  if (side.inventory.unknownHosts || listed.length === 0 || affected.includes(otherHost)) return {};
-  const group = listed.length > maxListed ? findGroup(side, listed) : undefined;
-  const hosts = new Set(group ? readInventory(side).membersOf(group) : listed);
-  const runs = [
-    ...new Set(stops.flatMap(({ kind, step }) => (kind === 'components' ? [] : step.run))),
-  ];
-  const hasHost = (run: PlayRun): boolean => [...run.listHosts()].some((host) => hosts.has(host));
+  const inventory = readInventory(side);
+  const listed = affected.filter((host) => inventory.hosts.has(host));
+  if (!areHostsKnown(side) || listed.length === 0 || affected.includes(otherHost)) return {};
+  const group = listed.length > maxListed ? findGroup(inventory, listed) : undefined;
+  const names = group ? [group] : listed;
+  const hosts = new Set(group ? inventory.membersOf(group) : listed);
+  // The stop of kind `components` stands for the services, which may be on any host.
+  const ofPlays = stops.filter(({ kind }) => kind !== 'components');
+  const runs = listPlayRuns(ofPlays);
   // A play on `localhost` may prepare values and files for the later ones.
-  const local = runs
-    .slice(0, affected.includes('localhost') ? undefined : Math.max(0, runs.findLastIndex(hasHost)))
-    .filter(isLocal);
-  const names = [
-    ...(group ? [group] : listed),
-    ...(local.length > 0 && !hosts.has('localhost') ? ['localhost'] : []),
-  ];
-  if (local.length > 0) hosts.add('localhost');
-  const all = stops.some(({ kind }) => kind === 'components')
-    ? [...inventoryHosts]
-    : runs.flatMap((run) => [...run.listHosts()]);
-  if (all.every((host) => hosts.has(host)) || !names.every((name) => plainName.test(name)))
-    return {};
-  const kept = new Set(runs.filter(hasHost));
-  const trap = findTrap(
-    calls,
-    stops,
-    stops.filter(({ kind, step }) => kind === 'components' || kept.has(step.run)),
-  );
+  const lastAffected = affected.includes('localhost')
+    ? runs.length
+    : runs.findLastIndex((run) => runsOnAny(run, hosts));
+  const needsLocalhost = runs.some((run, index) => index < lastAffected && isLocal(run));
+  if (needsLocalhost && addIfNew(hosts, 'localhost')) names.push('localhost');
+  const withoutLimit = ofPlays.length < stops.length ? inventory.hosts : hostsOfRuns(runs);
+  const savesNothing = [...withoutLimit].every((host) => hosts.has(host));
+  if (savesNothing || !names.every((name) => plainName.test(name))) return {};
+  const keptRuns = new Set(runs.filter((run) => runsOnAny(run, hosts)));
+  const kept = stops.filter(({ kind, step }) => kind === 'components' || keptRuns.has(step.run));
+  const trap = findTrap(calls, stops, kept);
   return trap ? { trap } : { limit: names.join() };
 }
 
@@ -67,65 +65,65 @@ function isLocal(run: PlayRun): boolean {
 }
 
 /** The smallest group that has all these hosts. */
-function findGroup(side: PlaySide, hosts: readonly string[]): string {
-  const inventory = readInventory(side);
-  const fitting = [...inventory.groups.keys()]
-    .map((name) => ({ name, members: inventory.membersOf(name) }))
+function findGroup(
+  { groups, membersOf }: ReturnType<typeof readInventory>,
+  hosts: readonly string[],
+): string {
+  const fitting = [...groups.keys()]
+    .map((name) => ({ name, members: membersOf(name) }))
     .filter(
       ({ members }) =>
         members.length >= hosts.length && new Set([...members, ...hosts]).size === members.length,
     );
   return (
-    fitting.toSorted((left, right) => left.members.length - right.members.length)[0]?.name ?? 'all'
+    fitting.sort((left, right) => left.members.length - right.members.length)[0]?.name ?? 'all'
   );
 }
 
-/** Why the hosts in a limit could get something else than in a full run. `kept` are the places of the plays that they run. */
+/**
+ * Finds why the hosts in a limit could get something else than in a full run. `kept` are the stops of the plays that
+ * they run.
+ */
 function findTrap(
   calls: ComparedCalls,
   all: readonly Stop[],
   kept: readonly Stop[],
 ): Trap | undefined {
-  const setNames = listSetNames(all.filter(({ step }) => !isLocal(step.run)));
-  const joins = [...new Set(all.map(({ step }) => step.run))]
-    .flatMap((run) => run.joins)
+  const isRemote = ({ step }: Stop): boolean => !isLocal(step.run);
+  const remote = kept.filter(isRemote);
+  const setNames = listSetNames(all.filter(isRemote));
+  const created = listPlayRuns(all)
+    .flatMap(({ joins }) => joins)
     .flatMap(({ written }) => written);
-  const isFilled = (word: string): boolean =>
+  /** Whether a word reads a group that `group_by` may fill, which it does only with the hosts in the limit. */
+  const isFilledGroup = (word: string): boolean =>
     word.startsWith(groupWord('')) &&
-    joins.some(
-      (join) =>
-        join.isOpen || word === anyGroup || canCreate(join, word.replace(groupWord(''), '')),
+    created.some(
+      (group) =>
+        group.isOpen || word === anyGroup || canCreate(group, word.replace(groupWord(''), '')),
     );
-  const ofOthers = kept.filter(({ step }) => !isLocal(step.run));
-  const traps: readonly (readonly [kind: Trap['kind'], find: () => Step | undefined])[] = [
-    [
-      'adds',
-      () => all.find(({ step }) => step.task?.action === 'add_host' || delegatesFacts(step))?.step,
-    ],
-    ['fetches', () => all.find(fetchesFile)?.step],
-    [
-      'ends',
-      () =>
-        ofOthers.find(
-          ({ step }) =>
-            step.task?.action === 'meta' && /end_(?:play|batch)|\{/.test(step.task.operand ?? ''),
-        )?.step,
-    ],
-    ['counts', () => findReader(calls, ofOthers, { anywhere: (word) => word === playHosts })],
-    [
-      'selects',
-      () =>
-        findReader(calls, kept, { anywhere: (word) => word === 'ansible_limit' || isFilled(word) }),
-    ],
-    [
-      'reads',
-      () => findReader(calls, kept, { ofOthers: (name) => isFact(name) || setNames.has(name) }),
-    ],
-  ];
-  for (const [kind, find] of traps) {
-    const step = find();
-    if (step) return { kind, place: lineOf(step.node) };
-  }
+  const givesToOthers = ({ step }: Stop): boolean =>
+    step.task?.action === 'add_host' || delegatesFacts(step);
+  const mayEndPlay = ({ step: { task } }: Stop): boolean =>
+    task?.action === 'meta' && /end_(?:play|batch)|\{/.test(task.operand ?? '');
+  const trapAt = (kind: Trap['kind'], stop: Stop | undefined): Trap | undefined =>
+    stop && { kind, place: lineOf(stop.step.node) };
   const gap = kept.find(({ missed }) => missed && missed.gap.kind !== 'encrypted')?.missed?.gap;
-  return gap && { kind: 'unread', place: gap.name };
+  return (
+    trapAt('adds', all.find(givesToOthers)) ??
+    trapAt('fetches', all.find(fetchesFile)) ??
+    trapAt('ends', remote.find(mayEndPlay)) ??
+    trapAt('counts', findReader(calls, remote, { anywhere: (word) => word === playHosts })) ??
+    trapAt(
+      'selects',
+      findReader(calls, kept, {
+        anywhere: (word) => word === 'ansible_limit' || isFilledGroup(word),
+      }),
+    ) ??
+    trapAt(
+      'reads',
+      findReader(calls, kept, { ofOthers: (name) => isFact(name) || setNames.has(name) }),
+    ) ??
+    (gap && { kind: 'unread', place: gap.name })
+  );
 }

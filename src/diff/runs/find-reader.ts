@@ -1,4 +1,8 @@
-/** Finds a task that may read certain names, also through variables. It goes by the words of the texts, and evaluates nothing. */
+/**
+ * Finds the tasks through which one play or host may depend on another. That decides whether it is safe to suggest a
+ * `--limit`, or to run one imported playbook alone. A *stop* is a task or another place of a playbook, and a *word* is
+ * what it may read: a variable, a group or the hosts of the play. Nothing is evaluated.
+ */
 import { listOwnReads, listReads } from '../../analysis/catalog/step-reads.js';
 import { listWrites } from '../../analysis/catalog/step-writes.js';
 import type { Words } from '../../analysis/catalog/host-words.js';
@@ -6,7 +10,6 @@ import { callOf } from '../../analysis/catalog/keywords.js';
 import type { Stop } from '../../analysis/catalog/stops.js';
 import { anyVariable, ofOtherHost } from '../../analysis/catalog/words.js';
 import { listRegistered } from '../../analysis/playbooks/tasks.js';
-import type { Step } from '../../analysis/traces/steps.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { ComparedCalls } from '../compare/compare-calls.js';
 import { createOrigins, createSpread, noCauses } from '../tasks/reach/causes.js';
@@ -19,18 +22,20 @@ interface Wanted {
   readonly ofOthers?: (name: string) => boolean;
 }
 
+/**
+ * Finds the first task that may read a wanted word, also through the templates of variables. It marks these words as
+ * changed, and lets the search of `diff` for the readers of a change do the rest.
+ */
 export function findReader(
   { edits, compared }: ComparedCalls,
   stops: readonly Stop[],
   { anywhere, ofOthers }: Wanted,
-): Step | undefined {
+): Stop | undefined {
   const readers = listReaders(edits, stops);
   const origins = createOrigins();
   const spread = createSpread(origins, readers);
-  const [own, other] = [
-    origins.add({ kind: 'task', name: 'own' }),
-    origins.add({ kind: 'task', name: 'other' }),
-  ];
+  const onAnyHost = origins.add({ kind: 'task', name: 'any' });
+  const onOtherHosts = origins.add({ kind: 'task', name: 'other' });
   const listWords = (stop: Stop): readonly Words[] =>
     stop.kind === 'components' ? [listOwnReads(compared.catalogs.new, stop)] : listReads(stop.step);
   const lists = new Set(stops.flatMap(listWords));
@@ -39,19 +44,19 @@ export function findReader(
     ...readers.flatMap((index) => [...index.keys()]),
   ])) {
     const name = word.replace(ofOtherHost(''), '');
-    if (anywhere?.(word) === true) spread.addWord(word, own);
-    if (name === anyVariable && name !== word && ofOthers)
-      spread.addWord(word, origins.widen(other));
-    else if (ofOthers?.(name) === true) spread.addVariable(name, other);
+    if (anywhere?.(word) === true) spread.addWord(word, onAnyHost);
+    if (word === ofOtherHost(anyVariable) && ofOthers)
+      spread.addWord(word, origins.widen(onOtherHosts));
+    else if (ofOthers?.(name) === true) spread.addVariable(name, onOtherHosts);
   }
-  const counted = origins.widen(own) | origins.fromOthers();
+  const counted = origins.widen(onAnyHost) | origins.fromOthers();
   const isReached = oncePerObject(
     (words: Words) => (spread.causesOf(words) & counted) !== noCauses,
   );
-  return stops.find((stop) => listWords(stop).some(isReached))?.step;
+  return stops.find((stop) => listWords(stop).some(isReached));
 }
 
-/** Whether it brings a file to the controller, from where any later task may deliver it. */
+/** Whether a task brings a file to the controller, from where any later task may deliver it. */
 export function fetchesFile({ step }: Stop): boolean {
   return step.task !== undefined && callOf(step.task).module === 'fetch';
 }

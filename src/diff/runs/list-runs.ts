@@ -1,4 +1,7 @@
-/** Lists the `ansible-playbook` commands that bring a change to the hosts. Too many hosts or plays are safe, and too few are a fault. */
+/**
+ * Lists the `ansible-playbook` commands that bring a change to the hosts, such as `ansible-playbook -i prod web.yml
+ * --limit web1`. A command may have too many hosts or plays, but never too few.
+ */
 import { otherHost } from '../../analysis/traces/steps.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { Environment } from '../../ansible/environments/environment.js';
@@ -19,7 +22,10 @@ import { deployPlaybook, listAffected, type AffectedPlaybook } from './affected-
 import { chooseLimit } from './choose-limit.js';
 import { narrowPlaybooks } from './narrow-playbooks.js';
 
-/** `system` is this machine. The doubts of the review are weighed later. */
+/**
+ * `system` is this machine, and `worded` is the review as it is shown. Its doubts can make the list incomplete too,
+ * which the caller decides.
+ */
 export function listRuns(
   system: System,
   { calls, origins }: ComparedInventory,
@@ -34,6 +40,7 @@ export function listRuns(
   const { files } = side.inventory;
   const { isNamed, playbooks } = side.plays().project;
   const affected = listAffected(calls, worded);
+  // Ansible finds `ansible.cfg` only in the working directory, so the commands start in its folder.
   const home = system.env.ANSIBLE_CONFIG === undefined ? findHome(files.config()) : undefined;
   const cwd = files.system.realPath(home ?? runFolder(files.system));
   const toWord = (path: string): string => {
@@ -45,11 +52,14 @@ export function listRuns(
     toWord(source),
   ]);
   const extraVars = listExtraFiles(files).flatMap((path) => ['-e', `@${toWord(path)}`]);
+  // A value of `-e name=value` may be a secret, so the commands leave it out.
   const lacksValues = listExtraVars(files).length > listExtraFiles(files).length;
-  const toRun = ({ path, stops, plays, needs }: AffectedPlaybook): Run => {
+  const toRun = (group: readonly [AffectedPlaybook, ...AffectedPlaybook[]]): Run => {
+    const [{ path }] = group;
+    const stops = group.flatMap((playbook) => playbook.stops);
     const hosts = inHostOrder(
       side,
-      [...plays.values()].flatMap((own) => [...own]),
+      group.flatMap(({ plays }) => [...plays.values()].flatMap((ofPlay) => [...ofPlay])),
     );
     const { limit, trap } = chooseLimit(calls, stops, hosts);
     const paths =
@@ -68,41 +78,30 @@ export function listRuns(
         ...(limit ? ['--limit', limit] : []),
       ],
       trap,
-      needs: [...needs],
+      needs: [...new Set(group.flatMap(({ needs }) => [...needs]))],
       lacksValues,
     };
   };
+  // The playbooks of `--playbook` run one after the other, so they are one command.
+  const commands = isNamed
+    ? [...groupedBy(affected, ({ path }) => path === deployPlaybook).values()]
+    : narrowPlaybooks(calls, affected).map((playbook) => [playbook] as const);
   const isUnread = worded.tasks.some(
     ({ kind, status }) => status === 'may change' && kind !== 'task' && kind !== 'play',
   );
   return {
-    list: (isNamed ? joinNamed(affected) : narrowPlaybooks(calls, affected)).map(toRun),
+    list: commands.map(toRun),
     isComplete: !isUnread && affected.every(({ needs }) => needs.size === 0),
   };
 }
 
-/** The playbooks of `--playbook` run one after the other, so they are one command. */
-function joinNamed(affected: readonly AffectedPlaybook[]): readonly AffectedPlaybook[] {
-  return Array.from(groupedBy(affected, ({ path }) => path === deployPlaybook).values(), (all) => ({
-    ...all[0],
-    stops: all.flatMap(({ stops }) => stops),
-    plays: new Map([
-      [
-        undefined,
-        new Set(all.flatMap(({ plays }) => [...plays.values()].flatMap((own) => [...own]))),
-      ],
-    ]),
-    needs: new Set(all.flatMap(({ needs }) => [...needs])),
-  }));
-}
-
-/** Empty if Ansible's settings name the same sources. */
+/** The sources of the inventory, for `-i`. Empty if Ansible's settings name the same ones. */
 function listSources(files: Files, environment: Environment | undefined): readonly string[] {
   const { system } = files;
   const sources = environment?.sources.filter((source) => !source.endsWith(noInventory)) ?? [];
   const configured = files.config().get(settings.DEFAULT_HOST_LIST)?.value ?? [];
-  const [own, named] = [sources, configured].map((paths) =>
+  const [ofEnvironment, ofSettings] = [sources, configured].map((paths) =>
     paths.map((path) => system.realPath(path)).join(),
   );
-  return own === named ? [] : sources;
+  return ofEnvironment === ofSettings ? [] : sources;
 }

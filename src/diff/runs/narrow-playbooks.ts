@@ -1,4 +1,15 @@
-/** Puts the playbooks that `site.yml` imports in its place, if each does the same when it runs alone. Otherwise, it takes theirs. */
+/**
+ * Chooses the narrowest playbooks that are safe to suggest for a change. If it affects only `web.yml` here, that is
+ * enough:
+ *
+ *     # site.yml
+ *     - import_playbook: base.yml
+ *     - import_playbook: web.yml
+ *
+ * But `site.yml` takes its place if `web.yml` would do something else alone: it reads what `base.yml` sets, it gets a
+ * condition or variables through the import, or a later play changes the same files. A *stop* is a task or another
+ * place of a playbook.
+ */
 import { anyVariable } from '../../analysis/catalog/host-words.js';
 import { certainlyGathers } from '../../analysis/catalog/implicit-calls.js';
 import { callOf } from '../../analysis/catalog/keywords.js';
@@ -8,7 +19,7 @@ import type { Play } from '../../analysis/playbooks/model.js';
 import { listRegistered, type Task } from '../../analysis/playbooks/tasks.js';
 import { nameOf } from '../../analysis/host-files/contents.js';
 import { dirname } from 'node:path';
-import { openCatalog } from '../../analysis/catalog/catalog.js';
+import { openCatalog, type Catalog } from '../../analysis/catalog/catalog.js';
 import type { Call } from '../../analysis/catalog/model.js';
 import type { Stop } from '../../analysis/catalog/stops.js';
 import type { Playbook } from '../../analysis/playbooks/model.js';
@@ -25,6 +36,7 @@ import type { ComparedCalls } from '../compare/compare-calls.js';
 import { createComparer } from '../tasks/pair/call-comparer.js';
 import type { AffectedPlaybook } from './affected-playbooks.js';
 import { fetchesFile, findReader, listSetNames } from './find-reader.js';
+import { hostsOfRuns, listPlayRuns, runsOnAny } from '../tasks/reach/play-runs.js';
 
 /** The result is in the order of the imports, and otherwise in that of the paths. */
 export function narrowPlaybooks(
@@ -41,50 +53,52 @@ export function narrowPlaybooks(
   );
   const chosen = new Map<string, AffectedPlaybook>();
 
-  for (const one of widestFirst) {
-    if ([...chosen.keys()].some((path) => listPaths(path).includes(one.path))) continue;
-    const playbook = byPath.get(one.path);
-    for (const part of (playbook && split(calls, playbook, one)) ?? [one]) {
-      const earlier = memo(chosen, part.path, () => ({ ...part, plays: new Map() }));
+  for (const widest of widestFirst) {
+    if ([...chosen.keys()].some((path) => listPaths(path).includes(widest.path))) continue;
+    const playbook = byPath.get(widest.path);
+    for (const part of (playbook && split(calls, playbook, widest)) ?? [widest]) {
+      const merged = memo(chosen, part.path, () => ({ ...part, plays: new Map() }));
       for (const [play, hosts] of part.plays)
-        earlier.plays.set(play, new Set([...(earlier.plays.get(play) ?? []), ...hosts]));
+        merged.plays.set(play, new Set([...(merged.plays.get(play) ?? []), ...hosts]));
     }
   }
   return [...chosen.values()];
 }
 
-/** For each affected play, the narrowest import that is safe alone. Undefined if one has none. */
+/**
+ * Replaces `outer` with the narrowest import of each affected play that is safe alone. Undefined if a play has none.
+ */
 function split(
   calls: ComparedCalls,
   outer: Playbook,
   affected: AffectedPlaybook,
 ): readonly AffectedPlaybook[] | undefined {
-  const imported = calls.sides.new
+  const narrowestFirst = calls.sides.new
     .plays()
     .project.playbooks.filter((inner) => inner !== outer && outer.paths.includes(inner.path))
     .sort((left, right) => left.paths.length - right.paths.length);
   const toPart = oncePerObject((inner: Playbook): AffectedPlaybook | undefined => {
     const start = findImport(calls, outer, inner);
     if (start === undefined) return undefined;
-    const sideOf = ({ step: { run } }: Stop): keyof Parts => {
-      if (run.index < start) return 'earlier';
-      return run.index < start + inner.plays.length ? 'own' : 'later';
-    };
-    const stops = groupedBy(affected.stops, sideOf);
+    const end = start + inner.plays.length;
+    const between = (from: number, to: number): readonly Stop[] =>
+      affected.stops.filter(({ step: { run } }) => from <= run.index && run.index < to);
     const parts = {
-      earlier: stops.get('earlier') ?? [],
-      own: stops.get('own') ?? [],
-      later: stops.get('later') ?? [],
+      earlier: between(-Infinity, start),
+      imported: between(start, end),
+      later: between(end, Infinity),
     };
     if (needsEarlier(calls, parts) || isTouchedLater(calls, parts)) return undefined;
     const plays = [...affected.plays].filter(([play]) => play && inner.plays.includes(play));
-    return { ...affected, path: inner.path, stops: parts.own, plays: new Map(plays) };
+    return { ...affected, path: inner.path, stops: parts.imported, plays: new Map(plays) };
   });
   const parts = new Set<AffectedPlaybook>();
   const plays = [...affected.plays.keys()];
   const indexOf = (play: Play | undefined): number => (play ? outer.plays.indexOf(play) : -1);
   for (const play of plays.sort((left, right) => indexOf(left) - indexOf(right))) {
-    const inner = imported.find((one) => play && one.plays.includes(play) && toPart(one));
+    const inner = narrowestFirst.find(
+      (playbook) => play && playbook.plays.includes(play) && toPart(playbook),
+    );
     const part = inner && toPart(inner);
     if (part === undefined) return undefined;
     parts.add(part);
@@ -92,20 +106,23 @@ function split(
   return [...parts];
 }
 
-/** The index of the first play of an import. Undefined if the import, or the folder of `outer`, gives the plays anything. */
+/**
+ * The index in `outer` of the first play of `inner`. Undefined if the plays get anything through `outer`: a `when` or
+ * the tag `never` from the import, or variables and plugins from another folder.
+ */
 function findImport(
   { sides }: ComparedCalls,
   outer: Playbook,
   inner: Playbook,
 ): number | undefined {
   const start = outer.plays.indexOf(itemAt(inner.plays, 0));
-  const decides = (keywords: MapNode): boolean =>
+  const restricts = (keywords: MapNode): boolean =>
     nodeAt(keywords, 'when') !== undefined || stringsIn([keywords]).includes('never');
   const isSame = inner.plays.every(
     (play, index) =>
       outer.plays[start + index] === play &&
-      outer.imports[start + index]?.filter(decides).length ===
-        inner.imports[index]?.filter(decides).length,
+      outer.imports[start + index]?.filter(restricts).length ===
+        inner.imports[index]?.filter(restricts).length,
   );
   const folder = dirname(outer.path);
   const beside =
@@ -116,100 +133,90 @@ function findImport(
     : undefined;
 }
 
-/** The places of an import, and those before and after it. */
-type Parts = Readonly<Record<'earlier' | 'own' | 'later', readonly Stop[]>>;
+/** The stops of an imported playbook, and those before and after it in the outer one. */
+type Parts = Readonly<Record<'earlier' | 'imported' | 'later', readonly Stop[]>>;
 
-/** Whether it may read the groups, facts, results or fetched files of an earlier play. */
-function needsEarlier(calls: ComparedCalls, { earlier, own }: Parts): boolean {
+/** Whether the imported playbook may read the groups, facts, results or fetched files of an earlier play. */
+function needsEarlier(calls: ComparedCalls, { earlier, imported }: Parts): boolean {
   if (earlier.length === 0) return false;
   if (earlier.some((stop) => stop.step.run.joins.length > 0 || fetchesFile(stop))) return true;
-  const onSameHosts = selectOnHosts(earlier, listHosts(own));
+  const onSameHosts = selectOnHostsOf(earlier, imported);
   const registered = new Set(
-    own.flatMap(({ step }) => listRegistered(step.task?.node).map(({ name }) => name)),
+    imported.flatMap(({ step }) => listRegistered(step.task?.node).map(({ name }) => name)),
   );
-  const [ofAny, ofSame] = [listSetNames(earlier), listSetNames(onSameHosts)];
+  const setOnAnyHost = listSetNames(earlier);
+  const setOnSameHosts = listSetNames(onSameHosts);
+  // Facts may come from an earlier play if an imported one gathers none, or if a module such as `package_facts` adds some.
   const needsFacts =
     (onSameHosts.length > 0 &&
-      own.some(({ step }) => step.kind === 'play' && !certainlyGathers(step))) ||
+      imported.some(({ step }) => step.kind === 'play' && !certainlyGathers(step))) ||
     onSameHosts.some(
       ({ step: { task } }) => task && /(?:_facts|getent)$/.test(callOf(task).module),
     );
   const anywhere = (name: string): boolean =>
     (needsFacts && isFact(name)) ||
-    (ofSame.has(name) && !registered.has(name)) ||
-    (name === anyVariable && ofSame.size > 0);
+    (setOnSameHosts.has(name) && !registered.has(name)) ||
+    (name === anyVariable && setOnSameHosts.size > 0);
   return (
-    findReader(calls, own, { anywhere, ofOthers: (name) => isFact(name) || ofAny.has(name) }) !==
-    undefined
+    findReader(calls, imported, {
+      anywhere,
+      ofOthers: (name) => isFact(name) || setOnAnyHost.has(name),
+    }) !== undefined
   );
 }
 
 function listHosts(stops: readonly Stop[]): ReadonlySet<string> {
-  return new Set(
-    [...new Set(stops.map(({ step }) => step.run))].flatMap((run) => [...run.listHosts()]),
-  );
+  return hostsOfRuns(listPlayRuns(stops));
 }
 
-function selectOnHosts(stops: readonly Stop[], hosts: ReadonlySet<string>): readonly Stop[] {
-  const hasOne = oncePerObject((run: PlayRun) =>
-    [...run.listHosts()].some((host) => hosts.has(host)),
-  );
-  return stops.filter(({ step }) => hasOne(step.run));
+/** The stops of the plays that share a host with one of the `others`. */
+function selectOnHostsOf(stops: readonly Stop[], others: readonly Stop[]): readonly Stop[] {
+  const hosts = listHosts(others);
+  const sharesHost = oncePerObject((run: PlayRun) => runsOnAny(run, hosts));
+  return stops.filter(({ step }) => sharesHost(step.run));
 }
 
-/** Beyond this many tasks times hosts, the search is not worth its time. */
+/** Beyond this many tasks times hosts, the search is not worth its time, and the outer playbook is kept. */
 const maxVisits = 3000;
 
 const pathKeys = ['dest', 'path', 'destfile'];
+/** Makes a catalog evaluate only the arguments that give the path of a call. */
 const ofPaths = { onlyArguments: /^(?:dest|path|state$|_)/ };
 
-/** Whether a later play may change a path that the import changes, other than with the same call. */
-function isTouchedLater(
-  { compared: { catalogs, digests, isEdited } }: ComparedCalls,
-  { own, later }: Parts,
-): boolean {
-  const [first, second] = [
-    selectOnHosts(own, listHosts(later)),
-    selectOnHosts(later, listHosts(own)),
-  ].map((stops) =>
-    stops.flatMap(({ kind, step }) =>
+/** Whether a later play may change a path that the imported playbook changes, other than with the same call. */
+function isTouchedLater({ compared }: ComparedCalls, { imported, later }: Parts): boolean {
+  const catalog = compared.catalogs.new;
+  const listWriters = (stops: readonly Stop[], others: readonly Stop[]): readonly Step[] =>
+    selectOnHostsOf(stops, others).flatMap(({ kind, step }) =>
       kind === 'step' && step.task && namesPath(step.task) ? step : [],
-    ),
+    );
+  const writers = listWriters(imported, later);
+  const laterWriters = listWriters(later, imported);
+  if (writers.length === 0 || laterWriters.length === 0) return false;
+  const laterHosts = listHosts(later);
+  const hosts = [...listHosts(imported)].filter(
+    (host) => laterHosts.has(host) && catalog.hasHost(host),
   );
-  if (!first?.length || !second?.length) return false;
-  const ofLater = listHosts(later);
-  const hosts = [...listHosts(own)].filter(
-    (host) => ofLater.has(host) && catalogs.new.hasHost(host),
-  );
-  if (hosts.length * (first.length + second.length) > maxVisits) return true;
-  const { digestOf } = createComparer(digests, { rows: [], resolve: () => '' }, isEdited);
-  const { callsOf } = openCatalog(catalogs.new.plays, ofPaths);
+  if (hosts.length * (writers.length + laterWriters.length) > maxVisits) return true;
+  const { digestOf } = createComparer(compared, () => '');
+  const catalogOfPaths = openCatalog(catalog.plays, ofPaths);
   return hosts.some((host) => {
-    const indexPaths = (steps: readonly Step[]): ReadonlyMap<string, readonly Call[]> =>
-      groupedBy(
-        steps.flatMap((step) => callsOf(step)(host).filter((entry) => entry.kind === 'call')),
-        pathOf,
-      );
-    const [touched, touchedLater] = [indexPaths(first), indexPaths(second)];
-    const digestsOf = ({ step }: Call): string =>
-      catalogs.new
-        .callsOf(step)(host)
-        .flatMap((entry) => (entry.kind === 'call' ? digestOf(entry) : []))
-        .join();
-    return [...touchedLater].some(([path, all]) => {
-      const earlier = path === '' ? undefined : touched.get(path);
-      return (
-        earlier &&
-        !all.every((call) =>
-          earlier.some(
-            (one) => one.step.node === call.step.node && digestsOf(one) === digestsOf(call),
-          ),
-        )
-      );
+    const listCalls = ({ callsOf }: Catalog, step: Step): readonly Call[] =>
+      callsOf(step)(host).filter((entry) => entry.kind === 'call');
+    const listPathCalls = (steps: readonly Step[]): readonly Call[] =>
+      steps.flatMap((step) => listCalls(catalogOfPaths, step));
+    const digestsOf = ({ step }: Call): string => listCalls(catalog, step).map(digestOf).join();
+    const byPath = groupedBy(listPathCalls(writers), pathOf);
+    return listPathCalls(laterWriters).some((call) => {
+      const isSameCall = (earlier: Call): boolean =>
+        earlier.step.node === call.step.node && digestsOf(earlier) === digestsOf(call);
+      const path = pathOf(call);
+      return path !== '' && byPath.get(path)?.some(isSameCall) === false;
     });
   });
 }
 
+/** Whether a task may change a path. Modules that only read one do not count. */
 function namesPath(task: Task): boolean {
   const { module, entries } = callOf(task);
   return (

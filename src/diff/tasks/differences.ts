@@ -1,4 +1,9 @@
-/** The result of comparing two catalogs. It holds secrets, so only what describes it may be printed. */
+/**
+ * The result of comparing the tasks of both sides: the calls that differ, and a record of what was evaluated or left
+ * out. A *call* is one use of a module on one host, a *step* is a task or the start of a play, role or file, and a
+ * *cause* is a changed variable, group, file or task. The result holds secrets, so only `publish/` may turn it into
+ * words.
+ */
 
 import type { Catalog } from '../../analysis/catalog/catalog.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -12,11 +17,13 @@ import type { Row } from './reach/align-stops.js';
 import { allOf, noCauses, type Causes, type Origins } from './reach/causes.js';
 import type { PlaybookPair } from './reach/pair-playbooks.js';
 import type { WorkCounter, WorkLimit } from './reach/work-limit.js';
-import type { FaultyCall } from './pair/faulty-calls.js';
 import type { MissingName } from '../model/task-changes.js';
 import { memo } from '../../base/data/memo.js';
 import type { CallComparer } from './pair/call-comparer.js';
 import type { FailureReason, Loss } from '../model/reasons.js';
+import type { Fault } from '../../analysis/catalog/faults/model.js';
+import type { OldCalls } from './pair/old-calls.js';
+import type { Stop } from '../../analysis/catalog/stops.js';
 
 /** Two calls of a host that differ or may differ, or one without a counterpart. */
 export interface Difference {
@@ -27,6 +34,7 @@ export interface Difference {
   readonly standIn: string | undefined;
   /** The parts of the change that reach the calls on this host. */
   readonly causes: Causes;
+  /** Whether the call runs at another place among the other calls of the host. */
   readonly hasMoved: Verdict;
   /** Set if the calls look the same: the changed variables and files that an unevaluated part of them may read. */
   readonly suspects?: readonly string[];
@@ -35,9 +43,12 @@ export interface Difference {
   readonly hiddenBy?: string | undefined;
   /** True for a call without a counterpart, if the host runs its whole role or play on only this side. */
   readonly isOfRole?: boolean;
-  /** True if its whole play comes or goes, and the other side has its role in another play. */
+  /** True if its whole play is added or removed, and the other side has its role in another play. */
   readonly isRepeat?: boolean;
-  /** Set if the other side has its task with other items: one of these, if possible an unknown one. */
+  /**
+   * For an item of a loop that only one side has: another item of its task on the other side, if possible one that only
+   * a run knows.
+   */
   readonly fellow?: Call | undefined;
   /**
    * True for a call with the tag `never`, if both sides also get to its task through another entry of its role. That
@@ -54,6 +65,22 @@ export interface Difference {
   readonly findOldStep?: () => Step | undefined;
   /** Set by `../failures/` if the new call has a fault that the change may have caused. */
   readonly failure?: Failure | undefined;
+}
+
+/** A call of the new side that has a fault, with what `../failures/` needs to decide whether that is new. */
+export interface FaultyCall {
+  readonly host: string;
+  readonly call: Call;
+  readonly fault: Fault;
+  /** Its counterpart on the old side. */
+  readonly old: Call | undefined;
+  /** Stands for the call in the review if it looks the same on both sides. */
+  readonly difference: Difference;
+  /** The same task on the old side, or else the nearest earlier step that the host got to there. */
+  readonly findOldStep: () => Step | undefined;
+  /** Its task on the old side, also if that is edited. It may be called only after all hosts are compared. */
+  readonly findOldStop: () => Stop | undefined;
+  readonly oldCalls: OldCalls;
 }
 
 /** What the review makes of the fault of a call. */
@@ -90,27 +117,37 @@ export interface EditedCondition extends Both<readonly string[]> {
   readonly isOnlyEdit: boolean;
 }
 
+/** A playbook whose two sides are lined up in rows, with the causes that reach each row. */
+export interface AlignedPlaybook extends PlaybookPair {
+  readonly rows: readonly Row[];
+  readonly byRow: readonly Causes[];
+  readonly comparer: CallComparer;
+}
+
+/** The comparison of all playbooks. It is filled while they are compared. */
 export interface CatalogDiff {
   readonly catalogs: Both<Catalog>;
   readonly digests: Digests;
   readonly differences: Difference[];
-  /** Each has the difference that stands for it if its calls look the same. */
-  readonly faulty: (FaultyCall & { readonly difference: Difference })[];
+  readonly faulty: FaultyCall[];
 
   /** Equal calls whose tasks are written differently. */
   readonly rewritten: Map<Node, Both<Call>>;
-  /** The calls at each step that an edit reaches. */
+  /** For each step that a cause reaches, the calls of each host. */
   readonly reached: Both<Map<Step, Map<string, readonly Call[]>>>;
-  /** Those of them that are written differently, or that a changed file reaches. */
+  /** The steps that only one side has in this form, or that a changed file reaches. */
   readonly touched: Set<Step>;
-  /** The parts of the change that reach each of these steps, on any host. */
+  /** The causes that reach each step, on any host. */
   readonly causes: Map<Step, Causes>;
   /** The handlers whose calls differ, each with the hosts on which nothing notifies it. */
   readonly idleHandlers: Map<Step, Set<string>>;
-  readonly playbooks: (PlaybookPair & { readonly rows: readonly Row[] })[];
+  readonly playbooks: AlignedPlaybook[];
   readonly isEdited: CallComparer['isEdited'];
   readonly work: WorkCounter;
-  /** Set for a gate. Past the limit on calls, only the differences that pass this test are kept. */
+  /**
+   * Set for a gate, that is, with `--fail-on`. Past the limit on calls, only the differences that pass this test are
+   * kept.
+   */
   readonly mayStopGate: ((difference: Difference) => boolean) | undefined;
   /** For each limit that the work has exceeded: the hosts that were left out, and a step of the first such playbook. */
   readonly leftOut: Map<WorkLimit, { readonly step: Step; readonly hosts: Set<string> }>;
@@ -150,11 +187,15 @@ export function findUnfollowed({ hiddenCauses, leftOut }: CatalogDiff, origins: 
   return [...hiddenCauses.keys(), ...ofHosts].reduce(allOf, noCauses);
 }
 
+/** The files that the calls write, on either side. */
 export function listWrites({ calls }: Difference): readonly FileWrite[] {
   return [...(calls.new?.files ?? []), ...(calls.old?.files ?? [])];
 }
 
-/** Equal for failures that share an entry. Hosts that have each lost a definition of their own do, and it names that of the first. */
+/**
+ * Equal for failures that share one entry of the review. Hosts that have lost the same name share one, even if each had
+ * its own definition.
+ */
 export function keyOfFailure(
   failure:
     | { readonly missingName?: MissingName<unknown> | undefined; readonly isNewFailure?: boolean }

@@ -1,4 +1,8 @@
-/** Finds the *bumps* of a change: the roles and collections for which a file of requirements now asks for another version. */
+/**
+ * Finds the *bumps* of a change: the roles and collections for which a file such as `requirements.yml` asks for another
+ * version or source. An installed *copy* is outside Git, so both sides read the same one, and the comparison cannot see
+ * what a bump does. The review names the hosts that use it instead.
+ */
 import { readYaml } from '../../analysis/playbooks/read-yaml.js';
 import type { Requirement } from '../../analysis/playbooks/requirement-entries.js';
 import { readRequired } from '../../analysis/playbooks/requirements.js';
@@ -13,43 +17,43 @@ import type { CopyStatus, VersionChange } from '../model/version-changes.js';
 import { isCollectionName, listAllCollections, listCopies, type Copy } from './find-copy.js';
 import { findUsers } from './find-users.js';
 import { fitsVersion } from './fits-version.js';
-import { pairRequirements, type PairedRequirements } from './pair-requirements.js';
+import { pairRequirements } from './pair-requirements.js';
+import { isPaired } from '../plays/pair-plays.js';
+import { pushAll } from '../../base/data/arrays.js';
 
 export interface Bump {
   readonly change: VersionChange;
-  /** The real paths of the installed folders that stand for both of its versions. */
+  /** The real paths of its installed copies, which both sides have read. */
   readonly folders: readonly string[];
 }
 
-/** A file of requirements is removed from `uncompared` if only versions have changed in it, and the change also updates the repository's copies. */
+/**
+ * Looks for files of requirements among the changed files that were not compared, and notes on each what has changed in
+ * it. One is removed from `uncompared` if only versions have changed, and the change also updates their copies in the
+ * repository.
+ */
 export function findBumps(
   sides: Both<PlaySide>,
   changed: readonly ChangedFile[],
   uncompared: readonly UncomparedFile[],
 ): { readonly bumps: readonly Bump[]; readonly uncompared: readonly UncomparedFile[] } {
-  const { system } = sides.new.inventory.files;
-  const byName = new Map(changed.map((file) => [displayName(system, file.new), file]));
-  const results = uncompared.map((entry) => {
-    const file = entry.kind === 'settings' ? byName.get(entry.file) : undefined;
-    const paired = file && readPairs(sides, file);
-    if (file === undefined || paired === undefined) return { bumps: [], left: [entry] };
-    const bumps = paired.bumped.map((pair) => describeBump(sides.new, pair, file.new, changed));
-    const named = { ...entry, loneRequirements: paired.lone };
-    if (bumps.length === 0) return { bumps, left: [named] };
-    if (paired.hasOtherEdits) return { bumps, left: [{ ...named, hasOtherEdits: true }] };
-    const isCompared = bumps.every(({ change }) => change.isCompared);
-    return { bumps, left: isCompared ? [] : [{ ...entry, hasOnlyBumps: true }] };
+  const byName = new Map(
+    changed.map((file) => [displayName(sides.new.inventory.files.system, file.new), file]),
+  );
+  const all: Bump[] = [];
+  const remaining = uncompared.flatMap((entry): UncomparedFile | [] => {
+    const file = byName.get(entry.file);
+    if (entry.kind !== 'settings' || file === undefined || !/\.ya?ml$/.test(file.new)) return entry;
+    const roots = mapBoth(sides, (side, key) => readYaml(side.plays().project, file[key]));
+    if (!isPaired(roots)) return entry;
+    const { bumped, lone, hasOtherEdits } = pairRequirements(roots);
+    const bumps = bumped.map((pair) => describeBump(sides.new, pair, file.new, changed));
+    pushAll(all, bumps);
+    if (bumps.length === 0) return { ...entry, loneRequirements: lone };
+    if (hasOtherEdits) return { ...entry, loneRequirements: lone, hasOtherEdits };
+    return bumps.every(({ change }) => change.isCompared) ? [] : { ...entry, hasOnlyBumps: true };
   });
-  return {
-    bumps: results.flatMap(({ bumps }) => bumps),
-    uncompared: results.flatMap(({ left }) => left),
-  };
-}
-
-function readPairs(sides: Both<PlaySide>, file: ChangedFile): PairedRequirements | undefined {
-  if (!/\.ya?ml$/.test(file.new)) return undefined;
-  const roots = mapBoth(sides, (side, key) => readYaml(side.plays().project, file[key]));
-  return roots.old && roots.new && pairRequirements({ old: roots.old, new: roots.new });
+  return { bumps: all, uncompared: remaining };
 }
 
 const listEditedFolders = oncePerObject(
@@ -82,21 +86,29 @@ function describeBump(
     folders: candidates.filter(isInstalled).map(({ path }) => files.system.realPath(path)),
   });
   const installed = copies.find(isInstalled);
-  if (installed !== undefined) return toBump(describeInstalled(installed, pair));
+  if (installed)
+    return toBump({
+      kind: 'installed',
+      version: installed.version,
+      fits: findFittingSides(installed.version, pair),
+    });
   if (copies.length > 0) return toBump({ kind: 'tracked' });
   if (identity.type === 'role' || isCollectionName(identity.name))
     return toBump({ kind: 'missing' });
-  // The repository may hold any collection that the file does not name.
+  // The entry names a Git repository, which may hold any installed collection that the file does not name.
   const named = readRequired(files, file);
   const others = listAllCollections(project).filter(({ name }) => !named.has(name));
   return toBump({ kind: others.length === 0 ? 'missing' : 'unknown' }, others);
 }
 
-function describeInstalled({ version }: Copy, pair: Both<Requirement>): CopyStatus {
-  const copy = { kind: 'installed', version } as const;
-  if (version === undefined) return { ...copy, fits: 'unknown' };
+/** Which sides ask for the installed version. */
+function findFittingSides(
+  version: string | undefined,
+  pair: Both<Requirement>,
+): 'old' | 'new' | 'both' | 'neither' | 'unknown' {
+  if (version === undefined) return 'unknown';
   const fits = mapBoth(pair, (requirement) => fitsVersion(version, requirement));
-  if (fits.old === undefined || fits.new === undefined) return { ...copy, fits: 'unknown' };
-  if (fits.old === fits.new) return { ...copy, fits: fits.new ? 'both' : 'neither' };
-  return { ...copy, fits: fits.new ? 'new' : 'old' };
+  if (!isPaired(fits)) return 'unknown';
+  if (fits.old === fits.new) return fits.new ? 'both' : 'neither';
+  return fits.new ? 'new' : 'old';
 }

@@ -1,4 +1,8 @@
-/** Finds the copy of a required role or collection that the plays read, and its version. */
+/**
+ * Takes an entry of `requirements.yml`, and finds the *copy* of that role or collection which the plays read: its
+ * folder, and the version that `ansible-galaxy` has recorded there. The review can then say whether it has seen the old
+ * or the new version.
+ */
 import { join } from 'node:path';
 import { findCollection, listCollections } from '../../analysis/playbooks/collections.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
@@ -45,6 +49,7 @@ function findCopyOfCollection(
   written: string,
 ): Copy | undefined {
   const { system } = project.files;
+  // An entry may name a Git repository instead of a collection.
   const name = isCollectionName(written) ? written : indexRepositories(project).get(written);
   const path = name && findCollection(system, folder, name);
   if (name === undefined || path === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** Decides whether an installed version is one that a requirement asks for. */
+/**
+ * Decides whether an installed version, such as `1.4.0`, is one that an entry of `requirements.yml` asks for, such as
+ * `>=1.2,<2`. Only a collection may have such a range.
+ */
 import type { Requirement } from '../../analysis/playbooks/requirement-entries.js';
 
 /** Undefined if that is not known. A role records the branch or commit that it came from, but a collection does not. */

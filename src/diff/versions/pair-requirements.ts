@@ -1,4 +1,7 @@
-/** Compares the two sides of one file of requirements. */
+/**
+ * Compares the old and the new version of one file such as `requirements.yml`. Entries are paired by their type and
+ * name. The result tells the changed versions from all other edits of the file.
+ */
 import { stringsIn } from '../../analysis/playbooks/fields.js';
 import {
   readRequirements,
@@ -10,6 +13,8 @@ import type { Node } from '../../formats/yaml/node.js';
 import { mapParts } from '../../formats/yaml/walk.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { isSameInOrder } from '../inventory/key-order.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
+import { spanOf } from '../../base/source/source.js';
 
 export interface PairedRequirements {
   /** The entries that both sides have, with another version or source. */
@@ -21,6 +26,7 @@ export interface PairedRequirements {
 }
 
 export function pairRequirements(roots: Both<Node>): PairedRequirements {
+  // Only entries with a plain name, such as `geerlingguy.nginx`, are paired.
   const byName = mapBoth(roots, (root) =>
     groupedBy(
       readRequirements(root).filter(({ name }) => /^[\w.-]{1,200}$/.test(name)),
@@ -55,13 +61,11 @@ function listLogins({ node }: Requirement): string {
 function omitVersions(root: Node, bumped: ReadonlySet<Node>): Node {
   const fromEntry = (node: Node): Node => {
     if (!bumped.has(node)) return node;
-    const entries = node.kind === 'map' ? node.entries : [];
+
     return {
-      source: node.source,
-      start: node.start,
-      end: node.end,
+      ...spanOf(node),
       kind: 'map',
-      entries: entries.filter(({ key }) => !requirementKeys.has(key)),
+      entries: entriesOf(node).filter(({ key }) => !requirementKeys.has(key)),
     };
   };
   const fromList = (list: Node): Node => mapParts(list, fromEntry);

@@ -18,6 +18,8 @@ import { mapBoth, sideKeys, type Both } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { findUse, toNameScope } from '../plays/side-users.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Source } from '../../base/source/source.js';
 
 export function listAffectedNames(
   sides: Both<PlaySide>,
@@ -58,12 +60,24 @@ function listReadNames(side: PlaySide, path: string): readonly string[] {
 
 /** The words that look like reads, also in Jinja that cannot be parsed. A change that repairs such Jinja adds no read. */
 function listSeemingReads(side: PlaySide, path: string): readonly string[] {
+  const file = readEvaluatedFile(side, path);
+  if (file === undefined) return [];
+  const reads = file.root ? readsIn(file.root) : readsInTemplate(file.source);
+  return reads.listNamed().map(({ name }) => name);
+}
+
+/** Undefined unless Ansible evaluates the templates in a file. `root` is set if it is valid YAML, and no template as a whole. */
+function readEvaluatedFile(
+  side: PlaySide,
+  path: string,
+): { readonly source: Source; readonly root: Node | undefined } | undefined {
   const { project } = side.plays();
   const source = project.files.readIf(path, () => true);
-  if (source === undefined || !isEvaluated(toNameScope(side.plays()), path)) return [];
-  const root = isTemplateFile(project, path) ? undefined : project.files.parseIf(path).root;
-  const reads = root === undefined ? readsInTemplate(source) : readsIn(root);
-  return reads.listNamed().map(({ name }) => name);
+  if (source === undefined || !isEvaluated(toNameScope(side.plays()), path)) return undefined;
+  return {
+    source,
+    root: isTemplateFile(project, path) ? undefined : project.files.parseIf(path).root,
+  };
 }
 
 /** `defined` has the variables of a file in YAML. `keys` has all that looks assigned, also in an INI inventory. */
@@ -71,19 +85,19 @@ function listSetNames(
   side: PlaySide,
   path: string,
 ): { readonly defined: readonly string[]; readonly keys: readonly string[] } {
-  const { project } = side.plays();
-  const source = isTemplate(project, path) ? undefined : project.files.readIf(path, () => true);
-  if (source === undefined || !isEvaluated(toNameScope(side.plays()), path))
-    return { defined: [], keys: [] };
-  const root = isTemplateFile(project, path) ? undefined : project.files.parseIf(path).root;
+  const file = isTemplate(side.plays().project, path) ? undefined : readEvaluatedFile(side, path);
+  const withoutComments = file?.source.text.replaceAll(/^[ \t]*[#;].*/gm, '');
   return {
-    defined: root === undefined ? [] : definitionsIn(root)().map(({ name }) => name),
-    keys:
-      source.text.replaceAll(/^[ \t]*[#;].*/gm, '').match(/\b[A-Za-z_]\w*(?=["']? ?[:=])/g) ?? [],
+    defined: file?.root ? definitionsIn(file.root)().map(({ name }) => name) : [],
+    // Such as `port` in `port: 80`, `"port": 80` or `web1 port=80`.
+    keys: withoutComments?.match(/\b[A-Za-z_]\w*(?=["']? ?[:=])/g) ?? [],
   };
 }
 
-/** The names that newly reached files read, and those of the files that a remaining playbook has lost. */
+/**
+ * The names that are read in the files which only the new playbooks use, and those that are set in the files which a
+ * remaining playbook no longer uses.
+ */
 function listNamesOfReach(sides: Both<PlaySide>): readonly string[] {
   const reach = mapBoth(sides, listFilesOfPlaybooks);
   const before = new Set([...reach.old.values()].flatMap((files) => [...files.keys()]));
@@ -99,7 +113,10 @@ function listNamesOfReach(sides: Both<PlaySide>): readonly string[] {
   ];
 }
 
-/** Maps each playbook to the paths of its files. All keys are the same on both sides. */
+/**
+ * Maps each playbook to the paths of the files that it uses. The keys of both maps are the names that both sides give a
+ * file.
+ */
 function listFilesOfPlaybooks(side: PlaySide): ReadonlyMap<string, ReadonlyMap<string, string>> {
   const { project } = side.plays();
   const loaded = groupedBy(

@@ -1,10 +1,16 @@
-/** The tasks that newly fail under a condition that only a run decides. */
+/**
+ * Warns of the tasks that newly fail under a condition which only a run decides, such as an undefined variable under
+ * `when: result.changed`. They do not stop `diff --fail-on failure`, since a run may never get to them.
+ */
 import { hasNeverTag } from '../files/call-parts.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { GateWarning } from '../model/gate-warning.js';
 import type { Difference } from '../tasks/differences.js';
 
-/** `fail` and `assert` are meant to fail under their conditions, and a task with the tag `never` gets its values from its caller. */
+/**
+ * One warning for each task. `fail` and `assert` get none, since they are meant to fail under their conditions. Neither
+ * does a task with the tag `never`, whose caller may give it values.
+ */
 export function listConditionalFailures(
   differences: readonly Difference[],
 ): readonly GateWarning[] {

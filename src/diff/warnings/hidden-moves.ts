@@ -1,9 +1,12 @@
-/** Decides whether a change may have moved any name to a place that cannot be read, such as a vault. */
+/**
+ * Decides whether a change may have moved variables to a place that cannot be read, such as a vault. A name that has
+ * lost its visible definition may then still be set, and gets no warning.
+ */
 import { basename } from 'node:path';
 import { hidesSetters, listAbsentParts } from '../../analysis/names/unseen-setters.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { type PlaySide, existsOn } from '../plays/play-side.js';
 import { findUse, toNameScope } from '../plays/side-users.js';
 
 /**
@@ -29,7 +32,7 @@ function mayIgnoreVariables(sides: Both<PlaySide>, edited: readonly ChangedFile[
     edited.some((file) => basename(file.new) === '.gitignore') &&
     edited.some(
       (file) =>
-        sides.new.inventory.files.system.kindOf(file.new) === undefined &&
+        !existsOn(sides.new, file.new) &&
         findUse(sides.old.plays(), file.old)?.kind === 'variables',
     )
   );

@@ -1,6 +1,7 @@
 /**
- * Finds the names that some hosts lose while others keep them, as when a change deletes a default that one host overrides.
- * The task of such a host is a failure, unless a missing role or an unread file may set the name. It is then a warning.
+ * Finds the variables that some hosts lose while others keep them, as when a change deletes a default that one host
+ * overrides. A task that reads such a variable normally is a failure. If a missing role or an unread file may still set
+ * the name, it is only a warning, which this file gives.
  */
 import { listOpenInputs } from '../../analysis/catalog/compared-calls.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -20,7 +21,7 @@ import type { GateWarning } from '../model/gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import type { Difference } from '../tasks/differences.js';
-import { isIntended, listUnseenOnSide } from './name-warning.js';
+import { isIntended, listUnseenOnSide, toNameWarning } from './name-warning.js';
 
 export function listLostValues(
   sides: Both<PlaySide>,
@@ -46,7 +47,10 @@ export function listLostValues(
   return [...callsByName].flatMap(([name, call]) => toWarning(sides, name, call) ?? []);
 }
 
-/** The names without a visible value that a call reads without a guard, if no other open condition may skip it. */
+/**
+ * The names without a visible value that a call needs. A name does not count if a condition that only a run decides may
+ * skip the call, unless that condition reads the name itself.
+ */
 export const listNeededNames = oncePerObject((call: Call): readonly string[] => {
   if (hasNeverTag(call)) return [];
   return listUnset(listOpenInputs(call)).filter(
@@ -75,18 +79,13 @@ function isLostOnHost({ host, findOldStep }: Difference, { step }: Call, name: s
 }
 
 function toWarning(sides: Both<PlaySide>, name: string, { span }: Call): GateWarning | undefined {
-  const scope = toNameScope(sides.new.plays());
   if (isIntended(sides, name, span)) return undefined;
   const unseen = listUnseenOnSide(sides.new, name, span);
   if (unseen.some(({ isLikely }) => isLikely)) return undefined;
-  const read = findReads(scope.project, name, scope.sources).find(
+  const { project, sources } = toNameScope(sides.new.plays());
+  const read = findReads(project, name, sources).find(
     ({ span: { source, start } }) =>
       source.path === span.source.path && start >= span.start && start < span.end,
   );
-  return {
-    code: 'lint/left-undefined',
-    span: read?.span ?? span,
-    subject: name,
-    reason: { kind: 'unset-name', setters: unseen.map(({ kind }) => kind), isOfSomeHosts: true },
-  };
+  return toNameWarning(name, read?.span ?? span, unseen, true);
 }

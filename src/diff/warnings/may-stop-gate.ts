@@ -1,4 +1,7 @@
-/** Picks the differences that a gate still needs when a review is too large to show. */
+/**
+ * Picks the differences that `diff --fail-on` must keep when a review is too large to show: those that may turn out to
+ * be a new failure or warning.
+ */
 import type { Difference } from '../tasks/differences.js';
 import { listNeededNames } from './lost-values.js';
 import { breaksFile } from './unparsable-files.js';

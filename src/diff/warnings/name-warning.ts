@@ -1,6 +1,7 @@
 /**
- * The parts of `lint/left-undefined` that serve both a name without any definition and a name that only some hosts
- * lose: which signs prevent the warning, and what may still set the name.
+ * The shared parts of the warning `lint/left-undefined`. `undefined-names.ts` gives it for a variable without any
+ * definition, and `lost-values.ts` for one that only some hosts lose. An *expectation* is a sign that the project
+ * expects a name from outside, such as an `is defined` or a line in a README.
  */
 import { isPlay } from '../../analysis/file-users/file-users.js';
 import { listExpectations, type Expectation } from '../../analysis/names/expectations.js';
@@ -16,6 +17,7 @@ import type { Span } from '../../base/source/source.js';
 import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
+import type { GateWarning } from '../model/gate-warning.js';
 
 /** Whether it is on purpose that the new side has no visible definition of the name at this read. */
 export function isIntended(sides: Both<PlaySide>, name: string, read: Span): boolean {
@@ -49,12 +51,34 @@ export function isIntended(sides: Both<PlaySide>, name: string, read: Span): boo
   );
 }
 
+/** What may set the name although we cannot see it, such as a vault, a missing role or a dynamic inventory. */
 export function listUnseenOnSide(
   side: PlaySide,
   name: string,
   read: Span,
 ): readonly UnseenSetter[] {
-  const { unknownHosts, unreadSources } = side.inventory;
-  const isInventoryRead = unknownHosts === undefined && unreadSources.length === 0;
-  return listUnseenSetters(toNameScope(side.plays()), { name, read, isInventoryRead });
+  return listUnseenSetters(toNameScope(side.plays()), {
+    name,
+    read,
+    isInventoryRead: isInventoryRead(side),
+  });
+}
+
+export function toNameWarning(
+  name: string,
+  span: Span,
+  unseen: readonly UnseenSetter[],
+  isOfSomeHosts: boolean,
+): GateWarning {
+  const setters = unseen.map(({ kind }) => kind);
+  return {
+    code: 'lint/left-undefined',
+    span,
+    subject: name,
+    reason: { kind: 'unset-name', setters, isOfSomeHosts },
+  };
+}
+
+export function isInventoryRead({ inventory }: PlaySide): boolean {
+  return inventory.unknownHosts === undefined && inventory.unreadSources.length === 0;
 }

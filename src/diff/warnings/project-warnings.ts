@@ -1,14 +1,19 @@
-/** The warnings that `diff` finds itself: those that the text of both sides shows, and those of the compared calls. */
+/**
+ * Collects the warnings of `diff --fail-on warning` that do not come from `lint`: a host that a play names and the
+ * inventory has lost, a variable that is left undefined, a role that is not committed, and those that the comparison of
+ * tasks has found (`ofCalls`).
+ */
 import { listPatternParts } from '../../analysis/playbooks/named-targets.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import type { ChangedFiles } from '../account/unclaimed-files.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { GateWarning } from '../model/gate-warning.js';
 import { differs } from '../plays/changed-files.js';
-import { readInventory, type PlaySide } from '../plays/play-side.js';
+import { readInventory, type PlaySide, areHostsKnown } from '../plays/play-side.js';
 import { mayHideNames } from './hidden-moves.js';
 import { listUncommittedRoles } from '../failures/uncommitted-roles.js';
 import { listUndefinedNames } from './undefined-names.js';
+import { isInventoryRead } from './name-warning.js';
 
 export function listProjectWarnings(
   sides: Both<PlaySide>,
@@ -22,23 +27,27 @@ export function listProjectWarnings(
   if (sides.new.plays().project.plays.length === 0) return ofCalls;
   const renamed = listRenamedTargets(sides);
   if (edited.length === 0) return [...renamed, ...ofCalls];
-  const isHidden = mayHideNames(sides, edited);
-  const undefinedNames = isHidden ? [] : listUndefinedNames(sides, edited);
+  const mayBeHidden = mayHideNames(sides, edited);
+  const undefinedNames = mayBeHidden ? [] : listUndefinedNames(sides, edited);
   const listed = new Set(undefinedNames.map(({ subject }) => subject));
   return [
     ...renamed,
     ...undefinedNames,
     ...listUncommittedRoles(sides),
+    // An undefined name gets one warning, and none if the change may have moved it to a place such as a vault.
     ...ofCalls.filter(
-      ({ code, subject }) => code !== 'lint/left-undefined' || !(isHidden || listed.has(subject)),
+      ({ code, subject }) =>
+        code !== 'lint/left-undefined' || !(mayBeHidden || listed.has(subject)),
     ),
   ];
 }
 
-/** The names in the patterns of plays that the inventory has lost while it has gained another. Such a play silently skips these hosts. */
+/**
+ * The hosts in the patterns of plays that the inventory has lost while it has gained another one. They were probably
+ * renamed, and the play silently skips them.
+ */
 function listRenamedTargets(sides: Both<PlaySide>): readonly GateWarning[] {
-  const { unknownHosts, unreadSources } = sides.new.inventory;
-  if (unknownHosts || unreadSources.length > 0 || sides.old.inventory.unknownHosts) return [];
+  if (!isInventoryRead(sides.new) || !areHostsKnown(sides.old)) return [];
   const { old, new: current } = mapBoth(sides, (side) => readInventory(side).hosts);
   if ([...current].every((name) => old.has(name))) return [];
   const { groups } = readInventory(sides.new);

@@ -1,4 +1,7 @@
-/** Checks only the syntax of YAML and JSON, as leniently as the programs that read them. */
+/**
+ * Checks the syntax of a YAML or JSON file that a task writes to a host. It is lenient, since the program that reads
+ * the file may be: it reports only what hardly any parser accepts.
+ */
 import type { Source } from '../../base/source/source.js';
 import { isDisputed } from '../../formats/yaml/errors/yaml-refusal.js';
 import { isParseError, readEvents } from '../../formats/yaml/read/events.js';
@@ -30,6 +33,7 @@ function findYamlFault(text: string): number | undefined {
   return Math.max(events.offset, fault.span.start);
 }
 
+/** Matches a string, a comment after `//` or `#`, a comment in the style of C, or a byte order mark. */
 const stringOrComment = /"(?:[^"\\\n]|\\.)*"?|(?:\/\/|#).*|\/\*[^]*?(?:\*\/|$)|^\uFEFF/g;
 
 /** Accepts comments, duplicate keys, and one document in each line. */

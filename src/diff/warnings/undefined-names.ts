@@ -3,11 +3,11 @@
  * It needs no hosts. A vault, a missing role or the inventory may set a name unseen, so it takes a sign of a mistake:
  *
  * - the name has lost its last definition, or
- * - it is one slip from a known name, or
+ * - it is a *slip*, that is, a likely misspelling of a known name, or
  * - nothing suggests such a source: it looks like no secret and like no variable of a missing role, and
  *   the variables of the inventory and of the play are in Git.
  *
- * A name that starts with `ansible_` may also be a fact, so it must be a slip, or of a family that the project sets.
+ * A name that starts with `ansible_` may also be a fact, so it must be a slip, or share its prefix with names that the project sets.
  */
 import { isGiven, isModuleFact } from '../../analysis/search/given-names.js';
 import { textAfter, textBefore } from '../../analysis/search/mentions.js';
@@ -27,7 +27,7 @@ import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import { listAffectedNames } from './affected-names.js';
-import { isIntended, listUnseenOnSide } from './name-warning.js';
+import { isIntended, listUnseenOnSide, toNameWarning } from './name-warning.js';
 
 interface UnsetName {
   readonly name: string;
@@ -54,21 +54,23 @@ export function listUndefinedNames(
     const unseen = listUnseenOnSide(sides.new, name, read);
     const mayBeHidden = unseen.some(({ kind }) => kind === 'vault' || kind === 'secret store');
     const meant = findMeant(name);
+    // A known name with one more word, such as `db_host_name` for `db_host`, is no sign of a slip if the name was
+    // defined before, or may be in a vault.
     const isSlip =
       meant !== undefined && (meant.difference !== 'last word' || !(isLost || mayBeHidden));
     if (!isSlip && isGiven(name) && !isOfProjectFamily(scope, name)) return [];
     if (!isSlip && !isLost && unseen.some(({ isLikely }) => isLikely)) return [];
     return {
-      code: 'lint/left-undefined',
-      span: read,
-      subject: name,
+      ...toNameWarning(name, read, unseen, false),
       suggestion: isSlip ? meant.name : undefined,
-      reason: { kind: 'unset-name', setters: unseen.map(({ kind }) => kind), isOfSomeHosts: false },
     };
   });
 }
 
-/** The cheap questions come first. A read in an edited file is preferred. */
+/**
+ * Undefined unless the new side reads the name without a definition, and the old side did not. A read in an edited file
+ * is preferred.
+ */
 function findNewlyUnset(
   sides: Both<PlaySide>,
   name: string,
@@ -79,7 +81,8 @@ function findNewlyUnset(
   const scope = toNameScope(side.plays());
   const oldScope = toNameScope(sides.old.plays());
   const reads = listUnsetReads(scope, name).filter(({ guard }) => guard.kind !== 'optional');
-  if (reads.length === 0 || isSetByInventory(side, name)) return undefined;
+  // The inventory also sets names through `compose`, a host source or a service, which no search of the text finds.
+  if (reads.length === 0 || side.side.resolved.names.includes(name)) return undefined;
   if (listUnsetReads(oldScope, name).length > 0) return undefined;
   const isInEdited = ({ span }: NameRead): boolean => editedPaths.has(span.source.path);
   const read = [...reads.filter(isInEdited), ...reads].find(({ span }) =>
@@ -102,11 +105,6 @@ function wasRead({ old, new: current }: Both<PlaySide>, name: string, read: Span
   );
 }
 
-/** Also by `compose`, a host source or a service, which no search of the text finds. */
-function isSetByInventory({ side }: PlaySide, name: string): boolean {
-  return side.resolved.names.includes(name);
-}
-
 /** False if the read is probably never evaluated, or if its name may be a part of a secret. */
 function isReportable(side: PlaySide, read: Span): boolean {
   const { project } = side.plays();
@@ -118,7 +116,10 @@ function isReportable(side: PlaySide, read: Span): boolean {
   return !mayBeUnused || listReaching(project, path).length > 0;
 }
 
-/** A password such as `x7{{kq}}2` has its braces by chance. */
+/**
+ * Whether a read is part of the value of a key such as `password`, as in `password: x7{{kq}}2`. That has its braces by
+ * chance, unless they are the whole value.
+ */
 function isInsideSecret(read: Span): boolean {
   const [, key = '', lead = ''] =
     /(\w+)["']? *[:=] *["']?(\S*?)\{[{%].*$/.exec(textBefore(read)) ?? [];

@@ -1,17 +1,20 @@
 /**
- * Finds a written YAML or JSON file that could be parsed before a change, and no longer can. It quotes no content.
+ * Finds a YAML or JSON file that a task writes to a host, and that could be parsed before a change but not after it.
+ * The warning quotes no content.
  *
- * A hole must not be the cause. One that follows other text in an unedited line, as in `address: ⟦ip⟧`, is tried
- * with several values. Any other may stand for whole lines, so only a fault above it counts.
+ * A *hole*, which is a value that only a run knows, must not be the cause. One that follows other text in an unedited
+ * line, as in `address: ⟦ip⟧`, is tried with several values. Any other may stand for whole lines, so only a syntax
+ * error above it counts.
  */
 import type { FileWrite, Segment } from '../../analysis/host-files/model.js';
 import { memo } from '../../base/data/memo.js';
-import { spanOf, startOf, type Span } from '../../base/source/source.js';
+import { spanOf, startOf } from '../../base/source/source.js';
 import type { Both } from '../model/both.js';
 import type { WritePair } from '../files/pair-files.js';
 import type { GateWarning } from '../model/gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { chooseSyntax } from './syntax-faults.js';
+import { addIfNew } from '../../base/data/arrays.js';
 
 /** One warning for each template, or for each task that has none. */
 export function listUnparsableFiles(
@@ -26,10 +29,10 @@ export function listUnparsableFiles(
     if (!old || !current) continue;
     const origin = current.source ?? `${current.span.source.path}:${current.span.start}`;
     const partners = memo(checked, current, () => new Set());
-    if (warnings.has(origin) || partners.has(old)) continue;
-    partners.add(old);
-    if (!breaksFile(old, current)) continue;
-    const span = locate(sides.new, current);
+    if (warnings.has(origin) || !addIfNew(partners, old) || !breaksFile(old, current)) continue;
+    const template =
+      current.source === undefined ? undefined : sides.new.inventory.files.read(current.source);
+    const span = template?.ok ? startOf(template.value) : spanOf(current.span);
     warnings.set(origin, {
       code: 'lint/unparsable-output',
       span,
@@ -40,13 +43,9 @@ export function listUnparsableFiles(
   return [...warnings.values()];
 }
 
-function locate({ inventory: { files } }: PlaySide, { source, span }: FileWrite): Span {
-  const template = source === undefined ? undefined : files.read(source);
-  return template?.ok === true ? startOf(template.value) : spanOf(span);
-}
-
 /** These characters stand in a text for a hole, and for a branch or loop that only a run decides. */
-const [hole, openBlock] = ['\uE000', '\uE001'];
+const hole = '\uE000';
+const openBlock = '\uE001';
 const marks = /[\uE000\uE001]/g;
 
 /** What a hole may be: a scalar, nothing, or a quoted string. */
@@ -55,6 +54,7 @@ const fillings = ['0', '', '"a"'];
 /** The marks of a template that another program renders before it parses the file. */
 const foreignTemplate = /\{\{|\{%|<%/;
 
+/** Whether the new content is invalid with every filling of its holes, and the old one valid with some. */
 export function breaksFile(old: FileWrite, current: FileWrite): boolean {
   const findFault = chooseSyntax(current.path);
   if (findFault === undefined) return false;
@@ -63,12 +63,12 @@ export function breaksFile(old: FileWrite, current: FileWrite): boolean {
   if (before === undefined || after === undefined) return false;
   const fill = (text: string, filling: string): string =>
     text.replaceAll(marks, (mark) => (mark === hole ? filling : ''));
-  const sure = cutAtDoubt(after, new Set(before.split('\n')));
+  const certainPart = cutAtUnknown(after, new Set(before.split('\n')));
   const isBroken = (filling: string): boolean => {
     const text = fill(after, filling);
     const offset = findFault(text);
     if (offset === undefined || foreignTemplate.test(lineAt(text, offset))) return false;
-    return sure === after || offset < fill(sure, filling).length;
+    return certainPart === after || offset < fill(certainPart, filling).length;
   };
   const tried = (before + after).includes(hole) ? fillings : [''];
   return (
@@ -89,7 +89,7 @@ function sketchSegment(segment: Segment): string {
 }
 
 /** The lines above the first one with an unknown part that may decide the syntax. */
-function cutAtDoubt(text: string, oldLines: ReadonlySet<string>): string {
+function cutAtUnknown(text: string, oldLines: ReadonlySet<string>): string {
   const lines = text.split('\n');
   const index = lines.findIndex(
     (line) =>

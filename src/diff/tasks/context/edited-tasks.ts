@@ -1,4 +1,7 @@
-/** Tells the tasks whose own text a change has edited from those that it only reaches. */
+/**
+ * Tells the tasks whose own text a change has edited from those that it only affects, as through a variable. A task
+ * that only moves, within its file or to another one, is not edited.
+ */
 import { callOf } from '../../../analysis/catalog/keywords.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
@@ -10,7 +13,7 @@ import { positionAt } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
 import { type Both, mapBoth, otherOf } from '../../model/both.js';
-import type { PlaySide } from '../../plays/play-side.js';
+import { type PlaySide, realPathOn } from '../../plays/play-side.js';
 import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import type { CatalogDiff } from '../differences.js';
 import type { Edits } from '../reach/edits.js';
@@ -18,20 +21,20 @@ import type { CallComparer } from '../pair/call-comparer.js';
 
 /** A task is edited if one side has its text more often, both in its own file and in all edited files together. */
 export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallComparer['isEdited'] {
-  const indexTexts = (among: Edits['files']): Both<() => ReadonlyMap<string, readonly Node[]>> =>
-    mapBoth(sides, (side, key) =>
-      once(() => {
-        const roots = among.flatMap(({ paths, kind }) =>
-          kind === 'tasks' || (kind !== 'variables' && /\.ya?ml$/.test(paths[key]))
-            ? (side.plays().project.files.parseIf(paths[key]).root ?? [])
-            : [],
+  /** Groups the maps that are no values of keys, as tasks and plays are, by their text. */
+  const indexTexts = (among: Edits['files']): (() => Both<ReadonlyMap<string, readonly Node[]>>) =>
+    once(() =>
+      mapBoth(sides, (side, key) => {
+        const roots = among
+          .filter(
+            ({ paths, kind }) =>
+              kind === 'tasks' || (kind !== 'variables' && /\.ya?ml$/.test(paths[key])),
+          )
+          .flatMap(({ paths }) => side.plays().project.files.parseIf(paths[key]).root ?? []);
+        const maps = collectFromNodes(roots, (node, entry) =>
+          node.kind === 'map' && !entry ? node : undefined,
         );
-        return groupedBy(
-          collectFromNodes(roots, (node, entry) =>
-            node.kind === 'map' && entry === undefined ? node : undefined,
-          ),
-          keyOfValue,
-        );
+        return groupedBy(maps, keyOfValue);
       }),
     );
   const inAll = indexTexts(files);
@@ -39,17 +42,20 @@ export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallCom
   const tests = mapBoth(sides, (side, key) => {
     const byPath = new Map(ofFiles.map(({ paths, texts }) => [paths[key], texts]));
     return oncePerObject((node: Node): boolean => {
-      const inFile = byPath.get(side.inventory.files.system.realPath(node.source.path));
-      const isMoreOften = (texts: typeof inAll): boolean =>
-        (texts[key]().get(keyOfValue(node))?.length ?? 0) >
-        (texts[otherOf(key)]().get(keyOfValue(node))?.length ?? 0);
-      return inFile !== undefined && isMoreOften(inAll) && isMoreOften(inFile);
+      const inFile = byPath.get(realPathOn(side, node.source.path));
+      return (
+        inFile !== undefined &&
+        [inAll, inFile].every((texts) => {
+          const counts = mapBoth(texts(), (byText) => byText.get(keyOfValue(node))?.length ?? 0);
+          return counts[key] > counts[otherOf(key)];
+        })
+      );
     });
   });
   return ({ node }, key) => tests[key](node);
 }
 
-/** Equal for a task before and after most edits. */
+/** The file of a task, and its name or else its line. Most edits leave that equal. */
 export function identifyTask(side: PlaySide, step: Step): string {
   const { source, start } = step.node;
   return `${side.identify(source.path)} ${writtenName(step) || positionAt(source, start).line}`;
@@ -81,9 +87,9 @@ export const findRespelled = oncePerObject((compared: CatalogDiff): ReadonlySet<
 export function keyOfTask({ task }: Step): string {
   if (task === undefined) return '';
   const { module, entries, freeForm } = callOf(task);
-  const own = findModule(task.node);
+  const moduleEntry = findModule(task.node);
   const keywords = task.node.entries.filter(
-    (entry) => entry !== own && !/^(?:name|tags)$/.test(entry.key),
+    (entry) => entry !== moduleEntry && !/^(?:name|tags)$/.test(entry.key),
   );
   const parts = [entries, keywords].map((list) =>
     list.map(({ key, value }) => `${key} ${keyOfValue(value)}`).sort(),

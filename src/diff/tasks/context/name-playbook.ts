@@ -1,4 +1,4 @@
-/** The name of a playbook, which is the same on both sides. */
+/** Gives a playbook one name in the review, whichever side a task comes from, and even if the change renames it. */
 import { displayName } from '../../../base/source/display-name.js';
 import type { PlayRun } from '../../../analysis/traces/steps.js';
 import type { Both } from '../../model/both.js';

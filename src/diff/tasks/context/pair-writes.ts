@@ -1,6 +1,6 @@
 /**
- * Finds how the calls that differ change the files on hosts. Unchanged tasks are looked at too, since they may write
- * the same file earlier or later.
+ * Finds how the calls that differ change the files on hosts, and gives the old and the new *write* of each such file.
+ * Unchanged tasks are evaluated too if they may write the same path, since the last write decides what a file holds.
  */
 import {
   findReceiver,
@@ -16,29 +16,32 @@ import { mapBoth, sideKeys, type Both } from '../../model/both.js';
 import { addFormerContents, doubtReplaced } from '../../files/lone-writes.js';
 import { pairFiles, type WritePair } from '../../files/pair-files.js';
 import { shareContents } from '../../files/shared-contents.js';
-import { readInventory, type PlaySide } from '../../plays/play-side.js';
+import { readInventory, type PlaySide, areHostsKnown } from '../../plays/play-side.js';
 import { leaveOut, listWrites, type CatalogDiff, type Difference } from '../differences.js';
 import type { Edits } from '../reach/edits.js';
 
-/** A host whose other writers exceed the limit on the work gets no pairs, and is noted in `compared` as left out. */
+/**
+ * If the limit on the work keeps a host's other tasks from being evaluated, that host gets no pairs, and is noted in
+ * `compared` as left out.
+ */
 export function pairChangedWrites(
   sides: Both<PlaySide>,
   compared: CatalogDiff,
   { formerNames }: Edits,
 ): readonly WritePair[] {
   const { differences, catalogs, reached, digests, work } = compared;
-  const writing = differences
-    .filter(
-      ({ host, suspects, switches, hiddenBy }) =>
-        host !== otherHost && !suspects && !switches && !hiddenBy,
-    )
-    .filter((difference) => listWrites(difference).length > 0);
+  const writing = differences.filter((difference) => {
+    const { host, suspects, switches, hiddenBy } = difference;
+    const isDefinite = host !== otherHost && !suspects && !switches && !hiddenBy;
+    return isDefinite && listWrites(difference).length > 0;
+  });
   if (writing.length === 0) return [];
   const paths = new Set(writing.flatMap(listWrites).map(({ path }) => path));
   const byHost = indexChangedPaths(sides, writing);
   const newNames = addFormerNames(byHost, formerNames);
   const unfinished = new Set<string>();
   const isSpent = work.startStage();
+  /** Evaluates an unchanged task if it may write one of the paths. */
   const listOthers: Within['listOthers'] = (step, host, evaluate) => {
     if (!isDelegated(step) && byHost.get(host)?.mayBeWrittenAt(step) !== true) return [];
     if (isSpent()) {
@@ -74,8 +77,11 @@ export function pairChangedWrites(
   const pairs = doubtReplaced(
     pairFiles(sides, files, digests).filter(({ host }) => !unfinished.has(host)),
   );
-  const areHostsKnown = sides.new.inventory.unknownHosts === undefined;
-  return shareContents(areHostsKnown ? pairs : addFormerContents(pairs, digests), digests);
+
+  return shareContents(
+    areHostsKnown(sides.new) ? pairs : addFormerContents(pairs, digests),
+    digests,
+  );
 }
 
 /** Gives the old name of each renamed host the paths of the new one. Returns the new names by the old. */
@@ -104,7 +110,10 @@ interface ChangedPaths {
   readonly mayBeWrittenAt: (step: Step) => boolean;
 }
 
-/** They are kept for each host, since a new host gets every file, and the others only a few. */
+/**
+ * Each host has its own paths, since a new host gets every file, and the others only a few. Hosts with equal paths
+ * share one object.
+ */
 function indexChangedPaths(
   sides: Both<PlaySide>,
   writing: readonly Difference[],

@@ -1,14 +1,17 @@
-/** Finds the edited tasks that no host runs. They have no calls to compare. */
+/**
+ * Finds the edited tasks that no host runs, for example because their `when` is false everywhere. They have no calls to
+ * compare, so the review lists them apart. A *step* is one place at which a play gets to a task.
+ */
 import { isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js';
-import { mayRunTask } from '../../../analysis/catalog/stops.js';
-import { isGuest, isWork, otherHost, type Step } from '../../../analysis/traces/steps.js';
+import { isGuest, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { sideKeys, type Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
-import type { PlaySide } from '../../plays/play-side.js';
+import { type PlaySide, areHostsKnown } from '../../plays/play-side.js';
 import type { CatalogDiff } from '../differences.js';
 import { findEdited, findRespelled, identifyTask } from './edited-tasks.js';
+import { isRunAt } from '../evidence/visits.js';
 
 export interface EditedStep {
   readonly step: Step;
@@ -36,14 +39,23 @@ export function findSkippedTasks(
     identifyTask(sides[key], step),
   );
   const respelled = findRespelled(compared);
-  const areHostsKnown = sides.new.inventory.unknownHosts === undefined;
+  const mayRun = ({ step, key }: EditedStep, host: string): boolean => {
+    if (host === otherHost || respelled.has(step)) return false;
+    if (areHostsKnown(sides.new)) return isAssumedSkipped(compared.catalogs[key], step, host);
+    // An inventory that is not known can override any default, so the task may run on each host that its play names.
+    return !isGuest(step, host) && step.run.appliesTo(host) !== 'no';
+  };
   return [...byTask.values()]
     .filter((steps) => !steps.some(({ runs }) => runs))
-    .map((steps) => {
-      const edited = steps.filter(({ step }) => !respelled.has(step));
-      const doubtful = areHostsKnown ? keepAssumedSkips(compared, edited) : keepReached(edited);
-      return { steps, doubtful };
-    });
+    .map((steps) => ({
+      steps,
+      doubtful: steps
+        .map((edited) => ({
+          ...edited,
+          hosts: edited.hosts.filter((host) => mayRun(edited, host)),
+        }))
+        .filter(({ hosts }) => hosts.length > 0),
+    }));
 }
 
 export const listEditedSteps = oncePerObject((compared: CatalogDiff): readonly EditedStep[] => {
@@ -60,38 +72,7 @@ export const listEditedSteps = oncePerObject((compared: CatalogDiff): readonly E
       hosts: [...byHost.keys()],
       runs:
         switched.has(step) ||
-        [...byHost].some(
-          ([host, calls]) =>
-            calls.length > 0 || (!isWork(step) && mayRunTask(catalogs[key], step, host)),
-        ),
+        [...byHost].some(([host, calls]) => isRunAt({ catalog: catalogs[key], step, host, calls })),
     })),
   );
 });
-
-function keepAssumedSkips(
-  { catalogs }: CatalogDiff,
-  steps: readonly EditedStep[],
-): readonly EditedStep[] {
-  return steps.flatMap((edited) => {
-    const hosts = edited.hosts.filter(
-      (host) => host !== otherHost && isAssumedSkipped(catalogs[edited.key], edited.step, host),
-    );
-    return hosts.length === 0 ? [] : { ...edited, hosts };
-  });
-}
-
-/**
- * Keeps, for each step, the hosts of its play, apart from guests. It is used if the hosts are not known: the unseen
- * inventory can override any default, so any skipped task may run on them.
- */
-function keepReached(steps: readonly EditedStep[]): readonly EditedStep[] {
-  return steps.flatMap((edited) => {
-    const hosts = edited.hosts.filter(
-      (host) =>
-        host !== otherHost &&
-        !isGuest(edited.step, host) &&
-        edited.step.run.appliesTo(host) !== 'no',
-    );
-    return hosts.length === 0 ? [] : { ...edited, hosts };
-  });
-}

@@ -1,25 +1,30 @@
 /**
- * What has become of each changed variable and file in the comparison, as findings for the ledger. Each of them is
- * a *cause*, and a set of causes is a bit mask. A *visit* is one host at a task that a cause reaches.
+ * Says what has become of each changed variable and file in the comparison of tasks: it made a call differ, its readers
+ * were skipped, it was overridden, or nothing read it. By these *findings*, the ledger explains the edits that the
+ * review does not show. Each variable and file is a *cause*, and a set of causes is a bit mask. A *visit* is one host
+ * at a task that a cause reaches.
  */
 import { resolve } from 'node:path';
 import type { Call } from '../../../analysis/catalog/model.js';
 import type { Segment } from '../../../analysis/host-files/model.js';
 import { listPossibleValues } from '../../../analysis/catalog/possible-values.js';
-import { oncePerObject } from '../../../base/data/memo.js';
+import { oncePerObject, memo } from '../../../base/data/memo.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { listParts } from '../../../formats/yaml/walk.js';
 import { mapBoth, sideKeys, type Both } from '../../model/both.js';
 import type { Evidence, Finding } from '../../model/evidence.js';
 import type { Change } from '../../model/model.js';
-import type { PlaySide } from '../../plays/play-side.js';
+import { type PlaySide, areHostsKnown, realPathOn } from '../../plays/play-side.js';
 import type { Causes, Origin } from '../reach/causes.js';
 import { findUnfollowed, type CatalogDiff } from '../differences.js';
-import type { EditedFile, Edits } from '../reach/edits.js';
-import { findingOf, judgeVisits, listVisits, runs, type Visit } from './visits.js';
+import { type EditedFile, type Edits, listVariableNames } from '../reach/edits.js';
+import { findingOf, judgeVisits, listVisits, isRunAt, type Visit } from './visits.js';
 
-/** The most visits that are asked which value they get. The rest count as getting the edited one. */
+/**
+ * At most this many visits are asked where their value of a variable comes from. The rest count as getting the edited
+ * one.
+ */
 const maxAskedReaders = 5000;
 
 export function followCauses(
@@ -47,19 +52,19 @@ export function followCauses(
   const select = (kinds: readonly Origin['kind'][], name: string): Causes =>
     origins.select((origin) => kinds.includes(origin.kind) && origin.name === name);
   const editedPaths = new Set(edits.files.flatMap(({ paths }) => [paths.old, paths.new]));
-  const areHostsKnown = sides.new.inventory.unknownHosts === undefined;
-  // A stand-in gets each changed value of its group, even if it runs none of the roles that read it.
-  const listed = listShownVariables(changes, new Set(areHostsKnown ? [] : edits.changedVariables));
-  const variables = new Map(listed.map((name) => [name, findingOf('differs')]));
-  for (const { kind, name } of origins.list(differing))
-    if (kind === 'variable') variables.set(name, findingOf('differs'));
+  const hasHosts = areHostsKnown(sides.new);
+  // A made-up host gets each changed value of its group, even if it runs none of the roles that read it, so that shows nothing.
+  const unproven = new Set(hasHosts ? [] : edits.changedVariables);
+  const shown = [
+    ...changes.flatMap(listVariableNames).filter((name) => !unproven.has(name)),
+    ...origins.list(differing).flatMap(({ kind, name }) => (kind === 'variable' ? name : [])),
+  ];
+  const variables = new Map(shown.map((name) => [name, findingOf('differs')]));
   for (const { name } of origins.list(origins.select(({ kind }) => kind === 'variable')))
-    if (!variables.has(name))
-      variables.set(
-        name,
-        followVariable(sides, name, visitsOf(select(['variable'], name)), editedPaths),
-      );
-  const places = new Set(
+    memo(variables, name, () =>
+      followVariable(sides, name, visitsOf(select(['variable'], name)), editedPaths),
+    );
+  const shownPaths = new Set(
     changes.flatMap(({ old, new: current }) => [
       old?.span?.source.path,
       current?.span?.source.path,
@@ -69,31 +74,20 @@ export function followCauses(
   const renderings = mapBoth(sides, () => new Map<string, string>());
   for (const file of edits.files) {
     const causes = select(['file', 'near file', 'far file'], file.name);
+    const paths = [file.paths.old, file.paths.new];
     const isShown =
       (causes & differing) !== 0n ||
-      places.has(file.paths.old) ||
-      places.has(file.paths.new) ||
+      paths.some((path) => shownPaths.has(path)) ||
       setsAny(sides, file, variables);
     // Without hosts, the ledger also looks for the edited lines that a shown template did not render.
-    const isFollowed = !isShown || (!areHostsKnown && file.kind === 'content');
+    const isFollowed = !isShown || (!hasHosts && file.kind === 'content');
     const followed = isFollowed
       ? followFile(sides, file, visitsOf(select(['file'], file.name)), renderings)
       : undefined;
     const finding = isShown ? findingOf('differs') : followed;
-    if (finding) for (const path of [file.paths.old, file.paths.new]) files.set(path, finding);
+    if (finding) for (const path of paths) files.set(path, finding);
   }
   return { variables, files, renderings };
-}
-
-function listShownVariables(
-  changes: readonly Change[],
-  except: ReadonlySet<string>,
-): readonly string[] {
-  return changes
-    .flatMap(({ subject, keys: [name], old }) =>
-      subject === 'variable' ? [name ?? [], old?.name ?? []].flat() : [],
-    )
-    .filter((name) => !except.has(name));
 }
 
 /** For a variable that causes no difference: its readers are skipped, get another value, or make equal calls. */
@@ -106,13 +100,13 @@ function followVariable(
   const all = [...visits.old, ...visits.new];
   if (all.length === 0) return findingOf('unread');
   const finding = judgeVisits(all);
+  /** Whether a task that runs may get the value from an edited file. */
   const mayWin = (['new', 'old'] as const).some((key) => {
-    const { system } = sides[key].inventory.files;
     const isEdited: (node: Node) => boolean = oncePerObject(
       (node: Node) =>
-        editedPaths.has(system.realPath(node.source.path)) || listParts(node).some(isEdited),
+        editedPaths.has(realPathOn(sides[key], node.source.path)) || listParts(node).some(isEdited),
     );
-    return visits[key].filter(runs).some(({ step, host }, index) => {
+    return visits[key].filter(isRunAt).some(({ step, host }, index) => {
       const values = index < maxAskedReaders ? listPossibleValues({ step, host }, name) : undefined;
       // A task that has only the name, as in `vars`, cannot tell.
       return values?.some((node) => node === undefined || isEdited(node)) ?? true;
@@ -161,7 +155,7 @@ function followFile(
   return all.length === 0 ? undefined : judgeVisits(all);
 }
 
-/** With every branch that only a run decides. */
+/** The known text of a rendered file, with every branch that only a run decides. */
 function textOf(segments: readonly Segment[]): string {
   return segments
     .map((segment) => {

@@ -1,7 +1,8 @@
 /**
- * Writes down what the comparison of tasks has done with each changed file. The ledger, which must explain every
- * edit, learns the results only from this. `Evidence` describes each field. A *step* is one task or play in the
- * trace of a playbook, and a *difference* is a call that the two sides do not make alike.
+ * Writes down what the comparison of tasks has done with each changed file: whether a play has loaded it, and whether
+ * its tasks differ, are equal or were skipped. The *ledger* (`diff/ledger/`) must explain every edit of a change, and
+ * learns the results only from this. `Evidence` describes each field. A *step* is a task, or the start of a play, role
+ * or file.
  */
 import { basename } from 'node:path';
 import { isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js';
@@ -12,7 +13,6 @@ import { listNamedFiles } from '../../../analysis/playbooks/loaded-files.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import { inheritedKeywords } from '../../../analysis/playbooks/written-call.js';
 import { findExtraValue } from '../../../ansible/vars-files/extra-vars.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../../base/source/source.js';
@@ -25,11 +25,14 @@ import type { OwnerFiles } from '../../plays/changed-folders.js';
 import type { ChangedFile } from '../../plays/changed-files.js';
 import { findChangedInMaps } from '../../plays/changed-names.js';
 import { isOnlyOfPlays } from '../../plays/created-owners.js';
-import type { PlaySide } from '../../plays/play-side.js';
+import { type PlaySide, areHostsKnown, realPathOn } from '../../plays/play-side.js';
 import type { CatalogDiff } from '../differences.js';
 import type { EditedFile, Edits } from '../reach/edits.js';
 import { findingOf, judgeVisits, listVisits } from './visits.js';
 import { followCauses } from './follow-causes.js';
+import type { FileUse } from '../../../analysis/file-users/loaded-places.js';
+import { entriesOf } from '../../../formats/yaml/look-up.js';
+import { isPaired, listPresent } from '../../plays/pair-plays.js';
 
 interface EvidenceRequest {
   readonly edits: Edits;
@@ -46,50 +49,64 @@ interface EvidenceRequest {
 }
 
 export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest): Evidence {
-  const { edits, compared } = request;
-  const realPaths = mapBoth(sides, ({ inventory: { files } }) =>
-    oncePerObject(({ path }: Source) => files.system.realPath(path)),
+  const { edits, compared, owners } = request;
+  const collectRealPaths = (listPaths: (key: SideKey) => readonly string[]): ReadonlySet<string> =>
+    new Set(
+      sideKeys.flatMap((key) =>
+        [...new Set(listPaths(key))].map((path) => realPathOn(sides[key], path)),
+      ),
+    );
+  // The `group_vars` and `host_vars` that only a play gives to a host count as loaded by it, and the others as the inventory's.
+  const ofPlays = new Set(owners.filter((owner) => isOnlyOfPlays(sides.new, owner)));
+  const inventoryPaths = collectRealPaths((key) =>
+    owners.flatMap((owner) => (ofPlays.has(owner) ? [] : owner.paths[key])),
   );
-  const ownerFiles = groupedBy(request.owners, (owner) => !isOnlyOfPlays(sides.new, owner));
-  const kinds = findKinds(edits, new Set(listRealPaths(sides, ownerFiles.get(true))));
+  const kinds = new Map<string, FileUse['kind'] | 'inventory'>();
+  for (const { paths, kind } of edits.files)
+    for (const path of [paths.old, paths.new])
+      kinds.set(path, kind !== 'content' && inventoryPaths.has(path) ? 'inventory' : kind);
   const traced = mapBoth(sides, (_side, key) =>
     compared.playbooks.flatMap(({ stops }) => stops[key].map(({ step }) => step)),
   );
-  const inChangedFiles = mapBoth(traced, (steps, key) =>
-    traceNodes(request, key, steps, (span) => {
-      const path = realPaths[key](span.source);
-      return kinds.has(path) ? keyOfPlace(path, span.start) : undefined;
-    }),
-  );
-  const steps = mapBoth(inChangedFiles, ({ findings }) => findings);
+  const judged = mapBoth(sides, (side, key) => {
+    const realPathOf = oncePerObject(({ path }: Source) => realPathOn(side, path));
+    const placeOf = ({ source, start }: Span): string => keyOfPlace(realPathOf(source), start);
+    return {
+      ...judgeNodes(request, key, traced[key], (span) =>
+        kinds.has(realPathOf(span.source)) ? placeOf(span) : undefined,
+      ),
+      lone: new Set(listLoneNodes(compared, key).map(placeOf)),
+    };
+  });
+  const comparedAsWhole = [
+    ...request.sources,
+    ...[...request.refused, ...edits.files.filter((file) => isOnlyEncryptedAgain(sides, file))].map(
+      ({ paths }) => paths,
+    ),
+  ];
   const followed = followCauses(sides, edits, compared, request.diff.changes);
   return {
     ...followed,
     variables: new Map([...followed.variables, ...findMissingRoleInputs(compared)]),
     projects: mapBoth(sides, (side) => side.plays().project),
-    areHostsKnown: sides.new.inventory.unknownHosts === undefined,
-    sources: new Set(
-      [
-        ...request.sources,
-        ...request.refused.map(({ paths }) => paths),
-        ...edits.files.flatMap((file) => (isOnlyEncryptedAgain(sides, file) ? file.paths : [])),
-      ].flatMap((file) =>
-        sideKeys.map((key) => sides[key].inventory.files.system.realPath(file[key])),
-      ),
-    ),
+    areHostsKnown: areHostsKnown(sides.new),
+    sources: collectRealPaths((key) => comparedAsWhole.map((file) => file[key])),
     kinds,
-    loaded: new Set([
-      ...listRealPaths(sides, ownerFiles.get(false)),
-      ...listLoaded(sides.old, traced.old),
-      ...listLoaded(sides.new, traced.new),
+    loaded: collectRealPaths((key) => [
+      ...[...ofPlays].flatMap(({ paths }) => paths[key]),
+      ...traced[key].flatMap(listFilesOfStep),
     ]),
     listChoices: once(() => listChoices(sides.new)),
-    nested: new Set([...listNested(sides.old, traced.old), ...listNested(sides.new, traced.new)]),
+    nested: collectRealPaths((key) =>
+      traced[key].flatMap((step) =>
+        step.task?.action === 'include_vars' ? listLoadedPaths(step).holds : [],
+      ),
+    ),
     renamed: sides.new.renamedPlaybooks,
     gained: findGained(sides, compared),
-    steps,
-    lone: mapBoth(realPaths, (realPath, key) => findLone(compared, key, realPath)),
-    surroundings: mapBoth(inChangedFiles, ({ surroundings }) => surroundings),
+    steps: mapBoth(judged, ({ findings }) => findings),
+    lone: mapBoth(judged, ({ lone }) => lone),
+    surroundings: mapBoth(judged, ({ surroundings }) => surroundings),
     assumingRoles: findAssumingRoles(compared, edits),
     comparedKeywords: new Set(inheritedKeywords.filter((keyword) => keyword !== 'collections')),
     showsMove: compared.differences.some(({ hasMoved }) => hasMoved !== 'no'),
@@ -110,117 +127,90 @@ function isOnlyEncryptedAgain(sides: Both<PlaySide>, { kind, paths, hidden }: Ed
   return findChangedInMaps({ old: [old], new: [current] }).length === 0;
 }
 
-function listRealPaths(
-  sides: Both<PlaySide>,
-  owners: readonly OwnerFiles[] = [],
-): readonly string[] {
-  return owners.flatMap(({ paths }) =>
-    sideKeys.flatMap((key) =>
-      paths[key].map((path) => sides[key].inventory.files.system.realPath(path)),
-    ),
-  );
-}
-
-/** What each changed file is used as, by its real path on either side. */
-function findKinds({ files }: Edits, ofInventory: ReadonlySet<string>): Evidence['kinds'] {
-  return new Map(
-    files.flatMap(({ paths, kind }) =>
-      [paths.old, paths.new].map(
-        (path) => [path, kind !== 'content' && ofInventory.has(path) ? 'inventory' : kind] as const,
-      ),
-    ),
-  );
-}
-
 /**
- * Gives each task, block, role entry and play of the changed files a finding, and notes the nodes around it. One that
- * holds several steps gets the finding with the highest `reach` among them. `keyOf` gives undefined outside the changed
- * files.
+ * Gives each task, block, role entry and play of the changed files a finding, such as `differs` or `skipped`, and notes
+ * the nodes around it. One that holds several steps gets the furthest stage among them. `findPlace` gives undefined
+ * outside the changed files.
  */
-function traceNodes(
+function judgeNodes(
   { compared, doubtful }: EvidenceRequest,
   key: SideKey,
   steps: readonly Step[],
-  keyOf: (span: Span) => string | undefined,
+  findPlace: (span: Span) => string | undefined,
 ): { readonly findings: Map<string, Finding>; readonly surroundings: Map<string, Set<Node>> } {
   const findings = new Map<string, Finding>();
   const surroundings = new Map<string, Set<Node>>();
-  const moves = new Set(compared.differences.map(({ move }) => move));
-  const differing = new Set([
-    ...compared.differences.map(({ calls }) => calls[key]?.step),
-    ...[...moves]
-      .flatMap((move) => (move && 'tasks' in move ? move.tasks : []))
-      .map((task) => task[key]),
-  ]);
-  const listNodes = (step: Step): readonly Node[] => [
-    ...step.scope.keywords,
-    ...(step.task?.blocks ?? []),
-    step.node,
+  const differing = new Set(compared.differences.map(({ calls }) => calls[key]?.step));
+  for (const move of new Set(compared.differences.map(({ move }) => move)))
+    if (move && 'tasks' in move) for (const task of move.tasks) differing.add(task[key]);
+  /** The nodes whose keywords a step has, outermost first. */
+  const listNodes = ({ scope, task, node }: Step): readonly Node[] => [
+    ...new Set([...scope.keywords, ...(task?.blocks ?? []), node]),
   ];
-  const listKeys: (step: Step) => readonly string[] = oncePerObject((step: Step) => [
+  /** The places in changed files that hold a step, also through includes. */
+  const listPlaces: (step: Step) => readonly string[] = oncePerObject((step: Step) => [
     ...new Set([
-      ...(step.parent ? listKeys(step.parent) : []),
-      ...listNodes(step).flatMap((node) => keyOf(node) ?? []),
+      ...(step.parent ? listPlaces(step.parent) : []),
+      ...listNodes(step).flatMap((node) => findPlace(node) ?? []),
     ]),
   ]);
   for (const step of new Set(steps)) {
-    if (listKeys(step).length === 0) continue;
+    if (listPlaces(step).length === 0) continue;
     const finding =
       differing.has(step) || doubtful.has(step)
         ? findingOf('differs')
         : judgeVisits(listVisits(compared, key, step));
-    for (const place of listKeys(step))
+    for (const place of listPlaces(step))
       findings.set(place, joinFindings(findings.get(place), finding));
-    const nodes = [...new Set(listNodes(step))];
+    const nodes = listNodes(step);
     for (const [depth, node] of nodes.entries()) {
-      const place = keyOf(node);
-      for (const outer of place === undefined ? [] : nodes.slice(0, depth))
-        memo(surroundings, place ?? '', () => new Set()).add(outer);
+      const place = findPlace(node);
+      if (place)
+        for (const outer of nodes.slice(0, depth))
+          memo(surroundings, place, () => new Set()).add(outer);
     }
   }
   // The entry of a role that is not installed has no steps.
   for (const { calls } of compared.differences) {
     const call = calls[key];
     const entry = call?.gap && entryOf(call.gap, call.step);
-    const place = entry && keyOf(entry);
-    if (place !== undefined) findings.set(place, findingOf('differs'));
+    const place = entry && findPlace(entry);
+    if (place) findings.set(place, findingOf('differs'));
   }
   return { findings, surroundings };
 }
 
-/** The places of the tasks and plays whose calls only this side makes, and of the variables that imports give those plays. */
-function findLone(
-  { differences }: CatalogDiff,
-  key: SideKey,
-  realPath: (source: Source) => string,
-): ReadonlySet<string> {
+/** The tasks and plays whose calls only this side makes, and the variables that imports give those plays. */
+function listLoneNodes({ differences }: CatalogDiff, key: SideKey): readonly Span[] {
   const steps = new Set(
-    differences.flatMap(({ calls }) => (calls[otherOf(key)] ? [] : (calls[key]?.step ?? []))),
+    differences.flatMap(({ calls }) => (isPaired(calls) ? [] : (calls[key]?.step ?? []))),
   );
-  const nodes = [...steps].flatMap(({ node, task, play }): readonly Span[] =>
-    task ? [node] : [node, ...play.importVars.flatMap(({ entries }) => entries)],
+  return [...steps].flatMap(({ node, task, play }): readonly Span[] =>
+    task ? [node] : [node, ...play.importVars.flatMap(entriesOf)],
   );
-  return new Set(nodes.map(({ source, start }) => keyOfPlace(realPath(source), start)));
 }
 
 /** A role that is not installed may read all that its entry gives it. */
 function findMissingRoleInputs({ differences }: CatalogDiff): readonly [string, Finding][] {
-  const calls = new Set(differences.flatMap(({ calls: both }) => [both.old, both.new]));
+  const calls = new Set(differences.flatMap((difference) => listPresent(difference.calls)));
   return [...calls]
-    .flatMap((call) =>
-      call?.gap?.isRole ? listGiven(call.step, entryOf(call.gap, call.step)) : [],
-    )
+    .flatMap((call) => (call.gap?.isRole ? listGiven(call.step, entryOf(call.gap, call.step)) : []))
     .map(({ key }) => [key, findingOf('differs')]);
 }
 
-function listLoaded({ inventory: { files } }: PlaySide, steps: readonly Step[]): readonly string[] {
-  const paths = steps.flatMap((step) =>
-    [step.node.source.path, step.path ?? [], isWork(step) ? [] : listLoadedPaths(step).all].flat(),
-  );
-  return [...new Set(paths)].map((path) => files.system.realPath(path));
+/** The file in which a step is written, the one that it includes, and the files of variables that it loads. */
+function listFilesOfStep(step: Step): readonly string[] {
+  return [
+    step.node.source.path,
+    step.path ?? [],
+    isWork(step) ? [] : listLoadedPaths(step).all,
+  ].flat();
 }
 
-/** A name that reads a variable of `-e` is chosen already. */
+/**
+ * The files that fit a computed name of `include_vars`. A name that reads a variable of `-e` is left out, since its
+ * file is chosen already.
+ */
 function listChoices({ plays, inventory }: PlaySide): ReadonlySet<string> {
   const isChosen = (name: string): boolean =>
     (name.match(/\w+/g) ?? []).some((word) => findExtraValue(inventory.files, word));
@@ -231,36 +221,21 @@ function listChoices({ plays, inventory }: PlaySide): ReadonlySet<string> {
   );
 }
 
-/** The files that `include_vars` loads under a `name`. */
-function listNested({ inventory: { files } }: PlaySide, steps: readonly Step[]): readonly string[] {
-  return steps
-    .filter(({ task }) => task?.action === 'include_vars')
-    .flatMap((step) => listLoadedPaths(step).holds)
-    .map((path) => files.system.realPath(path));
-}
-
 /** For each side, the files with tasks that a playbook reaches only there. */
 function findGained(sides: Both<PlaySide>, { playbooks }: CatalogDiff): Evidence['gained'] {
-  const byPlaybook = playbooks.map(({ stops }) =>
-    mapBoth(stops, (list, key) => {
-      const { inventory, identify } = sides[key];
-      const paths = new Set(list.map(({ step }) => step.node.source.path));
+  const gained = mapBoth(sides, () => new Set<string>());
+  for (const { stops } of playbooks) {
+    const byName = mapBoth(sides, (side, key) => {
+      const paths = new Set(stops[key].map(({ step }) => step.node.source.path));
       return new Map(
-        [...paths]
-          .map((path) => inventory.files.system.realPath(path))
-          .map((path) => [identify(path), path]),
+        [...paths].map((path) => realPathOn(side, path)).map((path) => [side.identify(path), path]),
       );
-    }),
-  );
-  return mapBoth(
-    sides,
-    (_side, key) =>
-      new Set(
-        byPlaybook.flatMap((paths) =>
-          [...paths[key]].flatMap(([name, path]) => (paths[otherOf(key)].has(name) ? [] : path)),
-        ),
-      ),
-  );
+    });
+    for (const key of sideKeys)
+      for (const [name, path] of byName[key])
+        if (!byName[otherOf(key)].has(name)) gained[key].add(path);
+  }
+  return gained;
 }
 
 /**
@@ -279,21 +254,14 @@ function findAssumingRoles(
   for (const { stops, hosts, standIn } of playbooks)
     for (const { step } of standIn === undefined ? stops.new : []) {
       const { task, use, play, node } = step;
-      if (
-        task === undefined ||
-        !plays.has(play) ||
-        !(isInclude(task) || task.action === 'include_vars')
-      )
-        continue;
+      const loadsFile = task !== undefined && (isInclude(task) || task.action === 'include_vars');
+      if (!loadsFile || !plays.has(play)) continue;
       const text = node.source.text.slice(node.start, node.end);
       const targets = task.action.endsWith('_role')
         ? [...roles].filter((role) => role !== undefined && text.includes(basename(role)))
         : [use?.role.path].filter((role) => roles.has(role));
-      const isOpen = targets.some((role) => !assuming.has(role));
-      if (
-        isOpen &&
-        hosts.some((host) => host !== otherHost && isAssumedSkipped(catalogs.new, step, host))
-      )
+      if (targets.every((role) => assuming.has(role))) continue;
+      if (hosts.some((host) => host !== otherHost && isAssumedSkipped(catalogs.new, step, host)))
         for (const role of targets) assuming.add(role);
     }
   return assuming;

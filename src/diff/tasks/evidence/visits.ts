@@ -1,4 +1,8 @@
-/** What the comparison has seen of one step on its hosts, as a finding for the ledger. */
+/**
+ * Sums up what the comparison has seen of one task on its hosts, if none of its calls differs. The result is a
+ * *finding*, such as `skipped` or `equal`, by which the ledger later explains why an edit shows no effect. A *visit* is
+ * one host at one task.
+ */
 import { assumesUndefined, isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js';
 import type { Catalog } from '../../../analysis/catalog/catalog.js';
 import type { Call } from '../../../analysis/catalog/model.js';
@@ -8,7 +12,7 @@ import type { Finding, Stage } from '../../model/evidence.js';
 import type { SideKey } from '../../model/model.js';
 import type { CatalogDiff } from '../differences.js';
 
-/** One host at a step that an edit reaches. */
+/** One host at a task that the change reaches. */
 export interface Visit {
   readonly catalog: Catalog;
   readonly step: Step;
@@ -36,23 +40,26 @@ export function listVisits(
   }));
 }
 
-/** A task such as `set_fact` or an include runs without a call. The start of a role or file is no task, so it does not count. */
-export function runs({ catalog, step, host, calls }: Visit): boolean {
+/**
+ * Whether the host runs the task. One such as `set_fact` or an include runs without a call. The start of a role or file
+ * is no task, so it does not count.
+ */
+export function isRunAt({ catalog, step, host, calls }: Visit): boolean {
   return calls.length > 0 || (!isWork(step) && mayRunTask(catalog, step, host));
 }
 
 /** Gives the finding for visits in which no call differs. An empty list means that the step was not evaluated. */
 export function judgeVisits(visits: readonly Visit[]): Finding {
   if (visits.length === 0) return findingOf('traced');
-  const real = visits.filter(({ host }) => host !== otherHost);
-  const assuming = new Set(
-    real.flatMap(({ calls, host }) => calls.filter((call) => assumesUndefined(call, host))),
+  const ofRealHosts = visits.filter(({ host }) => host !== otherHost);
+  const assumingCalls = new Set(
+    ofRealHosts.flatMap(({ calls, host }) => calls.filter((call) => assumesUndefined(call, host))),
   );
   return {
-    stage: visits.some(runs) ? 'equal' : 'skipped',
-    isSkipAssumed: real.some(
-      (visit) => !runs(visit) && isAssumedSkipped(visit.catalog, visit.step, visit.host),
+    stage: visits.some(isRunAt) ? 'equal' : 'skipped',
+    isSkipAssumed: ofRealHosts.some(
+      (visit) => !isRunAt(visit) && isAssumedSkipped(visit.catalog, visit.step, visit.host),
     ),
-    assumedNames: new Set([...assuming].flatMap(({ unset = noNames }) => [...unset])),
+    assumedNames: new Set([...assumingCalls].flatMap(({ unset = noNames }) => [...unset])),
   };
 }

@@ -1,10 +1,14 @@
-/** Says whether two calls are the same, and has the types of a pair of calls. */
+/**
+ * Decides whether two calls are the same. A *call* is one use of a module on one host. What counts is its module,
+ * arguments, keywords, open conditions, written files and notified handlers, but not its name or its place. A *digest*
+ * is a short text that is equal for equal values.
+ */
 import type { Call } from '../../../analysis/catalog/model.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
 import { showsHole, withHoles, type FileWrite } from '../../../analysis/host-files/model.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import { oncePerObject } from '../../../base/data/memo.js';
-import type { Both } from '../../model/both.js';
+import { type Both, mapBoth } from '../../model/both.js';
 import {
   areRefusedAlike,
   digestArgument,
@@ -17,22 +21,23 @@ import {
 import type { SideKey } from '../../model/model.js';
 import type { Alignment } from '../reach/align-stops.js';
 import { mayRenameFile } from './renamed-sources.js';
+import { isPaired } from '../../plays/pair-plays.js';
 
 export interface CallComparer {
   readonly digests: Digests;
   /** Equal for equal calls. */
   readonly digestOf: (call: Call) => string;
-  readonly isSame: (calls: Both<Call>) => boolean;
+  /** False if a side lacks the call. */
+  readonly isSame: (calls: Both<Call | undefined>) => boolean;
+  /** A key for the handlers that a call notifies, in which a renamed handler is the same on both sides. */
   readonly handlersOf: (call: Call) => string;
   /** Whether the change adds or removes the text of the task. */
   readonly isEdited: (step: Step, key: SideKey) => boolean;
 }
 
-/** An edited condition of `assert` is a difference even if it holds on both sides. */
 export function createComparer(
-  digests: Digests,
-  { resolve }: Alignment,
-  isEdited: CallComparer['isEdited'],
+  { digests, isEdited }: Pick<CallComparer, 'digests' | 'isEdited'>,
+  resolve: Alignment['resolve'],
 ): CallComparer {
   const handlersOf = ({ step, notifies }: Call): string => resolve(step, notifies);
   const digestOf = oncePerObject((call: Call) => {
@@ -51,6 +56,7 @@ export function createComparer(
         handlersOf(call),
         digests.ofInputs(call.inputs),
         files,
+        // An edited condition of `assert` is a difference even if it holds on both sides.
         outlineAssertion(call),
       ]),
     );
@@ -72,20 +78,20 @@ export function createComparer(
     digestOf,
     handlersOf,
     isEdited,
-    isSame: (calls) => answers(calls.old)(calls.new),
+    isSame: (calls) => isPaired(calls) && answers(calls.old)(calls.new),
   };
 }
 
 /**
- * Takes the content in which undefined names are holes, if a write has one. Whether such a name is an error depends on
- * what else could not be read, so the error itself is not compared.
+ * If a template fails on undefined names, this takes its content with a *hole*, an unknown part, for each. Whether such
+ * a name is an error depends on what else could not be read, so the error itself is not compared.
  */
 function withUndefinedAsHoles(write: FileWrite): FileWrite {
   const content = withHoles(write.content);
   return content === write.content ? write : { ...write, content };
 }
 
-/** A call, and the index of its row. */
+/** A call, and the index of its *row*, which is its place in the two lined-up sides of the playbook. */
 export interface PlacedCall {
   readonly call: Call;
   readonly row: number;
@@ -94,4 +100,8 @@ export interface PlacedCall {
 export interface CallPair extends Both<PlacedCall | undefined> {
   /** For an item of an edited loop that has no counterpart: another item of its task on the other side. */
   readonly fellow?: Call | undefined;
+}
+
+export function callsOfPair(pair: CallPair): Both<Call | undefined> {
+  return mapBoth(pair, (placed) => placed?.call);
 }

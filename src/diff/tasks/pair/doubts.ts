@@ -1,20 +1,22 @@
 /**
- * Why a call that looks the same on both sides may differ: a part of it was not read, and a change can reach that. For
- * example, an encrypted template may read a changed `port`, or include a changed file in `templates/`.
+ * Finds the *suspects* of a call that looks the same on both sides: the changed variables and files that a part of it
+ * may read which was not evaluated. For example, an encrypted template may read a changed `port`, or include a changed
+ * file in `templates/`. The review then says that the task may change.
+ *
+ * A *cause* is a changed variable, group, file or task, and the *spread* has the *words*, mostly names of variables,
+ * that each cause may change.
  */
 import { basename, dirname } from 'node:path';
-import type { Catalog } from '../../../analysis/catalog/catalog.js';
-import { findVariableReads } from '../../../analysis/catalog/compared-calls.js';
+import { findVariableReads, isOpaque } from '../../../analysis/catalog/compared-calls.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { mayReadFile } from '../../../analysis/catalog/open-sources.js';
 import { listUnrendered } from '../../../analysis/catalog/unknown.js';
-import type { Digests } from '../../../analysis/host-files/digests.js';
 import { parseText } from '../../../analysis/jinja/parse-code.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { listOpenReads } from '../../../analysis/jinja/open-reads.js';
 import { mapBoth, type Both } from '../../model/both.js';
-import type { Causes, Origin, Origins, Spread } from '../reach/causes.js';
-import { findChangedNames } from '../../plays/changed-names.js';
+import { type Causes, type Origin, type Spread, noCauses } from '../reach/causes.js';
+import { findChangedInMaps } from '../../plays/changed-names.js';
 import { entryOf, listLayersAt, traceName } from '../../../analysis/catalog/stops.js';
 import type { Row } from '../reach/align-stops.js';
 import type { EditedFile } from '../reach/edits.js';
@@ -23,54 +25,68 @@ import { listPossibleValues } from '../../../analysis/catalog/possible-values.js
 import { listComputedWords } from '../../../analysis/catalog/computed-files.js';
 import { judgeHanding } from '../../../analysis/catalog/handed-files.js';
 import type { Verdict } from '../../../analysis/playbooks/value.js';
-import type { Node } from '../../../formats/yaml/node.js';
+import type { Node, MapNode } from '../../../formats/yaml/node.js';
 import { fitsPattern, hasFixedText } from '../../../analysis/jinja/name-pattern.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
-
-interface Surroundings {
-  readonly catalogs: Both<Catalog>;
-  readonly origins: Origins;
-  readonly spread: Spread;
-  readonly digests: Digests;
-  readonly files: readonly EditedFile[];
-  /** Those of the playbook. */
-  readonly rows: readonly Row[];
-}
+import type { PlaybookComparison } from '../playbook-comparison.js';
+import { isGuest } from '../../../analysis/traces/steps.js';
+import { leaveOut } from '../differences.js';
+import { listPresent } from '../../plays/pair-plays.js';
+import { pushAll } from '../../../base/data/arrays.js';
 
 /** The most variables that are evaluated in the search for one that differs. Beyond them, the edited ones are suspects. */
 const maxEvaluated = 300;
 /** So many edited variables are evaluated even if one is known to differ, in order to name them. */
 const maxNamed = 4;
 
-/** The changed variables and files that two equal calls may read. `causes` are those that reach them on this host. */
-export function listSuspects(
-  around: Surroundings,
+/** `causes` are those that reach the calls on this host. */
+export function findSuspects(
+  playbook: PlaybookComparison,
   calls: Both<Call>,
   host: string,
   causes: Causes,
 ): readonly string[] {
-  const { origins } = around;
+  const { result, standIn, mayEvaluate } = playbook;
+  const { step } = calls.new;
+  // A made-up host has none if it stands for a play without hosts, or for a group or host that no play names.
+  const isMadeUp = standIn !== undefined || isGuest(step, host);
+  if (causes === noCauses || isMadeUp || !isOpaque(calls.new) || !mayEvaluate(step, host))
+    return [];
+  const suspects = result.work.searchDoubts(() => listSuspects(playbook, calls, host, causes));
+  if (suspects === undefined) leaveOut(result, 'calls', step, host);
+  return suspects ?? [];
+}
+
+function listSuspects(
+  playbook: PlaybookComparison,
+  calls: Both<Call>,
+  host: string,
+  causes: Causes,
+): readonly string[] {
+  const { origins } = playbook.edits;
   const files = origins
     .list(causes)
-    .flatMap((origin) => (isSuspectFile(around, calls, host, origin) ? origin.name : []));
+    .flatMap((origin) => (isSuspectFile(playbook, calls, host, origin) ? origin.name : []));
+  // The unevaluated parts read any variable, or those whose names some expressions pick, as `vars[name ~ '_port']` does.
   const reads = findVariableReads(calls.new);
   const ofReads =
     reads === 'any'
       ? causes
-      : reads.reduce((sum, code) => sum | (findPickedCauses(around, code) ?? causes), 0n) & causes;
+      : reads.reduce((sum, code) => sum | (findPickedCauses(playbook, code) ?? causes), 0n) &
+        causes;
   if (ofReads === 0n) return [...new Set(files)];
-  const ofOthers = origins
+  const ofOtherHosts = origins
     .list(calls.new.gap ? 0n : ofReads & origins.fromOthers())
     .filter(({ kind, isOfPlay }) => kind === 'group' || (kind === 'variable' && !isOfPlay))
     .map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name));
-  const variables = listSuspectVariables(around, calls, host, ofReads);
-  return [...new Set([...variables, ...files, ...ofOthers])];
+  const variables = listSuspectVariables(playbook, calls, host, ofReads);
+  return [...new Set([...variables, ...files, ...ofOtherHosts])];
 }
 
 const pickedCauses = oncePerObject((_spread: Spread) => new Map<string, Causes | undefined>());
 
 /** The causes that reach the variables whose names an expression may pick, on any host. Undefined if it may pick any name. */
-function findPickedCauses({ origins, spread }: Surroundings, code: string): Causes | undefined {
+function findPickedCauses({ edits, spread }: PlaybookComparison, code: string): Causes | undefined {
   return memo(pickedCauses(spread), code, () => {
     const patterns = listOpenReads(parseText(code, 'expression').statements).map(
       ({ pattern }) => pattern,
@@ -79,34 +95,30 @@ function findPickedCauses({ origins, spread }: Surroundings, code: string): Caus
     const names = [...spread.words].filter(
       (word) => /^\w+$/.test(word) && patterns.some((pattern) => fitsPattern(pattern, word)),
     );
-    return origins.widen(spread.causesOf(names));
+    return edits.origins.widen(spread.causesOf(names));
   });
-}
-
-function isCodeUnread(call: Call): boolean {
-  return call.gap !== undefined || listUnrendered(call).length > 0;
 }
 
 const indexFiles = oncePerObject(
   (files: readonly EditedFile[]) => new Map(files.map((file) => [file.name, file])),
 );
 
-/** A file that only fits a computed name counts if a run chooses the source of the call, and not if a template is merely unreadable. */
+/**
+ * Whether a cause is a file that the calls may read. A call with a `gap` stands for a role or file that was not read.
+ */
 function isSuspectFile(
-  around: Surroundings,
+  playbook: PlaybookComparison,
   calls: Both<Call>,
   host: string,
   { kind, name }: Origin,
 ): boolean {
-  const file = kind.endsWith('file') ? indexFiles(around.files).get(name) : undefined;
+  const file = kind.endsWith('file') ? indexFiles(playbook.edits.files).get(name) : undefined;
   if (file === undefined) return false;
-  if (calls.new.gap) return isHandedFile(around, calls, host, { file, isByName: kind === 'file' });
-  if (
-    kind === 'file'
-      ? isOnlyLoaded(around, file)
-      : calls.new.files.every(({ source }) => source !== undefined)
-  )
-    return false;
+  if (calls.new.gap)
+    return isHandedFile(playbook, calls, host, { file, isByName: kind === 'file' });
+  if (kind === 'file' && isOnlyLoaded(playbook, file)) return false;
+  // A file that only fits a computed name counts if a run chooses the source, but not if a template is merely unreadable.
+  if (kind !== 'file' && calls.new.files.every(({ source }) => source !== undefined)) return false;
   return (
     mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old)
   );
@@ -114,7 +126,7 @@ function isSuspectFile(
 
 /** Whether a file of tasks or variables is named only to be loaded. What it holds is then compared, and no lookup reads its text. */
 function isOnlyLoaded(
-  { spread, rows }: Surroundings,
+  { spread, rows }: PlaybookComparison,
   { kind, paths, hidden }: EditedFile,
 ): boolean {
   return (
@@ -127,9 +139,8 @@ function isOnlyLoaded(
 
 /** What the tasks of a playbook name, apart from the files that they load. */
 const listWordsOfTasks = oncePerObject((rows: readonly Row[]): ReadonlySet<string> => {
-  const steps = rows.flatMap((row) => [row.old?.step ?? [], row.new?.step ?? []].flat());
   return new Set(
-    steps.flatMap(({ task, node, run }) => {
+    rows.flatMap(listPresent).flatMap(({ step: { task, node, run } }) => {
       if (task === undefined) return [];
       const loads = isInclude(task) || task.action === 'include_vars';
       const read = loads ? task.vars : [node, ...task.vars];
@@ -139,72 +150,85 @@ const listWordsOfTasks = oncePerObject((rows: readonly Row[]): ReadonlySet<strin
 });
 
 /**
- * A role or file that was not read gets a file of the project only if its own entry or a variable of the host names it.
- * A file of variables that the play loads counts through its variables. `isByName` is false if the file only fits a computed name.
+ * Whether the project hands a file to a role or include that was not read: the entry of that, or a variable of the
+ * host, names the file. A file of variables that the play loads counts only through its variables. `isByName` is false
+ * if the file only fits a computed name.
  */
 function isHandedFile(
-  { spread, catalogs }: Surroundings,
+  { spread, catalogs }: PlaybookComparison,
   calls: Both<Call>,
   host: string,
   { file, isByName }: { readonly file: EditedFile; readonly isByName: boolean },
 ): boolean {
   if (file.role !== undefined || file.kind === 'playbook' || !file.listHosts().includes(host))
     return false;
-  const isRemoved =
-    calls.new.step.run.interpreter.project.files.system.kindOf(file.paths.new) === undefined;
-  const key = isRemoved ? 'old' : 'new';
+  const key = catalogs.new.plays.project.files.system.kindOf(file.paths.new) ? 'new' : 'old';
+  const path = file.paths[key];
   const { step, gap } = calls[key];
-  const word = wordOfPath(file.paths[key]);
-  const { ofValue } = wordsIn(step.run.interpreter.project);
-  const namesFile = (node: Node | undefined): boolean =>
-    node !== undefined && ofValue(node).includes(word);
-  const judge = (name: string): Verdict =>
-    judgeHanding(catalogs[key], { step, host }, name, file.paths[key]);
+  const listReaders = (word: string): readonly string[] => [...spread.readersOf(word)];
+  const namesFile = (variable: string): Verdict =>
+    judgeHanding(catalogs[key], { step, host }, variable, path);
   if (!isByName) {
-    const words = file.kind === 'content' ? listWordsOfComputed(file.paths[key]) : [];
-    const computing = new Set(words.flatMap((computed) => [...spread.readersOf(computed)]));
-    return [...computing].some((name) => judge(name) === 'yes');
+    // The words of a value that may compute the path, as `files/{{ inventory_hostname }}.conf` does.
+    const words = [...listComputedWords('near', path), folderWord(basename(dirname(path)))];
+    return (
+      file.kind === 'content' &&
+      [...new Set(words.flatMap(listReaders))].some((name) => namesFile(name) === 'yes')
+    );
   }
-  const namers = [...spread.readersOf(word)];
-  const isInVariable = namers.some(
+  const hasPath = (node: Node | undefined): boolean =>
+    node !== undefined &&
+    wordsIn(step.run.interpreter.project).ofValue(node).includes(wordOfPath(path));
+  const variables = listReaders(wordOfPath(path));
+  const isInVariable = variables.some(
     (name) =>
-      (listPossibleValues({ step, host }, name)?.some(namesFile) ?? true) && judge(name) !== 'no',
+      (listPossibleValues({ step, host }, name)?.some(hasPath) ?? true) && namesFile(name) !== 'no',
   );
-  // Without such variables, the name comes from a task, such as a `set_fact`.
-  const isFromTask = namers.length === 0 && file.kind !== 'variables';
-  const isInEntry = namesFile(step.task?.node ?? (gap && entryOf(gap, step)));
-  return isInVariable || isFromTask || isInEntry;
+  // If no variable has the path, it comes from a task, such as a `set_fact`.
+  const isFromTask = variables.length === 0 && file.kind !== 'variables';
+  return isInVariable || isFromTask || hasPath(step.task?.node ?? (gap && entryOf(gap, step)));
 }
 
-/** The words of a value that may compute this path, as `files/{{ inventory_hostname }}.conf` does. */
-function listWordsOfComputed(path: string): readonly string[] {
-  return [...listComputedWords('near', path), folderWord(basename(dirname(path)))];
-}
-
+/**
+ * Finds some variables that have another value at the calls. To evaluate one is slow, so the first few edited ones are
+ * tried first, and the others only if none of these differs.
+ */
 function listSuspectVariables(
-  { catalogs, origins, spread, digests }: Surroundings,
+  { catalogs, edits: { origins }, spread, comparer }: PlaybookComparison,
   calls: Both<Call>,
   host: string,
   causes: Causes,
 ): readonly string[] {
   const all = origins.list(causes);
-  const layers =
-    isCodeUnread(calls.new) && all.some(({ kind }) => kind === 'task')
-      ? mapBoth(calls, ({ step }) => listLayersAt(step, host))
-      : undefined;
-  const named = causes & ~origins.select(({ kind }) => kind === 'near file' || kind === 'far file');
-  const isReached = (name: string): boolean => (spread.causesOf([name]) & named) !== 0n;
-  const edited = [
-    ...all.flatMap(({ kind, name }) => (kind === 'variable' && isReached(name) ? name : [])),
-    ...(layers ? findChangedNames(layers.old, layers.new) : []),
-  ];
+  const definite =
+    causes & ~origins.select(({ kind }) => kind === 'near file' || kind === 'far file');
+  const isReached = (name: string): boolean => (spread.causesOf([name]) & definite) !== 0n;
+  const edited = all.flatMap(({ kind, name }) =>
+    kind === 'variable' && isReached(name) ? name : [],
+  );
+  // An edited task may give other variables to code that was not read.
+  const hasUnreadCode = calls.new.gap !== undefined || listUnrendered(calls.new).length > 0;
+  if (hasUnreadCode && all.some(({ kind }) => kind === 'task')) {
+    const layers = mapBoth(calls, ({ step }) => listLayersAt(step, host));
+    const mapsAt = (level: 'below' | 'above'): Both<readonly MapNode[]> =>
+      mapBoth(layers, (ofSide) => ofSide[level].map(({ vars }) => vars));
+    pushAll(edited, findChangedInMaps(mapsAt('below'), mapsAt('above')));
+  }
   const differs = (name: string): boolean => {
     const values = mapBoth(calls, ({ step }, key) =>
-      digests.ofInputs(traceName(catalogs[key], step, host, name)),
+      comparer.digests.ofInputs(traceName(catalogs[key], step, host, name)),
     );
     return values.old !== values.new;
   };
-  return findDiffering(edited, () => listRoots(spread).filter(isReached), differs);
+  const listValid = (names: readonly string[]): readonly string[] =>
+    [...new Set(names)].filter((name) => /^[A-Za-z_]\w*$/.test(name));
+  const first = listValid(edited).slice(0, maxNamed);
+  const differing = first.filter(differs);
+  if (differing.length > 0) return differing;
+  const rest = listValid([...edited, ...listRoots(spread).filter(isReached)]).slice(first.length);
+  const next = rest.slice(0, maxEvaluated).find(differs);
+  if (next !== undefined) return [next];
+  return rest.length > maxEvaluated ? first : [];
 }
 
 /** The variables that are edited or set by a task, and those that read a file, a group or another host. Any other differs only if one of these does. */
@@ -215,20 +239,3 @@ const listRoots = oncePerObject(({ words, variables, entrances, readersOf }: Spr
   const readers = new Set(outer.flatMap((word) => [...readersOf(word)]));
   return [...variables].filter((name) => entrances.has(name) || readers.has(name));
 });
-
-/** Evaluating a variable is slow. The edited ones come first, and those that read them only if none of these differs. */
-function findDiffering(
-  edited: readonly string[],
-  listReaders: () => readonly string[],
-  differs: (name: string) => boolean,
-): readonly string[] {
-  const listValid = (names: readonly string[]): readonly string[] =>
-    [...new Set(names)].filter((name) => /^[A-Za-z_]\w*$/.test(name));
-  const first = listValid(edited).slice(0, maxNamed);
-  const differing = first.filter(differs);
-  if (differing.length > 0) return differing;
-  const rest = listValid([...edited, ...listReaders()]).slice(first.length);
-  const next = rest.slice(0, maxEvaluated).find(differs);
-  if (next !== undefined) return [next];
-  return rest.length > maxEvaluated ? first : [];
-}

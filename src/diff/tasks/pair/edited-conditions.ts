@@ -1,78 +1,70 @@
-/** Finds the edited `when` because of which a task starts or stops running. */
-import type { Catalog } from '../../../analysis/catalog/catalog.js';
+/**
+ * Finds the edited `when` because of which a host starts or stops running a task. It may be that of the task, or that
+ * of a block, include or entry of a role around it. The review then shows the old and the new condition beside the
+ * task.
+ */
 import { mayRunTask } from '../../../analysis/catalog/stops.js';
 import { fromWhen, listChain, type Step } from '../../../analysis/traces/steps.js';
 import { itemsOf } from '../../../analysis/playbooks/fields.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
-import { once, oncePerObject } from '../../../base/data/memo.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import { mapBoth, otherOf, type Both } from '../../model/both.js';
-import { pairBy } from '../../plays/pair-plays.js';
+import { pairBy, isPaired } from '../../plays/pair-plays.js';
 import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import type { Row } from '../reach/align-stops.js';
-import type { Difference, EditedCondition } from '../differences.js';
+import type { EditedCondition } from '../differences.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
-import type { Node } from '../../../formats/yaml/node.js';
+import type { PlaybookComparison } from '../playbook-comparison.js';
+import type { SideKey } from '../../model/model.js';
 
-/** `calls` has a call on one side. */
-export type ConditionFinder = (
-  calls: Difference['calls'],
+/** `called` is a task that the host runs only on the side `key`. */
+export function findEditedCondition(
+  { rows, result }: PlaybookComparison,
+  called: Step,
+  key: SideKey,
   host: string,
-) => EditedCondition | undefined;
-
-export function createConditionFinder(
-  rows: readonly Row[],
-  catalogs: Both<Catalog>,
-): ConditionFinder {
-  const counterparts = once(() => pairTasks(rows));
-  return (calls, host) => {
-    const key = calls.new ? 'new' : 'old';
-    const called = calls[key]?.step;
-    const catalog = catalogs[otherOf(key)];
-    if (called?.task === undefined || !catalog.hasHost(host)) return undefined;
-    // An include that no host takes has no steps below it.
-    const step = listChain(called).findLast((outer) => counterparts().has(outer));
-    const other = step && counterparts().get(step);
-    if (step === undefined || other === undefined) return undefined;
-    if (step !== called && mayRunTask(catalog, other, host)) return undefined;
-    const steps = key === 'new' ? { old: other, new: step } : { old: step, new: other };
-    const conditions = mapBoth(steps, listConditions);
-    const sorted = mapBoth(conditions, (codes) => codes.toSorted().join('\n'));
-    if (sorted.old === sorted.new) return undefined;
-    return {
-      ...conditions,
-      isInherited: step !== called || whenOf(step) === whenOf(other),
-      isOnlyEdit: step === called && textOfTask(step) === textOfTask(other),
-    };
+): EditedCondition | undefined {
+  const otherCatalog = result.catalogs[otherOf(key)];
+  if (called.task === undefined || !otherCatalog.hasHost(host)) return undefined;
+  const pairs = pairEditedTasks(rows);
+  // If no host takes an include on the other side, its tasks have no steps there, so the include itself is compared.
+  const step = listChain(called).findLast((outer) => pairs.has(outer));
+  const steps = step && pairs.get(step);
+  if (steps === undefined) return undefined;
+  if (step !== called && mayRunTask(otherCatalog, steps[otherOf(key)], host)) return undefined;
+  const isSame = (describe: (step: Step) => string): boolean =>
+    describe(steps.old) === describe(steps.new);
+  if (isSame((ofSide) => listConditions(ofSide).toSorted().join('\n'))) return undefined;
+  return {
+    ...mapBoth(steps, listConditions),
+    isInherited: step !== called || isSame(whenOf),
+    isOnlyEdit: step === called && isSame(textOfTask),
   };
 }
 
-/** Maps each task that stands alone in its row to the same task of the other side. */
-function pairTasks(rows: readonly Row[]): ReadonlyMap<Step, Step> {
-  const steps = mapBoth({ old: rows, new: rows }, (all, key) =>
-    all.flatMap((row) => {
+/**
+ * Pairs the tasks that could not be lined up with the other side, because they or their surroundings are edited. Maps
+ * both steps to their pair.
+ */
+const pairEditedTasks = oncePerObject((rows: readonly Row[]): ReadonlyMap<Step, Both<Step>> => {
+  const listTasks = (key: SideKey): readonly Step[] =>
+    rows.flatMap((row) => {
       const stop = row[otherOf(key)] ? undefined : row[key];
       return stop?.kind === 'step' && stop.step.task ? stop.step : [];
-    }),
-  );
-  const pairs = pairBy(steps, [
-    (step) => `${wayTo(step)} ${textOfTask(step)} ${listConditions(step).join('\n')}`,
-    (step) => `${wayTo(step)} ${textOfTask(step)}`,
-    (step, key) => (writtenName(step) ? `${wayTo(step)} ${writtenName(step)}` : key),
+    });
+  const pairs = pairBy({ old: listTasks('old'), new: listTasks('new') }, [
+    (step) => `${placeOf(step)} ${textOfTask(step)} ${listConditions(step).join('\n')}`,
+    (step) => `${placeOf(step)} ${textOfTask(step)}`,
+    (step, key) => (writtenName(step) ? `${placeOf(step)} ${writtenName(step)}` : key),
   ]);
-  return new Map(
-    pairs.flatMap(({ old, new: current }): readonly (readonly [Step, Step])[] =>
-      old && current
-        ? [
-            [old, current],
-            [current, old],
-          ]
-        : [],
-    ),
-  );
-}
+  const byStep = new Map<Step, Both<Step>>();
+  for (const pair of pairs.filter(isPaired)) byStep.set(pair.old, pair).set(pair.new, pair);
+  return byStep;
+});
 
-function wayTo(step: Step): string {
+/** The `hosts` of the play, and the roles that lead to a step. */
+function placeOf(step: Step): string {
   const roles = listChain(step).flatMap(({ kind, use }) => (kind === 'role' ? use?.role.name : []));
   return [patternOf(step.play), step.isHandler, ...roles].join(' ');
 }
@@ -88,16 +80,11 @@ function whenOf({ node }: Step): string {
   return itemsOf(nodeAt(node, 'when')).map(keyOfValue).join('\n');
 }
 
-/** Outermost first. */
-const listWhenNodes = oncePerObject((step: Step): readonly Node[] =>
-  listChain(step).flatMap(({ scope, task }) => [
+/** The code of each `when` that applies to a step, outermost first. */
+export const listConditions = oncePerObject((step: Step): readonly string[] => {
+  const nodes = listChain(step).flatMap(({ scope, task }) => [
     ...scope.conditions.flatMap(({ when = [] }) => when),
     ...itemsOf(nodeAt(task?.node, 'when')),
-  ]),
-);
-
-export const listConditions = oncePerObject((step: Step) => codesOf(listWhenNodes(step), step));
-
-function codesOf(nodes: readonly Node[], step: Step): readonly string[] {
+  ]);
   return [...new Set(nodes.map((node) => fromWhen(node, step).written))];
-}
+});

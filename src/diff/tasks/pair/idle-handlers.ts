@@ -1,24 +1,25 @@
-/** The handlers whose calls differ on a host that does not run them. */
+/**
+ * Keeps the *idle* handlers out of the review: those whose calls differ on a host that never runs them. For example, a
+ * changed `service_name` reaches the handler `restart web` on all hosts of the play, but only some of them run a task
+ * that notifies it.
+ */
 import { mayBeNotified, type Stop } from '../../../analysis/catalog/stops.js';
 import { listSwitchesOfHandler } from '../../../analysis/catalog/switched-off.js';
 import { getsTo } from '../../../analysis/traces/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { otherOf, sideKeys } from '../../model/both.js';
-import type { Row } from '../reach/align-stops.js';
 import type { CallPair } from './call-comparer.js';
-import type { CatalogDiff, Difference } from '../differences.js';
-import type { PlaybookPair } from '../reach/pair-playbooks.js';
+import type { Difference } from '../differences.js';
+import type { PlaybookComparison } from '../playbook-comparison.js';
+import { latestOf, listPresent } from '../../plays/pair-plays.js';
 
-/** The comparison of one playbook. */
-interface Job extends PlaybookPair {
-  readonly result: CatalogDiff;
-  readonly rows: readonly Row[];
-}
-
-/** An idle handler counts if it is edited, and a run can switch on a task that notifies it. Others are only noted. */
+/**
+ * Keeps the difference of an idle handler if the handler is edited, and a run can switch on a task that notifies it, as
+ * with `-e`. Any other is only noted in `idleHandlers`.
+ */
 export function keepIfSwitched(
-  { result, catalogs, stops }: Job,
+  { result, catalogs, stops }: PlaybookComparison,
   difference: Difference,
 ): Difference | [] {
   const { host, calls } = difference;
@@ -28,8 +29,8 @@ export function keepIfSwitched(
       ? listSwitchesOfHandler(catalogs.new, step, groupByRun(stops.new).get(step.run) ?? [], host)
       : [];
   if (switches.length > 0) return { ...difference, switches };
-  for (const call of [calls.old, calls.new])
-    if (call) memo(result.idleHandlers, call.step, () => new Set()).add(host);
+  for (const call of listPresent(calls))
+    memo(result.idleHandlers, call.step, () => new Set()).add(host);
   return [];
 }
 
@@ -38,24 +39,26 @@ export function keepIfSwitched(
  * the host gets to it on only one side, which the tasks that notify it show already.
  */
 export function isIdleHandler(
-  { rows, stops, catalogs }: Job,
+  { rows, stops, catalogs }: PlaybookComparison,
   host: string,
   pair: CallPair,
 ): boolean {
-  const { call, row } = pair.new ?? pair.old ?? {};
-  if (call?.step.isHandler !== true) return false;
+  const { call, row } = latestOf(pair);
+  if (!call.step.isHandler) return false;
   return sideKeys.every((key) => {
     const step = pair[key]?.call.step;
-    const other = rows[row ?? -1]?.[otherOf(key)]?.step;
+    if (step === undefined) return true;
+    const counterpart = rows[row]?.[otherOf(key)]?.step;
     if (
-      step === undefined ||
-      (other && (!catalogs[otherOf(key)].hasHost(host) || getsTo(other, host) === 'no'))
+      counterpart &&
+      (!catalogs[otherOf(key)].hasHost(host) || getsTo(counterpart, host) === 'no')
     )
       return true;
     return !mayBeNotified(step, groupByRun(stops[key]).get(step.run) ?? [], host);
   });
 }
 
+/** The tasks and other places of a playbook, by their play. */
 const groupByRun = oncePerObject((stops: readonly Stop[]) =>
   groupedBy(stops, ({ step }) => step.run),
 );

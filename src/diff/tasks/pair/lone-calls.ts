@@ -1,74 +1,101 @@
-/** Explains the calls that only one side makes: a whole role or play has come or gone, or the other side cannot read them. */
+/**
+ * Explains a *lone* call, which a host makes on only one side. Its whole role or play may be added or removed, a loop
+ * may have gained or lost an item, a `when` may be edited, or the other side cannot read the role or file that has it.
+ * The review folds or words such calls by these answers. A call with a `gap` stands for a role or file that was not
+ * read.
+ */
 import { getsTo, type Step } from '../../../analysis/traces/steps.js';
 import type { Gap } from '../../../analysis/playbooks/project-files.js';
 import { once } from '../../../base/data/memo.js';
-import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, otherOf, sideKeys } from '../../model/both.js';
-import type { SideKey } from '../../model/model.js';
 import { hasNeverTag } from '../../files/call-parts.js';
 import type { Difference } from '../differences.js';
-import type { PlaybookPair } from '../reach/pair-playbooks.js';
 import type { CallPair } from './call-comparer.js';
 import type { Call } from '../../../analysis/catalog/model.js';
+import type { PlaybookComparison } from '../playbook-comparison.js';
+import type { Stop } from '../../../analysis/catalog/stops.js';
+import { findEditedCondition } from './edited-conditions.js';
+import { isPaired, latestOf } from '../../plays/pair-plays.js';
+import { listChain } from '../../../analysis/plays/open-conditions.js';
 
-/** Returns a function that says what the other side has in place of a call without a counterpart. */
+type Explanation = Pick<
+  Difference,
+  'isOfRole' | 'isRepeat' | 'fellow' | 'hiddenBy' | 'hasOtherEntry' | 'editedCondition'
+>;
+
+/** `pairs` are the calls of the host that differ. The function explains nothing for a pair that has both calls. */
 export function openLoneCalls(
-  { stops, catalogs }: PlaybookPair,
+  playbook: PlaybookComparison,
   host: string,
   pairs: readonly CallPair[],
-): (
-  calls: Difference['calls'],
-) => Pick<Difference, 'isOfRole' | 'isRepeat' | 'fellow' | 'hiddenBy' | 'hasOtherEntry'> {
-  const lone = mapBoth(stops, (_own, key) =>
-    pairs
-      .flatMap((pair) => (pair[otherOf(key)] === undefined ? (pair[key]?.call ?? []) : []))
-      .filter(({ gap, module }) => gap !== undefined || module === 'play'),
-  );
-  const roles = mapBoth(stops, (own, key) =>
-    once(
-      () =>
-        new Set(
-          own.flatMap(({ step }) =>
-            step.kind === 'role' && catalogs[key].hasHost(host) && getsTo(step, host) !== 'no'
-              ? step.use?.role.name
-              : [],
+): (calls: Difference['calls']) => Explanation {
+  const bySide = mapBoth(playbook.catalogs, (catalog, key) => {
+    const lone = pairs.flatMap((pair) => (isPaired(pair) ? [] : (pair[key]?.call ?? [])));
+    const isRoleOfHost = ({ step }: Stop): boolean =>
+      step.kind === 'role' && catalog.hasHost(host) && getsTo(step, host) !== 'no';
+    return {
+      /** What only this side could not read. */
+      gaps: lone.flatMap(({ gap }) => gap ?? []),
+      /** The plays that the host runs only on this side. */
+      plays: new Set(lone.flatMap(({ module, step }) => (module === 'play' ? step.run : []))),
+      /** The tasks that both sides call, and that this side runs only if their role has not run yet. */
+      repeatedTasks: new Set(
+        pairs
+          .filter(isPaired)
+          .map((pair) => pair[key].call)
+          .flatMap((call) =>
+            call.conditions.some(({ kind }) => kind === 'repeat') ? call.step.node : [],
           ),
-        ),
-    ),
-  );
-  const repeated = mapBoth(stops, (_own, key) => once(() => findRepeatedTasks(pairs, key)));
+      ),
+      /** The names of the roles that the host gets to. */
+      roles: once(
+        () =>
+          new Set(playbook.stops[key].filter(isRoleOfHost).map(({ step }) => step.use?.role.name)),
+      ),
+    };
+  });
   const fellows = once(() => indexFellows(pairs));
   return (calls) => {
+    if (isPaired(calls)) return {};
     const key = calls.new ? 'new' : 'old';
-    const call = calls[key];
-    if (call === undefined) return {};
+    const call = latestOf(calls);
     const { step } = call;
-    const isInside = (gap: Gap, inner: Step | undefined): boolean =>
-      inner !== undefined &&
-      (gap.kind === 'limit' ||
-        inner.use?.role.name === gap.name ||
-        inner.path?.endsWith(`/${gap.name}`) === true ||
-        (gap.span.source.text === '' && inner.path === gap.span.source.path) ||
-        isInside(gap, inner.parent));
+    const editedCondition = findEditedCondition(playbook, step, key, host);
+    const otherSide = bySide[otherOf(key)];
     const role = call.gap?.name ?? step.use?.role.name;
-    // A role that enters Git is shown as added, so its gap on the old side says nothing more.
-    if (key === 'old' && call.gap?.kind === 'missing-role' && roles.new().has(role))
-      return { hiddenBy: role };
-    const hiddenBy = lone[otherOf(key)].find(
-      ({ gap }) => gap && (key === 'old' || gap.kind !== 'missing-role') && isInside(gap, step),
-    )?.gap?.name;
-    const isOfPlay = lone[key].some((one) => one.module === 'play' && one.step.run === step.run);
+    const isRoleOnOtherSide = role !== undefined && otherSide.roles().has(role);
+    // A role that enters Git is shown as added, so its absence on the old side says nothing more.
+    if (key === 'old' && call.gap?.kind === 'missing-role' && isRoleOnOtherSide)
+      return { hiddenBy: role, editedCondition };
+    const hiddenBy = otherSide.gaps.find(
+      (gap) => (key === 'old' || gap.kind !== 'missing-role') && isInside(gap, step),
+    )?.name;
+    const isOfPlay = bySide[key].plays.has(step.run);
     return {
-      isOfRole: isOfPlay || (role !== undefined && !roles[otherOf(key)]().has(role)),
-      isRepeat: isOfPlay && role !== undefined && roles[otherOf(key)]().has(role),
+      isOfRole: isOfPlay || (role !== undefined && !isRoleOnOtherSide),
+      isRepeat: isOfPlay && isRoleOnOtherSide,
       fellow: fellows().get(step),
-      hasOtherEntry: hasNeverTag(call) && repeated[key]().has(step.node),
+      hasOtherEntry: hasNeverTag(call) && bySide[key].repeatedTasks.has(step.node),
+      editedCondition,
       ...(hiddenBy && { hiddenBy }),
     };
   };
 }
 
-/** Maps each step to a call that the other side makes at the same task. */
+/** Whether a step lies in what the other side has not read. A gap for a whole file has a span without text. */
+function isInside({ kind, name, span: { source } }: Gap, step: Step): boolean {
+  return (
+    kind === 'limit' ||
+    listChain(step).some(
+      ({ use, path }) =>
+        use?.role.name === name ||
+        path?.endsWith(`/${name}`) === true ||
+        (source.text === '' && path === source.path),
+    )
+  );
+}
+
+/** Maps each step to a *fellow*: a call that the other side makes at the same task, for another item of its loop. */
 function indexFellows(pairs: readonly CallPair[]): ReadonlyMap<Step, Call> {
   const fellows = new Map<Step, Call>();
   for (const pair of pairs)
@@ -78,14 +105,4 @@ function indexFellows(pairs: readonly CallPair[]): ReadonlyMap<Step, Call> {
       if (step && fellow && (!fellows.has(step) || pair.fellow)) fellows.set(step, fellow);
     }
   return fellows;
-}
-
-/** The tasks that both sides call, and that the side `key` runs only if their role has not run yet. */
-function findRepeatedTasks(pairs: readonly CallPair[], key: SideKey): ReadonlySet<Node> {
-  return new Set(
-    pairs.flatMap((pair) => {
-      const call = pair[otherOf(key)] && pair[key]?.call;
-      return call?.conditions.some(({ kind }) => kind === 'repeat') ? call.step.node : [];
-    }),
-  );
 }

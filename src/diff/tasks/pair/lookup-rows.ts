@@ -1,34 +1,37 @@
 /**
- * A lookup that only Ansible can run may read any variable, so in a project that reads all its variables through one,
- * every change reaches most rows. A row that is reached in no other way has equal calls on both sides: evaluating it can
- * only tell whether it may change. Of many such rows, a few are therefore evaluated, and one entry stands for the rest.
+ * Saves work in a project that reads its variables through a lookup which only Ansible can run. Such a lookup may read
+ * any variable, so every change reaches most *rows*, that is, tasks of the playbook. A row that is reached in no other
+ * way has equal calls on both sides, and to evaluate it can only show that it may change. Of many such rows, a few are
+ * therefore evaluated, and one entry of the review stands for the rest.
  */
-import type { Causes } from '../reach/causes.js';
-import type { Difference } from '../differences.js';
+import { type PlaybookComparison, causesAt } from '../playbook-comparison.js';
+import { compareHost } from '../compare-host.js';
+import { itemAt } from '../../../base/data/arrays.js';
+import { noCauses } from '../reach/causes.js';
 
 /** If no more rows than this could be left out, all are evaluated. */
 const maxLookupRows = 500;
 
-/** The rows of one playbook, for one host. */
-interface LookupRequest {
-  readonly causesAt: (row: number) => Causes;
-  readonly isOnlyThroughLookup: (row: number) => boolean;
-  readonly compare: (row: number) => readonly Difference[];
-}
-
-/** Leaves out a row only if earlier ones may change for each of its causes, so that the ledger judges every edit as it would have. */
+/**
+ * Gives the rows to evaluate for a host. A row is left out only if, for each changed variable or file that reaches it, an
+ * earlier row is shown already. No edit then looks harmless because of what was left out.
+ */
 export function withoutLookupRows(
+  playbook: PlaybookComparison,
+  host: string,
   rows: readonly number[],
-  { causesAt, isOnlyThroughLookup, compare }: LookupRequest,
 ): readonly number[] {
-  if (rows.length <= maxLookupRows) return rows;
-  const candidates = rows.filter(isOnlyThroughLookup);
+  if (!playbook.skips || rows.length <= maxLookupRows) return rows;
+  const withoutLookups = { ...playbook, ...playbook.reachWithoutLookups() };
+  const candidates = rows.filter((row) => causesAt(withoutLookups, row, host) === noCauses);
   if (candidates.length <= maxLookupRows) return rows;
   const leftOut = new Set<number>();
-  let shown = 0n;
+  let shown = noCauses;
   for (const row of candidates) {
-    if ((causesAt(row) & ~shown) === 0n) leftOut.add(row);
-    else for (const { causes } of compare(row)) shown |= causes;
+    if ((causesAt(playbook, row, host) & ~shown) === noCauses) leftOut.add(row);
+    else for (const { causes } of compareHost(playbook, host, [row])) shown |= causes;
   }
-  return leftOut.size > maxLookupRows ? rows.filter((row) => !leftOut.has(row)) : rows;
+  if (leftOut.size <= maxLookupRows) return rows;
+  playbook.result.lookupReaders.set(host, itemAt(playbook.stops.new, 0).step);
+  return rows.filter((row) => !leftOut.has(row));
 }

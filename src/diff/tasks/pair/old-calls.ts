@@ -1,4 +1,8 @@
-/** Finds the calls of the old side that can show whether the failure of a call without a counterpart is new. */
+/**
+ * Evaluates further tasks of the old side, to find out whether a failure is new. If a host newly runs a task that
+ * fails, the task may have failed on all its earlier hosts too. If a new task lacks a variable, other tasks may have
+ * lacked it before.
+ */
 import { listReads } from '../../../analysis/catalog/step-reads.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { listCallsAt, type Stop } from '../../../analysis/catalog/stops.js';
@@ -8,17 +12,20 @@ import type { PlaybookPair } from '../reach/pair-playbooks.js';
 import type { WorkCounter } from '../reach/work-limit.js';
 
 export interface OldCalls {
-  /** The calls at a stop, with one list for each *witness*: a host that makes any. The list ends with the first that has no fault. */
+  /**
+   * The old calls of a task, with one list for each *witness*, that is, each host that makes any. It stops at the first
+   * host without a fault.
+   */
   readonly listByWitness: (stop: Stop) => readonly (readonly Call[])[];
   /** The calls of a host for the tasks that have a word in their text or in their templates. */
   readonly listMentioning: (host: string, word: string) => readonly Call[];
 }
 
-/** Only a gate asks further witnesses once the work is past the limit on calls. */
+/** Once `isSpent` is true, a task gets no further witnesses. */
 export function openOldCalls(
   { catalogs, stops }: PlaybookPair,
   work: WorkCounter,
-  isGate: boolean,
+  isSpent: () => boolean,
 ): OldCalls {
   const mentioning = new Map<string, readonly Call[]>();
   const listCalls = (stop: Stop, host: string): readonly Call[] => {
@@ -28,14 +35,12 @@ export function openOldCalls(
   };
   return {
     listByWitness: oncePerObject((stop: Stop) => {
-      const isSpent = isGate ? work.isPastGate : work.isOverLimit;
       const byWitness: (readonly Call[])[] = [];
       for (const host of catalogs.old.interpreter.hosts.listAll()) {
         const calls = getsTo(stop.step, host) === 'no' ? [] : listCalls(stop, host);
         if (calls.length === 0) continue;
         byWitness.push(calls);
-        if (calls.every(({ fault }) => fault === undefined)) break;
-        if (isSpent()) break;
+        if (calls.every(({ fault }) => fault === undefined) || isSpent()) break;
       }
       return byWitness;
     }),
@@ -46,6 +51,7 @@ export function openOldCalls(
   };
 }
 
+/** Maps each variable or other word to the tasks that may read it. */
 const indexTasks = oncePerObject((stops: readonly Stop[]) => {
   const byWord = new Map<string, Stop[]>();
   for (const stop of stops.filter(({ step }) => step.task !== undefined))

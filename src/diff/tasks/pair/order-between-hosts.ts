@@ -4,7 +4,8 @@
  *     - {hosts: web, tasks: [command: start]}      # these two plays have swapped places
  *     - {hosts: db, tasks: [command: migrate]}
  *
- * All tasks that pass the same task together are one difference.
+ * A task *passes* another if they run in the opposite order on the new side. All tasks that pass the same task together
+ * are one move.
  */
 import type { Call } from '../../../analysis/catalog/model.js';
 import { listCallsAt } from '../../../analysis/catalog/stops.js';
@@ -14,21 +15,15 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
 import { memo, once } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../../model/both.js';
-import type { Row } from '../reach/align-stops.js';
 import type { Difference, MayEvaluate, Move } from '../differences.js';
-import type { PlaybookPair } from '../reach/pair-playbooks.js';
-import type { CallComparer, PlacedCall } from './call-comparer.js';
-
-export interface OrderRequest extends PlaybookPair {
-  readonly rows: readonly Row[];
-  readonly comparer: CallComparer;
-  /** The paired calls of each host whose rows differ. */
-  readonly displaced: readonly (Both<PlacedCall> & { readonly host: string })[];
-  readonly mayEvaluate: MayEvaluate;
-}
+import type { Catalog } from '../../../analysis/catalog/catalog.js';
+import type { PlaybookComparison } from '../playbook-comparison.js';
+import type { SideKey } from '../../model/model.js';
+import { stepsOfRow } from '../reach/align-stops.js';
 
 /** A task that both sides have, or the start of such a play. */
-interface Item {
+interface PairedStep {
+  /** Its position in the playbook on each side. */
   readonly rows: Both<number>;
   readonly steps: Both<Step>;
   /** The hosts that run it on both sides, each with its first call. */
@@ -37,11 +32,12 @@ interface Item {
 
 /** `differences` are those of the single hosts in this playbook. */
 export function listMovesBetweenHosts(
-  request: OrderRequest,
+  playbook: PlaybookComparison,
   differences: readonly Difference[],
 ): readonly Difference[] {
-  const { comparer, standIn, displaced } = request;
-  const items = listItems(request, displaced.length === 0 ? isPlay : () => true);
+  const { comparer, standIn, displaced } = playbook;
+  // If no call has changed its row, no task has moved, and only the batches of plays can differ.
+  const items = listPairedSteps(playbook, displaced.length === 0 ? isPlay : () => true);
   const plays = items.filter(({ steps }) => isPlay(steps.new));
   const tasks = items.filter(({ steps }) => hasFixedPlace(steps.old) && hasFixedPlace(steps.new));
   const shown = new Set(
@@ -55,16 +51,21 @@ export function listMovesBetweenHosts(
     ...plays.flatMap(compareBatches),
     ...[...passings].flatMap(([run, ofRun]) =>
       Array.from(groupedBy(ofRun, ({ passed }) => passed).values(), (group) =>
-        toMove(request, group, tasksByRun.get(run) ?? []),
+        toMove(playbook, group, tasksByRun.get(run) ?? []),
       ),
     ),
   ];
   return moves.flatMap(({ callsByHost, move }) => {
     const mayStay = move.kind !== 'batches' && move.passed.conditions.length > 0;
-    const hasMoved = mayStay ? 'may' : 'yes';
-    return Array.from(callsByHost, ([host, calls]): Difference => {
-      return { host, calls, comparer, standIn, causes: 0n, hasMoved, move };
-    });
+    return Array.from(callsByHost, ([host, calls]): Difference => ({
+      host,
+      calls,
+      comparer,
+      standIn,
+      causes: 0n,
+      hasMoved: mayStay ? 'may' : 'yes',
+      move,
+    }));
   });
 }
 
@@ -79,29 +80,23 @@ function hasFixedPlace(step: Step): boolean {
   return isWork(step) && task?.action !== 'meta' && !isHandler && !isChosen;
 }
 
-/** In their new order. A host that only changes from one play to another moves no task. */
-function listItems(
-  { rows, displaced, hosts, catalogs, mayEvaluate }: OrderRequest,
+/**
+ * The steps that both sides have, in their new order. A host that only changes from one play to another moves no task.
+ */
+function listPairedSteps(
+  { rows, displaced, hosts, catalogs, mayEvaluate }: PlaybookComparison,
   isWanted: (step: Step) => boolean,
-): readonly Item[] {
-  const inPlace = rows.flatMap(({ old, new: current }, row): Item | [] => {
-    if (old?.kind !== 'step' || current?.kind !== 'step' || !isWanted(current.step)) return [];
-    const findCalls = (host: string): (readonly [string, Both<Call>])[] => {
-      if (!mayEvaluate(current.step, host)) return [];
-      const [before] = listCallsAt(catalogs.old, old, host);
-      const [after] = before ? listCallsAt(catalogs.new, current, host) : [];
-      return before && after ? [[host, { old: before, new: after }]] : [];
-    };
-    return {
-      rows: { old: row, new: row },
-      steps: { old: old.step, new: current.step },
-      callsByHost: once(() => new Map(hosts.flatMap(findCalls))),
-    };
+): readonly PairedStep[] {
+  const inPlace = rows.flatMap((stops, row): PairedStep | [] => {
+    const steps = stepsOfRow(stops);
+    if (steps === undefined || !isWanted(steps.new)) return [];
+    const callsByHost = once(() => indexFirstCalls(catalogs, steps, hosts, mayEvaluate));
+    return { rows: { old: row, new: row }, steps, callsByHost };
   });
   const pairs = displaced.filter((pair) => !rows[pair.old.row]?.new && !rows[pair.new.row]?.old);
   const elsewhere = Array.from(
     groupedBy(pairs, (pair) => `${pair.old.row} ${pair.new.row}`).values(),
-    (group): Item => {
+    (group): PairedStep => {
       const calls = new Map<string, Both<Call>>();
       for (const pair of group) memo(calls, pair.host, () => mapBoth(pair, ({ call }) => call));
       return {
@@ -116,30 +111,49 @@ function listItems(
   );
 }
 
-interface Passing {
-  readonly task: Item;
-  /** The nearest task of other hosts that it has passed. */
-  readonly passed: Item;
+/** For each host that runs a step on both sides, its first call there. */
+function indexFirstCalls(
+  catalogs: Both<Catalog>,
+  steps: Both<Step>,
+  hosts: Iterable<string>,
+  mayEvaluate: MayEvaluate = () => true,
+): ReadonlyMap<string, Both<Call>> {
+  const byHost = new Map<string, Both<Call>>();
+  for (const host of hosts) {
+    const findCall = (key: SideKey): Call | undefined =>
+      listCallsAt(catalogs[key], { kind: 'step', step: steps[key] }, host)[0];
+    const old = mayEvaluate(steps.new, host) && findCall('old');
+    const current = old && findCall('new');
+    if (old && current) byHost.set(host, { old, new: current });
+  }
+  return byHost;
 }
 
-function haveSwapped({ rows: left }: Item, { rows: right }: Item): boolean {
+interface Passing {
+  readonly task: PairedStep;
+  /** The nearest task of other hosts that it has passed. */
+  readonly passed: PairedStep;
+}
+
+function haveSwapped({ rows: left }: PairedStep, { rows: right }: PairedStep): boolean {
   return (left.old - right.old) * (left.new - right.new) < 0;
 }
 
 /** The fewest tasks that have to move to give the new order. `shown` has those whose move some host sees. */
-function findPassing(tasks: readonly Item[], shown: ReadonlySet<Step>): readonly Passing[] {
+function findPassing(tasks: readonly PairedStep[], shown: ReadonlySet<Step>): readonly Passing[] {
   const staying = longestIncreasingSubsequence(
     tasks.map(({ rows }, index) => rows.old * tasks.length + index),
   );
-  const moved = new Set<Item>();
+  const moved = new Set<PairedStep>();
   return tasks.flatMap((task, index): Passing | [] => {
     if (staying.has(index) || shown.has(task.steps.new) || task.callsByHost().size === 0) return [];
-    const isPassed = (other: Item | undefined): other is Item =>
+    const isPassed = (other: PairedStep | undefined): other is PairedStep =>
       other !== undefined &&
       haveSwapped(task, other) &&
       !moved.has(other) &&
       !shown.has(other.steps.new) &&
-      areOnOtherHosts(task, other);
+      other.callsByHost().size > 0 &&
+      !listHosts(other).some((host) => task.callsByHost().has(host));
     for (let distance = 1; distance < tasks.length; distance++) {
       const passed = [tasks[index - distance], tasks[index + distance]].find(isPassed);
       if (passed === undefined) continue;
@@ -150,9 +164,8 @@ function findPassing(tasks: readonly Item[], shown: ReadonlySet<Step>): readonly
   });
 }
 
-function areOnOtherHosts(task: Item, other: Item): boolean {
-  const hosts = [...other.callsByHost().keys()];
-  return hosts.length > 0 && !hosts.some((host) => task.callsByHost().has(host));
+function listHosts({ callsByHost }: PairedStep): readonly string[] {
+  return [...callsByHost().keys()];
 }
 
 interface FoundMove {
@@ -160,34 +173,37 @@ interface FoundMove {
   readonly move: Move;
 }
 
-/** The play stands for its tasks if all of them have passed. Otherwise the first task does. */
+/**
+ * `group` has the tasks of one play that pass the same task. If all tasks of the play have passed it, the move is shown
+ * for the play, and otherwise for the first task.
+ */
 function toMove(
-  { catalogs }: OrderRequest,
+  { catalogs }: PlaybookComparison,
   group: readonly [Passing, ...Passing[]],
-  tasksOfPlay: readonly Item[],
+  tasksOfPlay: readonly PairedStep[],
 ): FoundMove {
   const [{ task, passed }] = group;
-  const findStart = ({ steps }: Item, host: string): Both<Call> | undefined => {
-    const { old, new: current } = mapBoth(steps, ({ run }, key) =>
-      listCallsAt(catalogs[key], { kind: 'step', step: itemAt(run.steps, 0) }, host).at(0),
+  const indexPlayCalls = (
+    { steps }: PairedStep,
+    hosts: Iterable<string>,
+  ): FoundMove['callsByHost'] =>
+    indexFirstCalls(
+      catalogs,
+      mapBoth(steps, ({ run }) => itemAt(run.steps, 0)),
+      hosts,
     );
-    return old && current && { old, new: current };
-  };
   const isWholePlay = tasksOfPlay.every(
     (other) => haveSwapped(other, passed) && other.steps.old.run !== passed.steps.old.run,
   );
-  const hosts = new Set(group.flatMap((member) => [...member.task.callsByHost().keys()]));
-  const starts = [...hosts].flatMap((host) => {
-    const calls = findStart(task, host);
-    return calls ? [[host, calls] as const] : [];
-  });
+  const hosts = new Set(group.flatMap((member) => listHosts(member.task)));
   const [passedHost, passedCalls] = itemAt([...passed.callsByHost()], 0);
+  const passedPlay = isWholePlay ? indexPlayCalls(passed, [passedHost]).get(passedHost) : undefined;
   return {
-    callsByHost: isWholePlay ? new Map(starts) : task.callsByHost(),
+    callsByHost: isWholePlay ? indexPlayCalls(task, hosts) : task.callsByHost(),
     move: {
       kind: task.rows.new < passed.rows.new ? 'before' : 'after',
-      passed: ((isWholePlay ? findStart(passed, passedHost) : undefined) ?? passedCalls).new,
-      passedHosts: [...passed.callsByHost().keys()],
+      passed: (passedPlay ?? passedCalls).new,
+      passedHosts: listHosts(passed),
       tasks: group.map((member) => member.task.steps),
     },
   };
@@ -197,7 +213,7 @@ function toMove(
  * With `serial`, the order of the hosts decides which get the whole play first, so `canary:rest` differs from
  * `rest:canary`. Hosts that come or go do not count.
  */
-function compareBatches({ steps, callsByHost }: Item): FoundMove | [] {
+function compareBatches({ steps, callsByHost }: PairedStep): FoundMove | [] {
   const batches = mapBoth(steps, listBatches);
   const isInBoth = (host: string): boolean => batches.old.has(host) && batches.new.has(host);
   const order = mapBoth(batches, (byHost) => [...byHost.keys()].filter(isInBoth));

@@ -1,4 +1,8 @@
-/** Pairs the calls that one host makes in a playbook, and finds those that have moved. */
+/**
+ * Pairs the calls that one host makes in a playbook on the old and the new side, and finds those that have moved. A
+ * *call* is one use of a module, and its *row* is the place of its task in the two lined-up sides. An edited task has
+ * another row on each side, so its calls are paired by what they keep, such as the name of the task.
+ */
 import type { Call } from '../../../analysis/catalog/model.js';
 import { textOfArgument } from '../../../analysis/host-files/arguments.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
@@ -6,7 +10,7 @@ import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
-import { pairBy } from '../../plays/pair-plays.js';
+import { pairBy, isPaired } from '../../plays/pair-plays.js';
 import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import { moduleOf, subjectOf, digestArgument, hasNeverTag } from '../../files/call-parts.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
@@ -23,13 +27,8 @@ export function pairCalls(
   comparer: CallComparer,
   calls: Both<readonly PlacedCall[]>,
 ): readonly CallPair[] {
-  return pairItems(comparer, calls, pairByKeys(comparer, calls));
-}
-
-function pairByKeys(
-  { digests, digestOf, isEdited }: CallComparer,
-  calls: Both<readonly PlacedCall[]>,
-): readonly CallPair[] {
+  const { digests, digestOf, isEdited } = comparer;
+  /** The subject is what a call is about, such as its `dest` or its command. */
   const keyOfSubject = (call: Call): string | undefined => {
     const subject = subjectOf(call);
     return subject && digestArgument(digests, subject);
@@ -37,12 +36,13 @@ function pairByKeys(
   const nameOf = ({ step, name }: Call): string =>
     step.task ? writtenName(step) : (textOfArgument(name) ?? '');
   const names = mapBoth(calls, (list) => new Set(list.map(({ call }) => nameOf(call))));
+  // A key function that returns the name of the side pairs nothing.
   const by =
-    (list: (call: Call) => readonly (string | undefined)[]) =>
+    (listParts: (call: Call) => readonly (string | undefined)[]) =>
     ({ call }: PlacedCall, key: SideKey): string => {
       const { step } = call;
       const parts = [
-        ...list(call),
+        ...listParts(call),
         step.isHandler,
         // An item that moves between two loops leaves one task, and joins another.
         isInLoop(step) && names[otherOf(key)].has(nameOf(call)) ? nameOf(call) : '',
@@ -52,11 +52,11 @@ function pairByKeys(
     };
   const byTask = ({ call }: PlacedCall, key: SideKey): string =>
     call.step.task
-      ? `${keyOfValue(call.step.node)} ${moduleOf(call)} ${keyOfSubject(call) ?? ''}`
+      ? [keyOfValue(call.step.node), moduleOf(call), keyOfSubject(call)].join(' ')
       : key;
-  return pairBy(calls, [
+  const pairs = pairBy(calls, [
     ({ call, row }) => `${row} ${digestOf(call)}`,
-    // Most plays have the same keywords.
+    // Most plays have the same keywords, so their names come before their digests.
     ({ call }, key) =>
       call.module === 'play' && nameOf(call)
         ? `play ${nameOf(call)} ${patternOf(call.step.play)}`
@@ -64,15 +64,16 @@ function pairByKeys(
     // Two assertions may differ in nothing but their variables.
     ({ call }, key) =>
       call.module === 'assert' && nameOf(call)
-        ? `${call.role ?? ''} ${nameOf(call)} ${keyOfSubject(call) ?? ''}`
+        ? [call.role, nameOf(call), keyOfSubject(call)].join(' ')
         : key,
     ({ call }) => digestOf(call),
-    ({ call, row }) => `${row} ${moduleOf(call)} ${nameOf(call)} ${keyOfSubject(call) ?? ''}`,
+    ({ call, row }) => [row, moduleOf(call), nameOf(call), keyOfSubject(call)].join(' '),
     // A play can enter one role both with and without the tag `never`.
     (placed, key) => `${byTask(placed, key)} ${hasNeverTag(placed.call)}`,
     byTask,
     by((call) => [moduleOf(call), nameOf(call), keyOfSubject(call)]),
     by((call) => [moduleOf(call), keyOfSubject(call)]),
+    // A task with a name may change its module.
     by((call) => [
       call.role ?? '',
       nameOf(call),
@@ -83,54 +84,52 @@ function pairByKeys(
       call.step.task || call.module === 'play' ? formatLocation(call.span) : undefined,
     ]),
   ]);
+  return pairItems(comparer, calls, pairs);
 }
 
-/** A call has certainly moved if it passes one without conditions. `listUnchanged` gives the calls of a row that is the same on both sides. */
+/**
+ * Returns a function that says whether the call of a pair has moved. That is certain only if neither it nor the call
+ * that it passes has an open condition. `old` has the old calls in their order, and `listUnchanged` gives the calls of
+ * a row that is the same on both sides.
+ */
 export function findMoves(
-  comparer: CallComparer,
-  old: readonly PlacedCall[],
-  pairs: readonly CallPair[],
-  listUnchanged: (row: number) => readonly Call[],
-): (pair: CallPair) => Verdict {
-  // Passing `flush_handlers` matters only if a handler is notified.
-  const runs = (call: Call | undefined): boolean =>
-    call?.conditions.length === 0 && call.module !== 'meta';
-  const certain = findMoved(
-    comparer,
-    old,
-    pairs.filter((pair) => runs(pair.old?.call) && runs(pair.new?.call)),
-    (row) => listUnchanged(row).filter(runs),
-  );
-  const possible = findMoved(
-    comparer,
-    old,
-    pairs.filter((pair) => !certain.has(pair)),
-    listUnchanged,
-  );
-  return (pair) => (possible.has(pair) ? 'may' : verdictOf(certain.has(pair)));
-}
-
-function findMoved(
   { digestOf }: CallComparer,
   old: readonly PlacedCall[],
   pairs: readonly CallPair[],
   listUnchanged: (row: number) => readonly Call[],
-): ReadonlySet<CallPair> {
-  const indexes = new Map(old.map((one, index) => [one, index]));
-  const passesOther = (from: PlacedCall, to: PlacedCall): boolean => {
-    const isOther = (call: Call): boolean =>
-      call.step.isHandler === to.call.step.isHandler && digestOf(call) !== digestOf(to.call);
-    for (let row = Math.min(from.row, to.row) + 1; row < Math.max(from.row, to.row); row++)
-      if (listUnchanged(row).some(isOther)) return true;
-    return false;
+): (pair: CallPair) => Verdict {
+  const oldIndexes = new Map(old.map((placed, index) => [placed, index]));
+  /** The pairs that pass an unchanged call which `counts`, and the fewest of the others that explain their new order. */
+  const findMoved = (
+    candidates: readonly Both<PlacedCall>[],
+    counts: (call: Call) => boolean,
+  ): ReadonlySet<CallPair> => {
+    const passesUnchanged = ({ old: from, new: to }: Both<PlacedCall>): boolean => {
+      const isPassed = (call: Call): boolean =>
+        counts(call) &&
+        call.step.isHandler === to.call.step.isHandler &&
+        digestOf(call) !== digestOf(to.call);
+      for (let row = Math.min(from.row, to.row) + 1; row < Math.max(from.row, to.row); row++)
+        if (listUnchanged(row).some(isPassed)) return true;
+      return false;
+    };
+    const moved = new Set(candidates.filter(passesUnchanged));
+    const rest = candidates.filter((pair) => !moved.has(pair));
+    const inOrder = longestIncreasingSubsequence(rest.map((pair) => oldIndexes.get(pair.old) ?? 0));
+    for (const [index, pair] of rest.entries()) if (!inOrder.has(index)) moved.add(pair);
+    return moved;
   };
-  const moved = new Set(
-    pairs.filter((pair) => pair.old && pair.new && passesOther(pair.old, pair.new)),
+  // Passing `flush_handlers` matters only if a handler is notified.
+  const alwaysRuns = (call: Call): boolean =>
+    call.conditions.length === 0 && call.module !== 'meta';
+  const paired = pairs.filter(isPaired);
+  const certain = findMoved(
+    paired.filter((pair) => alwaysRuns(pair.old.call) && alwaysRuns(pair.new.call)),
+    alwaysRuns,
   );
-  const rest = pairs.flatMap((pair) =>
-    pair.old && pair.new && !moved.has(pair) ? { pair, index: indexes.get(pair.old) ?? 0 } : [],
+  const possible = findMoved(
+    paired.filter((pair) => !certain.has(pair)),
+    () => true,
   );
-  const inOrder = longestIncreasingSubsequence(rest.map(({ index }) => index));
-  for (const [at, { pair }] of rest.entries()) if (!inOrder.has(at)) moved.add(pair);
-  return moved;
+  return (pair) => (possible.has(pair) ? 'may' : verdictOf(certain.has(pair)));
 }

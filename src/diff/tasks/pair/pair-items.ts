@@ -6,7 +6,8 @@
  *     /srv/mail/data  postfix   →   /srv/mail  postfix
  *     /srv/shop/data  www       →   /srv/shop  www
  *
- * The others count as removed and added, which is always true.
+ * Any other items count as removed and added, which is never wrong. Each of these gets a *fellow*: an item of the same
+ * task on the other side, which shows that the task itself remains.
  */
 import type { Call } from '../../../analysis/catalog/model.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
@@ -19,45 +20,41 @@ import { digestArgument, partsOfCall, subjectOf } from '../../files/call-parts.j
 import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import { segmentsOf } from '../../../analysis/host-files/arguments.js';
+import { isPaired, listPresent } from '../../plays/pair-plays.js';
 
 type Items = Both<readonly PlacedCall[]>;
 
-/** `pairs` has found out which tasks are the same, and may have joined any of their items. */
+/** Corrects `pairs`, which has found out which tasks are the same, but may have joined any of their items. */
 export function pairItems(
   comparer: CallComparer,
   calls: Items,
   pairs: readonly CallPair[],
 ): readonly CallPair[] {
-  const edited = pairs.flatMap(({ old, new: current }) =>
-    old &&
-    current &&
-    isInLoop(old.call.step) &&
-    isInLoop(current.call.step) &&
-    comparer.digestOf(old.call) !== comparer.digestOf(current.call)
-      ? { old, new: current }
-      : [],
+  const paired = pairs.filter(isPaired);
+  const edited = paired.filter(
+    ({ old, new: current }) =>
+      isInLoop(old.call.step) &&
+      isInLoop(current.call.step) &&
+      comparer.digestOf(old.call) !== comparer.digestOf(current.call),
   );
   if (edited.length === 0) return pairs;
   const partners = new Map<PlacedCall, PlacedCall>();
   const join = (pair: Both<PlacedCall>): void =>
     void partners.set(pair.old, pair.new).set(pair.new, pair.old);
-  for (const { old, new: current } of pairs) if (old && current) join({ old, new: current });
-  const byTask = mapBoth(calls, (list) => groupedBy(list, ({ call }) => identifyTask(call.step)));
+  paired.forEach(join);
+  const byTask = mapBoth(calls, (list) => groupedBy(list, taskOf));
   const fellows = new Map<PlacedCall, Call>();
-  for (const ofTask of groupedBy(edited, (pair) => identifyTask(pair.new.call.step)).values()) {
+  for (const ofTask of groupedBy(edited, (pair) => taskOf(pair.new)).values()) {
     const [first] = ofTask;
-    if (ofTask.some(({ old }) => identifyTask(old.call.step) !== identifyTask(first.old.call.step)))
-      continue;
-    const all: Items = mapBoth(
-      first,
-      ({ call }, key) => byTask[key].get(identifyTask(call.step)) ?? [],
-    );
-    for (const placed of ofTask.flatMap((pair) => [pair.old, pair.new])) partners.delete(placed);
+    // If the items come from several old tasks, their pairs stay.
+    if (ofTask.some(({ old }) => taskOf(old) !== taskOf(first.old))) continue;
+    const all: Items = mapBoth(first, (placed, key) => byTask[key].get(taskOf(placed)) ?? []);
+    for (const placed of ofTask.flatMap(listPresent)) partners.delete(placed);
     const listFree = (): Items =>
       mapBoth(all, (items) => items.filter((placed) => !partners.has(placed)));
     for (const nameOf of [subjectOf, ({ item }: Call) => item])
       pairByName(comparer.digests, listFree(), nameOf).forEach(join);
-    // The items that differ only in what a run decides keep all their arguments, so the edited ones need a turn without them.
+    // Items that differ only in what a run decides keep all their arguments. The first turn pairs these, and the second the edited ones.
     for (let turn = 0; turn < 2; turn++)
       pairByArguments(comparer.digests, listFree(), all).forEach(join);
     const free = listFree();
@@ -91,19 +88,25 @@ export function mayBeAnyItem(call: Call): boolean {
 }
 
 /** The loop may be that of an include around the task. */
-export const isInLoop = oncePerObject(
-  (step: Step) =>
-    step.task !== undefined && listChain(step).some(({ task }) => task && findLoop(task)),
+export function isInLoop(step: Step): boolean {
+  return step.task !== undefined && findOutermostLoop(step) !== undefined;
+}
+
+const findOutermostLoop = oncePerObject((step: Step) =>
+  listChain(step).find(({ task }) => task && findLoop(task)),
 );
 
 const tasksBelow = oncePerObject((_outermostLoop: Step) =>
   oncePerObject((node: Step['node']) => ({ node })),
 );
 
-/** The same object for the steps of one task in all passes of the loops around it. */
-const identifyTask = oncePerObject((step: Step): object =>
-  tasksBelow(listChain(step).find(({ task }) => task && findLoop(task)) ?? step)(step.node),
-);
+/**
+ * Identifies the task of a call. A loop around an include gives its tasks one step for each item, and these get the
+ * same object.
+ */
+function taskOf({ call: { step } }: PlacedCall): object {
+  return tasksBelow(findOutermostLoop(step) ?? step)(step.node);
+}
 
 /** Groups the items by a key, and keeps the groups that both sides have equally often. */
 function matchGroups(
@@ -132,7 +135,10 @@ function pairByName(
   return groups.filter(({ length }) => length === 1).flat();
 }
 
-/** An argument is *kept* if both sides have one of its values. `all` also has the items that are paired already. */
+/**
+ * Pairs the items that agree in the *kept* arguments: those of which both sides have one same value. `all` also has the
+ * items that are paired already.
+ */
 function pairByArguments(digests: Digests, items: Items, all: Items): readonly Both<PlacedCall>[] {
   const valueOf = (call: Call, name: string): string => {
     const argument = partsOfCall(call).args.get(name);

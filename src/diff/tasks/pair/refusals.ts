@@ -4,7 +4,7 @@
  */
 import type { Call } from '../../../analysis/catalog/model.js';
 import { oncePerObject } from '../../../base/data/memo.js';
-import type { CallPair, PlacedCall } from './call-comparer.js';
+import type { CallPair } from './call-comparer.js';
 
 /**
  * Rewrites the pairs in which both sides have a refused condition, so that they compare as in a version that accepts
@@ -15,13 +15,11 @@ export function withoutIdleRefusals(pairs: readonly CallPair[]): readonly CallPa
     const { old, new: current } = pair;
     if (!old?.call.refusal || !current?.call.refusal) return pair;
     if (old.call.isIdle && current.call.isIdle) return [];
-    if (old.call.isIdle) return { old: undefined, new: asAccepted(current) };
-    return current.call.isIdle ? { old: asAccepted(old), new: undefined } : pair;
+    if (old.call.isIdle)
+      return { old: undefined, new: { ...current, call: withoutRefusal(current.call) } };
+    if (!current.call.isIdle) return pair;
+    return { old: { ...old, call: withoutRefusal(old.call) }, new: undefined };
   });
-}
-
-function asAccepted({ call, row }: PlacedCall): PlacedCall {
-  return { call: withoutRefusal(call), row };
 }
 
 const withoutRefusal = oncePerObject((call: Call): Call => ({

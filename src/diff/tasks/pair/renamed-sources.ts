@@ -1,22 +1,22 @@
 /**
- * A `copy` or `template` whose `dest` is a folder names the file after its `src`. Only the host knows which it is, so a renamed
- * source may write another file, unless the destination plainly is a file.
+ * Decides whether a renamed `src` may make a task write another file. If the `dest` of `copy` or `template` is a
+ * folder, the file is named after its source, and only the host knows whether `/srv/app` is a folder. So it may, unless
+ * the destination plainly is a file.
  */
 import { posix } from 'node:path';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { textOfArgument } from '../../../analysis/host-files/arguments.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import type { Both } from '../../model/both.js';
 
 /** False if the name of the source stays, or does not matter. */
 export function mayRenameFile(calls: Both<Call>): boolean {
-  const [old, current] = [calls.old.files[0], calls.new.files[0]];
+  const [old] = calls.old.files;
+  const [current] = calls.new.files;
   if (old?.source === undefined || current?.source === undefined) return false;
   // The path of a file from a folder already ends with its name.
   if (old.path !== current.path || copiesFolder(calls.old) || copiesFolder(calls.new)) return false;
-  const names = mapBoth({ old: old.source, new: current.source }, (path) => posix.basename(path));
-  return (
-    names.old !== names.new && ![names.old, names.new].some((name) => isFile(current.path, name))
-  );
+  const names = [old.source, current.source].map((path) => posix.basename(path));
+  return names[0] !== names[1] && !names.some((name) => isFile(current.path, name));
 }
 
 function copiesFolder({ args }: Call): boolean {

@@ -1,7 +1,12 @@
 /**
  * Follows a changed variable or file that changes no call into the tasks that every host skips. A release may be
- * nothing but a new `app_version`, for a task that runs only with `-e app_apply=true`. Such a task is treated as if it
- * were edited: it may change if nothing sets its switch.
+ * nothing but a new `app_version`, for a task that runs only with `-e app_apply=true`:
+ *
+ *     - command: "deploy {{ app_version }}"
+ *       when: app_apply | default(false)
+ *
+ * If nothing in the project sets such a *switch*, the calls that the task would make are compared. A *cause* is a
+ * changed variable or file.
  */
 import { findGate } from '../../../analysis/catalog/assumed-undefined.js';
 import { mayRunTask } from '../../../analysis/catalog/stops.js';
@@ -9,34 +14,29 @@ import { findSwitchedOff, listSkippedCalls } from '../../../analysis/catalog/swi
 import { isWork, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { mapBoth, type Both } from '../../model/both.js';
-import type { Row } from '../reach/align-stops.js';
-import type { CallComparer } from './call-comparer.js';
+import { mapBoth, type Both, sideKeys } from '../../model/both.js';
 import { allOf, commonOf, noCauses, type Causes, type Origins } from '../reach/causes.js';
-import { leaveOut, type CatalogDiff, type Difference } from '../differences.js';
+import {
+  leaveOut,
+  type CatalogDiff,
+  type Difference,
+  type AlignedPlaybook,
+} from '../differences.js';
 import { pairCalls } from './pair-calls.js';
-
-/** A compared playbook. Each *row* is a place in it, such as a task, and has the causes that reach it. */
-export interface ComparedRows {
-  readonly rows: readonly Row[];
-  readonly byRow: readonly Causes[];
-  readonly hosts: readonly string[];
-  readonly comparer: CallComparer;
-}
+import type { Catalog } from '../../../analysis/catalog/catalog.js';
+import { callsOfPair } from './call-comparer.js';
+import { stepsOfRow } from '../reach/align-stops.js';
 
 /** An unedited task that a cause reaches, at one place of a playbook. */
-interface Reader extends Pick<ComparedRows, 'hosts' | 'comparer'> {
+interface Reader {
+  readonly playbook: AlignedPlaybook;
   readonly steps: Both<Step>;
   readonly causes: Causes;
 }
 
 /** Adds to the `differences` of `compared`. */
-export function compareSkippedReaders(
-  compared: CatalogDiff,
-  origins: Origins,
-  playbooks: readonly ComparedRows[],
-): void {
-  const { catalogs, differences } = compared;
+export function compareSkippedReaders(compared: CatalogDiff, origins: Origins): void {
+  const { catalogs, differences, work } = compared;
   const shown = differences.reduce(
     (sum, { causes, suspects }) => (suspects ? sum : allOf(sum, causes)),
     [...compared.hiddenCauses.keys()].reduce(allOf, noCauses),
@@ -45,90 +45,64 @@ export function compareSkippedReaders(
   const unshown = origins.select(
     ({ kind, name }) => (kind === 'variable' || kind === 'file') && !shownNames.has(name),
   );
-  const readers = playbooks.flatMap((playbook) => listReaders(playbook, unshown));
-  const runs = ({ steps, hosts }: Reader): boolean =>
-    hosts.some(
+  const readers = compared.playbooks.flatMap((playbook) => listReaders(playbook, unshown));
+  const isRun = ({ steps, playbook }: Reader): boolean =>
+    playbook.hosts.some(
       (host) =>
         mayRunTask(catalogs.new, steps.new, host) || mayRunTask(catalogs.old, steps.old, host),
     );
-  const isSpent = compared.work.startStage();
+  const isSpent = work.startStage();
   for (const ofTask of groupedBy(readers, ({ steps }) => steps.new.node).values()) {
-    if (isSpent()) {
-      for (const reader of ofTask)
-        for (const host of listCausedHosts(origins, reader))
-          leaveOut(compared, 'calls', reader.steps.new, host);
-      continue;
+    const isLeftOut = isSpent();
+    if (!isLeftOut && ofTask.some(isRun)) continue;
+    for (const reader of ofTask) {
+      const { steps, causes, playbook } = reader;
+      const hosts = playbook.hosts
+        .filter((host) => host !== otherHost && commonOf(causes, origins.ofHost(host)) !== noCauses)
+        // The host must get to the `when` of the task, or to that of an include around it.
+        .filter(
+          (host) => isLeftOut || sideKeys.every((key) => findGate(catalogs[key], steps[key], host)),
+        );
+      for (const host of hosts)
+        if (isLeftOut || work.findExceeded(steps.new, host))
+          leaveOut(compared, 'calls', steps.new, host);
+        else pushAll(differences, compareIfSwitchedOn(catalogs, reader, host));
     }
-    if (ofTask.some(runs)) continue;
-
-    for (const reader of ofTask)
-      for (const host of listSkippingHosts(compared, origins, reader)) {
-        if (compared.work.findExceeded(reader.steps.new, host)) {
-          leaveOut(compared, 'calls', reader.steps.new, host);
-          continue;
-        }
-        const switches = findSwitchedOff(catalogs.new, reader.steps.new, host)?.names;
-        if (switches)
-          pushAll(
-            differences,
-            compareIfRun(compared, reader, host).map((difference) => ({ ...difference, switches })),
-          );
-      }
   }
 }
 
-function listReaders(
-  { rows, byRow, hosts, comparer }: ComparedRows,
-  wanted: Causes,
-): readonly Reader[] {
-  return rows.flatMap(({ old, new: current }, index) => {
-    const causes = commonOf(byRow[index] ?? noCauses, wanted);
-    if (causes === noCauses || old?.kind !== 'step' || current?.kind !== 'step') return [];
-    const { step } = current;
-    const hasArguments = isWork(step) || step.task?.action === 'set_fact';
-    return hasArguments && !step.isHandler
-      ? { steps: { old: old.step, new: step }, causes, hosts, comparer }
+function listReaders(playbook: AlignedPlaybook, wanted: Causes): readonly Reader[] {
+  return playbook.rows.flatMap((row, index) => {
+    const causes = commonOf(playbook.byRow[index] ?? noCauses, wanted);
+    const steps = stepsOfRow(row);
+    if (causes === noCauses || steps === undefined || steps.new.isHandler) return [];
+    return isWork(steps.new) || steps.new.task?.action === 'set_fact'
+      ? { playbook, steps, causes }
       : [];
   });
 }
 
-/** The hosts that a cause counts for, and that get to the condition of the task or of an include around it. */
-function listSkippingHosts(
-  { catalogs }: CatalogDiff,
-  origins: Origins,
-  reader: Reader,
-): readonly string[] {
-  const { steps } = reader;
-  return listCausedHosts(origins, reader).filter(
-    (host) => findGate(catalogs.new, steps.new, host) && findGate(catalogs.old, steps.old, host),
-  );
-}
-
-/** The hosts that a cause of the task counts for. */
-function listCausedHosts(origins: Origins, { hosts, causes }: Reader): readonly string[] {
-  return hosts.filter(
-    (host) => host !== otherHost && commonOf(causes, origins.ofHost(host)) !== noCauses,
-  );
-}
-
-function compareIfRun(
-  { catalogs }: CatalogDiff,
-  { steps, causes, comparer }: Reader,
+function compareIfSwitchedOn(
+  catalogs: Both<Catalog>,
+  { steps, causes, playbook: { comparer, standIn } }: Reader,
   host: string,
 ): readonly Difference[] {
+  const switches = findSwitchedOff(catalogs.new, steps.new, host)?.names;
+  if (switches === undefined) return [];
   const placed = mapBoth(steps, (step, key) =>
     listSkippedCalls(catalogs[key], step, host).map((call) => ({ call, row: 0 })),
   );
   return pairCalls(comparer, placed)
-    .map((pair) => mapBoth(pair, (side) => side?.call))
-    .filter(({ old, new: current }) => !old || !current || !comparer.isSame({ old, new: current }))
+    .map(callsOfPair)
+    .filter((calls) => !comparer.isSame(calls))
     .map((calls) => ({
       host,
       calls,
       comparer,
       causes,
+      standIn,
+      switches,
       fellow: calls.new ? undefined : placed.new[0]?.call,
-      standIn: undefined,
       hasMoved: 'no',
     }));
 }

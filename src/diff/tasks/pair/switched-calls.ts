@@ -1,39 +1,30 @@
 /**
- * Compares the edited tasks that only a run can switch on, by the calls that they would make. An example is
- * `when: reset_cache | default(false)`, if nothing in the project sets that name. Those that only read a changed variable
- * are left to `skipped-readers.ts`.
+ * Compares the edited tasks that a host skips and that a run can switch on, by the calls that they would make. In
+ * `when: reset_cache | default(false)`, `reset_cache` is such a *switch* if nothing in the project sets it. Skipped
+ * tasks that only read a changed variable are left to `skipped-readers.ts`.
  */
-import type { Catalog } from '../../../analysis/catalog/catalog.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { findSwitchedOff } from '../../../analysis/catalog/switched-off.js';
 import { listChain } from '../../../analysis/traces/steps.js';
-import { mapBoth, sideKeys, type Both } from '../../model/both.js';
+import { mapBoth, sideKeys } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
-import type { Row } from '../reach/align-stops.js';
-import type { CatalogDiff, MayEvaluate } from '../differences.js';
 import { pairCalls } from './pair-calls.js';
-import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
+import { type CallComparer, type CallPair, type PlacedCall, callsOfPair } from './call-comparer.js';
+import type { Difference } from '../differences.js';
+import { type PlaybookComparison, toDifference } from '../playbook-comparison.js';
+import { areHostsKnown } from '../../plays/play-side.js';
+import { isPaired, latestOf, listPresent } from '../../plays/pair-plays.js';
 
-interface Request {
-  readonly catalogs: Both<Catalog>;
-  readonly rows: readonly Row[];
-  readonly comparer: CallComparer;
-  readonly mayEvaluate: MayEvaluate;
-  readonly result: Pick<CatalogDiff, 'touched'>;
-}
-
-interface SwitchedPair extends CallPair {
-  /** The names that nothing in the project sets. */
-  readonly switches: readonly string[];
-}
-
-/** `indexes` are the rows that the change reaches on the host, and `pairs` the calls that differ in them. */
-export function pairSwitchedCalls(
-  { catalogs, rows, comparer, result, mayEvaluate }: Request,
+/** `indexes` are the rows of the playbook that the change reaches on the host, and `pairs` the calls that differ in them. */
+export function compareSwitchedCalls(
+  playbook: PlaybookComparison,
   host: string,
   indexes: readonly number[],
   pairs: readonly CallPair[],
-): readonly SwitchedPair[] {
+): readonly Difference[] {
+  const { catalogs, rows, comparer, result, mayEvaluate } = playbook;
+  // Without known hosts, any skipped task may run, which `skipped-tasks.ts` reports.
+  if (!areHostsKnown(catalogs.new.plays)) return [];
   const switches = new Map<Call, readonly string[]>();
   const switched = mapBoth(catalogs, (catalog, key) =>
     indexes.flatMap((row): readonly PlacedCall[] => {
@@ -51,29 +42,27 @@ export function pairSwitchedCalls(
   // A task that gains or loses its switch is already listed as one that stops or starts running.
   const all = mapBoth(switched, (calls, key) => [
     ...calls,
-    ...pairs.flatMap((pair) => (pair.old && pair.new ? [] : (pair[key] ?? []))),
+    ...pairs.flatMap((pair) => (isPaired(pair) ? [] : (pair[key] ?? []))),
   ]);
   return pairCalls(comparer, all).flatMap((pair) => {
-    const calls = mapBoth(pair, (placed) => placed?.call);
-    const names = [calls.old ?? [], calls.new ?? []].flat().map((call) => switches.get(call));
+    const names = listPresent(pair).map(({ call }) => switches.get(call));
     return names.includes(undefined) || !isEdit(comparer, pair)
       ? []
-      : { ...pair, switches: names.at(-1) ?? [] };
+      : { ...toDifference(playbook, host, pair), switches: names.at(-1) ?? [] };
   });
 }
 
 /** Whether the calls differ through an edit of the task, of a block, entry or include around it, or of a file that it uses. */
 function isEdit({ isEdited, isSame }: CallComparer, pair: CallPair): boolean {
-  const { old, new: current } = pair;
-  if (old === undefined || current === undefined)
-    return sideKeys.some((key) => pair[key] && isEdited(pair[key].call.step, key));
-  if (isSame({ old: old.call, new: current.call })) return false;
-  const isWithinEdit = ({ step }: Call, key: SideKey): boolean =>
-    listChain(step)
+  if (!isPaired(pair)) return isEdited(latestOf(pair).call.step, pair.new ? 'new' : 'old');
+  const isWithinEdit = (key: SideKey): boolean => {
+    const { step } = pair[key].call;
+    return listChain(step)
       .flatMap(({ node, scope }) => [node, ...scope.keywords])
       .some((node) => node !== step.play.node && isEdited({ ...step, node }, key));
-  // A row that both sides have is touched only by a changed file.
+  };
+  // If both calls are in one row, their task has the same text, and only a changed file has brought it here.
   return (
-    old.row === current.row || isWithinEdit(old.call, 'old') || isWithinEdit(current.call, 'new')
+    !isSame(callsOfPair(pair)) && (pair.old.row === pair.new.row || sideKeys.some(isWithinEdit))
   );
 }

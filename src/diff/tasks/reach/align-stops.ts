@@ -1,7 +1,12 @@
 /**
  * Lines up the two sides of a playbook in *rows*, as a diff of texts does with lines. A *stop* is a place at which a
  * host may call something, such as a task. Two stops share a row if they have the same text in the same surroundings,
- * apart from the names of blocks and includes, and the variables that these give.
+ * apart from the names of blocks and includes, and the variables that these give. An edited task thus has two rows:
+ *
+ *     old                    new
+ *     command: stop          command: stop
+ *     command: start 80      -
+ *     -                      command: start 81
  */
 import { isTemplated } from '../../../analysis/jinja/name-pattern.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
@@ -19,13 +24,20 @@ import {
   writtenName,
 } from '../../../analysis/catalog/picked-handlers.js';
 import { mapBoth, type Both } from '../../model/both.js';
-import { pairBy } from '../../plays/pair-plays.js';
+import { pairBy, isPaired } from '../../plays/pair-plays.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
 import { createStepKeys, type StepKey } from './step-keys.js';
 
 /** A stop on both sides, or on one. */
 export type Row = Both<Stop | undefined>;
+
+/** The steps of a row that both sides have. Undefined for any other row, and for one that is no step, such as a missing role. */
+export function stepsOfRow({ old, new: current }: Row): Both<Step> | undefined {
+  return old?.kind === 'step' && current?.kind === 'step'
+    ? { old: old.step, new: current.step }
+    : undefined;
+}
 
 export interface Alignment {
   /** The stops of each side are in their order. */
@@ -37,6 +49,7 @@ export interface Alignment {
   readonly resolve: (step: Step, names: readonly string[]) => string;
 }
 
+/** Returns a function that lines up the stops of one playbook. */
 export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop[]>) => Alignment {
   const { ofNode, withVariables, withoutVariables } = createStepKeys(sides);
   return (stops) => {
@@ -57,25 +70,29 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
       ].join(' ');
     };
     const pairs = pairBy(stops, [
-      (stop, key) => `${keyOf(stop, withVariables[key])} ${ofPlay(stop.step.play)}`,
-      (stop, key) => `${keyOf(stop, withoutVariables[key])} ${ofPlay(stop.step.play)}`,
+      (stop, key) => `${keyOf(stop, withVariables[key])} ${titleOfPlay(stop.step.play)}`,
+      (stop, key) => `${keyOf(stop, withoutVariables[key])} ${titleOfPlay(stop.step.play)}`,
       (stop, key) => keyOf(stop, withVariables[key]),
     ]);
     return { resolve, rows: toRows(stops, pairs) };
   };
 }
 
-const ofPlay = oncePerObject((play: Play) => `${play.name ?? ''} ${patternOf(play)}`);
+/** The `name` and the `hosts` of a play. */
+export const titleOfPlay = oncePerObject((play: Play) => `${play.name ?? ''} ${patternOf(play)}`);
 
-/** Keeps the pairs that are in the same order on both sides, and in the same pair of plays. */
+/**
+ * Makes a row of each pair that is in the same order on both sides, and in the same pair of plays. Any other stop gets
+ * a row of its own.
+ */
 function toRows(stops: Both<readonly Stop[]>, pairs: readonly Row[]): readonly Row[] {
   const indexes = new Map(stops.old.map((stop, index) => [stop, index]));
-  const runs = new Map<PlayRun, PlayRun>();
-  const candidates = pairs.flatMap(({ old, new: current }) => {
-    if (old === undefined || current === undefined) return [];
-    if (current.kind === 'components' || (current.kind === 'step' && current.step.kind === 'play'))
-      runs.set(current.step.run, old.step.run);
-    return runs.get(current.step.run) === old.step.run
+  const oldRuns = new Map<PlayRun, PlayRun>();
+  const candidates = pairs.filter(isPaired).flatMap(({ old, new: current }) => {
+    const startsPlay =
+      current.kind === 'components' || (current.kind === 'step' && current.step.kind === 'play');
+    if (startsPlay) oldRuns.set(current.step.run, old.step.run);
+    return oldRuns.get(current.step.run) === old.step.run
       ? { current, index: indexes.get(old) ?? 0 }
       : [];
   });
@@ -85,21 +102,21 @@ function toRows(stops: Both<readonly Stop[]>, pairs: readonly Row[]): readonly R
   );
   const rows: Row[] = [];
   let next = 0;
-  const addOld = (end: number): void => {
+  const addOldUntil = (end: number): void => {
     for (; next < end; next++) rows.push({ old: stops.old[next], new: undefined });
   };
   for (const stop of stops.new) {
-    addOld(kept.get(stop) ?? 0);
+    addOldUntil(kept.get(stop) ?? 0);
     rows.push({ old: kept.has(stop) ? stops.old[next++] : undefined, new: stop });
   }
-  addOld(stops.old.length);
+  addOldUntil(stops.old.length);
   return rows;
 }
 
-/** A handler that is renamed together with its notifiers stays the same. */
+/** Pairs the handlers of both sides, so that it is no change to rename one together with the `notify` of its tasks. */
 function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
-  const handlers = mapBoth(stops, (own) =>
-    own.flatMap(({ kind, step }) =>
+  const handlers = mapBoth(stops, (ofSide) =>
+    ofSide.flatMap(({ kind, step }) =>
       kind === 'step' && step.isHandler && findHandler(step) === step ? step : [],
     ),
   );

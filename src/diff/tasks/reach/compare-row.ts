@@ -1,8 +1,9 @@
 /**
- * Compares the two sides of a *row*, which is one place of a playbook, as they are written. What differs there becomes a
- * *cause*, and enters the *spread* of `causes.ts`.
+ * Compares the two sides of a *row*, which is one place of a playbook, as they are written. Both sides of a row have
+ * the same text, but they may still differ in what they load or inherit: the `vars` and hosts of a play, the defaults
+ * of a role, or a file of `include_vars`. Each such difference becomes a *cause*, which `reach.ts` follows to the tasks
+ * that read it.
  */
-import type { Stop } from '../../../analysis/catalog/stops.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import type { Step } from '../../../analysis/traces/steps.js';
@@ -11,7 +12,7 @@ import { findChangedInMaps } from '../../plays/changed-names.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import type { Edits } from './edits.js';
 import { listGivenMaps } from './given-variables.js';
-import type { Row } from './align-stops.js';
+import { type Row, stepsOfRow } from './align-stops.js';
 import { playHosts } from '../../../analysis/catalog/words.js';
 import { noCauses, type Causes, type Spread } from './causes.js';
 import { courseOfRun, roleParameters, wordOfRole } from '../../../analysis/catalog/step-reads.js';
@@ -19,10 +20,13 @@ import { listDefinitions, listLoadedPaths } from '../../../analysis/catalog/step
 import { patternOf } from '../../../analysis/playbooks/model.js';
 import { liesIn } from '../../../ansible/files/path-kind.js';
 import type { PlayCauses } from './play-causes.js';
+import { hostsOfRuns } from './play-runs.js';
+import { isPaired, latestOf } from '../../plays/pair-plays.js';
 
 /** What the search for the reached rows of one playbook has found so far. */
-export interface Search {
+export interface ReachSearch {
   readonly edits: Edits;
+  /** The variables and other words that each cause may change. */
   readonly spread: Spread;
   readonly inPlays: PlayCauses;
 }
@@ -31,55 +35,54 @@ export interface Search {
 export const hostPatterns = 'host patterns';
 
 /** True if the row itself is edited. The variables and hosts in which it differs are added to the spread. */
-export function compareRow(
-  sides: Both<PlaySide>,
-  search: Search,
-  { old, new: current }: Row,
-): boolean {
+export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row): boolean {
   const { edits, spread } = search;
-  if (old === undefined || current === undefined) {
-    const step = (old ?? current)?.step;
-    const listMaps = (stop: Stop | undefined): readonly MapNode[] =>
-      stop ? listDefinitions(stop.step) : [];
-    if (step?.kind === 'play') addChanged(search, step, mapBoth({ old, new: current }, listMaps));
+  if (!isPaired(row)) {
+    const { step } = latestOf(row);
+    if (step.kind === 'play')
+      addChanged(
+        search,
+        step,
+        mapBoth(row, (stop) => (stop ? listDefinitions(step) : [])),
+      );
     return true;
   }
-  if (current.kind !== 'step') return current.kind === 'components' && edits.changesServices;
-  const { kind, task, use, run } = current.step;
-  const steps = { old: old.step, new: current.step };
-  // Some versions of Ansible show the `vars` of a role to the whole play.
+  const steps = stepsOfRow(row);
+  if (steps === undefined) return row.new.kind === 'components' && edits.changesServices;
+  const { kind, task, use, run } = steps.new;
+  // The given variables count for the whole play, since some versions of Ansible show it the `vars` of a role.
   const ofGiven = addChanged(search, itemAt(run.steps, 0), mapBoth(steps, listGivenMaps));
   // They also decide whether two entries of a role are equal, so that it runs only once.
   if (kind === 'role')
     for (const word of [roleParameters, wordOfRole(steps.new)]) spread.addWord(word, ofGiven);
   if (kind !== 'play' && kind !== 'role' && task?.action !== 'include_vars') return false;
-  const [maps, loaded] = [mapBoth(steps, listDefinitions), mapBoth(steps, listLoadedPaths)];
+  const maps = mapBoth(steps, listDefinitions);
+  const loaded = mapBoth(steps, listLoadedPaths);
   addChanged(search, steps.new, maps);
   if (kind === 'play' && comparePlay(search, steps)) return true;
-  const paths = mapBoth(loaded, ({ all }, key) =>
+  const loadedFiles = mapBoth(loaded, ({ all }, key) =>
     all
       .filter((path) => path !== steps[key].play.node.source.path)
       .map(sides[key].identify)
       .join(),
   );
-  const isRead = (path: string): boolean =>
+  if (loadedFiles.old !== loadedFiles.new) return true;
+  // An edited file counts as a whole if its variables were not compared by name above, or if it is the role's `meta`.
+  const isLoadedAsWhole = (path: string): boolean =>
     loaded.new.holds.includes(path) ||
     (loaded.new.all.includes(path) && !maps.new.some(({ source }) => source.path === path));
-  return (
-    paths.old !== paths.new ||
-    edits.files.some(
-      (file) =>
-        isRead(file.paths.new) ||
-        (kind === 'role' &&
-          file.role === use?.role.path &&
-          liesIn(sides.new.inventory, file.paths.new, 'meta')),
-    )
+  return edits.files.some(
+    ({ paths, role }) =>
+      isLoadedAsWhole(paths.new) ||
+      (kind === 'role' &&
+        role === use?.role.path &&
+        liesIn(sides.new.inventory, paths.new, 'meta')),
   );
 }
 
 /** Adds the variables in which two maps at the same index differ, as set by `owner`. Returns their causes. */
 function addChanged(
-  { spread, inPlays }: Search,
+  { spread, inPlays }: ReachSearch,
   owner: Step,
   maps: Both<readonly MapNode[]>,
 ): Causes {
@@ -97,19 +100,24 @@ function addChanged(
   return causes;
 }
 
-function comparePlay({ edits: { origins, plays }, spread }: Search, steps: Both<Step>): boolean {
-  const all = mapBoth(steps, ({ run }) => run.listHosts());
+/**
+ * Adds the causes for a play with other hosts or another name. True if it uses an edited file that may affect all its
+ * tasks.
+ */
+function comparePlay(
+  { edits: { origins, plays }, spread }: ReachSearch,
+  { old, new: current }: Both<Step>,
+): boolean {
+  const addWord = (word: string, name: string): boolean =>
+    spread.addWord(word, origins.add({ kind: 'task', name }));
   const isMoved = (host: string): boolean =>
-    all.old.has(host) !== all.new.has(host) ||
-    steps.old.run.appliesTo(host) !== steps.new.run.appliesTo(host);
-  const hosts = new Set([...all.old, ...all.new].filter(isMoved));
-  const isRenamed = steps.old.play.name !== steps.new.play.name;
+    old.run.listHosts().has(host) !== current.run.listHosts().has(host) ||
+    old.run.appliesTo(host) !== current.run.appliesTo(host);
+  const hosts = new Set([...hostsOfRuns([old.run, current.run])].filter(isMoved));
   if (hosts.size > 0) spread.addWord(courseOfRun, origins.add({ kind: 'host', name: '', hosts }));
-  const hasOtherPattern = patternOf(steps.old.play) !== patternOf(steps.new.play);
-  if (hosts.size > 0 || hasOtherPattern)
-    spread.addWord(playHosts, origins.add({ kind: 'task', name: playHosts }));
-  if (hasOtherPattern) spread.addWord(hostPatterns, origins.add({ kind: 'task', name: playHosts }));
-  if (isRenamed)
-    spread.addWord('ansible_play_name', origins.add({ kind: 'task', name: 'ansible_play_name' }));
-  return plays.get(steps.old.play) === true || plays.get(steps.new.play) === true;
+  const hasOtherPattern = patternOf(old.play) !== patternOf(current.play);
+  if (hosts.size > 0 || hasOtherPattern) addWord(playHosts, playHosts);
+  if (hasOtherPattern) addWord(hostPatterns, playHosts);
+  if (old.play.name !== current.play.name) addWord('ansible_play_name', 'ansible_play_name');
+  return plays.get(old.play) === true || plays.get(current.play) === true;
 }

@@ -1,6 +1,9 @@
 /**
- * The hosts that `add_host` may create, and the later plays that select them. The inventory lacks such a host, so a
- * made-up one takes its place.
+ * Finds the hosts that `add_host` may create, and the later plays that select them. The inventory lacks such a host, so
+ * `diff` compares those plays for a made-up one.
+ *
+ *     - {hosts: localhost, tasks: [add_host: {name: "{{ vm.ip }}", groups: new_vms}]}
+ *     - {hosts: new_vms, roles: [base]}
  */
 import { stringsIn } from '../../../analysis/playbooks/fields.js';
 import { findLoop } from '../../../analysis/playbooks/tasks.js';
@@ -33,6 +36,7 @@ export function listCreatedBefore({ state, index, interpreter }: PlayRun): reado
     }));
 }
 
+/** The name of a created host or group, unless it has a template. */
 function fixedNameOf({ isOpen, patterns: [parts] }: Created): string | undefined {
   return !isOpen && parts?.length === 1 ? parts[0] : undefined;
 }
@@ -60,10 +64,11 @@ export function selectsCreated(run: PlayRun, { written }: CreatedHost): boolean 
           !inventory.hosts.has(name) &&
           inventory.membersOf(name).length === 0),
     );
-  const has = (term: string): boolean =>
+  const fitsTerm = (term: string): boolean =>
     term === 'all' ||
     written.some((created) => compileGlob(term)(fixedNameOf(created) ?? '')) ||
     [...reachableFrom([term], (name) => inventory.groups.get(name)?.children)].some(isCreated);
+  // The terms of `web:&eu:!old` are added, required and excluded.
   const { added, required, excluded } = run.listTerms();
-  return added.some(has) && required.every(has) && !excluded.some(has);
+  return added.some(fitsTerm) && required.every(fitsTerm) && !excluded.some(fitsTerm);
 }

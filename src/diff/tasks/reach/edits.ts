@@ -1,6 +1,7 @@
 /**
- * Finds the *causes* of a change before any play is followed: the changed variables, groups and files. Each is added to
- * the *spread*, which records the variables and other words that it may change in turn.
+ * Finds the *causes* of a change before any play is followed: the changed variables, groups and files. Each is given to
+ * the *words* by which a task may read it, such as the name of the variable or `group web`. The *spread* of `causes.ts`
+ * passes it on to the variables whose templates read these words.
  */
 import { courseOfRun } from '../../../analysis/catalog/step-reads.js';
 import { groupWord, anyGroup, playHosts } from '../../../analysis/catalog/words.js';
@@ -30,12 +31,15 @@ import {
   type Origins,
   type Readers,
   type Spread,
+  type Causes,
+  type Origin,
 } from './causes.js';
 import { isPlay, type FileUse } from '../../../analysis/file-users/file-users.js';
 import type { Change, SideKey } from '../../model/model.js';
-import { readInventory, type PlaySide } from '../../plays/play-side.js';
+import { readInventory, type PlaySide, existsOn, realPathOn } from '../../plays/play-side.js';
 import { listEditedGroups } from '../../plays/inline-variables.js';
 import { addFile } from './file-causes.js';
+import { entriesOf } from '../../../formats/yaml/look-up.js';
 
 export interface EditRequest {
   /** What the comparison of the inventories has found. */
@@ -47,7 +51,7 @@ export interface EditRequest {
 }
 
 export interface EditedFile extends FileUse {
-  /** Real paths. */
+  /** The real paths. A side that lacks a file of `group_vars` or `host_vars` has an empty one. */
   readonly paths: Both<string>;
   readonly name: string;
   /** The hosts that the file may reach, through a play or through the inventory. */
@@ -75,6 +79,7 @@ export interface Edits {
    * can.
    */
   readonly plays: ReadonlyMap<Play, boolean>;
+  /** True if the inventory changes in more than variables, which may affect the services of a typed inventory. */
   readonly changesServices: boolean;
 }
 
@@ -82,60 +87,68 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
   const { changes } = request;
   const files = listEditedFiles(sides, request);
   const origins = createOrigins();
-  const readers = [sides.old, sides.new].map((side) => indexInventory(side, files.length > 0));
+  const readers = sideKeys.map((key) => indexInventory(sides[key], files.length > 0));
   const spread = createSpread(origins, readers);
-  const [hosts, plays] = [new Set<string>(), new Map<Play, boolean>()];
-  const forHosts = (kind: 'variable' | 'host', name: string, own: ReadonlySet<string>): bigint => {
-    for (const host of own) hosts.add(host);
-    return origins.add({ kind, name, hosts: own });
+  const hosts = new Set<string>();
+  const plays = new Map<Play, boolean>();
+  const addForHosts = (origin: Origin): Causes => {
+    for (const host of origin.hosts ?? []) hosts.add(host);
+    return origins.add(origin);
   };
   const variables = findChangedVariables(sides, request);
-  for (const [name, own] of variables) spread.addVariable(name, forHosts('variable', name, own));
-  const { groups, moved } = compareGroups(sides, changes);
-  for (const name of groups)
+  for (const [name, ofVariable] of variables)
+    spread.addVariable(name, addForHosts({ kind: 'variable', name, hosts: ofVariable }));
+  const changesServices = changes.some(({ subject }) => subject !== 'variable');
+  // The hosts that may run other tasks altogether. An option of the inventory may change anything.
+  const moved = new Set(
+    changes.some(({ subject }) => subject === 'option') ? sides.new.inventory.listHosts() : [],
+  );
+  for (const name of changesServices ? findChangedGroups(sides, moved) : [])
     for (const word of [groupWord(name), anyGroup, playHosts, 'hostvars'])
       spread.addWord(word, origins.widen(origins.add({ kind: 'group', name })));
+  // An unreadable file that hides no known variable has nothing to follow.
   for (const file of files.filter(({ hidden }) => hidden?.length !== 0)) {
+    const origin: Origin = { kind: 'file', name: file.name };
     const reachesAll = reachesAllTasks(sides, file);
     if (changesSetting(sides, file, /^ansible_managed.*/gm))
-      spread.addWord('ansible_managed', origins.add({ kind: 'file', name: file.name }));
+      spread.addWord('ansible_managed', origins.add(origin));
     else if (file.kind === 'settings' && !reachesAll) continue;
     addFile(sides, origins, spread, file);
     for (const play of file.users.filter(isPlay))
       plays.set(play, reachesAll || plays.get(play) === true);
-    if (reachesAll)
-      spread.addWord('hostvars', origins.widen(origins.add({ kind: 'file', name: file.name })));
-    if (!file.users.every(isPlay) && (reachesAll || file.kind === 'content'))
+    if (reachesAll) spread.addWord('hostvars', origins.widen(origins.add(origin)));
+    const isUsedByInventory = !file.users.every(isPlay);
+    if (isUsedByInventory && (reachesAll || file.kind === 'content'))
       for (const host of file.listHosts()) (reachesAll ? moved : hosts).add(host);
   }
-  if (moved.size > 0) spread.addWord(courseOfRun, forHosts('host', '', moved));
-
-  const changesServices = changes.some(({ subject }) => subject !== 'variable');
+  if (moved.size > 0)
+    spread.addWord(courseOfRun, addForHosts({ kind: 'host', name: '', hosts: moved }));
+  const formerNames = new Map<string, string>();
+  for (const { subject, action, name, old } of changes)
+    if (subject === 'host' && action === 'renamed' && old?.name) formerNames.set(name, old.name);
   return {
     files,
     origins,
     readers,
     spread,
     hosts,
-    formerNames: new Map(
-      changes.flatMap(({ subject, action, name, old }) =>
-        subject === 'host' && action === 'renamed' && old?.name ? [[name, old.name] as const] : [],
-      ),
-    ),
+    formerNames,
     changedVariables: [...variables.keys()],
     plays,
     changesServices,
   };
 }
 
+/** The lines of `ansible.cfg` that may affect every task, such as `hash_behaviour = merge` or `roles_path = vendor`. */
+const generalSettings =
+  /^\w*(?:hash_|role|collections|jinja2|precedence|inject_facts|gathering|broken_cond).*/gm;
+
 /** Whether a changed path may affect every task, as a submodule, a link to a folder and some settings do. */
 function reachesAllTasks(sides: Both<PlaySide>, file: EditedFile): boolean {
   const isFolder = (key: SideKey): boolean =>
     file.paths[key] !== '' &&
     sides[key].inventory.files.system.kindOf(file.paths[key]) === 'folder';
-  const lines =
-    /^\w*(?:hash_|role|collections|jinja2|precedence|inject_facts|gathering|broken_cond).*/gm;
-  return isFolder('old') || isFolder('new') || changesSetting(sides, file, lines);
+  return sideKeys.some(isFolder) || changesSetting(sides, file, generalSettings);
 }
 
 function changesSetting(sides: Both<PlaySide>, { paths }: EditedFile, lines: RegExp): boolean {
@@ -150,7 +163,7 @@ function listEditedFiles(
   sides: Both<PlaySide>,
   { owners, files }: EditRequest,
 ): readonly EditedFile[] {
-  const ofOwners = owners
+  const varsFiles = owners
     .flatMap(({ paths }) => pairBy(paths, [(path, key) => sides[key].identify(path)]))
     .filter(
       (pair) =>
@@ -160,42 +173,46 @@ function listEditedFiles(
         ),
     )
     .map((pair) => mapBoth(pair, (path) => path ?? ''));
-  const exists = (file: ChangedFile, key: SideKey): boolean =>
-    file[key] !== '' && sides[key].inventory.files.system.kindOf(file[key]) !== undefined;
-  return [...files, ...ofOwners].flatMap((file): EditedFile | [] => {
-    const own = exists(file, 'new') ? 'new' : 'old';
-    const reaches = findReaches(sides, file, own).filter(
+  return [...files, ...varsFiles].flatMap((file): EditedFile | [] => {
+    const latest = existsOn(sides.new, file.new) ? 'new' : 'old';
+    // With `--playbook`, the uses in other playbooks do not count.
+    const uses = findReaches(sides, file, latest).filter(
       ({ plays, key }) => plays === sides[key].plays(),
     );
-    const [first] = reaches;
-    if (first === undefined) return [];
-    const paths = mapBoth(
-      file,
-      (path, key) => path && sides[key].inventory.files.system.realPath(path),
-    );
-    // A file counts as content if a task may read its text, although a play loads it too.
-    const { kind } = findDirectUse(first.plays.project, paths[own]) ?? first;
-    const maps = [kind, first.kind].includes('variables')
-      ? sideKeys.flatMap((key) => (exists(file, key) ? [readVariables(sides[key], file[key])] : []))
-      : [];
+    const [use] = uses;
+    if (use === undefined) return [];
+    const paths = mapBoth(file, (path, key) => path && realPathOn(sides[key], path));
+    // The `kind` of a use is `content` if a task may read the text of the file, even if a play loads it too.
+    const isLoaded =
+      use.kind === 'variables' ||
+      findDirectUse(use.plays.project, paths[latest])?.kind === 'variables';
+    const maps = sideKeys
+      .filter((key) => isLoaded && existsOn(sides[key], file[key]))
+      .map((key) => readVariables(sides[key], file[key]));
     return {
-      kind: first.kind,
-      role: first.role,
-      computedNamers: first.computedNamers,
-      users: reaches.flatMap(({ users }) => users),
+      ...use,
+      users: uses.flatMap(({ users }) => users),
       paths,
-      name: displayName(sides.new.inventory.files.system, file[own]),
+      name: displayName(sides.new.inventory.files.system, file[latest]),
       listHosts: once(() =>
-        reaches.flatMap(({ users, key, plays }) =>
+        uses.flatMap(({ users, key, plays }) =>
           users.flatMap((user) => listReachedHosts(sides[key], plays, user)),
         ),
       ),
       hasVariables: maps.length > 0,
       hidden: maps.includes(undefined)
-        ? maps.flatMap((one) => one ?? []).flatMap(({ entries }) => entries.map(({ key }) => key))
+        ? maps
+            .flat()
+            .flatMap(entriesOf)
+            .map(({ key }) => key)
         : undefined,
     };
   });
+}
+
+/** The variable that a change of the inventory is about, with its old name if it is renamed. Empty for any other change. */
+export function listVariableNames({ subject, keys, old }: Change): readonly string[] {
+  return subject === 'variable' ? [keys[0], old?.name].filter((name) => name !== undefined) : [];
 }
 
 /** Maps the name of each changed variable to the hosts that may see another value. */
@@ -206,29 +223,24 @@ function findChangedVariables(
   const variables = new Map<string, Set<string>>();
   const all = sides.new.inventory.listHosts();
   const add = (name: string, hosts: readonly string[]): void => {
-    const own = memo(variables, name, () => new Set());
-    for (const host of hosts) own.add(host);
-    if (own.size >= all.length) own.add('localhost').add(otherHost);
+    const seenBy = memo(variables, name, () => new Set());
+    for (const host of hosts) seenBy.add(host);
+    // What all hosts get, the implicit `localhost` and a made-up host get too.
+    if (seenBy.size >= all.length) seenBy.add('localhost').add(otherHost);
   };
-  for (const {
-    subject,
-    keys: [key],
-    old,
-    hosts = [],
-  } of changes)
-    if (subject === 'variable')
-      for (const name of [key ?? [], old?.name ?? []].flat())
-        for (const own of new Set([
-          name,
-          sides.old.plays().nameInAnsible(name),
-          sides.new.plays().nameInAnsible(name),
-        ]))
-          add(own, hosts);
+  // A typed inventory may give Ansible a variable under another name.
+  for (const change of changes)
+    for (const name of listVariableNames(change))
+      for (const spelling of new Set([
+        name,
+        ...sideKeys.map((key) => sides[key].plays().nameInAnsible(name)),
+      ]))
+        add(spelling, change.hosts ?? []);
   for (const { kind, owner, paths } of owners) {
-    const read = readInventory(sides.new);
-    const members = read.groups.has(owner) ? read.membersOf(owner) : [];
-    const maps = mapBoth(paths, (own, key) =>
-      own.flatMap((path) => readVariables(sides[key], path) ?? []),
+    const inventory = readInventory(sides.new);
+    const members = inventory.groups.has(owner) ? inventory.membersOf(owner) : [];
+    const maps = mapBoth(paths, (ofSide, key) =>
+      ofSide.flatMap((path) => readVariables(sides[key], path) ?? []),
     );
     for (const name of findChangedInMaps(maps)) add(name, kind === 'host_vars' ? [owner] : members);
   }
@@ -243,35 +255,34 @@ function findChangedVariables(
   return variables;
 }
 
+/** The variables of `-e`. */
 function listExtraMaps(side: PlaySide): readonly MapNode[] {
-  return listExtraVars(side.inventory.files).flatMap((one) =>
-    typeof one === 'string' ? (readVariables(side, one) ?? []) : one,
+  return listExtraVars(side.inventory.files).flatMap((extra) =>
+    typeof extra === 'string' ? (readVariables(side, extra) ?? []) : extra,
   );
 }
 
-/** The groups with other members, and the hosts that have joined or left one. An option may change anything. */
-function compareGroups(
-  sides: Both<PlaySide>,
-  changes: readonly Change[],
-): { readonly groups: readonly string[]; readonly moved: Set<string> } {
-  const moved = new Set(
-    changes.some(({ subject }) => subject === 'option') ? sides.new.inventory.listHosts() : [],
-  );
-  if (changes.every(({ subject }) => subject === 'variable')) return { groups: [], moved };
-  const read = mapBoth(sides, readInventory);
-  const groups = [...new Set(['all', ...read.old.groups.keys(), ...read.new.groups.keys()])].filter(
-    (group) => {
-      const lists = mapBoth(read, (own) =>
-        own.groups.has(group) ? own.membersOf(group) : undefined,
-      );
-      if (lists.old?.join() === lists.new?.join()) return false;
-      const { old, new: current } = mapBoth(lists, (own) => new Set(own));
-      for (const host of [...old, ...current])
-        if (old.has(host) !== current.has(host)) moved.add(host);
-      return true;
-    },
-  );
-  return { groups, moved };
+/**
+ * The groups with other members, or with their members in another order. Adds the hosts that join or leave one to
+ * `moved`.
+ */
+function findChangedGroups(sides: Both<PlaySide>, moved: Set<string>): readonly string[] {
+  const inventories = mapBoth(sides, readInventory);
+  const groups = new Set([
+    'all',
+    ...inventories.old.groups.keys(),
+    ...inventories.new.groups.keys(),
+  ]);
+  return [...groups].filter((group) => {
+    const members = mapBoth(inventories, (inventory) =>
+      inventory.groups.has(group) ? inventory.membersOf(group) : undefined,
+    );
+    if (members.old?.join() === members.new?.join()) return false;
+    const { old, new: current } = mapBoth(members, (hosts) => new Set(hosts));
+    for (const host of [...old, ...current])
+      if (old.has(host) !== current.has(host)) moved.add(host);
+    return true;
+  });
 }
 
 /**
@@ -289,8 +300,8 @@ function indexInventory(side: PlaySide, namesFiles: boolean): Readers {
       files.readIf(path, (text) => !isVaultText(text) && (namesFiles || isTemplated(text))),
     )
     .flatMap((path) => readVariables(side, path) ?? []);
-  const all = [...ofFiles, ...listExtraMaps(side)].flatMap(
-    ({ entries }): readonly Pick<Entry, 'key' | 'value'>[] => entries,
+  const all: Pick<Entry, 'key' | 'value'>[] = [...ofFiles, ...listExtraMaps(side)].flatMap(
+    entriesOf,
   );
   // Hosts share most values, each under the same name.
   const names = new Map<Node, string>();

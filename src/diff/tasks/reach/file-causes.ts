@@ -1,4 +1,11 @@
-/** Gives a changed file the words by which a task may read it: its path, and the computed names and folders that may lead to it. */
+/**
+ * Makes a changed file a cause for the tasks that may read it. Each way to read it is a *word*, to which the cause is
+ * added. For `roles/web/files/keys/ann.pub`, these are:
+ *
+ * - its path, for `src: keys/ann.pub`;
+ * - *near* words, for a computed name such as `keys/{{ item }}.pub` in the same role;
+ * - *far* words, for a computed name that may lead there from another role.
+ */
 import { dirname, join } from 'node:path';
 import { listComputedWords, type Distance } from '../../../analysis/catalog/computed-files.js';
 import { folderWord, wordOfPath } from '../../../analysis/catalog/words.js';
@@ -6,7 +13,7 @@ import { listLinkedPaths } from '../../../analysis/file-users/linked-paths.js';
 import type { FileUse } from '../../../analysis/file-users/loaded-places.js';
 import type { Project } from '../../../analysis/playbooks/model.js';
 import { isWithin } from '../../../base/source/relative-path.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import { type Both, sideKeys } from '../../model/both.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import type { Origins, Spread } from './causes.js';
 
@@ -28,6 +35,7 @@ export function addFile(
   const { plays, identify } = sides.new;
   const path = paths.new || paths.old;
   const folders = dirname(identify(path)).split('/');
+  // Ansible looks for a relative name in roles, in `files` and `templates`, and beside the playbook.
   const isSearched =
     role !== undefined ||
     folders.some((folder) => /^(?:files|templates|\.)$/.test(folder)) ||
@@ -35,14 +43,17 @@ export function addFile(
   const aliases = listAliases(sides, paths);
   const listWords = (distance: Distance): readonly string[] =>
     aliases.flatMap((alias) => listComputedWords(distance, alias));
-  for (const word of isSearched ? listWords('near') : listEntrances(plays().project, folders))
+  for (const word of isSearched ? listWords('near') : listFolderWords(plays().project, folders))
     spread.addWord(word, origins.add({ kind: 'near file', name, role }));
   for (const word of role === undefined ? [] : listWords('far'))
     spread.addWord(word, origins.add({ kind: 'far file', name }));
 }
 
-/** The words of those `folders` of a path with which a name may start: the ones beside or above a playbook or an inventory. */
-function listEntrances(project: Project, folders: readonly string[]): readonly string[] {
+/**
+ * For a file in a folder that Ansible does not search: the words of those `folders` of its path with which a relative
+ * name may start. They are the ones beside or above a playbook or an inventory.
+ */
+function listFolderWords(project: Project, folders: readonly string[]): readonly string[] {
   const starts = [
     project.root,
     ...project.inventoryFolders,
@@ -58,9 +69,10 @@ function listEntrances(project: Project, folders: readonly string[]): readonly s
 
 /** The paths of a file on both sides, with those that symbolic links give it. */
 function listAliases(sides: Both<PlaySide>, paths: Both<string>): readonly string[] {
-  const { old, new: current } = mapBoth(paths, (path, key) => {
+  const aliases = sideKeys.flatMap((key) => {
+    const path = paths[key];
     const { files, root } = sides[key].plays().project;
     return path === '' ? [] : [path, ...listLinkedPaths(files.all, root, path)];
   });
-  return [...new Set([...old, ...current])];
+  return [...new Set(aliases)];
 }

@@ -1,6 +1,9 @@
 /**
- * The variables that a role entry, an include or a block gives to the tasks inside it. An edit of one leaves those tasks
- * in their rows, and reaches only those that read it.
+ * Finds the variables that the entry of a role, an include or a block *gives* to the tasks inside it. They are compared
+ * by name, so an edit of `port` reaches only the tasks that read it, and not all tasks of the role:
+ *
+ *     roles:
+ *       - {role: web, port: 81, vars: {user: www}}
  */
 import { listWritten } from '../../../analysis/catalog/step-reads.js';
 import { listParameters } from '../../../analysis/playbooks/roles.js';
@@ -9,7 +12,10 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
 
-/** `given` has the `vars` of a node and then its parameters, also if they are empty. */
+/**
+ * Splits a node into the variables that it gives and the rest. For a map, `given` always has two maps: its `vars`, and
+ * its parameters.
+ */
 export const splitGiven = oncePerObject(
   (node: Node): { readonly given: readonly MapNode[]; readonly rest: Node } => {
     if (node.kind !== 'map') return { given: [], rest: node };
@@ -28,7 +34,10 @@ export const splitGiven = oncePerObject(
   },
 );
 
-/** What a step is given, outermost first. The lists of two steps in one row have the same order. */
+/**
+ * All variables that a step is given, outermost first. Two steps that are lined up have corresponding maps at each
+ * index.
+ */
 export const listGivenMaps: (step: Step) => readonly MapNode[] = oncePerObject((step: Step) => [
   ...(step.parent ? listGivenMaps(step.parent) : []),
   ...listWritten(step).flatMap((node) => splitGiven(node).given),

@@ -1,10 +1,11 @@
 /**
- * A file of variables that one side cannot read *hides* the values that the other side sets in it. One entry names that
- * file and its hosts, and stands for every difference that such a value may cause.
+ * Handles a changed file of variables that one side cannot read, such as `group_vars/all.yml` after it was encrypted.
+ * The file *hides* the values that the other side sets in it, so every task that reads one would seem to change. Such
+ * tasks are not evaluated. One entry of the review names the file and its hosts, and stands for them.
  */
 import { isPlay } from '../../../analysis/file-users/file-users.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
-import type { Row } from './align-stops.js';
+import { type Row, stepsOfRow } from './align-stops.js';
 import type { Causes } from './causes.js';
 import type { Edits } from './edits.js';
 
@@ -12,9 +13,9 @@ export interface HiddenFiles {
   /** Finds the name of a file that hides one of the variables among the causes. */
   readonly findFile: (causes: Causes) => string | undefined;
   /**
-   * Whether the entry of such a file stands for a row on a host, so that the row is not evaluated. Any host may read
-   * the values of the inventory, but only some those of a play. A row that only one side has is evaluated, since its call may have moved,
-   * and so is a role or file that was not read.
+   * Whether the entry of such a file stands for a row, that is, one task of a playbook, on a host. Any host may read
+   * the values of the inventory, but only the hosts of a play read those of that play. It never stands for a task that
+   * only one side has, since its call may have moved, nor for a role or file that was not read.
    */
   readonly covers: (row: Row, host: string, causes: Causes) => boolean;
 }
@@ -39,8 +40,7 @@ export const openHiddenFiles = oncePerObject(({ files, origins }: Edits): Hidden
     findFile: (causes) => listFiles(causes)[0]?.name,
     covers: (row, host, causes) =>
       hidingFiles.length > 0 &&
-      row.old?.kind === 'step' &&
-      row.new?.kind === 'step' &&
+      stepsOfRow(row) !== undefined &&
       listFiles(causes).some(({ isOfInventory, hosts }) => isOfInventory || hosts().has(host)),
   };
 });

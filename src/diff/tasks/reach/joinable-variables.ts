@@ -1,7 +1,13 @@
-/** Finds the changed variables that count for every host of a playbook, because a task may put any host into a group that sets them. */
+/**
+ * Finds the changed variables that any host of a playbook may get, because a task may put it into a group that sets
+ * them. After this task, a change in `group_vars/os_Debian.yml` counts for every host:
+ *
+ *     - group_by: {key: "os_{{ ansible_distribution }}"}
+ */
 import { canCreate } from '../../../analysis/playbooks/run-time.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import { listPlayRuns } from './play-runs.js';
 
 /** It may select too many of the names, but never too few. */
 export function selectJoinable(
@@ -9,14 +15,19 @@ export function selectJoinable(
   { stops, standIn }: PlaybookPair,
 ): readonly string[] {
   if (standIn !== undefined || names.length === 0) return names;
-  const sides = [stops.old, stops.new].map((ofSide) => [
-    ...new Set(ofSide.map(({ step }) => step.run)),
-  ]);
+  const sides = [stops.old, stops.new].map(listPlayRuns);
+  // The `group_by` and `add_host` tasks.
   const joins = sides.flat().flatMap((run) => run.joins);
   if (joins.length === 0) return [];
-  if (joins.some(({ step }) => step.run.interpreter.hosts.world)) return names;
-  // `add_host` may create a host, and a new parent changes which of a host's own groups wins.
-  if (joins.some(({ isShared, listLinks }) => isShared || listLinks)) return names;
+  // Any name may count if the hosts are not known (`world`), if `add_host` may create a host (`isShared`), or if a
+  // group gets a new parent (`listLinks`), which changes which of a host's groups wins.
+  if (
+    joins.some(
+      ({ step, isShared, listLinks }) =>
+        step.run.interpreter.hosts.world !== undefined || isShared || listLinks,
+    )
+  )
+    return names;
   const keys = joins.flatMap(({ written }) => written);
   // A host that joins any group loses the values of `ungrouped`.
   const mayJoin = (group: string): boolean =>

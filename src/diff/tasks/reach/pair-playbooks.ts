@@ -1,4 +1,8 @@
-/** Pairs the playbooks of both sides, and leaves out those that no edit can reach. */
+/**
+ * Pairs each playbook of the old side with its version on the new side, and leaves out those that no edit can reach.
+ * Further pairs stand for the services of a typed inventory, and for the edited plays that select no host of the
+ * inventory.
+ */
 import { openCatalog, isDeploy, type Catalog } from '../../../analysis/catalog/catalog.js';
 import { listAssignedServices, writerOf } from '../../../analysis/catalog/services.js';
 import { patternOf, type Project, type Play } from '../../../analysis/playbooks/model.js';
@@ -15,13 +19,12 @@ import { listCreated } from '../../../analysis/playbooks/run-time.js';
 import { listDistinctScopes, keyOfFiles } from '../../../analysis/playbooks/scope-files.js';
 import { hasWord } from '../../../analysis/playbooks/word-search.js';
 import { addIfImplicit } from '../../../ansible/ordinary/implicit-localhost.js';
-import { itemAt } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import { mapBoth, type Both, sideKeys } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
-import { pairPlays, pairBy } from '../../plays/pair-plays.js';
-import { targetsLocalhost, type PlaySide } from '../../plays/play-side.js';
+import { pairPlays, pairBy, latestOf, listPresent } from '../../plays/pair-plays.js';
+import { targetsLocalhost, type PlaySide, areHostsKnown } from '../../plays/play-side.js';
 import { listCreatedBefore, selectsCreated } from './created-hosts.js';
 import type { Edits } from './edits.js';
 import {
@@ -32,6 +35,8 @@ import {
   type Words,
 } from '../../../analysis/catalog/words.js';
 import { appliesTo, openPlays } from '../../../analysis/traces/open-plays.js';
+import { hostsOfRuns } from './play-runs.js';
+import { titleOfPlay } from './align-stops.js';
 
 /**
  * The two sides of what is compared as one sequence: a playbook, all playbooks that the user has named, or a service.
@@ -47,11 +52,12 @@ export interface PlaybookPair {
 
 const question = { isCompared: true };
 
-/** The implicit `localhost` gets its variables if a play needs them. */
+/**
+ * A catalog says what each task does on each host. If a play names `localhost`, the catalogs have that host even if the
+ * inventory lacks it.
+ */
 export function openCatalogs(sides: Both<PlaySide>): Both<Catalog> {
-  const isLocal = [sides.old, sides.new].some((side) =>
-    side.plays().project.plays.some(targetsLocalhost),
-  );
+  const isLocal = sideKeys.some((key) => sides[key].plays().project.plays.some(targetsLocalhost));
   return mapBoth(sides, (side) =>
     isLocal ? openWithLocalhost(side) : openCatalog(side.plays(), question),
   );
@@ -74,87 +80,83 @@ export function* pairPlaybooks(
   edits: Edits,
   skips: boolean,
 ): Generator<PlaybookPair> {
-  const isReached = mapBoth(catalogs, ({ plays }) => createPlayTest(plays.project, edits));
+  const isReached = createPlayTest(catalogs.new.plays.project, edits);
   const played = new Map<Play, PlayRun[]>();
   for (const pair of pairPlanned(sides, catalogs)) {
-    const isLone = pair.old.length !== pair.new.length;
-    if (
+    const isUnaffected =
       skips &&
-      !isLone &&
-      !pair.new.some(isReached.new) &&
-      !pair.old.some(({ play }) => edits.plays.has(play)) &&
-      !pair.old.some((one) => hasEditedHost(one, edits))
-    )
-      continue;
-    const runs = mapBoth(pair, (planned) =>
-      planned.map((one) => one.run()).filter(({ steps }) => steps.length > 0),
+      pair.old.length === pair.new.length &&
+      !pair.new.some(isReached) &&
+      !pair.old.some((planned) => edits.plays.has(planned.play) || hasEditedHost(planned, edits));
+    if (isUnaffected) continue;
+    const runs = mapBoth(pair, (plays) =>
+      plays.map((planned) => planned.run()).filter(({ steps }) => steps.length > 0),
     );
     for (const run of [...runs.old, ...runs.new]) memo(played, run.play, () => []).push(run);
-    const hosts = [...new Set([...runs.new, ...runs.old].flatMap((run) => [...run.listHosts()]))];
+    const hosts = [...hostsOfRuns([...runs.new, ...runs.old])];
     yield { catalogs, hosts, stops: mapBoth(runs, (ofSide) => ofSide.flatMap(listStops)) };
   }
   yield pairComponents(sides);
-  yield* pairPlaysWithoutHosts(sides, edits, played);
-  // The stand-ins of an inventory that is not known cover the created hosts.
-  if (!sides.new.inventory.unknownHosts) yield* pairForCreatedHosts(sides, edits, played);
+  yield* pairForMadeUpHosts(sides, edits, played);
 }
 
 /**
- * Pairs the plays that use an edited file once more, for each host that `add_host` creates before them. A play that
- * selects no host of the inventory has been followed for the other host already.
+ * Pairs the plays that use an edited file for a made-up host, `otherHost`: first those that no host runs, and then
+ * those that select a host which an earlier `add_host` creates. `played` has the runs of the plays that have hosts.
  */
-function* pairForCreatedHosts(
+function* pairForMadeUpHosts(
   sides: Both<PlaySide>,
   edits: Edits,
   played: ReadonlyMap<Play, readonly PlayRun[]>,
 ): Generator<PlaybookPair> {
-  for (const pair of pairPlays(sides, (play) => !isDeploy(play))) {
+  const pairs = pairPlays(sides, (play) => !isDeploy(play));
+  const toPair = (
+    plays: Both<Play | undefined>,
+    groups: readonly string[],
+    standIn: string,
+  ): PlaybookPair => {
+    const catalogs = mapBoth(sides, openWithLocalhost);
+    const stops = mapBoth(plays, (play, key) =>
+      play ? listStops(runWithStandIn(catalogs[key], play, groups)) : [],
+    );
+    return { catalogs, stops, hosts: [otherHost], standIn };
+  };
+  // In an inventory with no host at all, a changed variable counts too, since nothing else would show it.
+  const reachesAll =
+    edits.changedVariables.length > 0 &&
+    sideKeys.every((key) => sides[key].inventory.listHosts().length === 0);
+  for (const pair of pairs) {
+    const plays = listPresent(pair);
+    const hasHosts = plays.some((play) => played.has(play));
+    if (hasHosts || !(reachesAll || plays.some((play) => edits.plays.has(play)))) continue;
+    const latest = latestOf(pair);
+    const groups = listGroupsOfPlay(openWithLocalhost(sides[pair.new ? 'new' : 'old']), latest);
+    yield toPair(pair, groups, patternOf(latest));
+  }
+  // If the hosts of the inventory are made up too, they cover the created ones.
+  for (const pair of areHostsKnown(sides.new) ? pairs : []) {
     const runs = mapBoth(pair, (play) => (play && played.get(play)) ?? []);
     const all = [...runs.old, ...runs.new];
     if (!all.some(({ play }) => edits.plays.has(play))) continue;
+    // A run that has `otherHost` has been compared for a made-up host already.
     const created = all.flatMap((run) =>
       run.listHosts().has(otherHost) ? [] : listCreatedBefore(run),
     );
     for (const [pattern, hosts] of groupedBy(created, ({ groups }) => groups.join(':&'))) {
-      const selecting = mapBoth(runs, (ofSide) =>
-        ofSide.find((run) => hosts.some((host) => selectsCreated(run, host))),
+      const selecting = mapBoth(
+        runs,
+        (ofSide) => ofSide.find((run) => hosts.some((host) => selectsCreated(run, host)))?.play,
       );
-      const { play } = selecting.new ?? selecting.old ?? {};
-      if (play === undefined) continue;
-      const catalogs = mapBoth(sides, openWithLocalhost);
-      const stops = mapBoth(selecting, (run, key) =>
-        run ? listStops(runWithStandIn(catalogs[key], run.play, hosts[0].groups)) : [],
-      );
-      yield { catalogs, stops, hosts: [otherHost], standIn: pattern || patternOf(play) };
+      const play = selecting.new ?? selecting.old;
+      if (play) yield toPair(selecting, hosts[0].groups, pattern || patternOf(play));
     }
   }
 }
 
 /**
- * Pairs the plays that no host runs, each for an imagined host, if they use an edited file. In an inventory with no host
- * at all, a changed variable counts too, since nothing else would show it.
+ * Gives the plays of each playbook on both sides. Playbooks are paired by their path, or else by the text of their
+ * plays, or else by the titles of these.
  */
-function* pairPlaysWithoutHosts(
-  sides: Both<PlaySide>,
-  edits: Edits,
-  played: ReadonlyMap<Play, unknown>,
-): Generator<PlaybookPair> {
-  const reachesAll =
-    edits.changedVariables.length > 0 &&
-    [sides.old, sides.new].every(({ inventory }) => inventory.listHosts().length === 0);
-  for (const pair of pairPlays(sides, (play) => !isDeploy(play))) {
-    const plays = [pair.new ?? [], pair.old ?? []].flat();
-    if (plays.some((play) => played.has(play))) continue;
-    if (!reachesAll && !plays.some((play) => edits.plays.has(play))) continue;
-    const [own, standIn] = [mapBoth(sides, openWithLocalhost), patternOf(itemAt(plays, 0))];
-    const groups = listGroupsOfPlay(own[pair.new ? 'new' : 'old'], itemAt(plays, 0));
-    const stops = mapBoth(pair, (play, key) =>
-      play ? listStops(runWithStandIn(own[key], play, groups)) : [],
-    );
-    yield { catalogs: own, stops, hosts: [otherHost], standIn };
-  }
-}
-
 function pairPlanned(
   sides: Both<PlaySide>,
   catalogs: Both<Catalog>,
@@ -166,13 +168,13 @@ function pairPlanned(
   const lists = mapBoth(catalogs, ({ planned }, key) => [
     ...groupedBy(
       planned.filter(({ play }) => !isDeploy(play)),
-      (one) => nameOf(one, key),
+      (play) => nameOf(play, key),
     ).values(),
   ]);
   const pairs = pairBy(lists, [
     ([first], key) => nameOf(first, key),
     (list) => list.map(({ play }) => keyOfValue(play.node)).join(),
-    (list) => list.map(({ play }) => `${play.name ?? ''} ${patternOf(play)}`).join(),
+    (list) => list.map(({ play }) => titleOfPlay(play)).join(),
   ]);
   return pairs.map((pair) => mapBoth(pair, (list) => list ?? []));
 }
@@ -182,11 +184,11 @@ function pairComponents(sides: Both<PlaySide>): PlaybookPair {
   const catalogs = mapBoth(sides, (side) => openCatalog(side.plays(), question));
   const hosts = [
     ...new Set(
-      [catalogs.new, catalogs.old].flatMap((one) => [...listAssignedServices(one).keys()]),
+      [catalogs.new, catalogs.old].flatMap((catalog) => [...listAssignedServices(catalog).keys()]),
     ),
   ];
-  const stops = mapBoth(catalogs, (one): readonly Stop[] =>
-    hosts.length === 0 ? [] : [{ kind: 'components', step: writerOf(one).step }],
+  const stops = mapBoth(catalogs, (catalog): readonly Stop[] =>
+    hosts.length === 0 ? [] : [{ kind: 'components', step: writerOf(catalog).step }],
   );
   return { catalogs, hosts, stops };
 }
@@ -196,33 +198,32 @@ function hasEditedHost(planned: PlannedPlay, { hosts }: Edits): boolean {
   return false;
 }
 
+/** Returns a function that says, without tracing a play, whether the change may reach it. */
 function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) => boolean {
   const { spread, origins, changedVariables } = edits;
+  /** Whether a host may see a change of another host in one of these words, as through `hostvars`. */
   const isFromOthers = (words: Words): boolean =>
     (spread.causesOf(words) & origins.fromOthers()) !== 0n;
-  const names = [...spread.variables].filter((name) => isFromOthers([name]));
+  const sharedNames = [...spread.variables].filter((name) => isFromOthers([name]));
   const movesHosts = spread.words.has(playHosts);
-  const readsOthers = createTextTest(
+  const mayReadOthers = createTextTest(
     project,
     (text) =>
       isFromOthers([
         ...wordsOfHosts(text),
         ...(text.includes('inventory_hostnames') ? [anyGroup] : []),
-      ]) || names.some((name) => hasWord(text, name)),
+      ]) || sharedNames.some((name) => hasWord(text, name)),
   );
-  const hasOthers = changedVariables.length > 0 || names.length > 0 || spread.words.has('hostvars');
-  const mayJoin = (play: Play): boolean =>
-    changedVariables.length > 0 && listCreated(project, [play]).length > 0;
+  const changesOthers =
+    changedVariables.length > 0 || sharedNames.length > 0 || spread.words.has('hostvars');
   return (planned) => {
     const { play } = planned;
-    if (edits.plays.has(play) || (play.service && edits.changesServices)) return true;
-    // The order of a group decides who is in `web[0]`, and who runs a task once.
-    return (
-      movesHosts ||
-      hasEditedHost(planned, edits) ||
-      mayJoin(play) ||
-      (hasOthers && readsOthers(play))
-    );
+    // The order of a group decides who is in `web[0]`, and who runs a task once, so a change of it reaches every play.
+    if (movesHosts || edits.plays.has(play) || (play.service && edits.changesServices)) return true;
+    if (hasEditedHost(planned, edits)) return true;
+    // With `group_by` or `add_host`, any host may get a changed variable.
+    if (changedVariables.length > 0 && listCreated(project, [play]).length > 0) return true;
+    return changesOthers && mayReadOthers(play);
   };
 }
 
@@ -231,7 +232,8 @@ export function createTextTest(
   project: Project,
   test: (text: string) => boolean,
 ): (play: Play) => boolean {
-  const [answers, ofScopes] = [new Map<string, boolean>(), new Map<unknown, boolean>()];
+  const answers = new Map<string, boolean>();
+  const ofScopes = new Map<unknown, boolean>();
   const hasText = (path: string): boolean => project.files.readIf(path, test) !== undefined;
   const passes = (path: string): boolean =>
     memo(answers, path, () => hasText(path) || wordsIn(project).listIncluded(path).some(hasText));

@@ -1,6 +1,10 @@
 /**
- * Only one play sees the variables of that play and its roles, and `hostvars` lacks them. Those of a private role are seen
- * only inside it, and by handlers. A change of such a variable goes no further, unless a task stores something that is made from it.
+ * Keeps a changed variable of a play or role from reaching the tasks that cannot see it. Only that play sees such a
+ * variable, and `hostvars` lacks it. A *private* role is one of `include_role` without `public: true`; only its own
+ * tasks and the handlers see its variables.
+ *
+ * A *cause* is one changed thing, here a variable. It leaves its play or role only if a task stores something that is
+ * made from it, as `set_fact` does.
  */
 import { isPrivateRole } from '../../../analysis/catalog/step-writes.js';
 import { listChain, type Step } from '../../../analysis/traces/steps.js';
@@ -12,7 +16,9 @@ export interface PlayCauses {
   readonly ofVariable: (step: Step, name: string) => Causes;
   /** Drops the causes that belong to other plays and to the private roles beside a step. */
   readonly seenAt: (step: Step, causes: Causes) => Causes;
-  /** The causes as a step passes them on. */
+  /**
+   * The causes that a step gives to what it sets. If that lasts beyond the play or private role, they count everywhere.
+   */
   readonly passedBy: (step: Step, causes: Causes) => Causes;
 }
 
@@ -22,12 +28,17 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
     if (old && current) newSteps.set(old.step, current.step);
   const onNewSide = (step: Step): Step => newSteps.get(step) ?? step;
   const startOf = (step: Step): Step => onNewSide(step.run.steps[0] ?? step);
-  /** By the start of a play or of a private role. Handlers see all causes of their play. */
-  const [forTasks, forHandlers] = [new Map<Step, Causes>(), new Map<Step, Causes>()];
-  const listSeen = (step: Step): readonly (Causes | undefined)[] =>
+  /** The causes that are seen below the start of each play or private role. */
+  const forTasks = new Map<Step, Causes>();
+  /** All causes of each play, by its start. */
+  const forHandlers = new Map<Step, Causes>();
+  const findSeen = (step: Step): Causes =>
     step.isHandler
-      ? [forHandlers.get(startOf(step))]
-      : [startOf(step), ...listChain(step).map(onNewSide)].map((outer) => forTasks.get(outer));
+      ? (forHandlers.get(startOf(step)) ?? noCauses)
+      : [startOf(step), ...listChain(step).map(onNewSide)].reduce(
+          (sum, outer) => sum | (forTasks.get(outer) ?? noCauses),
+          noCauses,
+        );
   return {
     ofVariable(step, name) {
       const cause = origins.add({ kind: 'variable', name, isOfPlay: step.kind !== 'task' });
@@ -39,12 +50,7 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
     },
     seenAt(step, causes) {
       const ofPlays = causes & origins.ofPlays();
-      if (ofPlays === noCauses) return causes;
-      const seen = listSeen(step).reduce<Causes>(
-        (sum, ofScope = noCauses) => sum | ofScope,
-        noCauses,
-      );
-      return causes & ~(ofPlays & ~seen);
+      return ofPlays === noCauses ? causes : causes & ~(ofPlays & ~findSeen(step));
     },
     passedBy(step, causes) {
       const freed = causes & origins.ofPlays();

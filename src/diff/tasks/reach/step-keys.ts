@@ -1,4 +1,8 @@
-/** Gives each step a number that is equal for steps with the same text in the same surroundings, on either side. */
+/**
+ * Gives each step of a playbook a number, by which the two sides of `diff` are lined up. Two steps get the same number
+ * if they have the same text in the same surroundings: the same file or role, below equal blocks and includes. A step
+ * is a task, or the start of a play, role or file.
+ */
 import { countEarlierRepeats } from '../../../analysis/host-files/trace-writers.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
@@ -16,10 +20,11 @@ import { splitGiven } from './given-variables.js';
 export type StepKey = (step: Step) => number;
 
 interface StepKeys {
+  /** Equal for equal YAML values. */
   readonly ofNode: (node: Node) => number;
-  /** The names of blocks and includes do not count. */
+  /** The key of a step, in which the names of blocks and includes do not count. */
   readonly withVariables: Both<StepKey>;
-  /** Nor do the variables that these and the entries of roles give. */
+  /** A looser key, which also ignores the variables that blocks, includes and the entries of roles give their tasks. */
   readonly withoutVariables: Both<StepKey>;
 }
 
@@ -27,7 +32,7 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
   const numbers = new Map<string, number>();
   const numberOf = (text: string): number => memo(numbers, text, () => numbers.size);
   const ofNode = oncePerObject((node: Node) => numberOf(keyOfValue(node)));
-  const openKey = ({ identify }: PlaySide, reduce: (node: Node) => Node): StepKey => {
+  const createKey = ({ identify }: PlaySide, strip: (node: Node) => Node): StepKey => {
     const places = new Map<string, string>();
     const keyOf: StepKey = oncePerObject((step: Step) => {
       const { kind, parent, path, use, play, isHandler, task } = step;
@@ -45,8 +50,8 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
           checkEntryPoint(step).length,
           countEarlierRepeats(step),
           isRepeated(step),
-          listWritten(step).map((node) => ofNode(reduce(node))),
-          // Any other task counts with its name and its own `vars`.
+          listWritten(step).map((node) => ofNode(strip(node))),
+          // A handler, and any task but an include, counts with its whole text, so also with its name and its `vars`.
           task && (isHandler || !isInclude(task)) && ofNode(step.node),
         ].join(' '),
       );
@@ -55,13 +60,14 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
   };
   return {
     ofNode,
-    withVariables: mapBoth(sides, (side) => openKey(side, withoutName)),
+    withVariables: mapBoth(sides, (side) => createKey(side, withoutName)),
     withoutVariables: mapBoth(sides, (side) =>
-      openKey(side, (node) => withoutName(splitGiven(node).rest)),
+      createKey(side, (node) => withoutName(splitGiven(node).rest)),
     ),
   };
 }
 
+/** A `name` with a template stays, since it is evaluated. */
 const withoutName = oncePerObject((node: Node): Node =>
   node.kind === 'map'
     ? {

@@ -1,6 +1,10 @@
 /**
- * Counts the work of a review, and says when the rest must be left out. Beyond the limit, only the rows next to an edit are
- * still compared, and each stage of the review stops within a reserve.
+ * Limits the time that `diff` spends on tasks. Work is counted in *units*, and not in seconds, so the same change
+ * always gives the same review. One unit is one simple call of a module on one host.
+ *
+ * Past the limit, only the tasks next to an edit are still compared. Each later *stage* of the review, such as the
+ * search for the other tasks that write a changed file, then has a small reserve. A *gate* is a review with
+ * `--fail-on`, and goes on much longer.
  */
 import type { Catalog } from '../../../analysis/catalog/catalog.js';
 import type { Call } from '../../../analysis/catalog/model.js';
@@ -8,15 +12,15 @@ import { isGuest, type Step } from '../../../analysis/traces/steps.js';
 import { effortOf } from '../../../analysis/host-files/effort.js';
 
 /**
- * `calls` limits the work for all hosts, and `guests` that for the stand-ins of groups and hosts which no play names.
- * A gate has two in place of `calls`: past `shown` it keeps only what may stop it, and past `gate` it gives up.
+ * - `calls`: the limit on the work for all hosts.
+ * - `guests`: the limit on the work for *guests*. If the hosts are not known, these are the made-up hosts for the
+ *   groups and hosts that no play names.
+ * - `shown`: a gate has passed the limit on calls, and keeps only the differences that may stop it.
+ * - `gate`: a gate gives up.
  */
 export type WorkLimit = 'calls' | 'guests' | 'shown' | 'gate';
 
-/**
- * The limit on calls, whose unit is one simple call. The lower one is for a user who has not asked for tasks, and is
- * worth about five seconds.
- */
+/** The limit on calls. The lower one is for a user who has not asked for tasks, and is worth about five seconds. */
 const maxCalls = { asked: 200_000, unasked: 15_000 };
 
 /** Each guest joins every play that reads its variables, so that their work grows with guests times plays. */
@@ -28,7 +32,10 @@ const shareOfInventory = 1 / 10;
 /** The *reserve*, as a part of the limit on calls. Each stage may take that much beyond the limit, to finish what the earlier ones have found. */
 const shareOfReserve = 1 / 4;
 
-/** The part of the limit that the search for doubts may take. The entry of the limit says much the same as they do. */
+/**
+ * The part of the limit for finding out whether equal calls may differ in a part that was not evaluated. It is small,
+ * since the entry for the exceeded limit also says only that tasks may change.
+ */
 const shareOfDoubts = 1 / 6;
 
 /** The work that all inventories of a review share. */
@@ -36,7 +43,7 @@ export interface ReviewWork {
   readonly limit: keyof typeof maxCalls;
   /** The work for one inventory past which a gate gives up. */
   readonly maxOfGate: number;
-  /** That of each inventory which has been compared so far. */
+  /** For each inventory that has been compared so far, a function that gives its work. */
   readonly spent: (() => number)[];
 }
 
@@ -44,7 +51,7 @@ export function startReviewWork(isAsked: boolean): ReviewWork {
   return { limit: isAsked ? 'asked' : 'unasked', maxOfGate: 2_000_000, spent: [] };
 }
 
-/** How many of each take about as much time and memory as a simple call. */
+/** How many of each take about as much time and memory as one unit. */
 const perUnit = {
   expressions: 10,
   reads: 14,
@@ -60,7 +67,7 @@ export interface WorkCounter extends Pick<ReviewWork, 'limit'> {
   readonly count: (call: Call, host: string) => void;
   /** Counts a step at which a host makes no call. */
   readonly countSkip: () => void;
-  /** Counts the places of a playbook that were traced and lined up, whichever hosts get there. */
+  /** Counts the tasks and other places of a playbook that were traced and lined up, whichever hosts get there. */
   readonly countStops: (count: number) => void;
   /** Whether the work has passed the limit on calls, so that no host is compared in full any more. */
   readonly isOverLimit: () => boolean;
@@ -95,8 +102,12 @@ export function createWorkCounter(catalogs: readonly Catalog[], ofReview: Review
       work.calls += 1 / perUnit.sharedCalls;
       if (counted.has(call)) return;
       counted.add(call);
+      const size = call.files.reduce(
+        (sum, { content }) => sum + ('segments' in content ? content.segments.length : 0),
+        0,
+      );
       // A source that only a run knows may have a thousand candidates, and each is a file.
-      const cost = Math.max(1, call.files.length) + countSegments(call) / perUnit.segments;
+      const cost = Math.max(1, call.files.length) + size / perUnit.segments;
       work.calls += cost;
       if (isGuest(call.step, host)) work.guests += cost;
     },
@@ -136,12 +147,4 @@ function openEfforts(catalogs: readonly Catalog[]): () => number {
         sum + expressions / perUnit.expressions + reads / perUnit.reads + traces / perUnit.traces,
       runners.reduce((sum, { countReads }) => sum + countReads() / perUnit.readsOfPlays, 0),
     );
-}
-
-/** The size of the files that a call writes. */
-function countSegments({ files }: Call): number {
-  return files.reduce(
-    (sum, { content }) => sum + ('segments' in content ? content.segments.length : 0),
-    0,
-  );
 }

@@ -1,0 +1,125 @@
+/**
+ * Compares the calls that one host makes in one playbook. The two sides of the playbook are lined up in *rows*, mostly
+ * one for each task, and an edited task has one row on each side. A *call* is one use of a module, so a loop makes
+ * several in its row. The calls of all rows that differ are paired with each other, and each pair that differs, has
+ * moved or may differ is a `Difference`.
+ */
+import { type Both, mapBoth, sideKeys } from '../model/both.js';
+import type { Call } from '../../analysis/catalog/model.js';
+import { type CallPair, type PlacedCall, callsOfPair } from './pair/call-comparer.js';
+import type { Difference } from './differences.js';
+import { type PlaybookComparison, causesAt, toDifference } from './playbook-comparison.js';
+import { findMoves, pairCalls } from './pair/pair-calls.js';
+import { findOldStep, noteFaultyCall } from './pair/faulty-calls.js';
+import { findSuspects } from './pair/doubts.js';
+import { isIdleHandler, keepIfSwitched } from './pair/idle-handlers.js';
+import { isPaired, latestOf } from '../plays/pair-plays.js';
+import { itemAt, pushAll } from '../../base/data/arrays.js';
+import { listCallsAt } from '../../analysis/catalog/stops.js';
+import { memo } from '../../base/data/memo.js';
+import { noCauses } from './reach/causes.js';
+import { openLoneCalls } from './pair/lone-calls.js';
+import { withoutIdleRefusals } from './pair/refusals.js';
+import { compareSwitchedCalls } from './pair/switched-calls.js';
+
+/** `wanted` has the indexes of the rows to compare, in ascending order. */
+export function compareHost(
+  playbook: PlaybookComparison,
+  host: string,
+  wanted: readonly number[],
+): readonly Difference[] {
+  const { comparer, rows, result } = playbook;
+  const byRow = evaluateRows(playbook, host, wanted);
+  const equal: CallPair[] = [];
+  const unequal: Both<PlacedCall[]> = { old: [], new: [] };
+  const changedRows = new Set<number>();
+  for (const [row, inRow] of byRow) {
+    const calls = mapBoth(inRow, (ofSide) => ofSide.map((call) => ({ call, row })));
+    const inOrder = calls.old.map((old, index) => ({ old, new: calls.new[index] }));
+    if (calls.old.length === calls.new.length && inOrder.map(callsOfPair).every(comparer.isSame))
+      pushAll(equal, inOrder);
+    else {
+      changedRows.add(row);
+      for (const key of sideKeys) pushAll(unequal[key], calls[key]);
+    }
+  }
+  const pairs = withoutIdleRefusals(pairCalls(comparer, unequal));
+  for (const pair of pairs.filter(isPaired))
+    if (pair.old.row !== pair.new.row) playbook.displaced.push({ ...pair, host });
+  const judgeMove = findMoves(comparer, unequal.old, pairs, (row) =>
+    changedRows.has(row) || !isPaired(itemAt(rows, row))
+      ? []
+      : listCallsInRow(playbook, row, host).new,
+  );
+  const explainLoneCall = openLoneCalls(playbook, host, pairs);
+  const differences = [...pairs, ...equal].flatMap((pair): Difference | [] => {
+    const difference = { ...toDifference(playbook, host, pair), hasMoved: judgeMove(pair) };
+    const { calls, causes } = difference;
+    noteFaultyCall(playbook, pair, difference);
+    if (isPaired(calls) && difference.hasMoved === 'no' && comparer.isSame(calls)) {
+      if (pair.old?.row !== pair.new?.row) result.rewritten.set(calls.new.step.node, calls);
+      const suspects = findSuspects(playbook, calls, host, causes);
+      return suspects.length === 0 || isIdleHandler(playbook, host, pair)
+        ? []
+        : { ...difference, suspects };
+    }
+    if (isIdleHandler(playbook, host, pair)) return keepIfSwitched(playbook, difference);
+    return {
+      ...difference,
+      hiddenBy: playbook.hiddenFiles.findFile(causes),
+      findOldStep: () => findOldStep(playbook, host, pair),
+      ...explainLoneCall(calls),
+    };
+  });
+  return [
+    ...differences,
+    ...compareSwitchedCalls(
+      playbook,
+      host,
+      byRow.map(([row]) => row),
+      pairs,
+    ),
+  ];
+}
+
+/**
+ * Gives the calls of each row, until the limit on the work is reached. The rows that only one side has are evaluated
+ * first. If the limit cuts these short, the result is empty, since a call may have moved from one such row to another.
+ */
+function evaluateRows(
+  playbook: PlaybookComparison,
+  host: string,
+  wanted: readonly number[],
+): readonly (readonly [row: number, calls: Both<readonly Call[]>])[] {
+  const isShared = (row: number): boolean => isPaired(itemAt(playbook.rows, row));
+  const unshared = wanted.filter((row) => !isShared(row));
+  const evaluated: [number, Both<readonly Call[]>][] = [];
+  for (const row of [...unshared, ...wanted.filter(isShared)]) {
+    if (!playbook.mayEvaluate(latestOf(itemAt(playbook.rows, row)).step, host)) break;
+    evaluated.push([row, listCallsInRow(playbook, row, host)]);
+  }
+  return evaluated.length < unshared.length
+    ? []
+    : evaluated.sort(([left], [right]) => left - right);
+}
+
+/** Counts the work, and notes the calls in `reached`. A renamed host has its former name on the old side. */
+function listCallsInRow(
+  playbook: PlaybookComparison,
+  row: number,
+  name: string,
+): Both<readonly Call[]> {
+  const { rows, edits, catalogs, result } = playbook;
+  return mapBoth(itemAt(rows, row), (stop, key) => {
+    const host = (key === 'old' ? edits.formerNames.get(name) : undefined) ?? name;
+    const calls = stop ? listCallsAt(catalogs[key], stop, host) : [];
+    for (const call of calls) result.work.count(call, host);
+    if (calls.length === 0) result.work.countSkip();
+    if (stop && stop.kind !== 'gap' && causesAt(playbook, row, host) !== noCauses)
+      memo(result.reached[key], stop.step, () => new Map()).set(
+        host,
+        calls.filter(({ isIdle }) => !isIdle),
+      );
+    return calls;
+  });
+}
