@@ -43,12 +43,14 @@ export function judgeCall(
       isShown: isOnRealHost || isEvident(faulty),
     };
   if (!mayStopGate(faulty)) return undefined;
-  const lacksDefinition = fault.missingNames.length > 0 && !lacksFact(call);
+
   // A name is expected if the play asks for it, as with `mandatory` or an assertion.
-  const names = (lacksDefinition ? fault.missingNames : []).map((name) => ({
-    name,
-    isExpected: asksFor(toNameScope(sides.new.plays()), call.step.run, name),
-  }));
+  const names = fault.missingNames
+    .filter(() => !lacksFact(call))
+    .map((name) => ({
+      name,
+      isExpected: asksFor(toNameScope(sides.new.plays()), call.step.run, name),
+    }));
   const unasked = names.filter(({ isExpected }) => !isExpected);
   // A name that the old call did not lack explains the most.
   const missingName =

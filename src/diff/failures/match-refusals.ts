@@ -4,8 +4,8 @@
  * file: if both sides have `becom`, and the change adds `with_item`, only the latter is reported.
  */
 import type { JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Span } from '../../base/source/source.js';
+import { latestOf, pairBy } from '../plays/pair-plays.js';
 
 export interface Located {
   readonly refusal: JudgedRefusal;
@@ -48,14 +48,12 @@ export function listUnmatched(
   refusals: readonly Located[],
   others: readonly Located[],
 ): readonly Located[] {
-  let unmatched = refusals;
-  let free = others;
-  for (const markOf of marks) {
-    const keyOf = ({ file, refusal }: Located): string =>
-      [file, refusal.message, markOf(refusal.span)].join('\n').replaceAll(ownCollection, '');
-    const byKey = new Map(Array.from(groupedBy(free, keyOf), ([key, same]) => [key, [...same]]));
-    unmatched = unmatched.filter((located) => byKey.get(keyOf(located))?.pop() === undefined);
-    free = [...byKey.values()].flat();
-  }
-  return unmatched;
+  const keys = marks.map(
+    (markOf) =>
+      ({ file, refusal }: Located) =>
+        [file, refusal.message, markOf(refusal.span)].join('\n').replaceAll(ownCollection, ''),
+  );
+  return pairBy({ old: others.toReversed(), new: refusals }, keys).flatMap((pair) =>
+    pair.old ? [] : latestOf(pair),
+  );
 }

@@ -7,7 +7,7 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { listMistakes, stopsPlays } from '../../base/diagnostics/likely-mistakes.js';
 import { positionAt } from '../../base/source/position.js';
 import { textAt } from '../../base/source/source.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, type Both, keepUnshared } from '../model/both.js';
 import type { LoadFailure } from '../model/comparison.js';
 
 export function listNewMistakes(
@@ -17,8 +17,7 @@ export function listNewMistakes(
     listMistakes(diagnostics).filter(stopsPlays),
   );
   const identify = ({ code, span }: Diagnostic): string => `${code} ${textAt(span)}`;
-  const earlier = new Set(mistakes.old.map(identify));
-  return mistakes.new.filter((mistake) => !earlier.has(identify(mistake))).map(toLoadFailure);
+  return keepUnshared(mistakes, identify).new.map(toLoadFailure);
 }
 
 /** The reason quotes no message, which may name values and hosts. */

@@ -10,7 +10,7 @@ import {
   type HostFile,
 } from '../../analysis/host-files/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { mapBoth, type Both, otherOf, sideKeys } from '../model/both.js';
 import { pairBy, isPaired, latestOf } from '../plays/pair-plays.js';
 import type { PlaySide } from '../plays/play-side.js';
@@ -29,33 +29,31 @@ export function pairFiles(
   files: Both<readonly HostFile[]>,
   digests: Digests,
 ): readonly WritePair[] {
-  const identify = mapBoth(sides, (side) => {
-    const names = new Map<string, string>();
-    return (playbook: string): string => memo(names, playbook, side.identify);
-  });
   // The files of services have the empty path as their playbook.
-  const playbooks = mapBoth(sides, (side, key) => {
+  const playbooks = mapBoth(sides, (side) => {
     const { planned } = side.plays().takeVisible();
-    return new Set(['', ...planned.map(({ playbook }) => playbook)].map(identify[key]));
+    return new Set(['', ...planned.map(({ playbook }) => playbook)].map(side.identify));
   });
   const byPlace = mapBoth(files, (all) => groupedBy(all, ({ host, path }) => `${host}\n${path}`));
   return [...new Set([...byPlace.new.keys(), ...byPlace.old.keys()])].flatMap((place) => {
     const atPlace = mapBoth(byPlace, (all): readonly HostFile[] => all.get(place) ?? []);
-    return pairBy(atPlace, [({ playbook }, key) => identify[key](playbook)]).flatMap((pair) => {
-      const { host, playbook } = latestOf(pair);
-      const lists = mapBoth(pair, (file, key) => {
-        if (file !== undefined) return file.writes;
-        // A playbook that is new or gone is compared with any other that writes the file.
-        const hasPlaybook = playbooks[key].has(identify[otherOf(key)](playbook));
-        return hasPlaybook ? [] : (atPlace[key][0]?.writes ?? []);
-      });
-      // If one side has no writer, the file certainly comes or goes, however many tasks write it on the other.
-      const hasRivals =
-        lists.old.length > 0 &&
-        lists.new.length > 0 &&
-        sideKeys.some((key) => lists[key].filter((write) => !liesBeside(write)).length > 1);
-      return pairWrites(lists, digests).map((writes) => ({ host, writes, hasRivals }));
-    });
+    return pairBy(atPlace, [({ playbook }, key) => sides[key].identify(playbook)]).flatMap(
+      (pair) => {
+        const { host, playbook } = latestOf(pair);
+        const lists = mapBoth(pair, (file, key) => {
+          if (file !== undefined) return file.writes;
+          // A playbook that is new or gone is compared with any other that writes the file.
+          const hasPlaybook = playbooks[key].has(sides[otherOf(key)].identify(playbook));
+          return hasPlaybook ? [] : (atPlace[key][0]?.writes ?? []);
+        });
+        // If one side has no writer, the file certainly comes or goes, however many tasks write it on the other.
+        const hasRivals =
+          lists.old.length > 0 &&
+          lists.new.length > 0 &&
+          sideKeys.some((key) => lists[key].filter((write) => !liesBeside(write)).length > 1);
+        return pairWrites(lists, digests).map((writes) => ({ host, writes, hasRivals }));
+      },
+    );
   });
 }
 

@@ -9,6 +9,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import type { LoadedSide, SideOrigin } from '../sides/side.js';
 import { openPlaySides, type OpenSide, type PlaySide } from './play-side.js';
 import { findRenamedPlaybooks } from './renamed-playbooks.js';
+import { isPaired } from './pair-plays.js';
 
 interface SidePaths {
   /** The playbooks that the user has named. */
@@ -24,9 +25,9 @@ export function openLoadedSides(
   origins: Both<SideOrigin>,
   { playbooks, inGit }: SidePaths,
 ): Both<PlaySide> | undefined {
-  const { old, new: current } = mapBoth(loaded, (side, key) => openSide(side, origins[key]));
-  if (old === undefined || current === undefined) return undefined;
-  const sides = openPlaySides(system, { old, new: current }, playbooks);
+  const opened = mapBoth(loaded, (side, key) => openSide(side, origins[key]));
+  if (!isPaired(opened)) return undefined;
+  const sides = openPlaySides(system, opened, playbooks);
   const renamed = findRenamedPlaybooks(sides, inGit);
   return renamed.length === 0 ? sides : openPlaySides(system, sides, playbooks, renamed);
 }

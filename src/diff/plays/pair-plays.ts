@@ -3,7 +3,7 @@ import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, type Both, listPresent } from '../model/both.js';
 import type { PlaySide } from './play-side.js';
 import type { SideKey } from '../model/model.js';
 import { itemAt } from '../../base/data/arrays.js';
@@ -43,11 +43,6 @@ export function isPaired<Item extends Pair<unknown>>(
   pair: Item,
 ): pair is Item & Both<NonNullable<Item['old']>> {
   return pair.old !== undefined && pair.new !== undefined;
-}
-
-/** The one or two items of a pair, the old one first. */
-export function listPresent<T>(pair: Pair<T>): readonly T[] {
-  return [pair.old, pair.new].filter((item) => item !== undefined);
 }
 
 /** The new item of a pair, or else the old one. The pair must have one. */

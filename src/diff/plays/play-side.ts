@@ -10,7 +10,7 @@ import { readBack } from '../../ansible/output/read-back.js';
 import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject, memo } from '../../base/data/memo.js';
 import type { RevisionTree } from '../../base/git/revision-tree.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import { overlay, type System } from '../../base/platform/system.js';
@@ -18,6 +18,7 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { Side, SideKey } from '../model/model.js';
+import { itemAt } from '../../base/data/arrays.js';
 
 /** A side whose inventory is loaded, and whose project has not been looked for yet. */
 export interface OpenSide {
@@ -66,7 +67,7 @@ export function openPlaySides(
     .map((written) => resolve(system.cwd, written))
     .map((path) => join(system.realPath(dirname(path)), basename(path)));
   return mapBoth(sides, (open, key) => {
-    const { inventory, side } = open;
+    const { inventory, side, borrower } = open;
     const root = roots[key];
     const otherRoot = roots[otherOf(key)];
     const toThisRoot = (path: string): string =>
@@ -83,24 +84,20 @@ export function openPlaySides(
       .readSettings(undefined)
       .inventoryFolders.map((folder) => realPathOn(open, folder));
     const identify = (path: string): string => {
-      const index = folders.findIndex(
-        (folder) =>
-          isWithin(join(folder, 'group_vars'), path) || isWithin(join(folder, 'host_vars'), path),
+      const index = folders.findIndex((folder) =>
+        ['group_vars', 'host_vars'].some((kind) => isWithin(join(folder, kind), path)),
       );
-      if (index >= 0) return `${index}:${relativePath(folders[index] ?? '', path)}`;
+      if (index >= 0) return `${index}:${relativePath(itemAt(folders, index), path)}`;
       const renamed = renames.get(path);
       const latest = renamed ? toThisRoot(renamed.new) : path;
       return isWithin(root, latest) ? relativePath(root, latest) : latest;
     };
-
+    const names = new Map<string, string>();
     const opener = (paths: readonly string[]): (() => Plays) =>
-      once(() =>
-        openPlays(
-          openProjectOf(inventory, { root, within: open.borrower, playbooks: paths }),
-          inventory,
-          side.resolved,
-        ),
-      );
+      once(() => {
+        const project = openProjectOf(inventory, { root, within: borrower, playbooks: paths });
+        return openPlays(project, inventory, side.resolved);
+      });
     const plays = opener(namedOnSide);
     const isCompared = (folder: string): boolean =>
       namedOnSide.length === 0 ||
@@ -112,7 +109,7 @@ export function openPlaySides(
       plays,
       allPlays: namedOnSide.length === 0 ? plays : opener([]),
       isCompared,
-      identify,
+      identify: (path) => memo(names, path, identify),
       renamedPlaybooks,
     };
   });

@@ -18,7 +18,7 @@ export function readVariables(side: PlaySide, path: string): readonly MapNode[] 
   const isInstalled = side.isInstalled(path) || (files.admits(path) && files.isInstalled(path));
   if (!isInstalled && inventoryFolders.some((folder) => isWithin(realPathOn(side, folder), path))) {
     const varsFile = readVarsFile(side.inventory.files, { kind: 'group_vars', owner: '', path });
-    if (varsFile !== undefined && varsFile.unread === undefined) return [varsFile.vars];
+    if (varsFile.unread === undefined) return [varsFile.vars];
   }
   const { root } = files.parseIf(path);
   return root && mapsOf(isInstalled || files.isInstalled(path) ? asSensitive(root) : root);

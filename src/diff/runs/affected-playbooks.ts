@@ -60,11 +60,8 @@ export function listAffected(
   const playbooksOf = createPlaybookFinder(calls);
   const rewritten = new Set(writes.flatMap(({ writes: { new: write } }) => write?.path ?? []));
   for (const difference of listShownDifferences(calls, worded)) {
-    const {
-      calls: { old, new: current },
-      standIn,
-      host,
-    } = difference;
+    const { standIn, host } = difference;
+    const { old, new: current } = difference.calls;
     // A removed call counts if it stopped the host although it was skipped, or if another write of its file takes over.
     const hasEffect = old?.isIdle === true || old?.files.some(({ path }) => rewritten.has(path));
     const call = current ?? (hasEffect ? old : undefined);
@@ -76,13 +73,8 @@ export function listAffected(
     if (key === 'new') add(playbooksOf(step), step.play, hosts);
   // What was not read or compared may affect any playbook of its hosts.
   const doubted = listDoubtedHosts(worded);
-  for (const {
-    stops: {
-      new: [first],
-    },
-    hosts,
-    standIn,
-  } of compared.playbooks) {
+  for (const { stops, hosts, standIn } of compared.playbooks) {
+    const [first] = stops.new;
     const doubtedHosts = hosts.filter((host) => doubted.has(host) && host !== otherHost);
     if (first && doubtedHosts.length > 0)
       add(playbooksOf(first.step, standIn), undefined, doubtedHosts);

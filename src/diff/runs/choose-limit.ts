@@ -65,12 +65,9 @@ function isLocal(run: PlayRun): boolean {
 }
 
 /** The smallest group that has all these hosts. */
-function findGroup(
-  { groups, membersOf }: ReturnType<typeof readInventory>,
-  hosts: readonly string[],
-): string {
-  const fitting = [...groups.keys()]
-    .map((name) => ({ name, members: membersOf(name) }))
+function findGroup(inventory: ReturnType<typeof readInventory>, hosts: readonly string[]): string {
+  const fitting = [...inventory.groups.keys()]
+    .map((name) => ({ name, members: inventory.membersOf(name) }))
     .filter(
       ({ members }) =>
         members.length >= hosts.length && new Set([...members, ...hosts]).size === members.length,

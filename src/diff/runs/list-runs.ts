@@ -1,10 +1,9 @@
 /**
- * Lists the `ansible-playbook` commands that bring a change to the hosts, such as `ansible-playbook -i prod web.yml
- * --limit web1`. A command may have too many hosts or plays, but never too few.
+ * Lists the commands that bring a change to the hosts, such as `ansible-playbook -i prod web.yml --limit web1`.
+ * A command may have too many hosts or plays, but never too few.
  */
 import { otherHost } from '../../analysis/traces/steps.js';
 import type { Files } from '../../ansible/files/files.js';
-import type { Environment } from '../../ansible/environments/environment.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
@@ -21,6 +20,7 @@ import { inHostOrder } from '../plays/play-side.js';
 import { deployPlaybook, listAffected, type AffectedPlaybook } from './affected-playbooks.js';
 import { chooseLimit } from './choose-limit.js';
 import { narrowPlaybooks } from './narrow-playbooks.js';
+import type { SideOrigin } from '../sides/side.js';
 
 /**
  * `system` is this machine, and `worded` is the review as it is shown. Its doubts can make the list incomplete too,
@@ -32,10 +32,7 @@ export function listRuns(
   worded: WordedComparison,
 ): Runs {
   if (!calls?.request.isOneInventory)
-    return {
-      list: [],
-      isComplete: worded.changes.length + worded.tasks.length === 0 && calls === undefined,
-    };
+    return { list: [], isComplete: !calls && worded.changes.length + worded.tasks.length === 0 };
   const side = calls.sides.new;
   const { files } = side.inventory;
   const { isNamed, playbooks } = side.plays().project;
@@ -47,10 +44,7 @@ export function listRuns(
     const word = isAbsolute(path) ? relativePath(cwd, path) || '.' : path;
     return word.startsWith('-') ? `./${word}` : word;
   };
-  const sources = listSources(files, origins.new.environment).flatMap((source) => [
-    '-i',
-    toWord(source),
-  ]);
+  const sources = listSources(files, origins.new).flatMap((path) => ['-i', toWord(path)]);
   const extraVars = listExtraFiles(files).flatMap((path) => ['-e', `@${toWord(path)}`]);
   // A value of `-e name=value` may be a secret, so the commands leave it out.
   const lacksValues = listExtraVars(files).length > listExtraFiles(files).length;
@@ -64,7 +58,6 @@ export function listRuns(
     const { limit, trap } = chooseLimit(calls, stops, hosts);
     const paths =
       isNamed && path !== deployPlaybook ? playbooks.map((playbook) => playbook.path) : [path];
-
     return {
       playbook: isAbsolute(path) ? displayName(files.system, path) : path,
       hosts: hosts.filter((host) => host !== otherHost && !isStandInName(host)),
@@ -96,7 +89,7 @@ export function listRuns(
 }
 
 /** The sources of the inventory, for `-i`. Empty if Ansible's settings name the same ones. */
-function listSources(files: Files, environment: Environment | undefined): readonly string[] {
+function listSources(files: Files, { environment }: SideOrigin): readonly string[] {
   const { system } = files;
   const sources = environment?.sources.filter((source) => !source.endsWith(noInventory)) ?? [];
   const configured = files.config().get(settings.DEFAULT_HOST_LIST)?.value ?? [];

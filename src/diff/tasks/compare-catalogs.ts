@@ -12,7 +12,7 @@ import { createDigests } from '../../analysis/host-files/digests.js';
 import { itemAt, pushAll } from '../../base/data/arrays.js';
 import { once, oncePerObject, memo } from '../../base/data/memo.js';
 import { anyByLookup } from '../../analysis/catalog/words.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, type Both, listPresent } from '../model/both.js';
 import { type PlaySide, areHostsKnown } from '../plays/play-side.js';
 import type { Edits } from './reach/edits.js';
 import { createAligner } from './reach/align-stops.js';
@@ -27,12 +27,12 @@ import { openOldCalls } from './pair/old-calls.js';
 import { withoutLookupRows } from './pair/lookup-rows.js';
 import { listMovesBetweenHosts } from './pair/order-between-hosts.js';
 import { createWorkCounter, type ReviewWork } from './reach/work-limit.js';
-import { allOf, commonOf, noCauses } from './reach/causes.js';
+import { commonOf, noCauses, unionOf } from './reach/causes.js';
 import { createComparer } from './pair/call-comparer.js';
 import { compareSkippedReaders } from './pair/skipped-readers.js';
 import { type PlaybookComparison, causesAt } from './playbook-comparison.js';
 import { compareHost } from './compare-host.js';
-import { isPaired, listPresent } from '../plays/pair-plays.js';
+import { isPaired } from '../plays/pair-plays.js';
 
 export interface WorkRequest {
   /** False to evaluate every call. The output is the same. */
@@ -50,12 +50,12 @@ export function compareCatalogs(
   const digests = createDigests({
     roots: sides.old.root === sides.new.root ? [] : [sides.old.root, sides.new.root],
   });
-  const isEdited = createEditTest(sides, edits);
+
   const align = createAligner(sides);
   const result: CatalogDiff = {
     catalogs,
     digests,
-    isEdited,
+    isEdited: createEditTest(sides, edits),
     differences: [],
     faulty: [],
     rewritten: new Map(),
@@ -108,7 +108,7 @@ function comparePlaybook(playbook: PlaybookComparison): void {
   const reachedRows = [...rows.keys()].filter((row) => !skips || byRow[row] !== noCauses);
   noteCauses(playbook);
   const start = result.differences.length;
-  const ofAnyRow = byRow.reduce(allOf, noCauses);
+  const ofAnyRow = unionOf(byRow);
   // A renamed host is compared once, under its new name.
   const formerNames = new Set(hosts.map((host) => edits.formerNames.get(host)));
   for (const host of hosts) {
@@ -132,7 +132,7 @@ function noteCauses({ rows, byRow, edits, result }: PlaybookComparison): void {
     if (causes === noCauses && isPaired(row)) continue;
     for (const { step } of listPresent<Stop>(row)) {
       if (!isPaired(row) || commonOf(causes, ofFiles) !== noCauses) result.touched.add(step);
-      result.causes.set(step, allOf(causes, result.causes.get(step) ?? noCauses));
+      result.causes.set(step, causes | (result.causes.get(step) ?? noCauses));
     }
   }
 }

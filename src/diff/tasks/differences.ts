@@ -14,7 +14,7 @@ import type { Step } from '../../analysis/traces/steps.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Both } from '../model/both.js';
 import type { Row } from './reach/align-stops.js';
-import { allOf, noCauses, type Causes, type Origins } from './reach/causes.js';
+import { type Causes, type Origins, unionOf } from './reach/causes.js';
 import type { PlaybookPair } from './reach/pair-playbooks.js';
 import type { WorkCounter, WorkLimit } from './reach/work-limit.js';
 import type { MissingName } from '../model/task-changes.js';
@@ -184,7 +184,7 @@ export function startWork(compared: CatalogDiff): MayEvaluate {
 /** The causes that may reach a row which was not evaluated. An entry says so, and nothing may call them harmless. */
 export function findUnfollowed({ hiddenCauses, leftOut }: CatalogDiff, origins: Origins): Causes {
   const ofHosts = [...leftOut.values()].flatMap(({ hosts }) => [...hosts].map(origins.ofHost));
-  return [...hiddenCauses.keys(), ...ofHosts].reduce(allOf, noCauses);
+  return unionOf([...hiddenCauses.keys(), ...ofHosts]);
 }
 
 /** The files that the calls write, on either side. */

@@ -31,29 +31,29 @@ const listFolders = oncePerObject(({ plays }: Project): readonly PlaybookFolder[
 ]);
 
 /** Playbooks in different folders may find different copies. */
-export function listCopies(project: Project, { type, name }: Requirement): readonly Copy[] {
-  const find = type === 'role' ? findCopyOfRole : findCopyOfCollection;
-  return listFolders(project).flatMap((folder) => find(project, folder, name) ?? []);
-}
-
-function findCopyOfRole(project: Project, folder: PlaybookFolder, name: string): Copy | undefined {
-  const path = findRole(project.files, name, { folder, collections: [] })?.path;
-  if (path === undefined) return undefined;
-  const info = readYaml(project, join(path, 'meta', '.galaxy_install_info'));
-  return { name, path, version: readVersion(info) };
-}
-
-function findCopyOfCollection(
+export function listCopies(
   project: Project,
-  folder: PlaybookFolder,
-  written: string,
-): Copy | undefined {
-  const { system } = project.files;
+  { type, name: written }: Requirement,
+): readonly Copy[] {
+  const { files } = project;
+  if (type === 'role')
+    return listFolders(project)
+      .flatMap((folder) => findRole(files, written, { folder, collections: [] })?.path ?? [])
+      .map((path) => ({
+        name: written,
+        path,
+        version: readVersion(readYaml(project, join(path, 'meta', '.galaxy_install_info'))),
+      }));
   // An entry may name a Git repository instead of a collection.
   const name = isCollectionName(written) ? written : indexRepositories(project).get(written);
-  const path = name && findCollection(system, folder, name);
-  if (name === undefined || path === undefined) return undefined;
-  return { name, path: system.realPath(path), version: readVersion(readManifest(project, path)) };
+  if (name === undefined) return [];
+  return listFolders(project)
+    .flatMap((folder) => findCollection(files.system, folder, name) ?? [])
+    .map((path) => ({
+      name,
+      path: files.system.realPath(path),
+      version: readVersion(readManifest(project, path)),
+    }));
 }
 
 export function isCollectionName(name: string): boolean {

@@ -3,9 +3,10 @@
  * `when: result.changed`. They do not stop `diff --fail-on failure`, since a run may never get to them.
  */
 import { hasNeverTag } from '../files/call-parts.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import type { GateWarning } from '../model/gate-warning.js';
 import type { Difference } from '../tasks/differences.js';
+import type { Span } from '../../base/source/source.js';
+import { memo } from '../../base/data/memo.js';
 
 /**
  * One warning for each task. `fail` and `assert` get none, since they are meant to fail under their conditions. Neither
@@ -14,19 +15,23 @@ import type { Difference } from '../tasks/differences.js';
 export function listConditionalFailures(
   differences: readonly Difference[],
 ): readonly GateWarning[] {
-  const failing = differences.flatMap(({ failure, calls: { new: call } }) =>
-    failure?.isNewIfReached && call && !/^(?:fail|assert)$/.test(call.module) && !hasNeverTag(call)
-      ? { failure, span: call.span, cause: call.fault?.span }
-      : [],
-  );
-  return Array.from(
-    groupedBy(failing, ({ span }) => span).values(),
-    ([{ failure, span, cause }]) => ({
+  const bySpan = new Map<Span, GateWarning>();
+  for (const { failure, calls } of differences) {
+    const call = calls.new;
+    if (
+      !call ||
+      !failure?.isNewIfReached ||
+      /^(?:fail|assert)$/.test(call.module) ||
+      hasNeverTag(call)
+    )
+      continue;
+    memo(bySpan, call.span, (span): GateWarning => ({
       code: 'lint/conditional-failure',
       span,
-      cause,
+      cause: call.fault?.span,
       subject: failure.missingName?.name,
       reason: failure.reason,
-    }),
-  );
+    }));
+  }
+  return [...bySpan.values()];
 }

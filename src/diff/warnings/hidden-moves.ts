@@ -4,7 +4,7 @@
  */
 import { basename } from 'node:path';
 import { hidesSetters, listAbsentParts } from '../../analysis/names/unseen-setters.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, type Both, sideKeys } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { type PlaySide, existsOn } from '../plays/play-side.js';
 import { findUse, toNameScope } from '../plays/side-users.js';
@@ -14,8 +14,8 @@ import { findUse, toNameScope } from '../plays/side-users.js';
  * hide a file of variables from Git, or makes a play ask for one more role or file that is not there.
  */
 export function mayHideNames(sides: Both<PlaySide>, edited: readonly ChangedFile[]): boolean {
-  const isEdited = edited.some(
-    (file) => isUnreadable(sides.old, file.old) || isUnreadable(sides.new, file.new),
+  const isEdited = edited.some((file) =>
+    sideKeys.some((key) => isUnreadable(sides[key], file[key])),
   );
   if (isEdited || mayIgnoreVariables(sides, edited)) return true;
   const absent = mapBoth(sides, (side) => listAbsentParts(side.plays().project));

@@ -16,7 +16,7 @@ import { mapBoth, sideKeys, type Both } from '../../model/both.js';
 import type { Evidence, Finding } from '../../model/evidence.js';
 import type { Change } from '../../model/model.js';
 import { type PlaySide, areHostsKnown, realPathOn } from '../../plays/play-side.js';
-import type { Causes, Origin } from '../reach/causes.js';
+import { type Causes, type Origin, unionOf } from '../reach/causes.js';
 import { findUnfollowed, type CatalogDiff } from '../differences.js';
 import { type EditedFile, type Edits, listVariableNames } from '../reach/edits.js';
 import { findingOf, judgeVisits, listVisits, isRunAt, type Visit } from './visits.js';
@@ -34,10 +34,8 @@ export function followCauses(
   changes: readonly Change[],
 ): Pick<Evidence, 'variables' | 'files' | 'renderings'> {
   const { origins } = edits;
-  const differing = compared.differences.reduce(
-    (sum, { causes }) => sum | causes,
-    findUnfollowed(compared, origins),
-  );
+  const differing =
+    findUnfollowed(compared, origins) | unionOf(compared.differences.map(({ causes }) => causes));
   const visitsOf = (causes: Causes): Both<readonly Visit[]> =>
     mapBoth(compared.reached, (byStep, key) =>
       [...byStep.keys()].flatMap((step) => {

@@ -17,7 +17,7 @@ import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../../base/source/source.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { mapBoth, otherOf, sideKeys, type Both } from '../../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both, listPresent } from '../../model/both.js';
 import type { Comparison } from '../../model/comparison.js';
 import { joinFindings, keyOfPlace, type Evidence, type Finding } from '../../model/evidence.js';
 import type { SideKey } from '../../model/model.js';
@@ -32,7 +32,7 @@ import { findingOf, judgeVisits, listVisits } from './visits.js';
 import { followCauses } from './follow-causes.js';
 import type { FileUse } from '../../../analysis/file-users/loaded-places.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
-import { isPaired, listPresent } from '../../plays/pair-plays.js';
+import { isPaired } from '../../plays/pair-plays.js';
 
 interface EvidenceRequest {
   readonly edits: Edits;
@@ -61,10 +61,7 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
   const inventoryPaths = collectRealPaths((key) =>
     owners.flatMap((owner) => (ofPlays.has(owner) ? [] : owner.paths[key])),
   );
-  const kinds = new Map<string, FileUse['kind'] | 'inventory'>();
-  for (const { paths, kind } of edits.files)
-    for (const path of [paths.old, paths.new])
-      kinds.set(path, kind !== 'content' && inventoryPaths.has(path) ? 'inventory' : kind);
+  const kinds = findKinds(edits, inventoryPaths);
   const traced = mapBoth(sides, (_side, key) =>
     compared.playbooks.flatMap(({ stops }) => stops[key].map(({ step }) => step)),
   );
@@ -78,11 +75,9 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
       lone: new Set(listLoneNodes(compared, key).map(placeOf)),
     };
   });
-  const comparedAsWhole = [
-    ...request.sources,
-    ...[...request.refused, ...edits.files.filter((file) => isOnlyEncryptedAgain(sides, file))].map(
-      ({ paths }) => paths,
-    ),
+  const wholeFiles = [
+    ...request.refused,
+    ...edits.files.filter((file) => isOnlyEncryptedAgain(sides, file)),
   ];
   const followed = followCauses(sides, edits, compared, request.diff.changes);
   return {
@@ -90,18 +85,16 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     variables: new Map([...followed.variables, ...findMissingRoleInputs(compared)]),
     projects: mapBoth(sides, (side) => side.plays().project),
     areHostsKnown: areHostsKnown(sides.new),
-    sources: collectRealPaths((key) => comparedAsWhole.map((file) => file[key])),
+    sources: collectRealPaths((key) =>
+      [...request.sources, ...wholeFiles.map(({ paths }) => paths)].map((file) => file[key]),
+    ),
     kinds,
     loaded: collectRealPaths((key) => [
       ...[...ofPlays].flatMap(({ paths }) => paths[key]),
       ...traced[key].flatMap(listFilesOfStep),
     ]),
     listChoices: once(() => listChoices(sides.new)),
-    nested: collectRealPaths((key) =>
-      traced[key].flatMap((step) =>
-        step.task?.action === 'include_vars' ? listLoadedPaths(step).holds : [],
-      ),
-    ),
+    nested: collectRealPaths((key) => traced[key].flatMap(listNestedFiles)),
     renamed: sides.new.renamedPlaybooks,
     gained: findGained(sides, compared),
     steps: mapBoth(judged, ({ findings }) => findings),
@@ -111,6 +104,20 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     comparedKeywords: new Set(inheritedKeywords.filter((keyword) => keyword !== 'collections')),
     showsMove: compared.differences.some(({ hasMoved }) => hasMoved !== 'no'),
   };
+}
+
+/** What each changed file is used as, by its real path on either side. */
+function findKinds({ files }: Edits, inventoryPaths: ReadonlySet<string>): Evidence['kinds'] {
+  const kinds = new Map<string, FileUse['kind'] | 'inventory'>();
+  for (const { paths, kind } of files)
+    for (const path of [paths.old, paths.new])
+      kinds.set(path, kind !== 'content' && inventoryPaths.has(path) ? 'inventory' : kind);
+  return kinds;
+}
+
+/** The files that `include_vars` loads under a `name`. */
+function listNestedFiles(step: Step): readonly string[] {
+  return step.task?.action === 'include_vars' ? listLoadedPaths(step).holds : [];
 }
 
 /** Whether both sides could decrypt a file of variables, and it has the same values. */

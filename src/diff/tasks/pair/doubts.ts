@@ -14,7 +14,7 @@ import { listUnrendered } from '../../../analysis/catalog/unknown.js';
 import { parseText } from '../../../analysis/jinja/parse-code.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { listOpenReads } from '../../../analysis/jinja/open-reads.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import { mapBoth, type Both, listPresent } from '../../model/both.js';
 import { type Causes, type Origin, type Spread, noCauses } from '../reach/causes.js';
 import { findChangedInMaps } from '../../plays/changed-names.js';
 import { entryOf, listLayersAt, traceName } from '../../../analysis/catalog/stops.js';
@@ -31,7 +31,6 @@ import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import type { PlaybookComparison } from '../playbook-comparison.js';
 import { isGuest } from '../../../analysis/traces/steps.js';
 import { leaveOut } from '../differences.js';
-import { listPresent } from '../../plays/pair-plays.js';
 import { pushAll } from '../../../base/data/arrays.js';
 
 /** The most variables that are evaluated in the search for one that differs. Beyond them, the edited ones are suspects. */

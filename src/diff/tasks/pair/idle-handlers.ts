@@ -8,11 +8,11 @@ import { listSwitchesOfHandler } from '../../../analysis/catalog/switched-off.js
 import { getsTo } from '../../../analysis/traces/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { otherOf, sideKeys } from '../../model/both.js';
+import { otherOf, sideKeys, listPresent } from '../../model/both.js';
 import type { CallPair } from './call-comparer.js';
 import type { Difference } from '../differences.js';
 import type { PlaybookComparison } from '../playbook-comparison.js';
-import { latestOf, listPresent } from '../../plays/pair-plays.js';
+import { latestOf } from '../../plays/pair-plays.js';
 
 /**
  * Keeps the difference of an idle handler if the handler is edited, and a run can switch on a task that notifies it, as

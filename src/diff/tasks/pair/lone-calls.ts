@@ -4,7 +4,7 @@
  * The review folds or words such calls by these answers. A call with a `gap` stands for a role or file that was not
  * read.
  */
-import { getsTo, type Step } from '../../../analysis/traces/steps.js';
+import { getsTo, type Step, listChain } from '../../../analysis/traces/steps.js';
 import type { Gap } from '../../../analysis/playbooks/project-files.js';
 import { once } from '../../../base/data/memo.js';
 import { mapBoth, otherOf, sideKeys } from '../../model/both.js';
@@ -16,7 +16,6 @@ import type { PlaybookComparison } from '../playbook-comparison.js';
 import type { Stop } from '../../../analysis/catalog/stops.js';
 import { findEditedCondition } from './edited-conditions.js';
 import { isPaired, latestOf } from '../../plays/pair-plays.js';
-import { listChain } from '../../../analysis/plays/open-conditions.js';
 
 type Explanation = Pick<
   Difference,

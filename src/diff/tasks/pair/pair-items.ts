@@ -15,12 +15,12 @@ import { listChain, type Step } from '../../../analysis/traces/steps.js';
 import { findLoop } from '../../../analysis/playbooks/tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
-import { mapBoth, otherOf, sideKeys, type Both } from '../../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both, listPresent } from '../../model/both.js';
 import { digestArgument, partsOfCall, subjectOf } from '../../files/call-parts.js';
 import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import { segmentsOf } from '../../../analysis/host-files/arguments.js';
-import { isPaired, listPresent } from '../../plays/pair-plays.js';
+import { isPaired } from '../../plays/pair-plays.js';
 
 type Items = Both<readonly PlacedCall[]>;
 

@@ -5,6 +5,8 @@
 import type { Call } from '../../../analysis/catalog/model.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { CallPair } from './call-comparer.js';
+import { isPaired } from '../../plays/pair-plays.js';
+import { mapBoth } from '../../model/both.js';
 
 /**
  * Rewrites the pairs in which both sides have a refused condition, so that they compare as in a version that accepts
@@ -12,13 +14,12 @@ import type { CallPair } from './call-comparer.js';
  */
 export function withoutIdleRefusals(pairs: readonly CallPair[]): readonly CallPair[] {
   return pairs.flatMap((pair) => {
-    const { old, new: current } = pair;
-    if (!old?.call.refusal || !current?.call.refusal) return pair;
-    if (old.call.isIdle && current.call.isIdle) return [];
-    if (old.call.isIdle)
-      return { old: undefined, new: { ...current, call: withoutRefusal(current.call) } };
-    if (!current.call.isIdle) return pair;
-    return { old: { ...old, call: withoutRefusal(old.call) }, new: undefined };
+    if (!pair.old?.call.refusal || !pair.new?.call.refusal) return pair;
+    const running = mapBoth(pair, (placed) =>
+      placed && !placed.call.isIdle ? { ...placed, call: withoutRefusal(placed.call) } : undefined,
+    );
+    if (isPaired(running)) return pair;
+    return running.old || running.new ? running : [];
   });
 }
 

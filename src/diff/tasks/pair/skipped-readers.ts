@@ -15,7 +15,7 @@ import { isWork, otherHost, type Step } from '../../../analysis/traces/steps.js'
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { mapBoth, type Both, sideKeys } from '../../model/both.js';
-import { allOf, commonOf, noCauses, type Causes, type Origins } from '../reach/causes.js';
+import { commonOf, noCauses, type Causes, type Origins, unionOf } from '../reach/causes.js';
 import {
   leaveOut,
   type CatalogDiff,
@@ -37,10 +37,9 @@ interface Reader {
 /** Adds to the `differences` of `compared`. */
 export function compareSkippedReaders(compared: CatalogDiff, origins: Origins): void {
   const { catalogs, differences, work } = compared;
-  const shown = differences.reduce(
-    (sum, { causes, suspects }) => (suspects ? sum : allOf(sum, causes)),
-    [...compared.hiddenCauses.keys()].reduce(allOf, noCauses),
-  );
+  const shown =
+    unionOf(compared.hiddenCauses.keys()) |
+    unionOf(differences.map(({ causes, suspects }) => (suspects ? noCauses : causes)));
   const shownNames = new Set(origins.list(shown).map(({ name }) => name));
   const unshown = origins.select(
     ({ kind, name }) => (kind === 'variable' || kind === 'file') && !shownNames.has(name),

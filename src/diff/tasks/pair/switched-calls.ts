@@ -6,14 +6,14 @@
 import type { Call } from '../../../analysis/catalog/model.js';
 import { findSwitchedOff } from '../../../analysis/catalog/switched-off.js';
 import { listChain } from '../../../analysis/traces/steps.js';
-import { mapBoth, sideKeys } from '../../model/both.js';
+import { mapBoth, sideKeys, listPresent } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
 import { pairCalls } from './pair-calls.js';
 import { type CallComparer, type CallPair, type PlacedCall, callsOfPair } from './call-comparer.js';
 import type { Difference } from '../differences.js';
 import { type PlaybookComparison, toDifference } from '../playbook-comparison.js';
 import { areHostsKnown } from '../../plays/play-side.js';
-import { isPaired, latestOf, listPresent } from '../../plays/pair-plays.js';
+import { isPaired, latestOf } from '../../plays/pair-plays.js';
 
 /** `indexes` are the rows of the playbook that the change reaches on the host, and `pairs` the calls that differ in them. */
 export function compareSwitchedCalls(

@@ -108,8 +108,9 @@ function comparePlay(
   { edits: { origins, plays }, spread }: ReachSearch,
   { old, new: current }: Both<Step>,
 ): boolean {
-  const addWord = (word: string, name: string): boolean =>
+  const addWord = (word: string, name: string): void => {
     spread.addWord(word, origins.add({ kind: 'task', name }));
+  };
   const isMoved = (host: string): boolean =>
     old.run.listHosts().has(host) !== current.run.listHosts().has(host) ||
     old.run.appliesTo(host) !== current.run.appliesTo(host);

@@ -20,7 +20,7 @@ import { join } from 'node:path';
 import type { ChangedFile } from '../../plays/changed-files.js';
 import { readVariables } from '../../plays/read-variables.js';
 import { listReachedHosts, findReaches } from '../../plays/side-users.js';
-import { mapBoth, sideKeys, type Both } from '../../model/both.js';
+import { mapBoth, sideKeys, type Both, keepUnshared } from '../../model/both.js';
 import { haveSameText, type OwnerFiles } from '../../plays/changed-folders.js';
 import { findChangedInMaps } from '../../plays/changed-names.js';
 import { pairBy } from '../../plays/pair-plays.js';
@@ -123,9 +123,11 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
   }
   if (moved.size > 0)
     spread.addWord(courseOfRun, addForHosts({ kind: 'host', name: '', hosts: moved }));
-  const formerNames = new Map<string, string>();
-  for (const { subject, action, name, old } of changes)
-    if (subject === 'host' && action === 'renamed' && old?.name) formerNames.set(name, old.name);
+  const formerNames = new Map(
+    changes.flatMap(({ subject, action, name, old }) =>
+      subject === 'host' && action === 'renamed' && old?.name ? [[name, old.name]] : [],
+    ),
+  );
   return {
     files,
     origins,
@@ -278,9 +280,8 @@ function findChangedGroups(sides: Both<PlaySide>, moved: Set<string>): readonly 
       inventory.groups.has(group) ? inventory.membersOf(group) : undefined,
     );
     if (members.old?.join() === members.new?.join()) return false;
-    const { old, new: current } = mapBoth(members, (hosts) => new Set(hosts));
-    for (const host of [...old, ...current])
-      if (old.has(host) !== current.has(host)) moved.add(host);
+    const { old: left, new: joined } = keepUnshared(mapBoth(members, (hosts) => hosts ?? []));
+    for (const host of [...left, ...joined]) moved.add(host);
     return true;
   });
 }

@@ -21,9 +21,9 @@ import { hasWord } from '../../../analysis/playbooks/word-search.js';
 import { addIfImplicit } from '../../../ansible/ordinary/implicit-localhost.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { mapBoth, type Both, sideKeys } from '../../model/both.js';
+import { mapBoth, type Both, sideKeys, listPresent } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
-import { pairPlays, pairBy, latestOf, listPresent } from '../../plays/pair-plays.js';
+import { pairPlays, pairBy, latestOf } from '../../plays/pair-plays.js';
 import { targetsLocalhost, type PlaySide, areHostsKnown } from '../../plays/play-side.js';
 import { listCreatedBefore, selectsCreated } from './created-hosts.js';
 import type { Edits } from './edits.js';
@@ -58,9 +58,11 @@ const question = { isCompared: true };
  */
 export function openCatalogs(sides: Both<PlaySide>): Both<Catalog> {
   const isLocal = sideKeys.some((key) => sides[key].plays().project.plays.some(targetsLocalhost));
-  return mapBoth(sides, (side) =>
-    isLocal ? openWithLocalhost(side) : openCatalog(side.plays(), question),
-  );
+  return mapBoth(sides, isLocal ? openWithLocalhost : openPlainCatalog);
+}
+
+function openPlainCatalog(side: PlaySide): Catalog {
+  return openCatalog(side.plays(), question);
 }
 
 const openWithLocalhost = oncePerObject(({ plays, inventory, side }: PlaySide) =>
@@ -181,7 +183,7 @@ function pairPlanned(
 
 /** The binaries, configs and processes of all services are one stop. */
 function pairComponents(sides: Both<PlaySide>): PlaybookPair {
-  const catalogs = mapBoth(sides, (side) => openCatalog(side.plays(), question));
+  const catalogs = mapBoth(sides, openPlainCatalog);
   const hosts = [
     ...new Set(
       [catalogs.new, catalogs.old].flatMap((catalog) => [...listAssignedServices(catalog).keys()]),

@@ -14,7 +14,6 @@ import type { Digests } from '../../../analysis/host-files/digests.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import type { Inputs } from '../../../formats/jinja/template-files.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { listWrites } from '../../../analysis/catalog/step-writes.js';
 import { type Row, stepsOfRow } from './align-stops.js';
@@ -23,6 +22,7 @@ import type { Edits } from './edits.js';
 import { openHiddenFiles } from './hidden-rows.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 import type { WorkCounter } from './work-limit.js';
+import { isPaired } from '../../plays/pair-plays.js';
 
 /** Takes the causes that reach a step, and gives those that may also change its outcome. */
 export type CauseFilter = (step: Step, causes: Causes) => Causes;
@@ -55,7 +55,9 @@ export function createCauseFilter(
     if (isWorthless || listRunners(steps.old).join() !== listRunners(steps.new).join())
       return widenIfShared(steps.new, causes);
     const ofGroups = origins.select(({ kind, name }) => kind === 'group' || name === playHosts);
-    let [passed, isReached, differs] = [noCauses, false, false];
+    let passed = noCauses;
+    let isReached = false;
+    let differs = false;
     for (const host of hosts) {
       const ofHost = causes & origins.ofHost(host);
       if ((widenIfShared(steps.new, ofHost) & ~passed) === noCauses) continue;
@@ -67,7 +69,8 @@ export function createCauseFilter(
       const outcomes = mapBoth(steps, (step, key) => traceOutcome(catalogs[key], step, host));
       if (outcomes.old === undefined && outcomes.new === undefined) continue;
       isReached = true;
-      if (isSameOutcome(digests, outcomes)) continue;
+      const isKnown = isPaired(outcomes) && !readsAnything(outcomes.new);
+      if (isKnown && digests.ofInputs(outcomes.old) === digests.ofInputs(outcomes.new)) continue;
       passed |= widenIfShared(steps.new, ofHost);
       differs = true;
     }
@@ -93,9 +96,4 @@ export function createCauseFilter(
       return widenIfShared(step, causes & ofFiles) | selectByTrace(steps, causes & ~ofFiles);
     });
   };
-}
-
-function isSameOutcome(digests: Digests, { old, new: current }: Both<Inputs | undefined>): boolean {
-  if (!old || !current || readsAnything(current)) return false;
-  return digests.ofInputs(old) === digests.ofInputs(current);
 }

@@ -9,7 +9,7 @@
 import { isPrivateRole } from '../../../analysis/catalog/step-writes.js';
 import { listChain, type Step } from '../../../analysis/traces/steps.js';
 import type { Row } from './align-stops.js';
-import { noCauses, type Causes, type Origins } from './causes.js';
+import { noCauses, type Causes, type Origins, unionOf } from './causes.js';
 
 export interface PlayCauses {
   /** The cause for a changed variable of a step. One that a task sets, as with `set_fact`, counts in all plays. */
@@ -35,9 +35,10 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
   const findSeen = (step: Step): Causes =>
     step.isHandler
       ? (forHandlers.get(startOf(step)) ?? noCauses)
-      : [startOf(step), ...listChain(step).map(onNewSide)].reduce(
-          (sum, outer) => sum | (forTasks.get(outer) ?? noCauses),
-          noCauses,
+      : unionOf(
+          [startOf(step), ...listChain(step).map(onNewSide)].map(
+            (outer) => forTasks.get(outer) ?? noCauses,
+          ),
         );
   return {
     ofVariable(step, name) {
@@ -55,9 +56,10 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
     passedBy(step, causes) {
       const freed = causes & origins.ofPlays();
       if (freed === noCauses || !outlastsScope(step)) return causes;
-      return origins
-        .list(freed)
-        .reduce((sum, { kind, name }) => sum | origins.add({ kind, name }), causes & ~freed);
+      return (
+        (causes & ~freed) |
+        unionOf(origins.list(freed).map(({ kind, name }) => origins.add({ kind, name })))
+      );
     },
   };
 }

@@ -2,7 +2,7 @@
  * Goes from the *stops* of a playbook, which are its tasks and the other places at which a host may call something, to
  * the runs of its plays and their hosts.
  */
-import type { PlayRun } from '../../../analysis/plays/trace.js';
+import type { PlayRun } from '../../../analysis/traces/steps.js';
 import type { Stop } from '../../../analysis/catalog/stops.js';
 
 export function listPlayRuns(stops: readonly Stop[]): readonly PlayRun[] {

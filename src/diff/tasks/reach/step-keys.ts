@@ -33,7 +33,6 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
   const numberOf = (text: string): number => memo(numbers, text, () => numbers.size);
   const ofNode = oncePerObject((node: Node) => numberOf(keyOfValue(node)));
   const createKey = ({ identify }: PlaySide, strip: (node: Node) => Node): StepKey => {
-    const places = new Map<string, string>();
     const keyOf: StepKey = oncePerObject((step: Step) => {
       const { kind, parent, path, use, play, isHandler, task } = step;
       const place =
@@ -45,7 +44,7 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
           kind,
           isHandler,
           parent && keyOf(parent),
-          memo(places, place, identify),
+          identify(place),
           task?.blocks.length ? listSections(step) : [],
           checkEntryPoint(step).length,
           countEarlierRepeats(step),
