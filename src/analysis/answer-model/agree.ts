@@ -1,4 +1,7 @@
-/** The one comparison of what several plays or tasks see of a variable. */
+/**
+ * Compares the values that several plays or tasks see for a variable, and says whether they agree on one. All commands use
+ * this comparison.
+ */
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { identical } from '../../inventory/resolve/unify.js';
@@ -42,7 +45,7 @@ export function listDistinct<T extends Comparable>(answers: readonly T[]): reado
   );
   const counted = usable.length > 0 ? usable : (set.length > 0 ? set : answers).slice(0, 1);
   return groupByValue(counted).map((alike) =>
-    alike.reduce((best, one) => (countDoubts(one) > countDoubts(best) ? one : best)),
+    alike.reduce((best, answer) => (countDoubts(answer) > countDoubts(best) ? answer : best)),
   );
 }
 
@@ -59,7 +62,10 @@ export function groupByValue<T extends Comparable>(
   return groups;
 }
 
-/** A template and a literal are the same if one gives the other. Two hidden results are so only if they are written alike. */
+/**
+ * A template and a literal are the same if one gives the other. Two results that are hidden as secrets are the same only
+ * if they are written alike.
+ */
 export function haveSameValue(left: Comparable, right: Comparable): boolean {
   const isWrittenAlike = isSame(left.written, right.written);
   const evaluated = [left, right].filter(({ result }) => result).length;
@@ -79,6 +85,7 @@ function isSame(left: Node | undefined, right: Node | undefined): boolean {
   return left === undefined || right === undefined ? left === right : identical(left, right);
 }
 
+/** How many notes say that the result may be different in a run. */
 function countDoubts({ result }: Comparable): number {
   return result?.notes.filter(({ kind }) => kind !== 'assumption').length ?? 0;
 }

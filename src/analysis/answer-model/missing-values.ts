@@ -1,4 +1,7 @@
-/** The warnings that say why a value may be missing, such as an encrypted file or an upstream that was not applied. */
+/**
+ * Picks and shortens the warnings that say why a value may be missing, such as an encrypted file, or another inventory
+ * whose exports were never published.
+ */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { foldFindings } from '../../base/diagnostics/folding.js';
 import { someNames } from '../../base/text/some-names.js';
@@ -23,12 +26,18 @@ export function isMissingValue({ code }: Diagnostic): boolean {
   return missingValueCodes.has(code);
 }
 
-/** Of the unread files, only the encrypted ones have help, which says what is wrong with the password. */
+/**
+ * Among the warnings about unread files, only those about encrypted ones have a help, which says what is wrong with the
+ * password.
+ */
 export function isOfEncryptedFile({ code, help }: Diagnostic): boolean {
   return code === 'ansible/unread-vars-file' && help !== undefined;
 }
 
-/** Whether a warning is about a variables file for which no password was given. One that does not fit, or is ignored, is news. */
+/**
+ * Whether a warning only says that no password was given for a variables file. It is false if a password does not fit or
+ * is ignored, which the user may not expect.
+ */
 export function lacksPassword(warning: Diagnostic): boolean {
   return (
     isOfEncryptedFile(warning) &&
@@ -37,14 +46,15 @@ export function lacksPassword(warning: Diagnostic): boolean {
   );
 }
 
-/** Folds them if there are more than `max`. */
+/** If more than `max` warnings are about encrypted files, those with the same help become one. */
 export function foldEncryptedFiles(
   warnings: readonly Diagnostic[],
   max: number,
 ): readonly Diagnostic[] {
   if (warnings.filter(isOfEncryptedFile).length <= max) return warnings;
   const describe = (names: readonly string[]): string =>
-    countEncryptedFiles(names.length) + (max > 1 ? `: ${someNames(names)}` : '');
+    `${names.length} encrypted files were not read, and may override values` +
+    (max > 1 ? `: ${someNames(names)}` : '');
   return foldFindings(
     warnings.map((diagnostic) => {
       const { help = '', span } = diagnostic;
@@ -52,8 +62,4 @@ export function foldEncryptedFiles(
       return isOfEncryptedFile(diagnostic) ? { diagnostic, fold } : { diagnostic };
     }),
   );
-}
-
-function countEncryptedFiles(count: number): string {
-  return `${count} encrypted files were not read, and may override values`;
 }

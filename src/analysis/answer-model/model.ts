@@ -15,11 +15,11 @@ export interface Answer extends Origin {
   readonly places: readonly PlayPlace[];
   /** Undefined unless templates were evaluated. */
   readonly result: Result | undefined;
-  /** What only a run may put in its place, highest first. */
+  /** The values that only a run may put in its place, highest first. */
   readonly possible: readonly PossibleValue[];
   /** What could not be read, and may set it. */
   readonly gaps: readonly Gap[];
-  /** Where it is read. Only the question `readers` looks for that. */
+  /** Where it is read. It is empty unless the question was about readers. */
   readonly reads: readonly Read[];
   /** False for the start of a play in which nothing is seen to read it. */
   readonly isUsed: boolean;
@@ -31,9 +31,9 @@ export interface Origin {
   readonly whole: Node | undefined;
   /** The part of it that was asked for. A secret, or a value that is not known, stands for all its keys. */
   readonly written: Node | undefined;
-  /** Each value in that part, with the layers that win and lose it. */
+  /** Each single value inside that part, with the layers (maps of variables) that win and lose it. */
   readonly leaves: readonly Leaf[];
-  /** The same for the part as a whole, highest first. */
+  /** The layers that win and lose the part as a whole, highest first. */
   readonly winners: readonly Contribution[];
   readonly losers: readonly Contribution[];
   /** The files of the inventory that could not be read, and would win. */
@@ -42,7 +42,7 @@ export interface Origin {
   readonly playLayers: readonly Layer[];
   /** The files that were taken into account. */
   readonly sources: readonly Source[];
-  /** About the variables files that could not be read. */
+  /** The warnings about variables files that could not be read. */
   readonly warnings: readonly Diagnostic[];
 }
 
@@ -67,6 +67,7 @@ export interface Result extends EvaluatedValue {
   readonly ofTemplate: Node | undefined;
 }
 
+/** A place at which a task or template reads the variable. */
 export interface Read {
   readonly span: Span;
   readonly place: PlayPlace;
@@ -80,6 +81,7 @@ export interface Read {
   readonly result: Result | undefined;
 }
 
+/** A value that only a run may give the variable. */
 export interface PossibleValue {
   /** A layer that may apply, or the action of a task. */
   readonly kind: Layer['kind'];

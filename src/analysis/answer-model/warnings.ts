@@ -8,16 +8,16 @@ export const explainHelp = '`explain HOST VARIABLE --playbook FILE` shows the va
 export interface UsedVariables {
   /** Whether a variable matters. */
   readonly isUsed: (name: string) => boolean;
-  /** Those that the user has named. They matter even if no host has them. */
+  /** The variables that the user has named. They matter even if no host has them. */
   readonly named?: readonly string[];
 }
 
-/** For variables that Ansible's own hide. */
+/** For variables of the project that have the name of one which Ansible sets itself. */
 export function warnOfOwnNames(names: readonly string[]): Diagnostic {
   const message = `in a play, Ansible sets ${someNames(names)} itself, so no value is shown`;
   const help =
     'give the variable another name; without `--playbook`, the value of the inventory is shown';
-  return diagnostic('ansible/uncertain-value', nowhere, message, { help });
+  return warnOfUncertainValue(message, help);
 }
 
 /** A play that lacks a variable does not count, but it may be the only one that runs. */
@@ -26,5 +26,9 @@ export function warnOfPossiblePlays(
   hosts: readonly string[],
 ): Diagnostic {
   const message = `only plays that may not run on ${someNames(hosts)} have ${someNames(names)}`;
-  return diagnostic('ansible/uncertain-value', nowhere, message, { help: explainHelp });
+  return warnOfUncertainValue(message, explainHelp);
+}
+
+export function warnOfUncertainValue(message: string, help?: string): Diagnostic {
+  return diagnostic('ansible/uncertain-value', nowhere, message, { help });
 }

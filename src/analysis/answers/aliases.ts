@@ -1,21 +1,27 @@
-/** A task that reads `url` also reads `port`, if a layer has `url: "http://app:{{ port }}"`. `url` is then an alias. */
+/**
+ * Finds the readers of a variable through the variables that are made from it. A task that reads `url` also reads `port`,
+ * if the host has `url: "http://app:{{ port }}"`. `url` is then called an *alias* of `port`.
+ */
 import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { readsIn } from '../playbooks/file-reads.js';
 import { mayReadByName, readsByName } from '../playbooks/reads.js';
 
-/** The readers of a variable, or if it has none, those of its first alias that has any. */
+/**
+ * The readers of a variable, or if it has none, those of its first alias that has any. `through` is that alias.
+ * `listLayers` gives the maps of variables in which aliases are searched.
+ */
 export function findThroughAliases<Reader>(
   name: string,
   listLayers: () => readonly Layer[],
   listReaders: (name: string) => readonly Reader[],
 ): { readonly readers: readonly Reader[]; readonly through: string | undefined } {
-  const own = listReaders(name);
-  for (const alias of own.length > 0 ? [] : listAliases(listLayers(), name)) {
+  const direct = listReaders(name);
+  for (const alias of direct.length > 0 ? [] : listAliases(listLayers(), name)) {
     const readers = listReaders(alias);
     if (readers.length > 0) return { readers, through: alias };
   }
-  return { readers: own, through: undefined };
+  return { readers: direct, through: undefined };
 }
 
 const maxAliases = 20;

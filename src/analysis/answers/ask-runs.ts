@@ -1,10 +1,13 @@
-/** The question which plays and roles a host runs. */
+/**
+ * Answers which plays and roles a host runs, for `explain --against`. Encrypted files on the way are decrypted if there is
+ * a password.
+ */
 import { listHostRuns } from '../traces/host-runs.js';
-import { openNamedPlays } from '../traces/named-plays.js';
 import type { Subject } from './ask-variable.js';
 import type { HostRuns } from '../answer-model/model.js';
+import { openPlaysOf } from '../traces/named-plays.js';
 
-export function askRuns({ inventory, shown, play }: Subject, host: string): Promise<HostRuns> {
-  const plays = openNamedPlays(inventory, shown, play);
-  return plays.withDecrypted(play.openKeyring, () => listHostRuns(plays, host));
+export function askRuns(subject: Subject, host: string): Promise<HostRuns> {
+  const plays = openPlaysOf(subject);
+  return plays.withDecrypted(subject.play.openKeyring, () => listHostRuns(plays, host));
 }

@@ -1,14 +1,15 @@
 /**
- * The one question about a variable: what it is for some hosts, in the inventory or in plays. `README.md` has an example.
+ * Answers what a variable is for some hosts, in the inventory or in plays, for `explain`, `get` and the editor. Each
+ * question first collects *looks*, which are what one host sees in one place. It then evaluates their templates, and joins
+ * equal looks into one `Answer`. `README.md` has an example.
  * Loads late: only a question about plays or templates needs it.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { asAgreeing } from '../traces/agreeing-plays.js';
-import { openNamedPlays, type PlaybookOptions } from '../traces/named-plays.js';
+import { type Subject, openPlaysOf } from '../traces/named-plays.js';
 import type { Plays } from '../traces/open-plays.js';
 import { withTasks, type TaskOpener, type Task } from '../traces/with-tasks.js';
 import { lookAtReaders } from './at-readers.js';
@@ -21,13 +22,7 @@ import type { Keys } from './origins.js';
 import { evaluateTemplate, evaluateUnset, findTemplate, type Secrecy } from './results.js';
 import { lookThroughHostvars } from './through-hostvars.js';
 
-/** The hosts in question, and what the user says about the plays. */
-export interface Subject {
-  readonly inventory: OpenInventory;
-  /** The values of the inventory come from here, so its hosts need their variables files for those. */
-  readonly shown: ResolvedInventory;
-  readonly play: PlaybookOptions;
-}
+export type { Subject };
 
 export interface Question extends Secrecy {
   /**
@@ -47,48 +42,47 @@ export async function askVariable(
   keys: Keys,
   question: Question,
 ): Promise<readonly Answer[]> {
-  const { inventory, shown, play } = subject;
+  const { shown, play } = subject;
   const { at, evaluates = false } = question;
-  const plays = once(() => openNamedPlays(inventory, shown, play));
+  const plays = once(() => openPlaysOf(subject));
   const look = (): readonly Look[] =>
     at === 'inventory' ? lookInInventory(shown, keys) : lookInPlays(plays(), shown, keys, at);
   const looks = at === 'inventory' ? look() : await plays().withDecrypted(play.openKeyring, look);
-  const isEvaluated = (one: Look): boolean =>
-    one.origin.whole !== undefined &&
-    (at !== 'readers' || one.reads !== undefined) &&
-    findTemplate(one.origin.whole, keys, question) !== undefined;
+  const isEvaluated = (seen: Look): boolean =>
+    seen.origin.whole !== undefined &&
+    (at !== 'readers' || seen.reads !== undefined) &&
+    findTemplate(seen.origin.whole, keys, question) !== undefined;
   if (!evaluates || !looks.some(isEvaluated)) return toAnswers(looks, () => undefined);
-  const options = { ...play, ...question, skipsPlays: at !== 'starts' };
-  return await withTasks(inventory, shown, options, (_listTasks, opener) => {
+  const options = { ...question, skipsPlays: at !== 'starts' };
+  return await withTasks(subject, options, (_listTasks, opener) => {
     // To decrypt what a template reads, the plays are followed again.
     const current = at === 'starts' ? look() : looks;
     const chosen = new Set(limitEvaluations(current.filter(isEvaluated), at));
     const evaluate = createEvaluation(opener, keys, question);
-    return toAnswers(current, (one) => (chosen.has(one) ? evaluate(one) : undefined));
+    return toAnswers(current, (seen) => (chosen.has(seen) ? evaluate(seen) : undefined));
   });
 }
 
 /** The answers at a position in a file, with their results, for all hosts that get there. */
 export async function askInFile(
-  { inventory, shown: resolved, play }: Subject,
+  subject: Subject,
   keys: Keys,
   position: FilePosition,
 ): Promise<{ readonly answers: readonly Answer[]; readonly reach: Completeness }> {
-  const plays = openNamedPlays(inventory, resolved, play);
-  const { shown, hostsByStep, reach } = findPlaces(plays, resolved, position, play.playbookDir);
+  const { plays, shown, hostsByStep, reach } = findPlaces(subject, position);
   const looker = openLooker(plays, keys);
   const looks = [...hostsByStep].flatMap(([step, hosts]) =>
     step ? looker.lookAt(step, hosts) : lookInInventory({ ...shown, hosts }, keys),
   );
-  const answers = await withTasks(inventory, shown, play, (_listTasks, opener) =>
+  const answers = await withTasks({ ...subject, shown }, {}, (_listTasks, opener) =>
     toAnswers(looks, createEvaluation(opener, keys, { at: 'readers', hidesPasswords: true })),
   );
   return { answers, reach };
 }
 
 /** The groups of a host in the inventory, without `all`. A play may add it to more. */
-export function listGroupsOf({ inventory, shown, play }: Subject, host: string): readonly string[] {
-  return openNamedPlays(inventory, shown, play).listGroups(host);
+export function listGroupsOf(subject: Subject, host: string): readonly string[] {
+  return openPlaysOf(subject).listGroups(host);
 }
 
 function lookInPlays(
@@ -119,6 +113,10 @@ function limitEvaluations(looks: readonly Look[], at: Question['at']): readonly 
   return [...byValue.values()].flatMap((alike) => alike.slice(0, maxReaders));
 }
 
+/**
+ * Returns a function that evaluates the value of a look with the variables of its host and step. It gives undefined for a
+ * value without templates.
+ */
 function createEvaluation(
   opener: TaskOpener,
   keys: Keys,

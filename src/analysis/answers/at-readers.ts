@@ -1,4 +1,8 @@
-/** The question `readers`: a variable at each step that reads it, in the plays that can apply to a host. */
+/**
+ * The question `readers` of `explain`: what a variable is at each task that reads it, in the plays that can apply to a
+ * host. The result is a list of *looks*, each of which is what the host sees at one step. A step is a task, or the start
+ * of a play or role, which stands for all its tasks.
+ */
 import { itemAt } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -22,33 +26,35 @@ export function lookAtReaders(looker: Looker, host: ResolvedHost): readonly Look
   const { name, plays } = looker;
   const hostName = host.host.name;
   const lookAt = oncePerObject((step: Step) => itemAt(looker.lookAt(step, [host]), 0));
-  const isListed = plays.project.isNamed || isReadByAnsible(name);
+  const showsStart = plays.project.isNamed || isReadByAnsible(name);
   return plays.listStarts(hostName).flatMap((start) => {
     const { readers, through } = findThroughAliases(
       name,
-      () => (isListed ? [] : itemAt(looker.view(start, [host]), 0).layers),
+      () => (showsStart ? [] : itemAt(looker.view(start, [host]), 0).layers),
       (read) => [
         ...findReaders(start.run, hostName, read),
         ...(read === name ? findMissingReaders(start.run, hostName, read) : []),
       ],
     );
-    return readers.length > 0 || isListed
-      ? lookInPlay(lookAt, start, { readers, through, isListed })
+    return readers.length > 0 || showsStart
+      ? lookInPlay(lookAt, start, { readers, through, showsStart })
       : { ...lookAt(start), isUsed: false };
   });
 }
 
 interface PlayReaders {
   readonly readers: readonly Reader[];
+  /** Set if the readers read another variable, whose template reads this one. */
   readonly through: string | undefined;
   /** True if what the play sees outside its roles counts even without a reader. */
-  readonly isListed: boolean;
+  readonly showsStart: boolean;
 }
 
+/** The looks of the readers in one play, after those of its start if these add anything. */
 function lookInPlay(
   lookAt: (step: Step) => Look,
   start: Step,
-  { readers, through, isListed }: PlayReaders,
+  { readers, through, showsStart }: PlayReaders,
 ): readonly Look[] {
   const all = readers.flatMap((reader) =>
     expand(lookAt(reader.step), reader.step).map((step) => ({ ...reader, step })),
@@ -58,19 +64,20 @@ function lookInPlay(
     seen.flat().flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))),
   );
   // The start of a play or role need not call a value possible that one of its readers certainly sees.
-  const isOpen = ({ span, value }: PossibleValue): boolean =>
+  const isUnseen = ({ span, value }: PossibleValue): boolean =>
     ![span, ...(value?.kind === 'map' ? value.entries.map((entry) => entry.value) : [])].some(
-      (own) => shown.has(keyOfSpan(own)),
+      (place) => shown.has(keyOfSpan(place)),
     );
   const lookBriefly = (step: Step): Look =>
-    step.task ? lookAt(step) : keepPossible(lookAt(step), isOpen);
+    step.task ? lookAt(step) : keepPossible(lookAt(step), isUnseen);
   const atStart = lookAt(start);
+  // If a reader sees the value of the start, the play as a whole is named as its place.
   const isStartSeen = seen.some(
     (leaves) => keyOfLeaves(leaves) === keyOfLeaves(atStart.origin.leaves),
   );
   // What `get` answers and warns of is shown where it holds, although no task visibly reads it there.
   const isReadOutside = all.some(({ step }) => step.use === undefined && !step.isLoading);
-  const isStartListed = isListed && (!isReadOutside || atStart.uncertainty.values.length > 0);
+  const isStartListed = showsStart && (!isReadOutside || atStart.uncertainty.values.length > 0);
   return [
     ...(isStartSeen ? [keepPossible(atStart, () => false)] : []),
     ...(isStartListed ? expand(atStart, start).map(lookBriefly) : []),
@@ -85,7 +92,7 @@ function lookInPlay(
   ];
 }
 
-/** The start of a play or role stands for many tasks. If they may differ, each shows what it sees. */
+/** The start of a play or role stands for many tasks. If these may see different values, it is replaced by them. */
 function expand({ host: { host }, uncertainty }: Look, step: Step): readonly Step[] {
   const values = step.task || step.isLoading ? [] : uncertainty.values;
   const home = step.use?.role.path;
@@ -99,6 +106,7 @@ function expand({ host: { host }, uncertainty }: Look, step: Step): readonly Ste
   return steps.length > 0 ? steps : [step];
 }
 
+/** The look with only some of the values that a run may put in the place of the certain one. */
 function keepPossible(look: Look, isKept: (value: PossibleValue) => boolean): Look {
   const { values, gaps } = look.uncertainty;
   return { ...look, uncertainty: { values: values.filter(isKept), gaps } };

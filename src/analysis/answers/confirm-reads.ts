@@ -1,4 +1,8 @@
-/** For `lint`, which finds its candidates in the written files: the answers at the reads that a host does not certainly skip. */
+/**
+ * Says which value of a variable wins at the tasks of one play that read it, for the hosts that do not certainly skip
+ * them. `lint` finds values that seem to be overridden in the written files, and confirms them here before it reports
+ * them.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -13,7 +17,10 @@ import { certain, createPlaceFinder, type Look } from './look.js';
 import type { Answer } from '../answer-model/model.js';
 import { createOriginFinder } from './origins.js';
 
-/** Each answer has one place, and the hosts that have the same certain winners there. */
+/**
+ * `key` is the variable as the inventory spells it. Each answer has one place in the play, and the hosts for which the
+ * same values certainly win there.
+ */
 type WinnersInPlay = (
   key: string,
   hosts: readonly ResolvedHost[],

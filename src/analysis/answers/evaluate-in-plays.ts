@@ -1,16 +1,15 @@
 /**
- * The form of the question for many hosts and variables: evaluates a value or a condition in each play of a
- * host, and gives what these agree on. Without named playbooks, it uses the values of the inventory.
+ * Evaluates values and conditions for many hosts, as `hosts --where` needs. Each is evaluated once in every play of a
+ * host, and the result is what the plays agree on. Without named playbooks, it uses the values of the inventory.
  * Loads late: only templates need it.
  */
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Expression } from '../../formats/jinja/expressions.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
-import { evaluateValue, type EvaluatedValue } from '../templates/evaluate-value.js';
-import { hidingResults } from '../templates/hide-results.js';
+import type { EvaluatedValue } from '../templates/evaluate-value.js';
 import type { Evaluation } from '../templates/template-inventory.js';
-import { listHaving, withTasks, type Task } from '../traces/with-tasks.js';
+import { withTasks, type Task, evaluateInEach } from '../traces/with-tasks.js';
 import { agree, type Disagreement } from '../answer-model/agree.js';
 import type { Subject } from './ask-variable.js';
 
@@ -36,29 +35,21 @@ type Agreed = Evaluated | Disagreement<Evaluated> | undefined;
  * that has read a password is hidden, and there are no notes on what plays may do.
  */
 export function evaluateInPlays<T>(
-  { inventory, shown, play }: Subject,
+  subject: Subject,
   { isPublished }: { readonly isPublished: boolean },
   attempt: (open: (host: ResolvedHost) => HostEvaluator) => T,
 ): Promise<T> {
   const toEvaluator = (host: string, tasks: readonly Task[]): HostEvaluator => ({
     host,
-    evaluate: (node, path) =>
-      agree(
-        listHaving(tasks, path).map(({ evaluator, scope }) => ({
-          result: evaluateValue(isPublished ? hidingResults(evaluator) : evaluator, scope, {
-            node,
-            path,
-          }),
-        })),
-      ),
+    evaluate: (node, path) => agree(evaluateInEach(tasks, { node, path }, isPublished)),
     test: (condition, span) => ({
-      evaluations: tasks.map(({ evaluator, scope, play: own }) =>
-        evaluator.evaluateExpression(scope, condition, span, own === undefined),
+      evaluations: tasks.map(({ evaluator, scope, play }) =>
+        evaluator.evaluateExpression(scope, condition, span, play === undefined),
       ),
       hasTemplate: tasks.some(({ scope }) => scope.frames.size > 0),
     }),
   });
-  return withTasks(inventory, shown, { ...play, skipsNotes: isPublished }, (listTasks) =>
+  return withTasks(subject, { skipsNotes: isPublished }, (listTasks) =>
     attempt((host) => toEvaluator(host.host.name, listTasks(host))),
   );
 }

@@ -19,10 +19,11 @@ import type { TemplateScope } from '../templates/scopes.js';
 import { createPlaceFinder } from './look.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { listDistinct } from '../answer-model/agree.js';
-import { listHaving, withTasks, type Task } from '../traces/with-tasks.js';
+import { withTasks, evaluateInEach } from '../traces/with-tasks.js';
 import { memo, once } from '../../base/data/memo.js';
-import { openNamedPlays } from '../traces/named-plays.js';
 import { safeName } from '../../inventory/model/safe-name.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { openPlaysOf } from '../traces/named-plays.js';
 
 export interface ExplainedResult extends EvaluatedValue {
   /** Undefined if they were not asked for, or are explained elsewhere in the same tree. */
@@ -51,41 +52,50 @@ export interface TaskResult extends ExplainedResult {
   readonly place: PlayPlace | undefined;
 }
 
-/** The results of the leaves that contain templates, one for each that plays get. `withReads` adds what they read. */
+/**
+ * For each leaf (a single value inside a variable) that has templates: its distinct results in the plays. `withReads` adds
+ * what they read.
+ */
 export function explainTemplates(
-  { inventory, shown, play }: Subject,
+  subject: Subject,
   leaves: readonly Leaf[],
   withReads: boolean,
 ): Promise<ReadonlyMap<Leaf, readonly TaskResult[]>> {
-  const placeOf = once(() => createPlaceFinder(openNamedPlays(inventory, shown, play)));
-  return withTasks(inventory, shown, { ...play, readsFew: withReads }, (listTasks) =>
-    explainResults(
-      shown.hosts.flatMap(listTasks),
-      leaves,
-      withReads,
-      (task) => task.play && placeOf()(task.play, task.scope.host),
-    ),
-  );
+  const placeOf = once(() => createPlaceFinder(openPlaysOf(subject)));
+  return withTasks(subject, { readsFew: withReads }, (listTasks) => {
+    const tasks = subject.shown.hosts.flatMap(listTasks);
+    const explain = createExplainer(withReads);
+    const results = new Map<Leaf, readonly TaskResult[]>();
+    for (const leaf of leaves) {
+      const { value: node, keys: path } = leaf;
+      if (!hasPublicTemplate(node)) continue;
+      const distinct = listDistinct(evaluateInEach(tasks, { node, path }));
+      results.set(
+        leaf,
+        distinct.map(({ task: { evaluator, scope, play } }) => ({
+          ...explain(evaluator, { scope, node, path }, 0),
+          place: play && placeOf()(play, scope.host),
+        })),
+      );
+    }
+    return results;
+  });
 }
 
-function explainResults(
-  tasks: readonly Task[],
-  leaves: readonly Leaf[],
-  withReads: boolean,
-  placeOf: (task: Task) => PlayPlace | undefined,
-): ReadonlyMap<Leaf, readonly TaskResult[]> {
-  const results = new Map<Leaf, readonly TaskResult[]>();
+/** `depth` counts the templates through which the value is read. */
+type Explainer = (
+  evaluator: Evaluator,
+  value: { readonly scope: TemplateScope; readonly node: Node; readonly path: Path },
+  depth: number,
+) => ExplainedResult;
+
+function createExplainer(withReads: boolean): Explainer {
   // What a value reads is listed once, so that the output does not grow with the number of routes to it.
   const explained = new Map<TemplateScope, Set<Node>>();
-  const explain = (
-    evaluator: Evaluator,
-    value: { readonly scope: TemplateScope; readonly node: Node; readonly path: Path },
-    depth: number,
-  ): ExplainedResult => {
+  const explain: Explainer = (evaluator, value, depth) => {
     const result = evaluateValue(evaluator, value.scope, value);
     const seen = memo(explained, value.scope, () => new Set<Node>());
-    if (!withReads || depth > maxDepth || (depth > 0 && seen.has(value.node)))
-      return { ...result, reads: undefined };
+    if (!withReads || depth > maxDepth || (depth > 0 && seen.has(value.node))) return result;
     seen.add(value.node);
     const reads = listReads(evaluator, value.scope, value).map((read) => ({
       read,
@@ -98,40 +108,21 @@ function explainResults(
     }));
     return { ...result, reads };
   };
-  for (const leaf of leaves) {
-    const { value: node, keys: path } = leaf;
-    if (!hasPublicTemplate(node)) continue;
-    const distinct = listDistinct(
-      listHaving(tasks, path).map((task) => ({
-        result: evaluateValue(task.evaluator, task.scope, { node, path }),
-        task,
-      })),
-    );
-    results.set(
-      leaf,
-      distinct.map(({ task }) => ({
-        ...explain(task.evaluator, { scope: task.scope, node, path }, 0),
-        place: placeOf(task),
-      })),
-    );
-  }
-  return results;
+  return explain;
 }
 
-/** A map has one origin for each layer that contributes to it. */
+/** Where the value is set that a template reads. A map has one origin for each layer that contributes to it. */
 function findOrigins({ scope, path }: Read): ExplainedRead['origins'] {
   const index = path.findIndex((key) => typeof key === 'number');
   const [name = '', ...below] = (index < 0 ? path : path.slice(0, index)).map(String);
   const layers = scope.variables.listLayers?.(name) ?? [];
   const isSpelled = layers.some(({ vars }) => findEntry(vars, name) !== undefined);
-  const key = isSpelled ? name : spelledKeys(layers, []).find((own) => safeName(own) === name);
+  const key = isSpelled
+    ? name
+    : spelledKeys(layers, []).find((spelling) => safeName(spelling) === name);
   const keys = [key ?? name, ...below];
   const winners = explainLeaves(layers, keys).flatMap((leaf) => leaf.winners);
   return [...new Map(winners.map((winner) => [winner.layer, winner])).values()].map(
-    ({ layer, span }) => ({ layer, span: keys.reduce(childAt, layer.vars) ?? span }),
+    ({ layer, span }) => ({ layer, span: nodeAt(layer.vars, ...keys) ?? span }),
   );
-}
-
-function childAt(node: Node | undefined, key: string): Node | undefined {
-  return node?.kind === 'map' ? findEntry(node, key)?.value : undefined;
 }

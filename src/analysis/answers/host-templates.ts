@@ -1,10 +1,11 @@
 /**
- * Evaluates any templates of a few hosts on request, with the values of the inventory or of the named plays.
+ * Evaluates the templates of a few hosts on request, for comparing these hosts with `explain --against`. It uses the
+ * values of the inventory, or those of the named playbooks.
  * Loads late: only templates need it.
  */
 import { listDistinct } from '../answer-model/agree.js';
 import type { Subject } from './ask-variable.js';
-import { listHaving, withTasks, type Task } from '../traces/with-tasks.js';
+import { withTasks, type Task, evaluateInEach } from '../traces/with-tasks.js';
 import { containsTemplate, type Path } from '../templates/convert-value.js';
 import { evaluateValue, unknownAt, type EvaluatedValue } from '../templates/evaluate-value.js';
 import { listReads, type Read } from '../templates/reads.js';
@@ -14,6 +15,7 @@ import { memo } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { addIfNew, pushAll } from '../../base/data/arrays.js';
 
 /** Each function takes the value at a path in the variables of the host. */
 export interface HostTemplates {
@@ -27,10 +29,10 @@ export interface HostTemplates {
 
 /** `written` has the variables of each host of the subject. */
 export function openHostTemplates(
-  { inventory, shown, play }: Subject,
+  subject: Subject,
   written: ReadonlyMap<ResolvedHost, ReadonlyMap<string, Node>>,
 ): Promise<ReadonlyMap<ResolvedHost, HostTemplates>> {
-  return withTasks(inventory, shown, { ...play, skipsNotes: true }, (listTasks) => {
+  return withTasks(subject, { skipsNotes: true }, (listTasks) => {
     const opened = new Map<ResolvedHost, HostTemplates>();
     for (const [host, variables] of written) {
       const templates = toTemplates(listTasks(host));
@@ -58,11 +60,7 @@ function toTemplates(tasks: readonly Task[]): HostTemplates {
   const chooseTask = (node: Node, path: Path): Task | undefined => {
     if (tasks.length === 1) return tasks[0];
     const [first, second] = listDistinct(
-      listHaving(tasks, path.map(String)).map((task) => ({
-        task,
-        written: node,
-        result: evaluateValue(task.evaluator, task.scope, { node, path }),
-      })),
+      evaluateInEach(tasks, { node, path }).map((evaluated) => ({ ...evaluated, written: node })),
     );
     return second === undefined ? first?.task : undefined;
   };
@@ -92,9 +90,7 @@ function listAllReads({ evaluator, scope }: Task, node: Node, path: Path): reado
     if (read.kind !== 'variable' || isSensitive(read.node) || !containsTemplate(read.node))
       continue;
     const nodes = memo(followed, read.scope, () => new Set<Node>());
-    if (nodes.has(read.node)) continue;
-    nodes.add(read.node);
-    for (const next of listReads(evaluator, read.scope, read)) reads.push(next);
+    if (addIfNew(nodes, read.node)) pushAll(reads, listReads(evaluator, read.scope, read));
   }
   return reads;
 }

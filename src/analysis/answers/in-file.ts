@@ -1,4 +1,8 @@
-/** Where a file of a project is evaluated: in which steps of its plays, and for which hosts. */
+/**
+ * For the editor: finds where a position in a file is evaluated, which means at which steps of which plays, and for which
+ * hosts. A file of the inventory counts for the hosts that get its variables. Any other file counts for the hosts of the
+ * plays that use it.
+ */
 import { dirname, sep } from 'node:path';
 import type { Definition } from '../search/definitions.js';
 import type { Entry } from '../../formats/yaml/node.js';
@@ -7,7 +11,7 @@ import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Play, Project } from '../playbooks/model.js';
 import { type Plays, appliesTo } from '../traces/open-plays.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { type Source, type Span } from '../../base/source/source.js';
+import type { Source, Span } from '../../base/source/source.js';
 import { contentsOf } from '../playbooks/scopes.js';
 import { endOf, getsTo, startOf, type Step, type PlayRun } from '../traces/steps.js';
 import { findDirectUse, type FileUse } from '../file-users/loaded-places.js';
@@ -18,6 +22,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { findReaders } from '../traces/find-readers.js';
 import { classifyPath, liesIn, findVarsParent } from '../../ansible/files/path-kind.js';
+import { type Subject, openPlaysOf } from '../traces/named-plays.js';
 
 /** A place in a file, or with only a `source` the whole file. */
 export interface FilePosition {
@@ -55,29 +60,17 @@ type StepLister = (run: PlayRun, host: string) => readonly Step[];
 /** Each step costs a view of its hosts. */
 const maxSteps = 200;
 
-/** A template outside a role is found only through the tasks that name it. */
+const foldersOfRole = ['defaults', 'vars', 'tasks', 'handlers', 'meta', 'templates'] as const;
+
+/** Which plays use a file, and how. A template outside a role is found only through the tasks that name it. */
 export function findUse(project: Project, path: string): FileUse | undefined {
   const target = project.files.system.realPath(path);
   // This is the usual case, and needs no walk of the project.
   const inRoles = project.plays
     .flatMap((play) => contentsOf(project, play).scopes)
     .filter(({ use }) => use !== undefined && target.startsWith(use.role.path + sep));
-  const role = inRoles
-    .map(({ use }) => use?.role.path ?? '')
-    .sort((a, b) => b.length - a.length)[0];
-  if (
-    role !== undefined &&
-    liesIn(
-      { files: project.files, root: role },
-      target,
-      'defaults',
-      'vars',
-      'tasks',
-      'handlers',
-      'meta',
-      'templates',
-    )
-  )
+  const [role] = inRoles.map(({ use }) => use?.role.path ?? '').sort((a, b) => b.length - a.length);
+  if (role !== undefined && liesIn({ files: project.files, root: role }, target, ...foldersOfRole))
     return { users: [...new Set(inRoles.map(({ play }) => play))], kind: 'content', role };
   const search = (): ReturnType<typeof openFileUses> => openFileUses(project, []);
   return (
@@ -86,18 +79,16 @@ export function findUse(project: Project, path: string): FileUse | undefined {
 }
 
 /**
- * At a variable, the steps that read it there, or if it is set there, all that read it. If there are
- * none, and at an offset, the starts of the roles or plays that have the place. `usualDir` is the folder
- * of the playbooks, unless the file lies beside another.
+ * At a variable, the steps that read it there; if it is set there, all steps that read it. Without such steps, or without
+ * a variable, the starts of the roles or plays that have the position.
  */
 export function findPlaces(
-  plays: Plays,
-  resolved: ResolvedInventory,
+  subject: Subject,
   { source, variable, offset = variable?.start }: FilePosition,
-  usualDir: string | undefined,
 ): Places {
-  const { inventory } = plays;
-  const playbookDir = findPlaybookDir(plays.project, source) ?? usualDir;
+  const { inventory, shown: resolved } = subject;
+  const plays = openPlaysOf(subject);
+  const playbookDir = findPlaybookDir(plays.project, source) ?? subject.play.playbookDir;
   const shown = inventory.files.keep(
     inventory,
     `shown ${playbookDir ?? ''}`,
@@ -125,6 +116,7 @@ interface Collected extends Places {
   reach: Completeness;
 }
 
+/** Adds the steps that `listSteps` gives for each of the hosts in each of the plays. */
 function addSteps(
   places: Collected,
   among: readonly Play[],
@@ -133,7 +125,7 @@ function addSteps(
 ): void {
   const { plays, hostsByStep } = places;
   for (const planned of among.flatMap((play) => plays.listPlanned(play)))
-    for (const host of hosts.filter((own) => appliesTo(planned, own.host.name) !== 'no'))
+    for (const host of hosts.filter((listed) => appliesTo(planned, listed.host.name) !== 'no'))
       for (const step of listSteps(planned.run(), host.host.name))
         if (hostsByStep.size < maxSteps || hostsByStep.has(step))
           memo(hostsByStep, step, () => []).push(host);
@@ -152,6 +144,7 @@ function isOfInventory(
   );
 }
 
+/** For a file of the inventory: adds the hosts that get its variables, and the steps at which they read the variable. */
 function addOwners(places: Collected, source: Source, variable: WrittenVariable | undefined): void {
   const { project } = places.plays;
   const owners = listOwners(places.shown, source, variable, project);
@@ -162,6 +155,7 @@ function addOwners(places: Collected, source: Source, variable: WrittenVariable 
     addSteps(places, project.plays, readerLister(source, variable), mayJoin ? undefined : owners);
 }
 
+/** For any other file: adds the steps of the plays that use it. */
 function addUsers(
   places: Collected,
   source: Source,
@@ -171,31 +165,26 @@ function addUsers(
   const { plays, shown, hostsByStep } = places;
   const { project } = plays;
   const use = findUse(project, source.path);
-  const own = listPlaysAt(use, source, offset);
+  const users = listPlaysAt(use, source, offset);
   const kind = variable?.definition?.kind;
-  const isLasting = /^(?:set_fact|register|add_host|include_vars)$/.test(kind ?? '');
-  if (variable) addSteps(places, isLasting ? project.plays : own, readerLister(source, variable));
-  const isEmpty = (): boolean => hostsByStep.size === 0;
+  const outlivesPlay = /^(?:set_fact|register|add_host|include_vars)$/.test(kind ?? '');
+  if (variable)
+    addSteps(places, outlivesPlay ? project.plays : users, readerLister(source, variable));
+  if (hostsByStep.size > 0) return;
   const listStarts = startLister(use);
-  // What a task sets or loads is there only after it.
+  // What a task sets or loads is there only after it, so the end of the play counts too.
   const file = classifyPath(project, source.path);
   const isLate =
-    isLasting || (kind !== undefined && file.kind === 'vars' && !/^main\b/.test(file.inner));
-  if (isEmpty())
-    addSteps(places, own, (run, host) => [
-      ...listStarts(run, host),
-      ...(isLate ? [endOf(run)] : []),
-    ]);
-  if (
-    !isEmpty() ||
-    kind !== undefined ||
-    use?.kind === 'playbook' ||
-    findVarsParent(project, source.path) !== undefined
-  )
-    return;
+    outlivesPlay || (kind !== undefined && file.kind === 'vars' && !/^main\b/.test(file.inner));
+  addSteps(places, users, (run, host) => [
+    ...listStarts(run, host),
+    ...(isLate ? [endOf(run)] : []),
+  ]);
+  if (places.hostsByStep.size > 0 || kind !== undefined) return;
+  if (use?.kind === 'playbook' || findVarsParent(project, source.path) !== undefined) return;
   // Plays may name a role of this name, while Ansible's settings for finding it are not in the project.
   const isNamed = ({ host }: ResolvedHost): boolean =>
-    own.length === 0 || own.some((play) => plays.appliesTo(play, host.name) !== 'no');
+    users.length === 0 || users.some((play) => plays.appliesTo(play, host.name) !== 'no');
   hostsByStep.set(undefined, shown.hosts.filter(isNamed));
   places.reach = 'none';
 }
@@ -204,7 +193,7 @@ function addUsers(
 function isLinkedAsVars(inventory: OpenInventory, { path }: Source): boolean {
   const { system } = inventory.files;
   const target = system.realPath(path);
-  return [...inventory.varsFiles.keys()].some((own) => system.realPath(own) === target);
+  return [...inventory.varsFiles.keys()].some((link) => system.realPath(link) === target);
 }
 
 /** In a playbook, only the play at the offset counts, or those that it imports with `vars`. */
@@ -253,6 +242,7 @@ function listOwners(
   );
 }
 
+/** Lists the steps that read the variable at the position, or anywhere if it is set there. */
 function readerLister(
   source: Source,
   { keys: [name], start, definition }: WrittenVariable,
@@ -265,6 +255,7 @@ function readerLister(
       .map(({ step }) => step);
 }
 
+/** Lists the starts of the role that has the file, or else the start of the play. */
 function startLister(use: FileUse | undefined): StepLister {
   if (use?.role === undefined) return (run, host) => [startOf(run, host)];
   const listAll = oncePerObject(({ steps }: PlayRun) =>

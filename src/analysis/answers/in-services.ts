@@ -1,4 +1,7 @@
-/** The templates of the services of a typed inventory read variables too. They need no play, and see the values of the inventory. */
+/**
+ * Finds the services of a typed inventory whose templates read a variable, for `explain`. They need no play, and see the
+ * values of the inventory. Each result is a *look*: what one host sees in one place.
+ */
 import { dirname } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { pathFrom } from '../../base/source/path-from.js';
@@ -30,7 +33,7 @@ export function lookInServices(
       const { readers, through } = findThroughAliases(
         plays.nameInAnsible(keys[0]),
         () => layersOf(look.host, shown.inventory),
-        (name) => listTemplates(service).flatMap((one) => findReads(plays, one, name)),
+        (name) => listTemplates(service).flatMap((template) => findReads(plays, template, name)),
       );
       if (readers.length === 0) return [];
       const firsts = [...groupedBy(readers, ({ source }) => source).values()];
@@ -43,6 +46,7 @@ export function lookInServices(
   );
 }
 
+/** A service runs whichever playbook is run. */
 const inEveryRun = {
   role: undefined,
   playbook: '',

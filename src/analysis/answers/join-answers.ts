@@ -1,4 +1,7 @@
-/** Joins the answers of one host in which the same places give the same value. */
+/**
+ * Joins the answers about a variable on one host in which the same places give the same value, so that `explain` shows one
+ * entry with all its plays and roles.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
@@ -9,7 +12,7 @@ import type { Answer, PlayPlace, PossibleValue } from '../answer-model/model.js'
 /** A joined answer has no `result`, since each of its reads has its own. */
 export function joinAnswers(answers: readonly Answer[]): readonly Answer[] {
   return Array.from(groupedBy(answers, ({ leaves }) => keyOfLeaves(leaves)).values(), (alike) => {
-    const possible = alike.flatMap((one) => one.possible);
+    const possible = alike.flatMap((answer) => answer.possible);
     return {
       ...alike[0],
       places: withoutCovered(alike.flatMap(({ places }) => places)),
@@ -33,7 +36,9 @@ function withoutCovered(places: readonly PlayPlace[]): readonly PlayPlace[] {
   return kept;
 }
 
-/** Equal if the same places give the same value. A task in a loop gives several values from one place. */
+/**
+ * Equal if the same places give the same value. The value counts too, since a task in a loop gives several from one place.
+ */
 export const keyOfLeaves = oncePerObject((leaves: readonly Leaf[]) =>
   [
     keyOfWinners(leaves),

@@ -1,4 +1,8 @@
-/** One host looking at a variable, in the inventory or at one step. Each question chooses where to look. */
+/**
+ * A *look* is what one host sees of a variable, in the inventory or at one step of a play: where the value comes from, and
+ * what a run may put in its place. The questions in this folder choose where to look, and `toAnswers` joins equal looks
+ * into answers.
+ */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
@@ -10,7 +14,7 @@ import { viewVariable, type VariableViewer } from '../traces/view-variable.js';
 import type { Origin, PlayPlace, Read } from '../answer-model/model.js';
 import { createOriginFinder, type Keys } from './origins.js';
 
-/** It becomes a part of an `Answer`. Hosts that see the same share the objects in it. */
+/** Hosts that see the same share the objects in their looks. */
 export interface Look {
   readonly host: ResolvedHost;
   /** Undefined if the host has the values of the inventory. */
@@ -21,6 +25,7 @@ export interface Look {
   readonly reads?: readonly Pick<Read, 'span' | 'through' | 'isAssumed' | 'mayMeanOtherHost'>[];
   /** True if the step reads the host through `hostvars`, and may run on another. */
   readonly isInHostvars?: boolean;
+  /** False for the start of a play in which nothing is seen to read the variable. */
   readonly isUsed?: boolean;
 }
 
@@ -44,6 +49,7 @@ export function lookInInventory(shown: ResolvedInventory, keys: Keys): readonly 
   }));
 }
 
+/** `keys` are the variable and the path in it. `adapt` changes the plays after they were narrowed to that variable. */
 export function openLooker(whole: Plays, keys: Keys, adapt?: (plays: Plays) => Plays): Looker {
   const viewer = viewVariable(whole, keys[0], adapt);
   const { plays } = viewer;

@@ -1,4 +1,7 @@
-/** Folds the layers of a host for one variable, and says which of them win and lose. */
+/**
+ * Finds where the value of a variable comes from. It takes the *layers* of a host, which are its maps of variables in the
+ * order of precedence, merges them for that variable, and says which of them win and lose.
+ */
 import { memo } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
@@ -10,10 +13,12 @@ import {
   type Leaf,
 } from '../../ansible/layers/fold.js';
 import type { Origin } from '../answer-model/model.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
+/** A variable, and the keys that lead to a part of it. */
 export type Keys = readonly [string, ...string[]];
 
-/** What the origin of a value takes over as it is. */
+/** The fields of an `Origin` that the caller knows, and that are copied into it. */
 type Surroundings = Pick<Origin, 'playLayers' | 'warnings'>;
 
 /** Returns a function that finds the origin of a value. Hosts whose layers set it alike get the same object. */
@@ -47,30 +52,35 @@ function foldLayers(
   const deciding = leaves.some(({ winners }) => winners.length > 0)
     ? leaves
     : explainLeaves(layers, [key]);
-  const list = (pick: (leaf: Leaf) => readonly Contribution[]): readonly Contribution[] => {
+  // One contribution for each layer, highest first, with the whole part that was asked for.
+  const listByLayer = (pick: (leaf: Leaf) => readonly Contribution[]): readonly Contribution[] => {
     const byLayer = new Map(
       deciding
         .flatMap(pick)
         .reverse()
-        .map((own) => [own.layer, own]),
+        .map((contribution) => [contribution.layer, contribution]),
     );
     return layers.toReversed().flatMap((layer) => {
-      const own = byLayer.get(layer);
+      const contribution = byLayer.get(layer);
       const value = findEntry(layer.vars, key)?.value;
       const node = (value && descend(value, below)) ?? value;
-      return own && node
-        ? { ...own, node, span: node.source === own.span.source ? node : own.span }
+      return contribution && node
+        ? {
+            ...contribution,
+            node,
+            span: node.source === contribution.span.source ? node : contribution.span,
+          }
         : [];
     });
   };
-  const winners = list((leaf) => leaf.winners);
+  const winners = listByLayer((leaf) => leaf.winners);
   return {
     whole,
     written: whole && descend(whole, below),
     leaves,
     winners,
-    losers: list((leaf) => leaf.losers).filter(
-      ({ layer }) => !winners.some((own) => own.layer === layer),
+    losers: listByLayer((leaf) => leaf.losers).filter(
+      ({ layer }) => !winners.some((contribution) => contribution.layer === layer),
     ),
     rivals: whole
       ? [...new Set(deciding.flatMap((leaf) => leaf.rivals ?? []))]
@@ -89,5 +99,5 @@ export function descend(node: Node, keys: readonly string[]): Node | undefined {
 
 export function childOf(node: Node, key: string): Node | undefined {
   if (node.kind === 'list') return node.items[Number(key)];
-  return node.kind === 'map' ? findEntry(node, key)?.value : undefined;
+  return nodeAt(node, key);
 }

@@ -1,5 +1,6 @@
 /**
- * The question about all variables of one host: which of them the plays replace or add, before any task has run.
+ * Says which variables of one host the plays replace or add before any task has run, so that `explain HOST` can mention
+ * them beside the values of the inventory.
  * Loads late: only `explain HOST` needs it.
  */
 import { memo } from '../../base/data/memo.js';
@@ -8,11 +9,11 @@ import type { Node } from '../../formats/yaml/node.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { identical } from '../../inventory/resolve/unify.js';
-import { openNamedPlays } from '../traces/named-plays.js';
 import { type Plays, appliesTo } from '../traces/open-plays.js';
 import { openingOf } from '../traces/steps.js';
 import { findMembership, listWrittenLayers } from '../traces/values.js';
 import type { Subject } from './ask-variable.js';
+import { openPlaysOf } from '../traces/named-plays.js';
 
 export interface PlayEffects {
   /** The variables of the inventory for which a play has another value. */
@@ -22,23 +23,24 @@ export interface PlayEffects {
 }
 
 /** `shown` has one host, with its variables files. */
-export function findPlayEffects({ inventory, shown, play }: Subject): Promise<PlayEffects> {
-  const plays = openNamedPlays(inventory, shown, play);
-  return plays.withDecrypted(play.openKeyring, () => compareOpenings(plays, shown));
+export function findPlayEffects(subject: Subject): Promise<PlayEffects> {
+  const plays = openPlaysOf(subject);
+  return plays.withDecrypted(subject.play.openKeyring, () => compareOpenings(plays, subject.shown));
 }
 
 function compareOpenings(plays: Plays, shown: ResolvedInventory): PlayEffects {
   const [host] = shown.hosts;
-  const own = plays
+  const applying = plays
     .listPlanned()
     .filter((planned) => host && appliesTo(planned, host.host.name) !== 'no');
-  if (host === undefined || own.length === 0) return { replaced: [], added: [] };
+  if (host === undefined || applying.length === 0) return { replaced: [], added: [] };
   const valuesOf = ({ hosts, inventory }: ResolvedInventory): ReadonlyMap<string, Node> =>
     valuesByAnsibleName(hosts[0] ?? host, inventory.ansible);
   const values = valuesOf(shown);
-  const [replaced, added] = [new Set<string>(), new Set<string>()];
+  const replaced = new Set<string>();
+  const added = new Set<string>();
   const inFolders = new Map<string, ReadonlyMap<string, Node>>();
-  for (const scope of own.map(openingOf)) {
+  for (const scope of applying.map(openingOf)) {
     const { groups } = findMembership(scope, host.host.name).joined;
     const key = [scope.play.folder.path, ...groups].join('\n');
     const inFolder = memo(inFolders, key, () =>

@@ -71,6 +71,7 @@ export async function findPreferredAliases(
   return [...aliases.values()];
 }
 
+/** The strongest alias of `name` that is set at one point, unless it has the same value. */
 async function findAlias(
   name: string,
   read: Reader,

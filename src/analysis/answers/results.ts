@@ -1,4 +1,7 @@
-/** Evaluates the templates in what each host sees, with the variables that it has there. */
+/**
+ * Evaluates the part of a variable that a question asks for, such as `db.port`, with the variables that a host has in one
+ * place. If `db` itself is a template, that is evaluated, and `port` is taken from its result.
+ */
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nowhere } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -26,15 +29,17 @@ interface Template {
   readonly rest: readonly string[];
 }
 
-/** Undefined if the value at the path is as it is written, or does not exist. */
+/**
+ * `whole` is the variable as it is written. Undefined if the value at the path has no template, is a secret that stays
+ * hidden, or does not exist.
+ */
 export function findTemplate(
   whole: Node,
   keys: Keys,
   { reveals = false }: Secrecy,
 ): Template | undefined {
   let node: Node | undefined = whole;
-  let depth = 1;
-  for (; node !== undefined && (reveals || !isSensitive(node)); depth++) {
+  for (let depth = 1; node !== undefined && (reveals || !isSensitive(node)); depth++) {
     const key = keys[depth];
     if (key === undefined || isTemplate(node))
       return reveals || containsTemplate(node)

@@ -1,4 +1,7 @@
-/** The part of the question `readers` that looks at what other hosts, or the host itself, read through `hostvars`. */
+/**
+ * For `explain`: what a variable of one host is at the tasks that read it through `hostvars`, such as `hostvars.db1.port`
+ * in a play for `web`. There it has the value without the variables of plays and roles.
+ */
 import { itemAt } from '../../base/data/arrays.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { isOwnName } from '../../ansible/layers/own-names.js';
@@ -8,7 +11,7 @@ import { fromOutside, listHostvarsLayers } from '../traces/values.js';
 import { createPlaceFinder, openLooker, type Look } from './look.js';
 import type { Keys } from './origins.js';
 
-/** Each look has the value without the variables of plays and roles. */
+/** One look for each such read. */
 export function lookThroughHostvars(plays: Plays, keys: Keys, host: ResolvedHost): readonly Look[] {
   const name = plays.nameInAnsible(keys[0]);
   if (isOwnName(name)) return [];

@@ -1,23 +1,21 @@
-/** For completion: what the hosts have at a position in a file, without any values. */
+/**
+ * For completion in the editor: the maps of variables that hosts have at a position in a file, and the plays that use a
+ * variables file. Nothing is evaluated.
+ */
 import { memo } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { Play } from '../playbooks/model.js';
-import { openNamedPlays } from '../traces/named-plays.js';
 import type { Subject } from './ask-variable.js';
 import { findPlaces, type FilePosition } from './in-file.js';
 
-/** The steps of one role mostly have the same names. */
+/** Only so many steps are asked, since those of one role mostly have the same names. */
 const maxSteps = 10;
 
 /** The layers that may apply there, each map once. If no host gets there, those of the inventory. */
-export function listLayersInFile(
-  { inventory, shown: resolved, play }: Subject,
-  position: FilePosition,
-): readonly Layer[] {
-  const plays = openNamedPlays(inventory, resolved, play);
-  const { shown, hostsByStep } = findPlaces(plays, resolved, position, play.playbookDir);
+export function listLayersInFile(subject: Subject, position: FilePosition): readonly Layer[] {
+  const { plays, shown, hostsByStep } = findPlaces(subject, position);
   const layers = new Map<Layer['vars'], Layer>();
   const places = hostsByStep.size === 0 ? [[undefined, shown.hosts] as const] : [...hostsByStep];
   for (const [step, hosts] of places.slice(0, maxSteps)) {
@@ -34,14 +32,10 @@ export function listLayersInFile(
 }
 
 /** The plays that may apply to a host which gets the variables of a file. */
-export function listPlaysOfFile(
-  { inventory, shown: resolved, play }: Subject,
-  source: Source,
-): readonly Play[] {
-  const plays = openNamedPlays(inventory, resolved, play);
-  const { hostsByStep } = findPlaces(plays, resolved, { source }, play.playbookDir);
+export function listPlaysOfFile(subject: Subject, source: Source): readonly Play[] {
+  const { plays, hostsByStep } = findPlaces(subject, { source });
   const hosts = hostsByStep.get(undefined) ?? [];
-  return plays.project.plays.filter((one) =>
-    hosts.some(({ host }) => plays.appliesTo(one, host.name) !== 'no'),
+  return plays.project.plays.filter((play) =>
+    hosts.some(({ host }) => plays.appliesTo(play, host.name) !== 'no'),
   );
 }

@@ -1,4 +1,8 @@
-/** Who names a group, in the inventory and in the whole project, whether or not a play reaches the place. */
+/**
+ * Lists the places that name a group, for `explain --group`: its definitions in the inventory, its `group_vars`, the
+ * `hosts` of plays, and code such as `groups['web']`. It searches the whole project, whether or not a play reaches the
+ * place.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -24,7 +28,10 @@ import type { GroupUse, GroupUseKind } from './model.js';
 import { openTracer, type Tracer } from './trace-name.js';
 import { isLoopKey, listStepsTo, openValueFinder } from './variable-values.js';
 
-/** What could not be read, and may name any group. Once this is asked, the project knows its encrypted files. */
+/**
+ * The files and roles that could not be read, and may name any group. As a side effect, the project learns which of its
+ * files are encrypted.
+ */
 export function listGroupGaps(project: Project, { sourceFiles }: OpenInventory): readonly Gap[] {
   return findUses(project, 'groups', sourceFiles).gaps;
 }
@@ -48,7 +55,10 @@ export function findGroupUses(
   ]);
 }
 
-/** The uses that one name gives: its own place, and the variables that hold the name of the group for it. */
+/**
+ * The uses that an expression or value gives if it can be the name of the group: its own place, and the variables that
+ * hold the name for it.
+ */
 function follow(
   trace: Tracer,
   kind: GroupUseKind,
@@ -92,6 +102,7 @@ function listInPlays(project: Project): readonly { kind: GroupUseKind; name: Nod
   });
 }
 
+/** The uses in Jinja, such as `groups['web']` and `'web' in group_names`. */
 function listInCode(
   project: Project,
   sources: readonly Source[],

@@ -1,4 +1,7 @@
-/** Where an inventory defines a group and ties it to others, and the variables files of the group. */
+/**
+ * Lists the places at which an inventory defines a group or ties it to a parent or child, and the files in `group_vars`
+ * for it. Each is a `GroupUse` for `explain --group`.
+ */
 import { basename, dirname, join } from 'node:path';
 import type { Source, Span } from '../../base/source/source.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
@@ -41,6 +44,7 @@ export function listInInventory(
   ];
 }
 
+/** The uses in a typed inventory, whose tags and services become groups. */
 function listInTyped(
   { tags, services, ansible }: Inventory,
   names: readonly string[],
@@ -75,6 +79,7 @@ function listInKeyedGroups(
   );
 }
 
+/** The uses in the INI and YAML files of an ordinary inventory. `outline` says where each group is written in them. */
 function listInOutline(outline: Outline, name: string): readonly GroupUse[] {
   return outline.of({ kind: 'group', name }).mentions.flatMap(({ role, item, group = 'all' }) => {
     if (role === 'definition' || role === 'member')

@@ -1,4 +1,7 @@
-/** A place that depends on a group, as plain data. It has no text of a file, which may be secret. */
+/**
+ * The type of a place that names a group, as `explain --group` lists it. It has no text of a file, since that may be
+ * secret.
+ */
 import type { Span } from '../../base/source/source.js';
 
 /** `docs/json.md` says what each kind is. */

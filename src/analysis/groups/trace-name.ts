@@ -39,6 +39,7 @@ interface Origin {
 /** `open` stands for a value that only a run knows, and that may be the name. */
 type Finding = Origin | 'open';
 
+/** Gives the places from which an expression or value may get the name of the group. */
 export type Tracer = (name: Expression | Node) => readonly Finding[];
 
 interface NameTrace {
@@ -62,12 +63,14 @@ export function openTracer(names: readonly string[], findValues: ValueFinder): T
     name.kind === 'expression' ? traceExpression(search, name, []) : traceValue(search, name, []);
 }
 
+/** `keys` lead from the value to the part that is used as a name. `null` stands for any key or index. */
 function traceValue(search: NameTrace, value: Node, keys: ValueKeys): readonly Finding[] {
   return isRedacted(value)
     ? ['open']
     : traceOnce(search, value, keys, () => traceParts(search, value, keys));
 }
 
+/** Caches a trace for one value or local name, and ends cycles and chains that are too long. */
 function traceOnce(
   search: NameTrace,
   subject: object,

@@ -1,4 +1,7 @@
-/** The values that a variable may have at a place, as they are written. It needs no hosts and no plays. */
+/**
+ * Finds the values that a variable may have at a place in a project, as they are written: the loop or `vars` around that
+ * place, or else all its definitions. It needs no hosts and no plays, so every definition counts, whichever would win.
+ */
 import { memo } from '../../base/data/memo.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import type { Item } from '../../formats/inventory-text/item.js';
@@ -41,8 +44,8 @@ export function openValueFinder(project: Project, inventory: OpenInventory): Val
     // Many roles use names such as `service`, so a role that sets one does not get it from another role.
     const all = listWritten(variable);
     const role = roleOf(place);
-    const isOwn = role !== undefined && all.some(({ span }) => roleOf(span) === role);
-    const near = isOwn ? all.filter(({ span }) => (roleOf(span) ?? role) === role) : all;
+    const isSetInRole = role !== undefined && all.some(({ span }) => roleOf(span) === role);
+    const near = isSetInRole ? all.filter(({ span }) => (roleOf(span) ?? role) === role) : all;
     return near.length === 0 ? [undefined] : near.map(({ value }) => value);
   };
 }
@@ -81,6 +84,7 @@ function findLoopOf(task: MapNode, variable: string): Node | undefined {
   return item === variable ? task.entries.find(({ key }) => isLoopKey(key))?.value : undefined;
 }
 
+/** The value of a definition. That of a loop variable is the loop, and that in an INI inventory is the text after `=`. */
 function readValue(project: Project, { kind, name, span, value }: Definition): Node | undefined {
   if (kind === 'loop_var') return findAround(project, name, span);
   if (kind !== 'inventory') return value;

@@ -1,8 +1,11 @@
 /**
- * Lazy results that hosts share. A result is computed when a host first needs it, and is kept with the
- * questions that the computation asked about that host. The next host that gives the same answers gets
- * the same result. A computation must therefore learn about its host only through `ask`, or through
- * other shared results.
+ * Computes results that depend on a host only once for all hosts that are alike. A result is computed when a host first
+ * needs it, and is kept with the questions that the computation asked about that host. The next host that gives the same
+ * answers gets the same result:
+ *
+ *     const isLarge = share((host) => ask(sizeOf, host) === 'large');   // runs once for each size
+ *
+ * A computation must therefore learn about its host only through `ask`, or through other shared results.
  */
 import { itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
@@ -10,20 +13,25 @@ import { memo } from '../../base/data/memo.js';
 export type ByHost<T> = (host: string) => T;
 
 export interface Sharing {
-  /** With `keyOf`, equal results become one object, so that hosts which differed on the way meet again. */
+  /**
+   * Wraps a computation. With `keyOf`, results with equal keys become one object, so that what depends on them is shared
+   * too.
+   */
   readonly share: <T>(compute: ByHost<T>, keyOf?: (result: T) => string) => ByHost<T>;
   /** For a result that is the same for all hosts, although it may look at any of them. */
   readonly once: <T>(compute: () => T) => () => T;
   /** Computes something about another host. Its questions say nothing about the host of the computation around it. */
   readonly apart: <T>(compute: () => T) => T;
-  /** Answers are compared by identity. */
+  /**
+   * Asks a question about the host, and records it for the computation that is running. Answers are compared by identity.
+   */
   readonly ask: <T>(question: ByHost<T>, host: string) => T;
-  /** The hosts for each result. If nothing depends on the host, there is one result, without hosts. */
+  /** Groups hosts by their result. If the result does not depend on the host, its list of hosts is undefined. */
   readonly classify: <T>(
     results: ByHost<T>,
     listHosts: () => Iterable<string>,
   ) => ReadonlyMap<T, readonly string[] | undefined>;
-  /** Returns a function that forgets what the results that are created from now on have computed. */
+  /** Returns a function that clears the results of all computations that are wrapped after this call. */
   readonly mark: () => () => void;
   /** A number for each object, for use in keys. */
   readonly numberOf: (item: object) => number;
@@ -34,19 +42,23 @@ interface Asked {
   readonly answer: unknown;
 }
 
-/** One computation. Those that got another answer to one of its questions branch off at that index. */
+/**
+ * One run of a computation. The runs that got another answer to one of its questions are in `forks`, by the index of that
+ * question and the answer.
+ */
 interface Case<T> {
   readonly asked: readonly Asked[];
   readonly result: T;
   forks?: Map<number, Map<unknown, Case<T>>>;
 }
 
+/** What is kept for one computation: the root of its tree of cases, and the result of each host if hosts can differ. */
 interface Kept<T> {
   first: Case<T> | undefined;
   results: Map<string, T> | undefined;
 }
 
-/** Results need each other in long chains. A deeper one is computed first, from an empty stack. */
+/** How deeply shared computations may call each other on the stack. A long chain of `set_fact` would overflow it. */
 const maxDepth = 32;
 
 class TooDeep extends Error {
@@ -61,6 +73,7 @@ class TooDeep extends Error {
 /** Without `isShared`, each host computes all its results itself. */
 export function createSharing(isShared = true): Sharing {
   const all: Kept<unknown>[] = [];
+  // The questions of the computation that is running.
   let asked: Asked[] | undefined;
   const runShallow = createStack();
   const record = <T>(into: Asked[] | undefined, compute: ByHost<T>, host: string): T => {
@@ -72,22 +85,21 @@ export function createSharing(isShared = true): Sharing {
       asked = outer;
     }
   };
-  const settle = <T>(kept: Kept<T>, compute: ByHost<T>, host: string): void => {
-    const result = record(undefined, () => findOrAdd(kept, host, () => run(compute, host)), host);
-    if (kept.first?.asked.length !== 0) (kept.results ??= new Map()).set(host, result);
-  };
   const run = <T>(compute: ByHost<T>, host: string): Case<T> => {
     const questions = isShared ? [] : [{ question: String, answer: host }];
     return { asked: questions, result: record(questions, compute, host) };
   };
+  const apart: Sharing['apart'] = (compute) => record(undefined, compute, '');
   const share: Sharing['share'] = <T>(plain: ByHost<T>, keyOf?: (result: T) => string) => {
     const kept: Kept<T> = { first: undefined, results: undefined };
     const compute = keyOf ? withEqualResults(plain, keyOf) : plain;
     all.push(kept);
+    // A first case without questions holds for all hosts. To its callers, any other result is itself a question.
     const question = (host: string): T => {
       if (kept.first?.asked.length !== 0 && kept.results?.has(host) !== true)
         runShallow(() => {
-          settle(kept, compute, host);
+          const result = apart(() => findOrAdd(kept, host, () => run(compute, host)));
+          if (kept.first?.asked.length !== 0) (kept.results ??= new Map()).set(host, result);
         });
       if (kept.first?.asked.length === 0) return kept.first.result;
       const answer = kept.results?.get(host) as T;
@@ -98,11 +110,11 @@ export function createSharing(isShared = true): Sharing {
   };
   return {
     share,
+    apart,
     once(compute) {
-      const result = share((host) => record(undefined, compute, host));
+      const result = share(() => apart(compute));
       return () => record(undefined, result, '');
     },
-    apart: (compute) => record(undefined, compute, ''),
     ask(question, host) {
       const answer = record(undefined, question, host);
       asked?.push({ question, answer });
@@ -120,7 +132,7 @@ export function createSharing(isShared = true): Sharing {
   };
 }
 
-function createNumbering(): Sharing['numberOf'] {
+export function createNumbering(): Sharing['numberOf'] {
   const numbers = new Map<object, number>();
   return (item) => memo(numbers, item, () => numbers.size);
 }
@@ -149,16 +161,16 @@ function classify<T>(
 
 /** The result of the case whose answers the host gives too. If there is none, `compute` adds one. */
 function findOrAdd<T>(kept: Kept<T>, host: string, compute: () => Case<T>): T {
-  const isRepeated = ({ question, answer }: Asked): boolean => question(host) === answer;
+  const isAnsweredAlike = ({ question, answer }: Asked): boolean => question(host) === answer;
   if (kept.first === undefined) return (kept.first = compute()).result;
   let [current, start] = [kept.first, 0];
   for (;;) {
     const { asked } = current;
     let index = start;
-    while (index < asked.length && isRepeated(itemAt(asked, index))) index++;
+    while (index < asked.length && isAnsweredAlike(itemAt(asked, index))) index++;
     const differing = asked[index];
     if (differing === undefined)
-      return asked.slice(0, start).every(isRepeated) ? current.result : compute().result;
+      return asked.slice(0, start).every(isAnsweredAlike) ? current.result : compute().result;
     const forks = memo((current.forks ??= new Map()), index, () => new Map<unknown, Case<T>>());
     const answer = differing.question(host);
     const next = forks.get(answer);
@@ -180,10 +192,13 @@ function createStack(): (job: () => void) => void {
   };
   return (job) => {
     if (depth >= maxDepth) throw new TooDeep(job);
-    if (depth > 0) run(job);
-    for (const jobs = depth > 0 ? [] : [job]; jobs.length > 0;)
+    if (depth > 0) {
+      run(job);
+      return;
+    }
+    for (const jobs = [job]; jobs.length > 0;)
       try {
-        run(jobs.at(-1) ?? job);
+        run(itemAt(jobs, -1));
         jobs.pop();
       } catch (error) {
         if (!(error instanceof TooDeep)) throw error;

@@ -54,6 +54,7 @@ const implicitOf = oncePerObject(
   ({ implicit }: Hosts): ReadonlySet<string> => new Set(implicit === undefined ? [] : [implicit]),
 );
 
+/** Groups all hosts by the groups that they have joined. */
 const groupByMembership = oncePerObject((hosts: Hosts) =>
   oncePerObject((joined: ByHost<Membership>) => groupedBy(hosts.listAll(), (host) => joined(host))),
 );

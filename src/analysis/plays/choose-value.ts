@@ -1,4 +1,12 @@
-/** The value that some ranks of layers give a variable, if some of the layers only may apply. */
+/**
+ * Chooses the value of one variable by Ansible's precedence. The input is a list of *ranks*, such as role defaults or
+ * `set_fact`, each of which gives *layers*: maps of variables. A layer with a `condition` only may apply, so the result
+ * can have several options:
+ *
+ *     vars: {port: 80}
+ *     - set_fact: {port: 8080}      # `port` is then 80 or 8080
+ *       when: ansible_memtotal_mb > 4000
+ */
 import { itemAt } from '../../base/data/arrays.js';
 import { nowhere } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
@@ -17,13 +25,14 @@ import type { PlayLayer } from './written-layers.js';
 export type Rank<Question> = (question: Question) => readonly PlayLayer[];
 
 /**
- * `ranks` start with the lowest, and only those down to the winner are asked. A file that cannot be read
- * makes the value unknown only if nothing else sets it. The answer names such files in any case.
+ * `ranks` start with the lowest, and only those down to the winner are asked. A file that cannot be read makes the value
+ * unknown only if nothing else sets it, and never with `ignoresUnread`.
  */
 export function chooseValue<Question>(
   ranks: readonly Rank<Question>[],
   question: Question,
   name: string,
+  ignoresUnread = false,
 ): Value {
   const options: Value[] = [];
   const maps: PlayLayer[] = [];
@@ -34,14 +43,17 @@ export function chooseValue<Question>(
       const layer = itemAt(layers, at);
       const result = layer.isUnread === true ? undefined : take(layer, name, options, maps);
       if (result !== undefined) return result;
-      if (layer.isUnread === true) unread = layer;
+      if (layer.isUnread === true && !ignoresUnread) unread = layer;
     }
   }
   if (maps.length > 0) return fold(maps, name);
   return unread ? unknownValue('input', unread.vars) : oneOf([...options, notSet], nowhere);
 }
 
-/** Gives the value if this layer decides it. Otherwise it joins the possible values above it, or the maps to be merged. */
+/**
+ * Gives the value if this layer decides it. Otherwise it adds the layer to `options`, the possible values so far, or to
+ * `maps`, the maps that `hash_behaviour=merge` combines.
+ */
 function take(
   layer: PlayLayer,
   name: string,
@@ -52,6 +64,7 @@ function take(
   const value = layer.result ?? knownValue(node);
   const isMerged = layer.combines === 'merge' && node?.kind === 'map';
   const isCertain = layer.condition === undefined || layer.hidesLower === true;
+  // An unknown value keeps its known parts only if it is the sole value.
   const isAlone = (isCertain || layer.kind === 'loop_var') && options.length + maps.length === 0;
   if (value.kind === 'unknown')
     return isAlone && layer.combines !== 'merge' ? value : alsoUnknown(value);

@@ -14,7 +14,7 @@ import type { State, Step, TaskStep } from './trace.js';
 /** For each playbook, the tasks whose arguments are one template. */
 const setters = oncePerObject((_state: State): Step[] => []);
 
-/** Takes a `set_fact` or `add_host`. */
+/** Takes a `set_fact` or `add_host`, and records it if all its arguments come from one template. */
 export function noteComputedArguments(step: TaskStep): void {
   const { action, operand } = step.task;
   const written =
@@ -30,7 +30,9 @@ const listComputedLoops: (step: Step) => readonly Task[] = oncePerObject(
   },
 );
 
-/** Whether such a task may have set the name for a step. Ansible's own names are taken to be left alone. */
+/**
+ * Whether a task with computed names may have set this one before a step. Ansible's own names are taken to be left alone.
+ */
 export function mayBeComputed(step: Step, name: string): boolean {
   const fits =
     (setters(step.run.state)[0]?.time ?? Infinity) < step.time ||
@@ -40,7 +42,7 @@ export function mayBeComputed(step: Step, name: string): boolean {
   return fits && !name.startsWith('ansible_') && name !== 'omit' && !globalNames.has(name);
 }
 
-/** The tasks from which such a name may come. */
+/** The tasks that may have set a computed name before a step. */
 export function listComputingTasks(step: Step): readonly Node[] {
   const earlier = setters(step.run.state).filter(({ time }) => time < step.time);
   return [...earlier, ...listComputedLoops(step)].map(({ node }) => node);

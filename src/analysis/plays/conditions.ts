@@ -1,4 +1,8 @@
-/** Whether a step runs for a host: the conditions that it inherits, its own `when`, and what can end a play. */
+/**
+ * Decides whether a step runs for a host, from the conditions that it inherits, its own `when` and tags, and the `meta`
+ * tasks that can end a play. The answer is a list of *doubts*, the conditions that only a run decides. It is empty if the
+ * step runs, and undefined if it does not.
+ */
 import { isSelected } from './tags.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -8,8 +12,13 @@ import { lowest, type Value, type Verdict } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import { variablesAt } from './read.js';
 import type { Condition, Doubts, Scope, Step } from './trace.js';
+import type { ByHost } from './by-host.js';
+import type { Gap } from '../playbooks/project-files.js';
 
-/** A doubt of the step's own, which no reader shares. */
+/**
+ * Stands for any doubt about a single task, such as its own `when`. Unlike an inherited one, no later step can take it as
+ * true.
+ */
 export const ownDoubt: Condition = { depth: -1 };
 
 export const noDoubts: readonly Condition[] = [];
@@ -19,7 +28,7 @@ export function withCondition(scope: Scope, condition: Omit<Condition, 'depth'>)
   return { ...scope, conditions: [...conditions, { ...condition, depth: conditions.length }] };
 }
 
-/** For the tasks that inherit the keywords of a block, an import, a role's entry or `apply`. */
+/** The scope of the tasks that inherit the keywords of a block, an import, the entry of a role or `apply`. */
 export function withKeywords(outer: Scope, node: Node): Scope {
   if (node.kind !== 'map') return outer;
   const when = itemsOf(nodeAt(node, 'when'));
@@ -32,13 +41,8 @@ export function withKeywords(outer: Scope, node: Node): Scope {
 
 /** The innermost value of a keyword such as `run_once`. */
 export function findKeyword({ scope, task }: Step, key: string): Node | undefined {
-  return (
-    nodeAt(task?.node, key) ??
-    nodeAt(
-      scope.keywords.findLast((node) => nodeAt(node, key)),
-      key,
-    )
-  );
+  const owner = [...scope.keywords, task?.node].findLast((node) => nodeAt(node, key));
+  return nodeAt(owner, key);
 }
 
 export function hasFlag(step: Step, key: string): boolean {
@@ -57,16 +61,35 @@ export function findEntryDoubts({ scope }: Pick<Step, 'scope'>, host: string): D
   return doubts.size === 0 ? noDoubts : [...doubts];
 }
 
-/** What a task has in one iteration of its loop, above all other variables. */
+/** Whether a host may get into the play and the includes around a step. */
+export function mayReach(step: Pick<Step, 'scope'>, host: string): boolean {
+  return findEntryDoubts(step, host) !== undefined;
+}
+
+/** Whether every host of the play gets into a scope, whatever its variables are. The first condition is the play itself. */
+export function isReachedByAll({ conditions }: Scope): boolean {
+  return conditions.slice(1).every(({ isForAll }) => isForAll);
+}
+
+/** Records that a step needs a role or file that cannot be read. By default, this affects each host that gets there. */
+export function noteGap(
+  step: Step,
+  gap: Gap | undefined,
+  isMetBy: ByHost<boolean> = (host) => mayReach(step, host),
+): void {
+  if (gap !== undefined) step.run.gaps.push({ gap, step, isMetBy });
+}
+
+/** Gives the variables that beat all others in one iteration of a loop, such as `item`. */
 export type Overlay = (name: string) => Value | undefined;
 
-/** Whether a task runs for a host, with these variables. */
+/** Whether a step runs for a host. `overlay` has the variables of one iteration of its loop. */
 export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts {
   const entry = isSelected(step) === 'no' ? undefined : findEntryDoubts(step, host);
   const ended = entry && (step.hasEnded?.(host) ?? 'no');
   if (entry === undefined || ended === 'yes') return undefined;
   const { conditions } = step.scope;
-  // A later task of the same play knows that the host has gone on.
+  // That the host may have ended counts as a doubt about the play, which any later task in it can take as true.
   const doubts = new Set([...entry, ...(ended === 'may' ? conditions.slice(0, 1) : [])]);
   const open = (isTesting: boolean): Variables => {
     const variables = variablesAt({ step, host, isTesting });
@@ -74,11 +97,9 @@ export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts 
   };
   let testing: Variables | undefined;
   for (const condition of conditions) {
-    if (
-      condition.enters !== undefined ||
-      (condition.reason === 'tags' && step.run.interpreter.flags)
-    )
-      continue;
+    // With a command line, `isSelected` has judged the tags.
+    const isJudgedByFlags = condition.reason === 'tags' && step.run.interpreter.flags !== undefined;
+    if (condition.enters !== undefined || isJudgedByFlags) continue;
     const verdict = condition.when ? decideAll((testing ??= open(true)), condition.when) : 'may';
     if (verdict === 'no') return undefined;
     if (verdict === 'may') doubts.add(condition);
@@ -89,11 +110,13 @@ export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts 
   return doubts.size === 0 ? noDoubts : [...doubts];
 }
 
+/** Judges what the task itself says, apart from what it inherits. */
 function decideOwn(step: Step, openVariables: () => Variables): Verdict {
   const { task, mayHaveLeftRole } = step;
   const when = itemsOf(nodeAt(task?.node, 'when'));
-  const isOpen = step.run.interpreter.flags ? maySetNothing : isOptional;
-  const isSure = !mayHaveLeftRole && !(task && isOpen(task.node)) && isSelected(step) === 'yes';
+  const mayDoNothing = step.run.interpreter.flags ? maySetNothing : isOptional;
+  const isSure =
+    !mayHaveLeftRole && !(task && mayDoNothing(task.node)) && isSelected(step) === 'yes';
   return lowest(
     when.length === 0 ? 'yes' : decideAll(openVariables(), when, hasFlag(step, 'ignore_errors')),
     isSure ? 'yes' : 'may',

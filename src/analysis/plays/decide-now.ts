@@ -1,26 +1,23 @@
 /**
- * What cannot wait for a reader: the names and loops that decide which files a task loads. Also the
- * stretches of a run that are not linear, after which these decisions are checked again.
+ * Most templates are evaluated only when something reads their result. The names and loops of `include_tasks`,
+ * `include_role` and `include_vars` cannot wait, since they decide which files are loaded next. `decideNow` evaluates them
+ * for all hosts. `runStretch` checks them again after a part of the play in which a task may see what later tasks set, as
+ * with `serial`.
  */
 import { keyOfOrigin } from '../playbooks/describe-read.js';
 import { keyOfValue } from '../playbooks/nodes.js';
 import { nameOfFile } from '../playbooks/tasks.js';
 import type { ByHost } from './by-host.js';
-import { findEntryDoubts } from './conditions.js';
 import { noteOpenName } from './find-files.js';
 import type { Iteration } from './loops.js';
 import { findExposures } from './ranks.js';
 import { countWrites } from './state.js';
 import type { PlayRun, Stretch, TaskStep, Write } from './trace.js';
+import { noteGap } from './conditions.js';
 
-interface Question<T> {
-  readonly decide: ByHost<readonly T[]>;
-  /** Equal for results that lead to the same files. */
-  readonly describe: (result: T) => string;
-}
-
+/** What the iterations of a task lead to, with one item for each iteration. */
 export interface Decided<T> {
-  /** The hosts for each result. They are undefined if all hosts of the step have the same. */
+  /** The hosts for each distinct list. They are undefined if all hosts of the step have the same. */
   readonly classes: ReadonlyMap<readonly T[], readonly string[] | undefined>;
   readonly of: ByHost<readonly T[]>;
 }
@@ -29,10 +26,14 @@ export function forAllHosts<T>(list: readonly T[]): Decided<T> {
   return { classes: new Map([[list, undefined]]), of: () => list };
 }
 
-/** Decides for all hosts that can get to the step, whatever their conditions are. */
+/**
+ * Decides for all hosts that can get to the step, whatever their conditions are. `describe` gives equal texts for results
+ * that lead to the same files.
+ */
 export function decideNow<T extends { readonly iteration: Iteration }>(
   step: TaskStep,
-  { decide, describe }: Question<T>,
+  decide: ByHost<readonly T[]>,
+  describe: (result: T) => string,
 ): Decided<T> {
   const { run, scope } = step;
   const { share, classify, ask } = run.interpreter.sharing;
@@ -51,18 +52,15 @@ export function decideNow<T extends { readonly iteration: Iteration }>(
   run.rechecks.push(() => {
     const targets = new Set([...classes.keys()].flat().map(describe));
     const again = [...classify(results, listHosts).keys()].flat();
-    const gap = again.every((result) => targets.has(describe(result)))
-      ? undefined
-      : noteOpenName(step, nameOfFile(step.task) || step.task.action);
-    if (gap)
-      run.gaps.push({ gap, step, isMetBy: (host) => findEntryDoubts(step, host) !== undefined });
+    if (!again.every((result) => targets.has(describe(result))))
+      noteGap(step, noteOpenName(step, nameOfFile(step.task) || step.task.action));
   });
   return classes.size === 1 ? forAllHosts(only) : { classes, of: (host) => ask(lookUp, host) };
 }
 
 /**
- * Runs a part of a play. If a task in it can see the writes of later ones, what was computed without them
- * is forgotten. A name that then leads to other files than before is a gap.
+ * Lets `body` append the steps of a play, or of one iteration of an include. If one of them may have read a variable that
+ * a later one sets, the results so far are cleared, and the names of its includes are evaluated again.
  */
 export function runStretch(
   run: PlayRun,
@@ -71,12 +69,14 @@ export function runStretch(
   body: (stretch: Stretch) => void,
 ): void {
   const { counts } = run.state;
-  const [before, firstRecheck] = [{ ...counts }, run.rechecks.length];
+  const before = { ...counts };
+  const firstRecheck = run.rechecks.length;
   const forget = run.interpreter.sharing.mark();
   const stretch: Stretch = { start: now() - 1, end: Infinity, order, isInStep: order === 'linear' };
   body(stretch);
   stretch.end = now();
   stretch.isInStep = stretch.order === 'linear';
+  // The order is of no importance if nothing was written that an earlier step could see.
   const count = stretch.order === 'repeats' ? 'all' : 'shared';
   if (counts[count] === before[count]) stretch.order = 'linear';
   const isStale = stretch.order !== 'linear' && mayHaveReadEarly(run, stretch);

@@ -1,6 +1,7 @@
 /**
- * Finds the files that a task names, for one host. A name that is not known has candidates, and a gap
- * beside them unless they are all that it can name.
+ * Finds the files that a task such as `include_tasks`, `include_vars` or `template` names for one host, directly or
+ * through `first_found`. If a template in the name cannot be evaluated, the result has all files that fit its fixed text
+ * as candidates. It also has a gap, unless the task can name no other file.
  */
 import { dirname, join } from 'node:path';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -20,6 +21,8 @@ import { nodeOf } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import type { Step } from './trace.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { keyOfRoles } from './role-scope.js';
 
 export function placeOf({ run, play, use, parents, node }: Step): SearchStart {
   const { project } = run.interpreter;
@@ -36,17 +39,24 @@ function subfolderOf({ run, task, node }: Step): string {
 
 /** A task that runs again in the same roles is not looked up again. */
 function locateAt(step: Step, subfolder: string, name: ResolvedName, task?: Task): Found {
-  const { run, play, use, parents, node } = step;
-  const roles = [use, ...parents].map((one) => one?.role.path);
-  const key = [subfolder, name.reach, name.text, task === undefined, play.folder.path, ...roles];
+  const { run, play, node } = step;
+  const key = [
+    subfolder,
+    name.reach,
+    name.text,
+    task === undefined,
+    play.folder.path,
+    keyOfRoles(step),
+  ];
   return run.interpreter.keep(node, key.join('\n'), () =>
     locateResolved(placeOf(step), subfolder, name, task),
   );
 }
 
+/** Joins the results of several possible names. The files are known only if all names lead to the same. */
 function joinFound(all: readonly Found[]): Found {
-  const paths = [...new Set(all.flatMap((one) => one.paths))];
-  const isKnown = all.every((one) => one.isKnown && one.paths.length === paths.length);
+  const paths = [...new Set(all.flatMap((result) => result.paths))];
+  const isKnown = all.every((result) => result.isKnown && result.paths.length === paths.length);
   return { paths, isKnown, gap: all.find(({ gap }) => gap)?.gap };
 }
 
@@ -85,11 +95,12 @@ export function findFirst(step: Step, variables: Variables, loop: Entry): Found 
   return terms && searchAsLookup(step, variables, terms);
 }
 
+/** The folder in which `first_found` looks, which depends on the action. */
 function subfolderOfSearch(step: Step): string {
   return /^(?:include_vars|template)$/.test(step.task?.action ?? '') ? subfolderOf(step) : 'files';
 }
 
-/** In a template, older versions search `files` whatever the action is. */
+/** For `lookup("first_found", …)`. Older versions search `files` there whatever the action is, so both folders count. */
 function searchAsLookup(step: Step, variables: Variables, terms: readonly Node[]): Found {
   const results = [...new Set([subfolderOfSearch(step), 'files'])].map((subfolder) =>
     searchTerms(step, variables, terms, subfolder),
@@ -98,10 +109,14 @@ function searchAsLookup(step: Step, variables: Variables, terms: readonly Node[]
   return { paths, gap, isKnown: paths.length <= 1 && results.every(({ isKnown }) => isKnown) };
 }
 
+/** Matches `{{ lookup('first_found', params) }}`, and captures the arguments after the name. */
 const lookupCall =
   /^\s*\{\{\s*(?:lookup|query|q)\s*\(\s*["'](?:ansible\.builtin\.)?first_found["']\s*,(.*)\)\s*\}\}\s*$/s;
 
-/** The terms of a text that is one call of `first_found`. Those of a variable stay as they are written. */
+/**
+ * The terms of a text that is one call of `first_found`; undefined for any other text. Terms that come from a variable
+ * keep their templates.
+ */
 function readLookup(
   { node }: Step,
   variables: Variables,
@@ -130,19 +145,24 @@ export function follow(variables: Variables, node: Node, depth = 0): Node {
     : node;
 }
 
+/**
+ * The names that `first_found` tries, in its order. A term is a name, a list of names, or a map with `files` and `paths`.
+ */
 function listNames(variables: Variables, terms: readonly Node[]): readonly string[] {
   const listTexts = (node: Node | undefined): readonly string[] =>
     stringsIn(itemsOf(node && follow(variables, node)));
   return terms.flatMap((given) => {
     const term = follow(variables, given);
     if (term.kind !== 'map') return listTexts(term);
-    const [files, folders] = [listTexts(nodeAt(term, 'files')), listTexts(nodeAt(term, 'paths'))];
+    const files = listTexts(nodeAt(term, 'files'));
+    const folders = listTexts(nodeAt(term, 'paths'));
     return folders.length === 0
       ? files
       : folders.flatMap((folder) => files.map((file) => `${folder.replace(/\/$/, '')}/${file}`));
   });
 }
 
+/** Collects the files that may be the first to exist. It stops at the first known name that has a file. */
 function searchTerms(
   step: Step,
   variables: Variables,
@@ -152,7 +172,8 @@ function searchTerms(
   const { project } = step.run.interpreter;
   const names = listNames(variables, terms);
   const paths = new Set<string>();
-  let [isKnown, gap]: [boolean, Found['gap']] = [true, undefined];
+  let isKnown = true;
+  let gap: Gap | undefined;
   for (const written of names) {
     const name = resolveOne(variables, written, step.node);
     const located = locateAt(step, subfolder, name);

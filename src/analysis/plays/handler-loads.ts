@@ -1,21 +1,23 @@
 /**
- * The files of handlers that the roles of a play add to it, in Ansible's order. Each use of a role adds its file again:
- * first `roles` and their dependencies, then the play's own handlers, then each `import_role`, and then each include that runs.
+ * Lists the files of handlers that the roles of a play have added to it by the time of a flush. Each use of a role *loads*
+ * its file again, and a later handler replaces an earlier one of the same name. Ansible's order is: `roles` and their
+ * dependencies, the play's own handlers, each `import_role`, and then each `include_role` that runs.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { textOf } from '../playbooks/fields.js';
-import type { RoleUse, TaskScope } from '../playbooks/model.js';
+import type { RoleUse } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { isEncrypted } from '../playbooks/project-files.js';
 import { describeCachedRole } from '../playbooks/role-entries.js';
 import { findRoleFiles } from '../playbooks/roles.js';
 import { contentsOf, linksOf, type Links } from '../playbooks/scopes.js';
 import { readTasks, type Task } from '../playbooks/tasks.js';
-import { withKeywords } from './conditions.js';
-import { roleScope } from './role-scope.js';
+import { withKeywords, isReachedByAll } from './conditions.js';
+import { roleScope, listUses } from './role-scope.js';
 import type { Flush, HandlerLoad, Step } from './trace.js';
+import { listChain } from './open-conditions.js';
 
 export interface FileLoad extends HandlerLoad {
   readonly path: string;
@@ -24,8 +26,8 @@ export interface FileLoad extends HandlerLoad {
 }
 
 /**
- * `entered` has the starts of the roles so far. `flushedAt` is the time of the last flush that every host took.
- * A use is left out if a later one replaces all its handlers.
+ * `start` is the start of the play, and `entered` has the starts of its roles so far. `flushedAt` is the time of the last
+ * flush that every host took. A use of a role is left out if a later one replaces all its handlers.
  */
 export function listLoads(
   start: Step,
@@ -38,11 +40,14 @@ export function listLoads(
     listUses(role)
       .map(({ node }) => numberOf(node))
       .join();
-  const behind = entered.filter((role) => !isIncluded(role));
-  const keys = new Set(behind.map(keyOf));
-  const ahead = isLast ? [] : listStaticRoles(start).filter((role) => !keys.has(keyOf(role)));
+  const passed = entered.filter((role) => !isIncluded(role));
+  const keys = new Set(passed.map(keyOf));
+  // The roles that are loaded with the play have their handlers before the run gets to them.
+  const coming = isLast ? [] : listStaticRoles(start).filter((role) => !keys.has(keyOf(role)));
   const loads = [
-    ...[...behind, ...ahead].sort((left, right) => comparePlaces(placeOf(left), placeOf(right))),
+    ...[...passed, ...coming].sort((left, right) =>
+      comparePositions(positionOf(left), positionOf(right)),
+    ),
     ...entered.filter(isIncluded),
   ].flatMap((role) => listHandlerFiles(role).map((path) => ({ role, path })));
   const kept = new Map(
@@ -69,20 +74,22 @@ export function isBeforePlay(role: Step): boolean {
   return listUses(role).every(({ args }) => args === undefined);
 }
 
+/** Whether a step is inside an include, so that Ansible loads it only while the play runs. */
 export function isIncluded({ scope }: Step): boolean {
   return scope.conditions.some(({ isOnlyWay }) => isOnlyWay !== undefined);
 }
 
 /** Whether the play has the handlers of a role whatever its hosts do. */
-export function isAlwaysLoaded({ scope }: Step): boolean {
-  return (
-    scope.conditions.every(({ isOnlyWay }) => isOnlyWay === undefined) ||
-    scope.conditions.slice(1).every(({ isForAll }) => isForAll)
-  );
+export function isAlwaysLoaded(role: Step): boolean {
+  return !isIncluded(role) || isReachedByAll(role.scope);
 }
 
 type Load = Pick<FileLoad, 'role' | 'path'>;
 
+/**
+ * Takes the loads of one file, and returns those that still count, each with its full description. `meta` is the task that
+ * asks for the flush.
+ */
 function dropReplaced(
   loads: readonly [Load, ...Load[]],
   flushedAt: number,
@@ -90,6 +97,7 @@ function dropReplaced(
 ): readonly (readonly [Load, FileLoad])[] {
   const uses = loads.map(({ role }) => role);
   const tasks = loads.length > 1 ? readHandlerFile(loads[0].role, loads[0].path) : [];
+  // Only a fixed name lets one handler replace another.
   const keepsAll = tasks.some(({ node, action }) => {
     const name = textOf(nodeAt(node, 'name'));
     return name === undefined || isTemplated(name) || /^(?:import_|include$)/.test(action);
@@ -98,6 +106,7 @@ function dropReplaced(
   const listens = tasks.some(({ node }) => nodeAt(node, 'listen'));
   const alike = groupedBy(loads, ({ role }) => keyInOldCore(role) ?? role);
   const lastKey = keyInOldCore((loads.findLast(({ role }) => !isIncluded(role)) ?? loads[0]).role);
+  // The time from which a later load certainly replaces the current one.
   let replacedFrom = Infinity;
   return loads.toReversed().flatMap((load) => {
     const { role } = load;
@@ -111,27 +120,23 @@ function dropReplaced(
     // Each host that gets to a flush inside this use has loaded it.
     else if (meta?.scope.conditions[conditions.length - 1] === conditions.at(-1))
       replacedFrom = -Infinity;
-    return isReplaced && !keepsAll && !isForOldCore && !(listens && isFirstAlike)
-      ? []
-      : [[load, { ...load, uses, since, isForOldCore }] as const];
+    const counts = !isReplaced || keepsAll || isForOldCore || (listens && isFirstAlike);
+    return counts ? [[load, { ...load, uses, since, isForOldCore }] as const] : [];
   });
 }
 
+/**
+ * Equal for the entries in `roles` or `dependencies` that ansible-core 2.14 takes for one role. Undefined for an include
+ * or import.
+ */
 function keyInOldCore({ use }: Step): string | undefined {
   return use === undefined || use.args !== undefined ? undefined : describeCachedRole(use);
 }
 
-/** Ansible loads all items of an include before it runs the first. */
+/** The time of the innermost include around a role, since Ansible loads all items of an include before it runs the first. */
 function findLoadingTime(role: Step): number {
-  let step = role;
-  while (step.parent !== undefined && step.task?.action.startsWith('include') !== true)
-    step = step.parent;
   if (!isIncluded(role)) return -Infinity;
-  return step.task === undefined ? role.time : step.time;
-}
-
-function listUses({ parents, use }: TaskScope): readonly RoleUse[] {
-  return use === undefined ? [] : [...parents, use];
+  return (listChain(role).findLast(({ task }) => task?.action.startsWith('include')) ?? role).time;
 }
 
 const indexUses = oncePerObject(
@@ -139,8 +144,11 @@ const indexUses = oncePerObject(
     new Map([...entries, ...calls.map(({ use }) => use)].map(({ node }, index) => [node, index])),
 );
 
-/** Numbers that sort the roles which are loaded with the play. A role follows those that it leads to. */
-const placeOf = oncePerObject((role: Step): readonly number[] => {
+/**
+ * Numbers that sort the roles which are loaded with the play, one for each level of nesting. A role follows those that it
+ * leads to.
+ */
+const positionOf = oncePerObject((role: Step): readonly number[] => {
   const { project } = role.run.interpreter;
   const uses = listUses(role);
   const indexes = uses.map(({ node }, depth) => {
@@ -150,12 +158,12 @@ const placeOf = oncePerObject((role: Step): readonly number[] => {
   return [Number(!isBeforePlay(role)), ...indexes, Number.MAX_SAFE_INTEGER];
 });
 
-function comparePlaces(left: readonly number[], right: readonly number[]): number {
+function comparePositions(left: readonly number[], right: readonly number[]): number {
   const depth = left.findIndex((index, at) => index !== right[at]);
   return (left[depth] ?? 0) - (right[depth] ?? 0);
 }
 
-/** The roles that are loaded with the play have their handlers from its start, before the run gets to them. */
+/** Made-up starts for all roles with handlers that Ansible loads with the play. */
 const listStaticRoles = oncePerObject((start: Step): readonly Step[] => {
   const { project } = start.run.interpreter;
   const isStatic = (use: RoleUse, user: RoleUse | undefined): boolean =>

@@ -1,4 +1,8 @@
-/** The handlers of a play. Each is a possible step wherever they are flushed, since only a run knows what has changed. */
+/**
+ * Appends the steps of the handlers of a play at each *flush*: after a section of the play, and at `meta: flush_handlers`.
+ * Only a run knows which tasks report a change, so each handler that a task since the last flush notifies is a step that
+ * only may run.
+ */
 import { itemAt } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -6,7 +10,7 @@ import { itemsOf, stringsIn, textOf } from '../playbooks/fields.js';
 import { isTemplated, mayBe } from '../jinja/name-pattern.js';
 import { readTasks, type Task } from '../playbooks/tasks.js';
 import type { ByHost } from './by-host.js';
-import { findEntryDoubts, ownDoubt, withCondition } from './conditions.js';
+import { findEntryDoubts, ownDoubt, withCondition, isReachedByAll } from './conditions.js';
 import {
   isBeforePlay,
   isIncluded,
@@ -29,12 +33,14 @@ export interface Handlers {
 export function openHandlers(start: Step, walker: Walker): Handlers {
   const { run, play } = start;
   const entered: Step[] = [];
-  let [flushed, isFlushing] = [0, false];
+  // The number of steps whose notifications are used up.
+  let flushed = 0;
+  let isFlushing = false;
   const runHandlers = (flush: Flush): void => {
     const { isLast } = flush;
     const notified = new Set(isLast ? [] : listNotified(run.steps.slice(flushed)));
     if (!isLast && notified.size === 0) return;
-    const select = (parent: Step, tasks: readonly Task[]): void => {
+    const runNotified = (parent: Step, tasks: readonly Task[]): void => {
       for (const task of tasks)
         if (isLast || isNotified(parent, task, notified))
           walker.runTasks(parent, parent.scope, [task]);
@@ -43,13 +49,13 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
       const { path } = load;
       const parent = asHandlers(start, flush, load);
       if (isLast) walker.enterFile(parent, parent.scope, path);
-      else select({ ...parent, kind: 'file', path, parent }, readHandlerFile(start, path));
+      else runNotified({ ...parent, kind: 'file', path, parent }, readHandlerFile(start, path));
     };
     const loads = listLoads(start, entered, flush, start.time + flushed);
     const isEarly = ({ role }: FileLoad): boolean => isBeforePlay(role);
     loads.filter(isEarly).forEach(runFile);
-    const own = nodeAt(play.node, 'handlers');
-    if (own !== undefined) select(asHandlers(start, flush), readTasks(own));
+    const ofPlay = nodeAt(play.node, 'handlers');
+    if (ofPlay !== undefined) runNotified(asHandlers(start, flush), readTasks(ofPlay));
     loads.filter((load) => !isEarly(load)).forEach(runFile);
   };
   return {
@@ -62,21 +68,17 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
       isFlushing = true;
       runHandlers(flush);
       isFlushing = false;
-      const hasHandlers = run.steps.length > stepsBefore;
-      if (hasHandlers && flush.meta && !isForEveryHost(flush.meta))
-        run.conditionalFlushes.push(flush.meta);
+      const { meta } = flush;
+      const isCertain = meta !== undefined && isForEveryHost(meta);
+      if (meta && !isCertain && run.steps.length > stepsBefore) run.conditionalFlushes.push(meta);
       // A host that has skipped this flush still has its notifications at the next one.
-      if (!run.interpreter.takesVisible || (flush.meta && isForEveryHost(flush.meta)))
-        flushed = run.steps.length;
+      if (!run.interpreter.takesVisible || isCertain) flushed = run.steps.length;
     },
   };
 }
 
 function isForEveryHost({ scope, node }: Step): boolean {
-  return (
-    nodeAt(node, 'when') === undefined &&
-    scope.conditions.slice(1).every(({ isForAll }) => isForAll)
-  );
+  return nodeAt(node, 'when') === undefined && isReachedByAll(scope);
 }
 
 const mayRun = [ownDoubt];
@@ -101,7 +103,10 @@ function asHandlers(start: Step, flush: Flush, load?: FileLoad): Step {
   return { ...role, scope, isHandler: true };
 }
 
-/** The handlers that one host includes are there for all hosts. They count for those that use the role too. */
+/**
+ * For the handlers of an included role: whether they may run for a host. Once any host has included the role, they are
+ * there for all, and count for the hosts that use the role elsewhere.
+ */
 function whereIncluded({ role, uses }: FileLoad): ByHost<Doubts> {
   const { share, once } = role.run.interpreter.sharing;
   const isLoaded = once(() => listArriving(role).length > 0);
@@ -116,6 +121,7 @@ const usesRole = oncePerObject((uses: FileLoad['uses']) =>
   ),
 );
 
+/** The hosts that can get to any use of a role. Undefined for all hosts of the play. */
 const joinHosts = oncePerObject((uses: FileLoad['uses']) =>
   uses.some(({ scope }) => scope.hosts === undefined)
     ? undefined
@@ -130,17 +136,21 @@ function listNotified(steps: readonly Step[]): readonly string[] {
   );
 }
 
-/** It also adds what the handler notifies in turn. */
+/**
+ * Whether a handler may be one of the `notified` names. If so, it adds what the handler notifies in turn, which for an
+ * include or import may be anything.
+ */
 function isNotified({ use }: Step, { node, action, blocks }: Task, notified: Set<string>): boolean {
   const name = textOf(nodeAt(node, 'name')) ?? '';
   const names = [name, ...stringsIn(itemsOf(nodeAt(node, 'listen')))];
   const fits = (wanted: string): boolean => {
+    // A handler of a role can be notified as `role : name`.
     const short = use === undefined ? wanted : wanted.replace(/^[\w.-]+ : /, '');
-    return isTemplated(short) || names.some((one) => mayBe(one, short) || one === wanted);
+    return isTemplated(short) || names.some((text) => mayBe(text, short) || text === wanted);
   };
   if (!action.startsWith('import') && blocks.length === 0 && ![...notified].some(fits))
     return false;
   const next = action.startsWith('i') ? ['{{ any }}'] : stringsIn(itemsOf(nodeAt(node, 'notify')));
-  for (const one of next) notified.add(one);
+  for (const text of next) notified.add(text);
   return true;
 }

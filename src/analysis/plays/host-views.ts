@@ -1,4 +1,8 @@
-/** The hosts with the `group_vars` and `host_vars` of a play, and with the groups that they have joined. */
+/**
+ * Gives a host the variables that it has in a play before the play adds its own: those of the inventory, those of the
+ * `group_vars` and `host_vars` beside the playbook, and those of the groups that it has joined through `group_by` or
+ * `add_host`. The results are cached for each folder and set of joined groups.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
@@ -22,20 +26,21 @@ import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
 import type { Joined } from './joins.js';
 
 export interface FolderViews {
+  /** Some hosts as a play from this folder sees them. `request` has their joined groups, and the layers of the play. */
   view(
     folder: PlaybookFolder,
     hosts: readonly ResolvedHost[],
     request: PlayRequest,
   ): Outcome<ResolvedInventory>;
-  /** One host without the layers of a play. */
+  /** One host in a play from this folder, without the variables of the play itself. */
   see(folder: PlaybookFolder, host: string, joined: Joined): SeenHost;
   /** The groups of the inventory, and those with variables files. No others can change a value. */
   listEffective(folder: PlaybookFolder): ReadonlySet<string>;
-  /** False if no group but `all` can set the variable. Any host gives the same answer. */
+  /** Whether a group other than `all` may set the variable. Any host gives the same answer. */
   isOfGroups(folder: PlaybookFolder, host: string, name: string): boolean;
   /**
-   * Returns a test that is false if no group that passes `mayJoin` can set a variable, nor any above these but `all`.
-   * Any host gives the same answer, and without one it is always true.
+   * Returns a test whether a host may get a variable by joining a group that passes `mayJoin`, or from its parents other
+   * than `all`. Any host gives the same answer. Without a host, the test is always true.
    */
   indexJoinable(folder: PlaybookFolder, host: string | undefined, mayJoin: NameTest): NameTest;
   /** Decrypts the `group_vars` and `host_vars` that were met so far. True if there were new ones to try. */
@@ -56,13 +61,14 @@ const byName = oncePerObject(({ hosts }: ResolvedInventory) =>
   groupedBy(hosts, ({ host }) => host.name),
 );
 
-const unknownHost: SeenHost = { variables: { get: () => undefined }, listLayers: () => [] };
+export const unknownHost: SeenHost = { variables: { get: () => undefined }, listLayers: () => [] };
 
 /** `resolved` has the hosts that will be asked about. The files of the others are read only if a run needs them. */
 export function openFolderViews(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
 ): FolderViews {
+  // The views that have met a file which cannot be read, for `decrypt` to try again.
   const withUnread: (readonly [ResolvedInventory, PlayRequest & { playbookDir: string }])[] = [];
   const viewAll = (
     folder: PlaybookFolder,
@@ -78,8 +84,11 @@ export function openFolderViews(
   const listEffective = oncePerObject((folder: PlaybookFolder) =>
     listEffectiveGroups(inventory, folder),
   );
-  const asked = once(() => new Set(resolved.hosts.map(({ host }) => host.name)));
-  const selectOther = openOthers(inventory);
+
+  const selectAll = once(() => inventory.select(everything).value);
+  const selectImplicit = once(
+    () => inventory.select({ ...everything, hosts: ['localhost'] }).value,
+  );
   const views = new Map<string, (host: string) => SeenHost>();
   const inGroups = new Map<PlaybookFolder, NameTest>();
   const folders: FolderViews = {
@@ -88,20 +97,24 @@ export function openFolderViews(
       memo(inGroups, folder, () => folders.indexJoinable(folder, host, () => true))(name),
     indexJoinable(folder, host, mayJoin) {
       if (host === undefined) return () => true;
-      const groups = [...listEffective(folder)].filter(isJoinable).filter(mayJoin);
+      const groups = [...listEffective(folder)].filter(
+        (group) => group !== 'all' && mayJoin(group),
+      );
       return indexGroupNames(inventory, groups, folders.see(folder, host, { groups, links: [] }));
     },
     view: (folder, hosts, request) => viewAll(folder, selectListed(resolved, hosts), request),
     see(folder, host, joined) {
-      const [effective, { links }] = [keepEffective(joined, () => listEffective(folder)), joined];
-      const isAsked = asked().has(host);
+      const { links } = joined;
+      const effective = keepEffective(joined, () => listEffective(folder));
+      const isAsked = byName(resolved).has(host);
       const isImplicit = host === inventory.implicitHost;
       const key = JSON.stringify([folder.path, effective, links, isAsked, isImplicit]);
       const view = (selected: ResolvedInventory): ((name: string) => SeenHost) =>
         indexHosts(
           viewAll(folder, selected, { addedGroups: () => effective, addedLinks: links }).value,
         );
-      const all = isAsked ? resolved : selectOther(host);
+      const selectOthers = isImplicit ? selectImplicit : selectAll;
+      const all = isAsked ? resolved : selectOthers();
       return memo(views, key, () => openViews(all, view, effective.length > 0))(host);
     },
     async decrypt(openKeyring) {
@@ -116,14 +129,10 @@ export function openFolderViews(
   return folders;
 }
 
-/** Returns a function that gives a selection with the host. No selection of the listed hosts has the implicit one. */
-function openOthers(inventory: OpenInventory): (host: string) => ResolvedInventory {
-  const whole = once(() => inventory.select(everything).value);
-  const implicit = once(() => inventory.select({ ...everything, hosts: ['localhost'] }).value);
-  return (host) => (host === inventory.implicitHost ? implicit() : whole());
-}
-
-/** Any group ends `ungrouped`, so one stays. */
+/**
+ * Drops the joined groups that cannot change a value, so that more hosts share a view. The first always stays, since any
+ * group takes a host out of `ungrouped`.
+ */
 function keepEffective(
   { groups, links }: Joined,
   listEffective: () => ReadonlySet<string>,
@@ -134,35 +143,42 @@ function keepEffective(
   );
 }
 
-/** A host that is already seen through a play must not bring that play's layers. */
+/**
+ * The hosts as the inventory lists them. A host that is already seen through a play must not bring the layers of that
+ * play.
+ */
 function selectListed(
   resolved: ResolvedInventory,
   hosts: readonly ResolvedHost[],
 ): ResolvedInventory {
-  const own = hosts.map((host) => host.files?.listed ?? host);
+  const plain = hosts.map((host) => host.files?.listed ?? host);
   const isAll =
-    own.length === resolved.hosts.length &&
-    own.every((host, index) => host === resolved.hosts[index]);
-  return isAll ? resolved : { ...resolved, hosts: own };
+    plain.length === resolved.hosts.length &&
+    plain.every((host, index) => host === resolved.hosts[index]);
+  return isAll ? resolved : { ...resolved, hosts: plain };
 }
 
+/**
+ * Returns a function that views a host. The first few hosts with joined groups are viewed alone, since the others have
+ * mostly joined other groups.
+ */
 function openViews(
   all: ResolvedInventory,
   view: (selected: ResolvedInventory) => (host: string) => SeenHost,
   hasJoined: boolean,
 ): (host: string) => SeenHost {
-  const [alone, seeAll] = [new Map<string, SeenHost>(), once(() => view(all))];
+  const alone = new Map<string, SeenHost>();
+  const seeAll = once(() => view(all));
   return (host) =>
     hasJoined && (alone.has(host) || alone.size < maxAlone)
       ? memo(alone, host, () => view({ ...all, hosts: byName(all).get(host) ?? [] })(host))
       : seeAll()(host);
 }
 
-function isJoinable(group: string | undefined): boolean {
-  return group !== 'all';
-}
-
-/** The host has joined the groups. Its layers lack what its own groups in a typed inventory carry, which other hosts can get. */
+/**
+ * Returns a test whether the groups or their parents set a variable. The last argument is a host that has joined them all.
+ * Its layers lack what its own groups in a typed inventory give to new members, so the layers of all groups are added.
+ */
 function indexGroupNames(
   inventory: OpenInventory,
   groups: readonly string[],
@@ -171,7 +187,7 @@ function indexGroupNames(
   const parents = findParents(inventory.listGroups());
   const joined = reachableFrom(groups, (group) => parents.get(group));
   const layers = [...listLayers(), ...listAllGroupLayers(inventory)].filter(
-    ({ kind, name = '' }) => kind.startsWith('group') && isJoinable(name) && joined.has(name),
+    ({ kind, name = '' }) => kind.startsWith('group') && name !== 'all' && joined.has(name),
   );
   const names = new Set(layers.flatMap(({ vars }) => vars.entries.map(({ key }) => key)));
   return layers.some(({ isUnread }) => isUnread) ? () => true : (name) => names.has(name);
@@ -188,13 +204,12 @@ function listEffectiveGroups(
 }
 
 function indexHosts(view: ResolvedInventory): (host: string) => SeenHost {
-  const hosts = new Map(view.hosts.map((host) => [host.host.name, host]));
   const describe = oncePerObject((host: ResolvedHost): SeenHost => ({
     variables: variablesOfHost(view, host),
     listLayers: once(() => layersOf(host, view.inventory)),
   }));
   return (name) => {
-    const host = hosts.get(name);
+    const host = byName(view).get(name)?.at(-1);
     return host ? describe(host) : unknownHost;
   };
 }

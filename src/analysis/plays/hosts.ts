@@ -1,4 +1,8 @@
-/** The inventory as the interpreter reads it: its hosts and groups, and their values after any joins. */
+/**
+ * The inventory as the interpreter of plays reads it: its hosts and groups (`Hosts`), and the variables of one host
+ * (`HostView`). These variables depend on the folder of the playbook, which may have its own `group_vars`, and on the
+ * groups that the host has joined through `group_by` or `add_host`.
+ */
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { nowhere } from '../../base/source/source.js';
@@ -16,12 +20,13 @@ import { containsTemplate } from '../templates/convert-value.js';
 import { unknownMembers } from '../templates/members.js';
 import type { ResultNote } from '../templates/notes.js';
 import { addLinks, rankGroups } from '../../inventory/vars-files/group-ranks.js';
-import type { FolderViews, NameTest, SeenHost } from './host-views.js';
+import { type FolderViews, type NameTest, type SeenHost, unknownHost } from './host-views.js';
 import { listJoinable, listJoinings, viewJoinable, type JoinableView } from './joinable-layers.js';
 import type { Joined, Membership } from './joins.js';
 import { openMatcher, type Matcher } from './match-hosts.js';
 import { listRivalLayers, openWorld, type OpenWorld } from './open-world.js';
-import type { PlayLayer } from './written-layers.js';
+import { type PlayLayer, plainLayer } from './written-layers.js';
+import { createNumbering } from './by-host.js';
 
 /** Stands for the hosts that the inventory lacks, such as the implicit `localhost`. Its variables are unknown. */
 export const otherHost = '';
@@ -31,21 +36,22 @@ export const noHost = '\0';
 
 export interface Hosts {
   readonly read: () => ReadInventory;
-  /** Whether Ansible also gets groups that carry shared values, which `read` leaves out. */
+  /** Whether a typed inventory gives Ansible extra groups that only carry shared values. `read` leaves these out. */
   readonly hasCarriers: () => boolean;
   /** The paths of the files that Ansible reads as inventories. */
   readonly files: readonly string[];
   readonly matcher: () => Matcher;
-  /** The implicit `localhost`, if its variables are known. It then takes the place of the other host. */
+  /** The implicit `localhost`, if its variables are known. It then takes the place of `otherHost`. */
   readonly implicit?: string | undefined;
   /** The hosts of the inventory, and the implicit one. */
   readonly listAll: () => readonly string[];
   /** False if a source of the inventory was not read. */
   readonly isComplete: boolean;
-  /** Set if stand-ins take the place of such a source. */
+  /** Set if made-up hosts stand in for those of such a source. */
   readonly world?: OpenWorld | undefined;
   /** The groups of a host in the inventory, without `all`. */
   readonly listGroups: (host: string) => readonly string[];
+  /** The variables of a host in a play from this folder, after it has joined the groups in `membership`. */
   readonly see: (folder: PlaybookFolder, host: string, membership: Membership) => HostView;
   /** Returns a test that is false for the variables which a host cannot get from the groups that pass `mayJoin`. */
   readonly indexJoinable: (folder: PlaybookFolder, mayJoin: NameTest) => NameTest;
@@ -62,9 +68,13 @@ export interface HostView {
   readonly readGroupNames: () => Value;
   /** Whether its value in the inventory takes the place of Ansible's, as for `inventory_dir`. */
   readonly replacesMagic: (name: string) => boolean;
+  /** The layers that it gets only from groups that it may have joined. Undefined if there are none. */
   readonly viewJoinable: () => JoinableView | undefined;
   readonly hasInHostVars: (name: string) => boolean;
-  /** The paths of its variables files that cannot be read, each on a line. */
+  /**
+   * The paths of its variables files that cannot be read, each on a line. As a text, equal answers can be compared by
+   * identity.
+   */
   readonly listUnread: () => string;
   /** The names of its variables that start with `ansible_`, with spaces between them. */
   readonly listAnsibleNames: () => string;
@@ -75,25 +85,21 @@ export interface HostView {
 const unknown = unknownValue('input', nowhere);
 
 const unknownLayers: readonly PlayLayer[] = [
-  { kind: 'host', name: undefined, order: undefined, vars: mapAt(nowhere, []), result: unknown },
+  { ...plainLayer('host', mapAt(nowhere, [])), result: unknown },
 ];
 
 const noLayers: readonly PlayLayer[] = [];
 
 const unknownView: HostView = {
+  ...describeVariables(
+    () => unknownHost,
+    () => undefined,
+  ),
   listLayers: () => unknownLayers,
-  get: () => undefined,
-  listNotes: () => [],
   readGroupNames: () => unknown,
-  replacesMagic: () => false,
-  viewJoinable: () => undefined,
-  hasInHostVars: () => false,
-  listUnread: () => '',
-  listAnsibleNames: () => '',
-  listTemplatedNames: () => [],
 };
 
-/** For a project without an inventory. Its plays run for the other host alone, which has no variables. */
+/** For a project without an inventory. Its plays run for `otherHost` alone. */
 export function openNoHosts(): Hosts {
   const { read } = unknownMembers;
   return {
@@ -109,6 +115,7 @@ export function openNoHosts(): Hosts {
   };
 }
 
+/** With `takesVisible`, a variables file that cannot be read is taken to set nothing. */
 export function openHosts(
   inventory: OpenInventory,
   folders: FolderViews,
@@ -117,7 +124,7 @@ export function openHosts(
   const read = once(() => readBack(inventory.select(everything).value));
   const groupsOf = once(() => rankGroups(inventory.listGroups()));
   const toLayers = layerMaker(inventory, takesVisible);
-  const toValue = groupNameLister(inventory, (host) => hosts.listGroups(host));
+  const listGroupNames = groupNameLister(inventory, (host) => hosts.listGroups(host));
   const world = inventory.unknownHosts && openWorld(inventory.unknownHosts);
   const views = oncePerObject((_folder: PlaybookFolder) =>
     oncePerObject((_membership: Membership) => new Map<string, HostView>()),
@@ -125,7 +132,7 @@ export function openHosts(
   const openView = (folder: PlaybookFolder, host: string, membership: Membership): HostView => {
     const seen = once(() => folders.see(folder, host, membership.joined));
     const joinable = once(() =>
-      findJoinable(hosts, folders, folder, { ...membership, name: host }),
+      viewJoinable(hosts, folders, folder, { ...membership, name: host }),
     );
     const mayChange = (name: string): boolean =>
       membership.possible.length > 0 && folders.isOfGroups(folder, host, name);
@@ -135,20 +142,15 @@ export function openHosts(
       const value = get(name);
       if (value === undefined && hasUnreadFiles === true && !takesVisible) return unknownLayers;
       const ofJoins = mayChange(name) ? joinable() : undefined;
-      const rivals = world?.isStandIn(host) ? listRivalLayers(world, read(), seen(), name) : [];
+      const rivals = world?.findStandIn(host) ? listRivalLayers(world, read(), seen(), name) : [];
       return rivals === undefined ? unknownLayers : toLayers(name, value, ofJoins, rivals);
     };
     return {
-      viewJoinable: joinable,
-      listNotes: (name) => seen().variables.listNotes?.(name) ?? [],
-      get: (name) => seen().variables.get(name),
+      ...describeVariables(seen, joinable),
       listLayers: (name) => memo(layers, name, findLayers),
-      readGroupNames: once(() => (world?.isStandIn(host) ? unknown : toValue(host, membership))),
-      replacesMagic: (name) => seen().variables.replacesMagic?.(name) === true,
-      hasInHostVars: (name) => hasInHostVars(seen(), name),
-      listUnread: once(() => listUnread(seen(), joinable())),
-      listAnsibleNames: once(() => listAnsibleNames(seen(), joinable())),
-      listTemplatedNames: () => listTemplatedNames(seen()),
+      readGroupNames: once(() =>
+        world?.findStandIn(host) ? unknown : listGroupNames(host, membership),
+      ),
     };
   };
   const hosts: Hosts = {
@@ -170,87 +172,90 @@ export function openHosts(
   return hosts;
 }
 
-function findJoinable(
-  hosts: Hosts,
-  folders: FolderViews,
-  folder: PlaybookFolder,
-  host: Membership & { readonly name: string },
-): JoinableView | undefined {
-  if (host.possible.length === 0) return undefined;
-  return viewJoinable(
-    folders,
-    folder,
-    { ...host, groups: hosts.listGroups(host.name) },
-    {
-      fits: hosts.matcher().fits,
-      listChildren: (group) => hosts.read().groups.get(group)?.children ?? [],
-    },
-  );
-}
-
-function hasInHostVars({ listLayers }: SeenHost, name: string): boolean {
-  return listLayers().some(({ kind, vars }) => kind === 'host_vars' && findEntry(vars, name));
-}
-
-function listUnread({ listLayers }: SeenHost, joinable: JoinableView | undefined): string {
-  const layers = (joinable?.layers ?? listLayers()).filter(({ isUnread }) => isUnread);
-  return layers.map(({ vars }) => vars.source.path).join('\n');
-}
-
-function listAnsibleNames({ listLayers }: SeenHost, joinable: JoinableView | undefined): string {
-  const names = (joinable?.layers ?? listLayers()).flatMap(({ vars }) => ansibleNamesIn(vars));
-  return [...new Set(names)].sort().join(' ');
+/** The parts of a view that only read the layers of the host. */
+function describeVariables(
+  seen: () => SeenHost,
+  viewJoinable: HostView['viewJoinable'],
+): Omit<HostView, 'listLayers' | 'readGroupNames'> {
+  const listPossible = (): readonly Layer[] => viewJoinable()?.layers ?? seen().listLayers();
+  return {
+    viewJoinable,
+    get: (name) => seen().variables.get(name),
+    listNotes: (name) => seen().variables.listNotes?.(name) ?? [],
+    replacesMagic: (name) => seen().variables.replacesMagic?.(name) === true,
+    hasInHostVars: (name) =>
+      seen()
+        .listLayers()
+        .some(({ kind, vars }) => kind === 'host_vars' && findEntry(vars, name)),
+    listUnread: once(() =>
+      listPossible()
+        .flatMap(({ vars, isUnread }) => (isUnread ? vars.source.path : []))
+        .join('\n'),
+    ),
+    listAnsibleNames: once(() =>
+      [...new Set(listPossible().flatMap(({ vars }) => ansibleNamesIn(vars)))].sort().join(' '),
+    ),
+    listTemplatedNames: () => [
+      ...new Set(
+        seen()
+          .listLayers()
+          .flatMap(({ vars }) => templatedNamesIn(vars)),
+      ),
+    ],
+  };
 }
 
 export const ansibleNamesIn = oncePerObject(({ entries }: MapNode) =>
   entries.map(({ key }) => key).filter((key) => /^ansible_\w+$/.test(key)),
 );
 
-function listTemplatedNames({ listLayers }: SeenHost): readonly string[] {
-  return [...new Set(listLayers().flatMap(({ vars }) => templatedNamesIn(vars)))];
-}
-
 const templatedNamesIn = oncePerObject(({ entries }: MapNode) =>
   entries.filter(({ value }) => containsTemplate(value)).map(({ key }) => key),
 );
 
-/** The layers of the groups in `joinable`, and those in `contenders`, may beat the value. Each result keeps the name of its group. */
+/**
+ * Turns the value of a variable in the inventory into a layer. Above it come the values that only may beat it: those in
+ * `contenders`, and those of the groups in `joinable`. Each of these keeps the name of its group.
+ */
 type LayerMaker = (
   name: string,
   value: Node | undefined,
   joinable: JoinableView | undefined,
-  contenders?: readonly Layer[],
+  contenders: readonly Layer[],
 ) => readonly PlayLayer[];
 
+/** Hosts with equal values get the same list, so that they share all that is computed from it. */
 function layerMaker(inventory: OpenInventory, takesVisible: boolean): LayerMaker {
   const { mergesMaps } = inventory.readSettings(undefined);
   // The layers spell a variable as a typed inventory does.
   const spell = (name: string): string =>
     inventory.loaded ? findSpellings(inventory.loaded.inventory).nameInInventory(name) : name;
   const combines = mergesMaps ? 'merge' : 'replace';
-  const [lists, numbers] = [new Map<string, Map<unknown, PlayLayer[]>>(), new Map<Node, number>()];
+  const lists = new Map<string, Map<unknown, PlayLayer[]>>();
+  const numberOf = createNumbering();
+  // Plain scalars are equal by their value, and all other nodes by identity.
   const identify = (node: Node): unknown =>
     /^(?:string|int|bool)$/.test(node.kind) && !containsTemplate(node) && !('pythonType' in node)
       ? keyOfValue(node)
       : node;
-  return (name, value, joinable, contenders = []) => {
+  return (name, value, joinable, contenders) => {
     const isMerged = mergesMaps && value?.kind === 'map';
     const rivals = joinable
       ? [...contenders, ...listJoinable(joinable, isMerged ? undefined : spell(name))]
       : contenders;
     if (!takesVisible && rivals.some(({ isUnread }) => isUnread)) return unknownLayers;
-    const others = rivals.flatMap(({ name: group, vars }) => {
+    const possible = rivals.flatMap(({ name: group, vars }) => {
       const node = findEntry(vars, spell(name))?.value;
       return node === undefined ? [] : { group, node };
     });
-    if (value === undefined && others.length === 0) return noLayers;
-    const number = (node: Node): number => memo(numbers, node, () => numbers.size);
+    if (value === undefined && possible.length === 0) return noLayers;
+
     const key =
-      value !== undefined && others.length === 0
+      value !== undefined && possible.length === 0
         ? identify(value)
         : [
-            value && number(value),
-            ...others.flatMap(({ group, node }) => [group, number(node)]),
+            value && numberOf(value),
+            ...possible.flatMap(({ group, node }) => [group, numberOf(node)]),
           ].join();
     const toLayer = (node: Node, group?: string, condition?: string): PlayLayer => {
       const vars = mapAt(node, [[name, node]]);
@@ -261,7 +266,7 @@ function layerMaker(inventory: OpenInventory, takesVisible: boolean): LayerMaker
       key,
       () => [
         ...(value ? [toLayer(value)] : []),
-        ...others.map(({ group, node }) => toLayer(node, group, '')),
+        ...possible.map(({ group, node }) => toLayer(node, group, '')),
       ],
     );
   };

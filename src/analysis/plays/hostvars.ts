@@ -1,4 +1,7 @@
-/** What `hostvars` has at a step: the inventory, what tasks have set, and `-e`. Every command reads other hosts here. */
+/**
+ * What `hostvars[HOST]` has at a step of a play: the variables of the inventory, those that tasks have set on that host,
+ * and `-e`. It has nothing of the play or its roles. Every command reads other hosts through this file.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Lookups } from '../playbooks/choices.js';
 import { unknownValue, type Value } from '../playbooks/value.js';
@@ -8,8 +11,12 @@ import { listGivenFacts } from './play-vars.js';
 import { aboveInHostvars, inHostvars, readMagic, readRanks } from './ranks.js';
 import { finderAt, outsideRoles } from './sources.js';
 import type { Viewpoint, Step, Write } from './trace.js';
+import { withoutConditions } from './state.js';
 
-/** The reads of one task, for all its hosts. If each host reads all the others, that takes quadratic time. */
+/**
+ * The most reads of `hostvars` in one task, for all its hosts. If each host reads all the others, that takes quadratic
+ * time.
+ */
 const maxReads = 100_000;
 
 /** What a template reads in `hostvars[host]`. */
@@ -41,9 +48,11 @@ export function readOfHost(
       ? unknownValue('order', step.node)
       : readRanks(inHostvars, { step: fromOutside(step), host }, name),
   );
-  // A host knows more about itself. Asking this last lets all readers share a known value.
+  // A host that reads itself knows which conditions it has met. Asking this last lets all readers share a known value.
   const isOwn =
-    value.kind !== 'known' && reader.host !== undefined && ask((one) => one === host, reader.host);
+    value.kind !== 'known' &&
+    reader.host !== undefined &&
+    ask((asked) => asked === host, reader.host);
   return isOwn ? readRanks(inHostvars, { ...reader, host }, name) : value;
 }
 
@@ -55,11 +64,8 @@ export function readMagicOfHost(step: Step, host: string, name: string): Value |
   );
 }
 
-/** The step without its conditions. That the reader has got into a block does not mean that another host has. */
-export const fromOutside = oncePerObject((step: Step): Step => ({
-  ...step,
-  scope: { ...step.scope, conditions: [] },
-}));
+/** The step as another host sees it. That the reader has got into a block does not mean that the other host has. */
+export const fromOutside = oncePerObject(withoutConditions);
 
 /** The tasks of the playbook that may set a variable on any host. */
 export function listWritesOf({ run: { state } }: Step, name: string): readonly Write<unknown>[] {
@@ -68,11 +74,13 @@ export function listWritesOf({ run: { state } }: Step, name: string): readonly W
   );
 }
 
-/** Whether the other host may be before or after a task that sets the name, as with `serial` or `free`. */
+/** Whether it is open if the other host has already run a task that sets the name, as with `serial` or `strategy: free`. */
 function mayRace(step: Step, host: string, name: string): boolean {
-  const stretch = step.scope.conditions.find((one) => one.stretch?.isInStep === false)?.stretch;
+  const stretch = step.scope.conditions.find(
+    (condition) => condition.stretch?.isInStep === false,
+  )?.stretch;
   if (stretch === undefined) return false;
-  // The name of an include cannot wait for the later tasks, which an earlier batch has already run.
+  // The name of an include is evaluated before the later tasks are known, which an earlier batch has already run.
   if (stretch.end === Infinity) {
     stretch.wasReadEarly = true;
     return true;

@@ -1,87 +1,98 @@
-/** The layers that a host gets only if it joins groups that it may join. */
+/**
+ * Finds the variables that a host gets only if a run puts it into more groups. After this task, any host may get those of
+ * `group_vars/Debian.yml`:
+ *
+ *     - group_by: {key: "{{ ansible_os_family }}"}
+ *
+ * A *join* is one group that such a task may add a host to, and a *layer* is one map of variables.
+ */
 import { reachableFrom } from '../../base/data/reachable.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { PlaybookFolder } from '../playbooks/model.js';
 import type { FolderViews } from './host-views.js';
 import { toJoined, type Join, type Joined, type Membership } from './joins.js';
+import type { Matcher } from './match-hosts.js';
+import type { ReadInventory } from '../../ansible/output/read-back.js';
 
 export interface JoinableView {
   /** The layers of the host if it joins every group that it may. */
   readonly layers: readonly Layer[];
-  /** For those that it does not have anyway, the task that may add them. */
+  /** For each of these layers that it does not have anyway, the join that may bring it. */
   readonly joins: ReadonlyMap<Layer, Join>;
 }
 
-/** A host at one place of a run. */
+/** A host with its joins at one place of a run. */
 interface JoiningHost extends Membership {
   readonly name: string;
-  /** Its groups in the inventory. */
-  readonly groups: readonly string[];
 }
 
-interface GroupTree {
-  /** Whether a task that adds a host to a group can mean this one. */
-  readonly fits: (join: Join, group: string) => boolean;
-  readonly listChildren: (group: string) => readonly string[];
+interface InventoryGroups {
+  readonly read: () => ReadInventory;
+  readonly matcher: () => Matcher;
+  readonly listGroups: (host: string) => readonly string[];
 }
 
 /** Undefined if no group that the host may join can change a value. */
 export function viewJoinable(
+  inventory: InventoryGroups,
   folders: FolderViews,
   folder: PlaybookFolder,
-  { name: host, groups, joined, possible }: JoiningHost,
-  { fits, listChildren }: GroupTree,
+  { name: host, joined, possible }: JoiningHost,
 ): JoinableView | undefined {
-  const own = new Set(['all', ...groups, ...joined.groups]);
-  const named = new Map(
+  if (possible.length === 0) return undefined;
+  const { fits } = inventory.matcher();
+  const certainGroups = new Set(['all', ...inventory.listGroups(host), ...joined.groups]);
+  const joinsByGroup = new Map(
     possible
       .toReversed()
       .flatMap((join) => [join.group, ...join.parents].map((group) => [group, join] as const)),
   );
   const unnamed = possible.filter(({ group }) => group === undefined);
   const findJoin = (group: string): Join | undefined =>
-    named.get(group) ?? unnamed.find((join) => fits(join, group));
-  const others = [...folders.listEffective(folder)].filter(
-    (group) => !own.has(group) && findJoin(group),
+    joinsByGroup.get(group) ?? unnamed.find((join) => fits(join, group));
+  const newGroups = [...folders.listEffective(folder)].filter(
+    (group) => !certainGroups.has(group) && findJoin(group),
   );
-  // A new parent makes a group deeper, so that it may overtake others.
+  // A new parent makes a group deeper, so that its variables may overtake those of others.
   const deepened = new Map(
-    possible.flatMap((join) =>
-      join.parents.length > 0 && own.has(join.group ?? '') ? [[join.group, join] as const] : [],
-    ),
+    possible.flatMap((join) => {
+      const { group = '', parents } = join;
+      return parents.length > 0 && certainGroups.has(group) ? [[group, join] as const] : [];
+    }),
   );
-  const first = others[0] === undefined ? [...deepened.values()][0] : findJoin(others[0]);
-  if (first === undefined) return undefined;
-  const names = new Set(
-    folders
-      .see(folder, host, joined)
-      .listLayers()
-      .map(({ name }) => name),
-  );
+  const firstJoin = newGroups[0] === undefined ? [...deepened.values()][0] : findJoin(newGroups[0]);
+  if (firstJoin === undefined) return undefined;
+  const listLayers = (groups: Joined): readonly Layer[] =>
+    folders.see(folder, host, groups).listLayers();
+  const certainNames = new Set(listLayers(joined).map(({ name }) => name));
   // The parents of a join without a name give their depth to each group that fits it.
   const guessed = unnamed.flatMap((join) =>
-    others.flatMap((group) =>
+    newGroups.flatMap((group) =>
       join.parents.length > 0 && !join.parents.includes(group) && fits(join, group)
         ? { ...join, group }
         : [],
     ),
   );
   const links = [...joined.links, ...toJoined([...possible, ...guessed], []).links];
-  const layers = folders
-    .see(folder, host, { groups: [...joined.groups, ...others], links })
-    .listLayers();
-  const moved = reachableFrom(deepened.keys(), (group) => listChildren(group ?? ''));
+  const layers = listLayers({ groups: [...joined.groups, ...newGroups], links });
+  const moved = reachableFrom<string | undefined>(
+    deepened.keys(),
+    (group = '') => inventory.read().groups.get(group)?.children,
+  );
   const added = layers.filter(
-    ({ kind, name }) => kind.startsWith('group') && (!names.has(name) || moved.has(name)),
+    ({ kind, name }) => kind.startsWith('group') && (!certainNames.has(name) || moved.has(name)),
   );
   return {
     layers,
-    joins: new Map(added.map((layer) => [layer, findJoin(layer.name ?? '') ?? first])),
+    joins: new Map(added.map((layer) => [layer, findJoin(layer.name ?? '') ?? firstJoin])),
   };
 }
 
-/** The joinable layers above the last one that sets a variable anyway. Without a name, all of them. */
+/**
+ * The layers that come only with a join, and would beat what the host has anyway for a variable. Without a name, all that
+ * come with a join.
+ */
 export function listJoinable(
   { layers, joins }: JoinableView,
   name: string | undefined,
@@ -94,13 +105,16 @@ export function listJoinable(
 
 const maxOpenGroups = 4;
 
-/** Each way in which some possible joins can turn out. Empty if there are none or too many, or a name is not known. */
+/**
+ * The groups of a host for each subset of its possible joins. Empty if there are none or too many, or if the name of a
+ * group is not known.
+ */
 export function listJoinings({ joined, possible }: Membership): readonly Joined[] {
   const open = new Map(possible.map((join) => [join.group, join]));
   for (const group of joined.groups) open.delete(group);
   if (open.size === 0 || open.size > maxOpenGroups || open.has(undefined)) return [];
   let choices: (readonly Join[])[] = [[]];
-  for (const join of open.values()) choices = choices.flatMap((own) => [own, [...own, join]]);
+  for (const join of open.values()) choices = choices.flatMap((taken) => [taken, [...taken, join]]);
   return choices.map((joins) => {
     const { groups, links } = toJoined(joins, joined.groups);
     return { groups, links: [...joined.links, ...links] };

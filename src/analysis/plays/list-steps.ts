@@ -1,4 +1,7 @@
-/** Lists the steps of a trace, with those of the postponed files that a question needs. */
+/**
+ * Lists the steps of a play. A file of tasks that changes nothing for later tasks is *postponed*: it has a single step,
+ * and is parsed only if a question needs its tasks. The caller says from the text of such a file whether it does.
+ */
 import type { Source } from '../../base/source/source.js';
 import { actions } from './actions/index.js';
 import type { Step } from './trace.js';
@@ -9,6 +12,7 @@ export type FileTest = (source: Source, step: Step) => boolean;
 /** A play is followed for this many steps. */
 export const maxSteps = 50_000;
 
+/** The steps of `trace`, each followed by the steps of its postponed files if one of these passes `isWanted`. */
 export function listSteps(trace: readonly Step[], isWanted: FileTest): readonly Step[] {
   const steps: Step[] = [];
   const add = (step: Step): void => {
@@ -20,6 +24,12 @@ export function listSteps(trace: readonly Step[], isWanted: FileTest): readonly 
   return steps;
 }
 
+/** All steps that the start of a role stands for, including those of postponed files. */
+export function listStepsWithin({ run: { steps }, time, until }: Step): readonly Step[] {
+  const timeOfFirst = steps[0]?.time ?? 0;
+  return listSteps(steps.slice(time - timeOfFirst, until - timeOfFirst), () => true);
+}
+
 /** Whether one of the files that a step postpones passes the test. `ifUnread` is the answer for a file that cannot be read. */
 export function hasWantedFile(step: Step, isWanted: FileTest, ifUnread = false): boolean {
   const { files } = step.run.interpreter.project;
@@ -29,7 +39,10 @@ export function hasWantedFile(step: Step, isWanted: FileTest, ifUnread = false):
   });
 }
 
-/** Tasks that only load or set variables, or lead to others, do not count as what a play does. */
+/**
+ * Whether a step is a task that does something on a host. Tasks that only set variables or groups, or include others, do
+ * not.
+ */
 export function isWork({ task }: Step): boolean {
   return task !== undefined && !actions.has(task.action);
 }

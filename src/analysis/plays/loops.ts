@@ -1,4 +1,8 @@
-/** The iterations of a task: one for each item of its loop, or a single one without a loop. */
+/**
+ * Lists the iterations of a task: one for each item of its loop, or a single one without a loop. If the items are not
+ * known, one iteration stands for all of them. `listPasses` has the rules for any type of item, since the renderer of
+ * files needs them too. `listIterations` applies them to YAML nodes.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf } from '../../base/source/source.js';
@@ -26,8 +30,9 @@ import { isOrderNote } from '../templates/result-order.js';
 import { findDoubts, withDoubt, type Overlay } from './conditions.js';
 import { findFirst } from './find-files.js';
 import type { Doubts, TaskStep } from './trace.js';
+import { variablesAt } from './read.js';
 
-/** One pass through a task. */
+/** One iteration of a task, with items of any type. */
 export interface Pass<Item> {
   /** Counts from 0. The candidates of `with_first_found` share one, since only one of them is taken. */
   readonly index: number;
@@ -41,9 +46,9 @@ export interface Pass<Item> {
   readonly limit?: number | undefined;
 }
 
-/** How a reader holds values: the interpreter as nodes, and the renderer as values with holes. */
+/** How the caller of `listPasses` evaluates a loop and builds values. */
 interface ItemReader<Item> {
-  /** Undefined if they are not known. */
+  /** The items of `with_PLUGIN`, or without a plugin those of `loop`. Undefined if they are not known. */
   readonly listItems: (
     plugin: string | undefined,
   ) => readonly { readonly item: Item; readonly mayBeList?: boolean }[] | undefined;
@@ -56,7 +61,7 @@ interface ItemReader<Item> {
   readonly map: (entries: readonly (readonly [string, Item])[]) => Item;
 }
 
-/** The one meaning of `loop`, `with_…` and `loop_control`. `variables` decide the names of `first_found`. */
+/** Applies `loop`, `with_…` and `loop_control`. `variables` are needed for the names in `first_found`. */
 export function listPasses<Item>(
   step: TaskStep,
   variables: Variables,
@@ -86,6 +91,7 @@ export function listPasses<Item>(
   const listed = reader.listItems(
     loop.key === 'loop' ? undefined : shortPluginName(loop.key.slice('with_'.length)),
   );
+  // An item that may be flattened into several would shift `index_var` and `ansible_loop`.
   const countsItems = listLoopNames(step.task).length > 1;
   if (listed !== undefined && listed.length > reader.maxItems)
     return [{ ...any(), limit: reader.maxItems }];
@@ -130,7 +136,7 @@ function describeLoop<Item>(reader: ItemReader<Item>, items: readonly Item[], in
   );
 }
 
-/** A pass as the interpreter has it. */
+/** One iteration of a task, with its items as YAML nodes. */
 export interface Iteration extends Pick<Pass<Node>, 'index' | 'gap' | 'limit'> {
   /** The variables of the loop, if there is one. */
   readonly vars?: MapNode;
@@ -186,7 +192,7 @@ export function listIterations(step: TaskStep, ofTask: Variables): readonly Iter
   }));
 }
 
-/** The items of such a list need no evaluation, and keep their own places. */
+/** Whether a loop is a literal list that Ansible takes as it is. Its items need no evaluation, and keep their own places. */
 function isPlainList(plugin: string | undefined, written: Node): boolean {
   if (written.kind !== 'list' || containsTemplate(written) || isSensitive(written)) return false;
   return (
@@ -202,6 +208,18 @@ export function overlayOf({ vars, anyItem }: Iteration): Overlay | undefined {
     if (value?.kind === 'unknown') return anyItem ?? unknownValue('input', value);
     return value && knownValue(value);
   };
+}
+
+/** Calls a function for each iteration of a task on a host, with the variables of that iteration. */
+export function mapIterations<T>(
+  step: TaskStep,
+  host: string,
+  visit: (variables: Variables, iteration: Iteration) => T,
+): readonly T[] {
+  const variables = variablesAt({ step, host });
+  return listIterations(step, variables).map((iteration) =>
+    visit(withItem(variables, iteration), iteration),
+  );
 }
 
 export function withItem(variables: Variables, iteration: Iteration): Variables {

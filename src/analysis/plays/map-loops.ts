@@ -20,6 +20,7 @@ import { listLoopNames, maxIterations, withItem, type Iteration } from './loops.
 import { listPossibleValues } from './possible-values.js';
 import { variablesAt } from './read.js';
 import type { Step } from './trace.js';
+import { sharedAt } from './shared-at.js';
 
 interface WrittenLoop {
   /** The variable that holds the map. */
@@ -40,16 +41,14 @@ export interface MapLoop extends WrittenLoop {
 export function findMapLoop(step: Step, host: string): MapLoop | undefined {
   const written = step.task && readMapLoop(step.task);
   if (written === undefined) return undefined;
-  const { keep, sharing } = step.run.interpreter;
-  return keep(step, findMapLoop, () => sharing.share((asked) => listKeys(step, asked, written)))(
-    host,
-  );
+  return sharedAt(step, findMapLoop, (asked) => listKeys(step, asked, written))(host);
 }
 
 /** Without white space: `{{os_vars}}`, `{{os_vars|default({})}}` or `{{os_vars|dict2items}}`. */
 const loopOverMap =
   /^\{\{(\w+)(?:\|(?:d|default)\(\{\}\))?(\|(?:ansible\.builtin\.)?dict2items(?:\|list)?)?\}\}$/;
 
+/** Recognises such a task by its text: one argument with a computed name, and a loop over the entries of one variable. */
 export const readMapLoop = oncePerObject((task: Task): WrittenLoop | undefined => {
   const loop = task.action === 'set_fact' ? findLoop(task) : undefined;
   if (loop === undefined) return undefined;
@@ -58,11 +57,13 @@ export const readMapLoop = oncePerObject((task: Task): WrittenLoop | undefined =
   const keywords = toItems ? ['loop', 'with_items'] : ['with_dict', 'with_ansible.builtin.dict'];
   if (holder === undefined || !keywords.includes(loop.key)) return undefined;
   const [itemName, indexName] = listLoopNames(task);
-  const [assignment, other] = listAssigned(task);
-  if (itemName === undefined || indexName !== undefined || other !== undefined) return undefined;
+  const [assignment, secondAssignment] = listAssigned(task);
+  if (itemName === undefined || indexName !== undefined || secondAssignment !== undefined)
+    return undefined;
   return assignment && isTemplated(assignment.key) ? { holder, itemName, assignment } : undefined;
 });
 
+/** Finds the maps that the variable may hold for a host, and the name that each of their keys gives. */
 function listKeys(step: Step, host: string, loop: WrittenLoop): MapLoop | undefined {
   const possible = listPossibleValues({ step, host }, loop.holder);
   if (possible?.every((value) => value.step === step) !== true) return undefined;

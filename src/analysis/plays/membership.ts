@@ -1,4 +1,7 @@
-/** The groups of a host at a step, and the hosts of a group. */
+/**
+ * Says which groups a host is in at a step, and whether `groups` may have gained hosts by then. Both differ from the
+ * inventory only through *joins*, which are the groups that `group_by` and `add_host` put hosts into.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
@@ -9,12 +12,25 @@ import { unknownMembers } from '../templates/members.js';
 import type { Members } from '../templates/template-inventory.js';
 import type { ByHost } from './by-host.js';
 import type { HostView } from './hosts.js';
-import { keyOfJoin, noMembership, toJoined, type Join, type Membership } from './joins.js';
-import { countWrites, listOutOfOrder, visitChanges } from './state.js';
+import {
+  keyOfJoin,
+  noMembership,
+  toJoined,
+  type Join,
+  type Membership,
+  listGroupsBelow,
+} from './joins.js';
+import { countWrites, listOutOfOrder, visitChanges, withoutConditions } from './state.js';
 import type { Interpreter, PlayRun, Step, Viewpoint } from './trace.js';
 
-/** Steps that see the same joins in the same way get the same function. */
-export function membershipAt({ step, isTesting }: Omit<Viewpoint, 'host'>): ByHost<Membership> {
+/**
+ * Returns a function that gives the joins of a host at a step. Steps that see the same joins in the same way get the same
+ * function.
+ */
+export function membershipAt({
+  step,
+  isTesting = false,
+}: Omit<Viewpoint, 'host'>): ByHost<Membership> {
   const { run, scope, time, until } = step;
   const count = countWrites(run.joins, until);
   const last = run.joins[count - 1]?.step;
@@ -22,19 +38,18 @@ export function membershipAt({ step, isTesting }: Omit<Viewpoint, 'host'>): ByHo
     ({ stretch }) => stretch && stretch.order !== 'linear',
   );
   if (last === undefined && !isOutOfOrder) return run.joinedBefore;
-  // The conditions that were entered after the last join cannot be among its doubts.
-  const innermost = scope.conditions.findLast(
-    (condition, depth) =>
-      last?.scope.conditions[depth] === condition ||
-      (condition.stretch !== undefined &&
-        (condition.stretch.order !== 'linear' || condition.stretch.start <= (last?.time ?? 0))),
-  );
+  // The innermost condition that can make a difference. One that was entered after the last join cannot be among its doubts.
+  const innermost = scope.conditions.findLast((condition, depth) => {
+    if (last?.scope.conditions[depth] === condition) return true;
+    const { stretch } = condition;
+    return (
+      stretch !== undefined && (stretch.order !== 'linear' || stretch.start <= (last?.time ?? 0))
+    );
+  });
   const { keep, sharing } = run.interpreter;
-  const key = `joins ${countWrites(run.joins, time)} ${count} ${isTesting === true}`;
+  const key = `joins ${countWrites(run.joins, time)} ${count} ${isTesting}`;
   return keep(innermost ?? run, key, () =>
-    sharing.share((host) =>
-      extend(run.joinedBefore(host), { step, host, isTesting: isTesting === true }),
-    ),
+    sharing.share((host) => extend(run.joinedBefore(host), { step, host, isTesting })),
   );
 }
 
@@ -53,12 +68,13 @@ export function askView<T>(viewpoint: Viewpoint, question: (view: HostView) => T
 export function membershipAfter(run: PlayRun, before: ByHost<Membership>): ByHost<Membership> {
   const end = run.steps.at(-1);
   if (end === undefined || run.joins.length === 0) return before;
-  const step: Step = { ...end, scope: { ...end.scope, conditions: [] } };
+  const step = withoutConditions(end);
   return run.interpreter.sharing.share((host) => extend(before(host), { step, host }));
 }
 
 const asPossible = oncePerObject((join: Join): Join => ({ ...join, isCertain: false }));
 
+/** Adds the joins of the play up to a step to those of the earlier plays. */
 function extend(before: Membership, viewpoint: Viewpoint): Membership {
   const { run } = viewpoint.step;
   const joins: Join[] = [];
@@ -66,16 +82,19 @@ function extend(before: Membership, viewpoint: Viewpoint): Membership {
     joins.push(isCertain || !join.isCertain ? join : asPossible(join));
     return false;
   });
-  const own = [...before.joins, ...joins.reverse()];
-  const all = [...own, ...listSharedLinks(own, viewpoint.step)];
+  const ofHost = [...before.joins, ...joins.reverse()];
+  const all = [...ofHost, ...listSharedLinks(ofHost, viewpoint.step)];
   return all.length === before.joins.length
     ? before
     : toMembership(run.interpreter, all, before.joined.groups);
 }
 
-/** A parent belongs to the group, so a host may get the parents that other hosts have given to its groups. */
-function listSharedLinks(own: readonly Join[], { run, until }: Step): readonly Join[] {
-  if (own.length === 0) return [];
+/**
+ * A *link* is a join that gives its group a parent. The parent belongs to the group, so a host may get it from the link of
+ * any other host. This lists those links for the groups in `joins`.
+ */
+function listSharedLinks(joins: readonly Join[], { run, until }: Step): readonly Join[] {
+  if (joins.length === 0) return [];
   const writes = run.state.joins.slice(0, countWrites(run.state.joins, until));
   const finders = writes.flatMap(({ listLinks }) => (listLinks ? finderIn(listLinks()) : []));
   if (finders.length === 0) return [];
@@ -83,12 +102,12 @@ function listSharedLinks(own: readonly Join[], { run, until }: Step): readonly J
   const leadsTo = (join: Join, link: Join): boolean => {
     if (link.group !== undefined) return fits(join, link.group);
     return join.group === undefined
-      ? keyOfJoin({ ...join, parents: link.parents }) === keyOf(link)
+      ? keyOfJoin({ ...join, parents: link.parents }) === keyOfJoin(link)
       : fits({ ...link, parents: [] }, join.group);
   };
-  const keys = new Set(own.map(keyOf));
-  const isNew = (link: Join): boolean => !keys.has(keyOf(link));
-  const reached = reachableFrom(own, (join) =>
+  const keys = new Set(joins.map(keyOfJoin));
+  const isNew = (link: Join): boolean => !keys.has(keyOfJoin(link));
+  const reached = reachableFrom(joins, (join) =>
     finders.flatMap((find) => find(join)).filter((link) => isNew(link) && leadsTo(join, link)),
   );
   return [...reached].filter(isNew).map(asPossible);
@@ -104,9 +123,10 @@ const finderIn = oncePerObject((links: readonly Join[]): ((join: Join) => readon
       : [...[group, ...parents].flatMap((name) => named.get(name) ?? []), ...unnamed];
 });
 
-const keyOf = oncePerObject(keyOfJoin);
-
-/** Of the joins with the same effect, the first certain one stays, or else the first. */
+/**
+ * Equal joins give the same object. Of the joins with the same effect, the first certain one stays, or else the first.
+ * `required` are groups that the host is in besides.
+ */
 export function toMembership(
   { keep, sharing }: Interpreter,
   all: readonly Join[],
@@ -114,9 +134,10 @@ export function toMembership(
 ): Membership {
   if (all.length + required.length === 0) return noMembership;
   const byKey = new Map<string, Join>();
-  for (const join of all)
-    if (!memo(byKey, keyOf(join), () => join).isCertain && join.isCertain)
-      byKey.set(keyOf(join), join);
+  for (const join of all) {
+    const earlier = memo(byKey, keyOfJoin(join), () => join);
+    if (join.isCertain && !earlier.isCertain) byKey.set(keyOfJoin(join), join);
+  }
   const joins = [...byKey.values()];
   const certain = joins.filter(({ isCertain }) => isCertain);
   const joined = toJoined(certain, required);
@@ -153,8 +174,7 @@ function mayBeNewGroup({ kind, isOpen, patterns }: Created, { groups }: ReadInve
 
 /** Whether an earlier task may have changed the hosts of a group. */
 function mayHaveGained(step: Step, group: string): boolean {
-  const { keep, hosts } = step.run.interpreter;
-  const read = hosts.read();
+  const { hosts } = step.run.interpreter;
   const mayName = (created: Created, name: string): boolean =>
     created.isOpen
       ? !created.isOfFacts ||
@@ -163,10 +183,10 @@ function mayHaveGained(step: Step, group: string): boolean {
   return mayHaveCreated(step, `changed ${group}`, (created) => {
     if (group === 'all') return created.kind === 'host';
     if (group === 'ungrouped') return true;
-    const below = keep(read, `below ${group}`, () => [
-      ...reachableFrom([group], (name) => read.groups.get(name)?.children),
-    ]);
-    return created.kind === 'group' && below.some((name) => mayName(created, name));
+    return (
+      created.kind === 'group' &&
+      listGroupsBelow(hosts.read(), group).some((name) => mayName(created, name))
+    );
   });
 }
 
@@ -180,6 +200,7 @@ function mayHaveCreated(
   if (joins.length === 0) return false;
   const count = countWrites(joins, time);
   const end = listOutOfOrder(scope.conditions)[0]?.end ?? 0;
+  // With `serial` or in a loop, later tasks may have run too.
   const early = joins.slice(count, countWrites(joins, end));
   return (
     early.some(({ written }) => written.some(test)) ||
@@ -189,7 +210,7 @@ function mayHaveCreated(
   );
 }
 
-/** Whether a task may add a host to a group while the tasks run for which the start of a play or role stands. */
+/** Takes the start of a play or role, and says whether any task in it may add a host to a group. */
 export function hasJoinsWithin({ run: { joins }, time, until }: Step): boolean {
   return countWrites(joins, until) > countWrites(joins, time);
 }

@@ -1,4 +1,7 @@
-/** What only a run decides about whether a task runs, in words that continue "if …". */
+/**
+ * Words the conditions that only a run decides about a task, for the user. Each text continues "it runs if …", such as
+ * `ansible_os_family == "Debian"` or "its handler is notified".
+ */
 import { needsTags, findLoop } from '../playbooks/tasks.js';
 import { isSelected, listTags } from './tags.js';
 import { basename } from 'node:path';
@@ -10,7 +13,7 @@ import type { Condition, Step, Viewpoint } from './trace.js';
 
 export interface Doubt {
   readonly written: string;
-  /** Tells those apart that a caller words in its own way. */
+  /** Set for the doubts that are not a `when`, so that a caller can word them in its own way. */
   readonly kind?: 'play' | 'handler' | 'never' | 'meta' | 'repeat' | 'rescue' | 'once' | 'choice';
   /** A `when`, and the step whose variables it reads. */
   readonly when?: { readonly node: Node; readonly step: Step };
@@ -26,6 +29,7 @@ export function describeDoubts(
   const chain = doubts.length === 0 && !needsTags(step.play.node) ? [] : listChain(step);
   const around = chain.flatMap((outer, index) => {
     const inner = chain[index + 1];
+    // The condition that `outer` adds for the steps inside it. Only that of an include has `isOnlyWay`.
     const entry = inner?.scope.conditions[outer.scope.conditions.length];
     const isOpen = inner !== undefined && entry?.isOnlyWay !== undefined && doubts.includes(entry);
     return [
@@ -33,14 +37,14 @@ export function describeDoubts(
       ...(isOpen ? describeInclude(outer, inner, entry.isOnlyWay(host)) : []),
     ];
   });
-  const own = doubts.includes(ownDoubt) ? itemsOf(nodeAt(step.node, 'when')) : [];
+  const ownWhen = doubts.includes(ownDoubt) ? itemsOf(nodeAt(step.node, 'when')) : [];
   return [
     ...listDoubtsOfPlay(step, host),
     ...(doubts.some(({ reason }) => reason === 'repeated role')
       ? [{ kind: 'repeat', written: 'its role has not run yet' } as const]
       : []),
     ...around,
-    ...[...doubts.flatMap(({ when = [] }) => when), ...own].map((node) => fromWhen(node, step)),
+    ...[...doubts.flatMap(({ when = [] }) => when), ...ownWhen].map((node) => fromWhen(node, step)),
   ];
 }
 
@@ -78,12 +82,10 @@ function listDoubtsOfPlay(
   ];
 }
 
-/** The steps that lead to a step, outermost first, and the step itself. */
-export function listChain(step: Step): readonly Step[] {
-  return step.parent === undefined ? [step] : [...listChain(step.parent), step];
-}
-
-/** A task before a `rescue` is taken to run, like any other task that follows one which may fail. */
+/**
+ * The doubts that come from the `rescue` and the tags of one step. The tasks before a `rescue` are taken to run, like any
+ * task that follows one which may fail.
+ */
 function listReasons(step: Step): readonly Doubt[] {
   const { task, run, isHandler } = step;
   const isRescue = task?.blocks.some(
@@ -100,4 +102,11 @@ function listReasons(step: Step): readonly Doubt[] {
     ...(isNever ? [{ kind: 'never', written: '--tags names it' } as const] : []),
     ...(isSelected(step) === 'may' ? [{ written: 'its tags are selected' }] : []),
   ];
+}
+
+/** The steps that lead to a step, outermost first, and the step itself. */
+export function listChain(step: Step): readonly Step[] {
+  const chain = [step];
+  for (let outer = step.parent; outer !== undefined; outer = outer.parent) chain.push(outer);
+  return chain.reverse();
 }

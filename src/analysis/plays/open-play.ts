@@ -1,4 +1,8 @@
-/** Prepares one run of a play: which hosts it applies to, and the step at which it starts. */
+/**
+ * Prepares one run of a play without walking through its tasks. It decides lazily which hosts the play applies to, from
+ * its pattern, `--limit` and the groups that earlier plays have changed. The result is the first step of the play, whose
+ * `run` is still empty.
+ */
 import { memo, once } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode } from '../../formats/yaml/node.js';
@@ -18,6 +22,7 @@ import { variablesAt } from './read.js';
 import { matchStandIns } from './stand-in-plays.js';
 import type { Condition, Interpreter, PlayRun, Scope, State, Step } from './trace.js';
 import { isOutOfStep } from './writes.js';
+import { mayHaveAddedHosts } from './state.js';
 
 /** A play at one place of a playbook. */
 export interface Entry {
@@ -25,27 +30,36 @@ export interface Entry {
   readonly playbook: string;
   /** The keywords of the imports that lead to it. */
   readonly imports?: readonly MapNode[] | undefined;
+  /** True to ignore its pattern, and take any host as possible. */
   readonly isForAnyHost?: boolean;
 }
 
-/** Leaves room for the steps of a play. */
+/** The times of the steps of a play start at a multiple of this. */
 const timePerPlay = 2 ** 20;
 
-interface Before {
+/** What the earlier plays of the playbook have left. */
+interface EarlierPlays {
   readonly state: State;
+  /** The groups that each host has joined in them. */
   readonly before: ByHost<Membership>;
+  /** How many there are. */
   readonly index: number;
 }
 
 export function openPlay(
   interpreter: Interpreter,
   entry: Entry,
-  { state, before, index }: Before,
+  { state, before, index }: EarlierPlays,
 ): Step {
   const { play, isForAnyHost = false } = entry;
   const { hosts, sharing } = interpreter;
   const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
-  const candidates = openCandidates(interpreter, entry, match, before);
+  const usesPattern = !isForAnyHost && !play.service;
+  // A stand-in may visit a play whose pattern does not select it.
+  const candidates =
+    usesPattern && !hosts.world
+      ? findCandidates(hosts, match, before === beforeAnyJoin ? undefined : before)
+      : everyHost(hosts);
   const listed = once(() =>
     sharing.apart(() => candidates.list().filter((host) => lookUp(host) !== 'no')),
   );
@@ -57,28 +71,30 @@ export function openPlay(
     return isForAnyHost ? 'may' : withStandIns.appliesTo(host, () => before(host).joins);
   };
   const withStandIns = matchStandIns(hosts, play, match);
-  const listBorrowed = isForAnyHost || play.service ? () => [] : withStandIns.listBorrowed;
+  const listBorrowed = usesPattern ? withStandIns.listBorrowed : () => [];
   const lookUp = onlyFor(candidates, decide);
-  const appliesTo = (host: string): Verdict => sharing.ask(lookUp, host);
+  // Inside the play, a host is in the groups without which the play would not apply to it.
   const withRequired = (host: string): Membership => {
     const { joins } = before(host);
     const borrowed = listBorrowed(host);
     if (borrowed.length > 0) return toMembership(interpreter, joins, borrowed);
-    if (joins.length === 0 || play.service || isForAnyHost || lookUp(host) !== 'may')
-      return before(host);
-    const groups = match().listRequired(host, () => joins);
-    return toMembership(interpreter, joins, groups);
+    if (joins.length === 0 || !usesPattern || lookUp(host) !== 'may') return before(host);
+    return toMembership(
+      interpreter,
+      joins,
+      match().listRequired(host, () => joins),
+    );
   };
   const required = new Map<string, Membership>();
   const lookUpJoined = (host: string): Membership => memo(required, host, withRequired);
-  const isInOrder = !nodeAt(play.node, 'order') && !play.service && !isForAnyHost;
+  const isInOrder = usesPattern && !nodeAt(play.node, 'order');
   const run: PlayRun = {
     interpreter,
     play,
     playbook: entry.playbook,
     index,
     state,
-    appliesTo,
+    appliesTo: (host) => sharing.ask(lookUp, host),
     candidates,
     listTerms: () => match().listTerms(),
     listBorrowed,
@@ -96,17 +112,6 @@ export function openPlay(
   };
   const start = toStart(run, index * timePerPlay, entry.imports ?? []);
   return start;
-}
-
-function openCandidates(
-  { hosts }: Interpreter,
-  { play: { service }, isForAnyHost }: Entry,
-  match: () => Match,
-  before: ByHost<Membership>,
-): Candidates {
-  // A stand-in may visit a play whose pattern does not select it.
-  if (isForAnyHost === true || hosts.world || service) return everyHost(hosts);
-  return findCandidates(hosts, match, before === beforeAnyJoin ? undefined : before);
 }
 
 /** Keeps a verdict for each candidate that is asked about, and none for the hosts that the play cannot reach. */
@@ -127,24 +132,14 @@ function stackExposed(
   });
 }
 
-type Progress =
-  | 'exposures'
-  | 'joins'
-  | 'gaps'
-  | 'rechecks'
-  | 'namesRead'
-  | 'steps'
-  | 'hasEnded'
-  | 'conditionalFlushes'
-  | 'mayHaveLeftRole';
-
-function startProgress(): Pick<PlayRun, Progress> {
+/** The fields of a run that the walk through its tasks fills. */
+function startProgress() {
   return {
     exposures: [],
     joins: [],
     gaps: [],
     rechecks: [],
-    namesRead: new Set(),
+    namesRead: new Set<string>(),
     steps: [],
     hasEnded: undefined,
     conditionalFlushes: [],
@@ -152,7 +147,10 @@ function startProgress(): Pick<PlayRun, Progress> {
   };
 }
 
-/** The other host is followed only where it can matter: in a play for `localhost`, or for hosts that are not listed. */
+/**
+ * Whether the play applies to `otherHost`, which stands for the hosts that the inventory lacks. It is followed only where
+ * it can matter: in a play for `localhost`, or in one that has no listed host.
+ */
 function decideOther(
   run: PlayRun,
   match: Match | undefined,
@@ -161,13 +159,7 @@ function decideOther(
   const { hosts } = run.interpreter;
   if (match?.namesLocalhost === true && !hosts.read().hosts.has('localhost'))
     return hosts.implicit === undefined ? 'yes' : 'no';
-  const mayExist =
-    match === undefined ||
-    !hosts.isComplete ||
-    run.state.joins.some(
-      ({ step, written }) =>
-        step.run.index < run.index && written.some(({ kind }) => kind === 'host'),
-    );
+  const mayExist = match === undefined || !hosts.isComplete || mayHaveAddedHosts(run);
   return mayExist && listed().length === 0 ? 'may' : 'no';
 }
 
@@ -179,12 +171,13 @@ export function isConditional(imported: MapNode): boolean {
   return nodeAt(imported, 'when') !== undefined || isOptional(imported);
 }
 
-/** With `takesVisible`, each task inherits the keywords of the imports. Otherwise a condition there leaves the whole play in doubt. */
+/**
+ * The first step of a run. With `takesVisible`, each task inherits the keywords of `import_playbook`. Otherwise a
+ * condition there leaves the whole play in doubt.
+ */
 function toStart(run: PlayRun, time: number, imports: readonly MapNode[]): Step {
-  const {
-    play,
-    interpreter: { takesVisible },
-  } = run;
+  const { play } = run;
+  const { takesVisible, project, layers } = run.interpreter;
   const isInDoubt = !takesVisible && imports.some(isConditional);
   const condition: Condition = {
     depth: 0,
@@ -195,8 +188,8 @@ function toStart(run: PlayRun, time: number, imports: readonly MapNode[]): Step 
     },
   };
   const doubts = [condition];
-  const links = once(() => linksOf(run.interpreter.project, play, undefined));
-  const none = run.interpreter.layers.stack([]);
+  const { search, taskFiles } = linksOf(project, play, undefined);
+  const none = layers.stack([]);
   const stacks = { defaults: none, vars: none, params: none };
   const scope: Scope = {
     conditions: doubts,
@@ -205,7 +198,7 @@ function toStart(run: PlayRun, time: number, imports: readonly MapNode[]): Step 
     vars: [],
     params: [],
     keywords: [play.node],
-    search: links().search,
+    search,
     guessed: undefined,
   };
   return {
@@ -221,7 +214,7 @@ function toStart(run: PlayRun, time: number, imports: readonly MapNode[]): Step 
     play,
     use: undefined,
     parents: [],
-    taskFiles: links().taskFiles,
+    taskFiles,
     postponed: undefined,
     isHandler: false,
     hasEnded: undefined,

@@ -1,6 +1,9 @@
-/** What the interpreter may not take for granted about a host that only stands in for unknown ones. */
+/**
+ * If the hosts of an inventory cannot be read, as with a cloud plugin, made-up hosts *stand in* for them, such as one for
+ * each group that a play names. This file says what the interpreter may not take for granted about such a host, since the
+ * unseen inventory may give it more variables and may nest its groups.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
-import { reachableFrom } from '../../base/data/reachable.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { isOwnName } from '../../ansible/layers/own-names.js';
@@ -10,11 +13,13 @@ import { findRunTimeObstacle } from '../templates/run-time-names.js';
 import { globalNames } from '../templates/scopes.js';
 import type { SeenHost } from './host-views.js';
 import type { PatternTerms } from './match-hosts.js';
+import { listGroupsBelow } from './joins.js';
 
 export interface OpenWorld {
   /** Undefined for a host of a source that was read. */
   readonly findStandIn: (host: string) => StandInHost | undefined;
   readonly isStandIn: (host: string) => boolean;
+  /** The variables whose defaults decide conditions, such as `app_enabled: false`. The unseen inventory probably sets them. */
   readonly switches: ReadonlySet<string>;
 }
 
@@ -47,13 +52,13 @@ export function mayComeFromInventory(name: string): boolean {
 }
 
 /**
- * The layers of a stand-in that would win if their group were deeper, which only the unseen inventory knows. A known
- * parent of the winner is never deeper, and the variables of a host beat those of all groups. Undefined for a switch
- * that neither its groups nor the host itself set, since that may have any value.
+ * The layers of a stand-in that would win a variable if their group were deeper, which only the unseen inventory knows. A
+ * known parent of the winner is never deeper, and the variables of a host beat those of all groups. Undefined for a name
+ * in `switches` that neither its groups nor the host itself set, since that may have any value.
  */
 export function listRivalLayers(
   { switches }: OpenWorld,
-  { groups }: ReadInventory,
+  inventory: ReadInventory,
   { variables, listLayers }: SeenHost,
   name: string,
 ): readonly Layer[] | undefined {
@@ -65,8 +70,6 @@ export function listRivalLayers(
   if (!winner?.kind.startsWith('group')) return [];
   const lastOfGroup = new Map(specific.map((layer) => [layer.name ?? '', layer]));
   return [...lastOfGroup].flatMap(([group, layer]) =>
-    reachableFrom([group], (parent) => groups.get(parent)?.children).has(winner.name ?? '')
-      ? []
-      : layer,
+    listGroupsBelow(inventory, group).includes(winner.name ?? '') ? [] : layer,
   );
 }

@@ -1,4 +1,7 @@
-/** The variables that a play has from its start: `vars`, prompts, `vars_files`, and those of `-e`. */
+/**
+ * The variables that a play has from its start: `vars`, `vars_prompt`, `vars_files`, and those of `-e`. Each function
+ * gives the layers (maps of variables) that set one of `names`, lowest first.
+ */
 import { pushAll } from '../../base/data/arrays.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -19,12 +22,19 @@ import { noHost } from './hosts.js';
 import { askView, membershipAt } from './membership.js';
 import { readAnsibleValue } from './situation.js';
 import type { PlayRun, Step, Viewpoint } from './trace.js';
-import { setsAny, type Names, type PlayLayer, type Stack } from './written-layers.js';
+import {
+  setsAny,
+  type Names,
+  type PlayLayer,
+  type Stack,
+  listVarsOf,
+  plainLayer,
+} from './written-layers.js';
 
 export function listPlayVars({ play, interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
   return interpreter.keep(play, listPlayVars, () =>
     interpreter.layers.stack([
-      ...mapsOf(nodeAt(play.node, 'vars')).map((from): VarsSource => ({ kind: 'play_vars', from })),
+      ...listVarsOf(play.node, 'play_vars'),
       ...play.importVars.map((from): VarsSource => ({ kind: 'import_vars', from })),
     ]),
   )(names);
@@ -32,11 +42,11 @@ export function listPlayVars({ play, interpreter }: PlayRun, names: Names): read
 
 export function listPrompts({ play, interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
   const toLayer = (prompt: Node): PlayLayer => ({
-    kind: 'vars_prompt',
-    name: undefined,
-    order: undefined,
+    ...plainLayer(
+      'vars_prompt',
+      mapAt(prompt, [[textOf(nodeAt(prompt, 'name')) ?? '', undecidedAt(prompt)]]),
+    ),
     combines: interpreter.layers.combines,
-    vars: mapAt(prompt, [[textOf(nodeAt(prompt, 'name')) ?? '', undecidedAt(prompt)]]),
     condition: '',
     result: unknownValue('input', prompt),
   });
@@ -72,14 +82,14 @@ export function listGivenFacts({ run }: Step): ReadonlyMap<string, Node> {
   });
 }
 
-/** Ansible evaluates their names again at each task, so a group that the host joins can change them. */
+/** Ansible evaluates the names in `vars_files` again at each task, so a group that the host joins can change them. */
 export function listVarsFiles(viewpoint: Viewpoint, names: Names): readonly PlayLayer[] {
   const { step, host } = viewpoint;
   const { run, play } = step;
   if (nodeAt(play.node, 'vars_files') === undefined) return [];
   const { keep, sharing, layers } = run.interpreter;
-  const find = (one: string): Stack => {
-    const sources = findVarsFiles({ ...viewpoint, step: { ...step, use: undefined }, host: one });
+  const find = (asked: string): Stack => {
+    const sources = findVarsFiles({ ...viewpoint, step: { ...step, use: undefined }, host: asked });
     const key = JSON.stringify(
       sources.map(({ from, gap, condition }) => [gap?.message ?? from, condition]),
     );
@@ -92,6 +102,10 @@ export function listVarsFiles(viewpoint: Viewpoint, names: Names): readonly Play
   return stack(names);
 }
 
+/**
+ * The files for one host. Their names see the variables of the inventory, of the play and of the earlier files, but none
+ * that tasks set.
+ */
 function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
   const { step, host } = viewpoint;
   const { run, play } = step;
@@ -129,7 +143,9 @@ function findFirstOf(
   const place = { project, folder: play.folder, file: play.node.source.path };
   const sources: VarsSource[] = [];
   let condition: string | undefined;
-  const gaps: { open?: Gap | undefined; last?: Gap | undefined } = {};
+  // The gap of a name that may lead anywhere counts before that of the last name tried.
+  let openGap: Gap | undefined;
+  let lastGap: Gap | undefined;
   for (const node of nodes) {
     const written = textOf(node) ?? '';
     const names = resolveName(variables, written, node);
@@ -137,17 +153,21 @@ function findFirstOf(
       const located = keep(play, `${name.reach} ${name.text}`, () =>
         locateResolved(place, 'vars', name),
       );
-      gaps.last = noteUnlocated(project, located, { ...name, written }, node);
-      if (name.reach === 'open' || located.isCut === true) gaps.open ??= gaps.last;
+      lastGap = noteUnlocated(project, located, { ...name, written }, node);
+      if (name.reach === 'open' || located.isCut === true) openGap ??= lastGap;
       return located;
     });
     if (names.length > 1 || results.some(({ isKnown }) => !isKnown))
       condition ??= `depending on \`${written}\``;
     for (const from of results.flatMap(({ paths }) => paths))
       sources.push({ kind: 'vars_files', from, condition });
-    if (results.every((one) => one.isKnown && (one.paths.length > 0 || one.isOutside === true)))
+    if (
+      results.every(
+        (result) => result.isKnown && (result.paths.length > 0 || result.isOutside === true),
+      )
+    )
       break;
   }
-  const gap = gaps.open ?? gaps.last;
+  const gap = openGap ?? lastGap;
   return gap === undefined ? sources : [...sources, { kind: 'vars_files', from: play.node, gap }];
 }

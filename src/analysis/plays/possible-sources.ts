@@ -1,4 +1,7 @@
-/** The files among which a run chooses the `src` of `template` or `copy`, mostly by the operating system. */
+/**
+ * Lists the files among which a run chooses the `src` of `template` or `copy`, mostly by the operating system. For `src:
+ * "{{ ansible_os_family }}.conf.j2"`, these are the templates that end in `.conf.j2`.
+ */
 import { isAbsolute } from 'node:path';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { stringsIn, textOf } from '../playbooks/fields.js';
@@ -7,17 +10,15 @@ import { isTemplated } from '../jinja/name-pattern.js';
 import { templateAt } from '../playbooks/nodes.js';
 import { findLoop, listLoopVariables } from '../playbooks/tasks.js';
 import { findSearch, follow, placeOf } from './find-files.js';
-import { listIterations, withItem } from './loops.js';
 import { variablesAt } from './read.js';
 import { anyOf, spellTemplate, type Spellings } from './spellings.js';
 import type { TaskStep } from './trace.js';
+import { mapIterations } from './loops.js';
+import { sharedAt } from './shared-at.js';
 
 /** The files for all items of the task's loop. Undefined if it may name others. */
 export function listPossibleSources(step: TaskStep, host: string): readonly string[] | undefined {
-  const { keep, sharing } = step.run.interpreter;
-  return keep(step, listPossibleSources, () => sharing.share((asked) => locateAll(step, asked)))(
-    host,
-  );
+  return sharedAt(step, listPossibleSources, (asked) => locateAll(step, asked))(host);
 }
 
 function writtenSource({ task }: TaskStep): string {
@@ -27,19 +28,19 @@ function writtenSource({ task }: TaskStep): string {
 function locateAll(step: TaskStep, host: string): readonly string[] | undefined {
   const text = writtenSource(step);
   if (!isTemplated(text)) return undefined;
-  const ofTask = variablesAt({ step, host });
+
   const subfolder = step.task.action === 'template' ? 'templates' : 'files';
   // The filter `fileglob` starts in the working directory, which is not known.
   const globs = findLoop(step.task)?.key === 'with_fileglob' ? listGlobs(step, host) : undefined;
   const paths = anyOf(
-    listIterations(step, ofTask).map((iteration) => {
-      const variables = withItem(ofTask, iteration);
-      return (
+    mapIterations(
+      step,
+      host,
+      (variables) =>
         findSearch(step, variables, text)?.paths ??
         locateNames(step, subfolder, spellTemplate({ step, host, variables, text })) ??
-        locateNames(step, 'files', globs)
-      );
-    }),
+        locateNames(step, 'files', globs),
+    ),
   );
   const { files } = step.run.interpreter.project;
   const isFile = (path: string): boolean =>
@@ -47,6 +48,7 @@ function locateAll(step: TaskStep, host: string): readonly string[] | undefined 
   return paths?.every(isFile) ? paths : undefined;
 }
 
+/** The paths of the files that fit the names. Undefined if a name may lead out of the project. */
 function locateNames(step: TaskStep, subfolder: string, names: Spellings): Spellings {
   const lists = names?.map((name) => {
     const { paths } = locate(placeOf(step), subfolder, name);

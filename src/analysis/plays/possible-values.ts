@@ -1,6 +1,6 @@
 /**
- * Lists the values that a variable may have, as they are written. It goes further than `read`, which gives up
- * if there are many, or if one of them is not known.
+ * Lists the values that a variable may have for a host at a step, as they are written, with their templates. It goes
+ * further than `read` in `read.ts`, which gives up if there are many, or if a `set_fact` cannot be evaluated.
  */
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { mapAt } from '../playbooks/nodes.js';
@@ -16,7 +16,10 @@ export interface PossibleValue {
   readonly step: Step;
 }
 
-/** The variable may also be undefined. The result is undefined if it may have another value, or if nothing sets it. */
+/**
+ * Besides these values, the variable may be undefined. The result is undefined if it may have a value that is not written
+ * down, or if nothing sets it.
+ */
 export function listPossibleValues(
   viewpoint: Viewpoint,
   name: string,
@@ -27,6 +30,10 @@ export function listPossibleValues(
   return lists.length > 0 && lists.every((list) => list !== undefined) ? lists.flat() : undefined;
 }
 
+/**
+ * For `include_vars` with a `name`, the values are whole files. For a `set_fact` whose result is not known, the value is
+ * its template.
+ */
 function listValuesOf(
   { vars, result, holds = [], holdsOneFile }: PlayLayer,
   name: string,

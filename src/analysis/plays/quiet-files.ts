@@ -1,12 +1,18 @@
-/** Finds the files of tasks that change nothing for later tasks, from their text alone. Parsing them can wait. */
+/**
+ * Finds the *quiet* files of tasks, which change nothing for later tasks: they have no `set_fact`, `register`, `meta`,
+ * `include_role` or the like. This is judged from their text alone, so that parsing them can wait until a question needs
+ * their tasks.
+ */
 import { dirname, sep } from 'node:path';
 import { isEncrypted } from '../playbooks/project-files.js';
 import { maxDepth } from '../playbooks/read-playbooks.js';
 import { actions } from './actions/index.js';
 import type { Interpreter } from './trace.js';
 
+/** Matches `include_tasks: setup.yml`, with a name that has neither a folder nor a template. */
 const plainInclude = /\b(?:import|include)_tasks: +["']?([\w.-]+)["']?$/gm;
 
+/** Matches the key of an action with an effect, such as `set_fact:`, and `action:` or `module:`, which may name any. */
 const activeWord = new RegExp(
   String.raw`\b(?:register|load_vars|${[...actions.keys()].join('|')})\b["']?\s*[:=]|(?:action|module)["']?\s*:`,
 );

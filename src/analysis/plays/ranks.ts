@@ -1,4 +1,8 @@
-/** The layers that a play puts below and above those of the inventory, in Ansible's order of precedence. */
+/**
+ * Ansible's order of precedence for the variables of a play. A *rank* is one row of that order, such as role defaults,
+ * `vars_files` or `set_fact`. It is a function that gives the *layers* (maps of variables) which a host has in that row at
+ * a step, lowest first. A layer with a `condition` only may apply.
+ */
 import { pushAll, addIfNew } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
@@ -27,11 +31,13 @@ import { keyOfNames, setsAny, type Names, type PlayLayer, type Stack } from './w
 export interface Question extends Viewpoint {
   readonly names: Names;
   /**
-   * - `value`: only what decides it. `options`: all that may win, even below a value that is not known.
-   * - `layers`: also the values that it replaces.
-   * - `certain`: it may leave out what only may apply. `written`: nothing that a task writes.
+   * How much of each rank the caller needs:
+   * - `value`: only the layers that decide the value.
+   * - `options`: all that may win, even below a value that is not known.
+   * - `layers`: also the values that the winner replaces.
+   * - `written`: only what stands in the files of the play and its roles, and nothing that a task sets.
    */
-  readonly wants: 'value' | 'options' | 'layers' | 'certain' | 'written';
+  readonly wants: 'value' | 'options' | 'layers' | 'written';
 }
 
 /** `include_vars`, and above it `set_fact` and `register`. */
@@ -40,6 +46,7 @@ const ofTasks: readonly Rank<Question>[] = [
   (question) => replacing(listWritten(question.step.run.state.facts, question)),
 ];
 
+/** The loads that count as facts of the host, which rank below the variables of a play. */
 const ofLoadedFacts: Rank<Question> = (question) =>
   listLoaded(findLoads(question, 'facts'), question);
 
@@ -75,12 +82,6 @@ export const aboveInHostvars: readonly Rank<Question>[] = [
 
 export const inHostvars: readonly Rank<Question>[] = [listUnread, askInventory, ...aboveInHostvars];
 
-const withoutUnread = oncePerObject((ranks: readonly Rank<Question>[]) =>
-  ranks.map(
-    (rank) => (question: Question) => rank(question).filter(({ isUnread }) => isUnread !== true),
-  ),
-);
-
 /** The value that some ranks give a variable. */
 export function readRanks(
   ranks: readonly Rank<Question>[],
@@ -88,15 +89,20 @@ export function readRanks(
   name: string,
 ): Value {
   step.run.namesRead.add(name);
-  const asked = step.run.interpreter.takesVisible ? withoutUnread(ranks) : ranks;
-  const value = chooseValue(asked, { step, host, isTesting, names: [name], wants: 'value' }, name);
-  const { hosts, sharing } = step.run.interpreter;
-  const isHole =
+  const { hosts, sharing, takesVisible } = step.run.interpreter;
+  const value = chooseValue(
+    ranks,
+    { step, host, isTesting, names: [name], wants: 'value' },
+    name,
+    takesVisible,
+  );
+  // A host that stands in for those of an unreadable inventory may get the variable from there.
+  const mayBeSetUnseen =
     value === notSet &&
     hosts.world !== undefined &&
     mayComeFromInventory(name) &&
     sharing.ask(hosts.world.isStandIn, host);
-  return isHole ? ofUnseenInventory : value;
+  return mayBeSetUnseen ? ofUnseenInventory : value;
 }
 
 const ofUnseenInventory = unknownValue('input', nowhere);
@@ -127,6 +133,7 @@ export function listTaskVars({ scope, task }: Step): readonly VarsSource[] {
     : [...scope.vars, ...task.vars.map((from): VarsSource => ({ kind: 'task vars', from }))];
 }
 
+/** The parameters of the includes around a step, and the items of their loops. */
 function listParams({ step, host, names, wants }: Question): readonly PlayLayer[] {
   const { scope, run } = step;
   const sources = scope.params.flatMap((param) => {
@@ -138,7 +145,7 @@ function listParams({ step, host, names, wants }: Question): readonly PlayLayer[
   return run.interpreter.layers.load(all, names);
 }
 
-/** A task with a loop is one step. What it evaluates gets each item in turn, but its layers only have their name. */
+/** The loop variables of the task itself. All its iterations are one step, so these have only a name and no value. */
 export function listOwnItems({ task }: Step): readonly VarsSource[] {
   return task === undefined || isInclude(task) ? [] : itemSources(task);
 }
@@ -152,8 +159,9 @@ const itemSources = oncePerObject((task: NonNullable<Step['task']>): readonly Va
 );
 
 /**
- * The roles that are added while the play runs come after those that are loaded with it. A repeated import
- * only may come that late, but it applies in any case, so it is also the lowest layer.
+ * The defaults or `vars/` of all roles that the play has made visible to its tasks. The roles that includes add come after
+ * those that are loaded with the play. A repeated import comes that late only in some versions of Ansible, but it applies
+ * in all, so it is also the lowest layer.
  */
 function listExposed(question: Question, part: keyof RoleSources): readonly PlayLayer[] {
   const { run } = question.step;
@@ -182,26 +190,28 @@ function listExposed(question: Question, part: keyof RoleSources): readonly Play
   return [...[...repeated].reverse(), ...layers];
 }
 
+/** The variables of a role that only may have been included. */
 const asUnexposed = oncePerObject(({ use, defaults, vars }: Exposure): RoleSources => {
   const condition = `after the task at ${lineOf(use.node)}`;
   return { defaults: onCondition(defaults, condition), vars: onCondition(vars, condition) };
 });
 
-/** Those whose roles set one of the names. */
+/** The includes so far whose roles expose one of the names. */
 export function findExposures(run: PlayRun, names: Names): readonly Write<Exposure>[] {
   const { keep, layers } = run.interpreter;
   const list = keep(run.exposures, keyOfNames(names), () => ({
     writes: [] as Write<Exposure>[],
     taken: 0,
   }));
-  const sets = ({ defaults, vars }: Exposure): boolean =>
+  const setsName = ({ defaults, vars }: Exposure): boolean =>
     layers.load([...defaults, ...vars], names).length > 0;
   for (const write of run.exposures.slice(list.taken))
-    if (write.guesses(noHost).some(sets)) list.writes.push(write);
+    if (write.guesses(noHost).some(setsName)) list.writes.push(write);
   list.taken = run.exposures.length;
   return list.writes;
 }
 
+/** Whether a layer certainly hides all lower ones. */
 export function isWinner({ condition, hidesLower, combines }: PlayLayer): boolean {
   return combines === 'replace' && (condition === undefined || hidesLower === true);
 }
@@ -223,7 +233,7 @@ const asPossible = oncePerObject((layer: PlayLayer): PlayLayer => ({
   hidesLower: false,
 }));
 
-/** For a value, these count only if nothing sets the variable. */
+/** The files of `include_vars` that cannot be read. For a value, these count only if nothing sets the variable. */
 export function listUnread(question: Question): readonly PlayLayer[] {
   return listLoaded(question.step.run.state.unread, question);
 }
@@ -235,6 +245,7 @@ function findLoads({ step, names }: Question, as: 'variables' | 'facts'): readon
   return loaded.find(names).filter((write) => loadedAsFacts.has(write) === (as === 'facts'));
 }
 
+/** The layers of the files that `include_vars` has loaded before the step, as far as the question needs them. */
 function listLoaded(writes: readonly Write<Stack>[], question: Question): readonly PlayLayer[] {
   const { names, host, wants, step } = question;
   if (writes.length === 0 || host === noHost || wants === 'written') return [];
@@ -245,27 +256,32 @@ function listLoaded(writes: readonly Write<Stack>[], question: Question): readon
   visitChanges(writes, question, (stack, isCertain) => {
     if (!isCertain && !addIfNew(seen, stack)) return false;
     const unknown = endsAtWinner ? stack.giveUp?.(names?.[0] ?? '') : undefined;
-    if (unknown !== undefined) return layers.add(unknown).size > 0;
-    const own = stack(names).map((layer) => (isCertain ? layer : asPossible(layer)));
-    for (const layer of own.toReversed()) layers.add(layer);
-    if (endsAtWinner) return isUnread || own.some((layer) => isWinner(layer) && !layer.isUnread);
+    if (unknown !== undefined) {
+      layers.add(unknown);
+      return true;
+    }
+    const ofStack = stack(names).map((layer) => (isCertain ? layer : asPossible(layer)));
+    for (const layer of ofStack.toReversed()) layers.add(layer);
+    if (endsAtWinner)
+      return isUnread || ofStack.some((layer) => isWinner(layer) && !layer.isUnread);
     return names?.length === 1 && !isUnread && layers.size >= maxWrites;
   });
   return [...layers].reverse();
 }
 
+/** The layers that `set_fact`, `register` or `add_host` have written before the step, as far as the question needs them. */
 function listWritten(log: Log, question: Question): readonly PlayLayer[] {
   const { names, host, wants } = question;
   const writes = host === noHost || wants === 'written' ? [] : log.find(names);
   if (writes.length === 0) return [];
   const layers = new Set<PlayLayer>();
   const settled = new Set<string>();
-  const isOne = names?.length === 1;
+  const isAboutOneName = names?.length === 1;
   const visit = (layer: PlayLayer, isCertain: boolean): boolean => {
     if (!maySet(layer, names)) return false;
     const seen = isCertain ? layer : asPossible(layer);
     layers.add(seen);
-    if (!isOne) {
+    if (!isAboutOneName) {
       if ((isWinner(seen) && seen.condition === undefined) || seen.kind === 'register')
         for (const { key } of seen.vars.entries) settled.add(key);
       return false;
@@ -275,18 +291,14 @@ function listWritten(log: Log, question: Question): readonly PlayLayer[] {
   };
   // An answer about many variables does without the values that they replace.
   const isSettled = (write: Write<PlayLayer>): boolean => {
-    if (wants === 'certain' && isOfOtherGuess(write, question)) return true;
-    const own = log.namesOf(write);
-    return typeof own === 'object' && own.every((name) => settled.has(name));
+    const written = log.namesOf(write);
+    return typeof written === 'object' && written.every((name) => settled.has(name));
   };
-  visitChanges(writes, question, visit, isOne ? undefined : isSettled);
+  visitChanges(writes, question, visit, isAboutOneName ? undefined : isSettled);
   return [...layers].reverse();
 }
 
-function isOfOtherGuess({ step: { scope } }: Write<unknown>, { step }: Question): boolean {
-  return scope.conditions.some((one) => one.isGuess && step.scope.conditions[one.depth] !== one);
-}
-
+/** Whether a layer has one of the names, or a computed name that may be one of them. */
 function maySet({ vars, result }: PlayLayer, names: Names): boolean {
   if (setsAny(vars, names)) return true;
   const key = result && vars.entries[0]?.key;
@@ -295,7 +307,10 @@ function maySet({ vars, result }: PlayLayer, names: Names): boolean {
 
 const reduced = oncePerObject((_layer: PlayLayer) => new Map<string, PlayLayer>());
 
-/** Within some ranks, a map replaces an earlier one even where Ansible merges maps. */
+/**
+ * Within some ranks, a map replaces an earlier one even with `hash_behaviour=merge`. This removes the replaced entries
+ * from the layers.
+ */
 export function replacing(layers: readonly PlayLayer[]): readonly PlayLayer[] {
   if (layers.length < 2 || layers[0]?.combines !== 'merge') return layers;
   const later = new Set<string>();

@@ -1,4 +1,7 @@
-/** What a host sees at a step: the value of one variable for a template, or the layers for an explanation. */
+/**
+ * What a host sees at a step of a play: the value of one variable (`read`), all variables for a template (`variablesAt`),
+ * or the maps of variables from which the values come, for an explanation (`listLayers`).
+ */
 import { memo } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -28,6 +31,7 @@ import { readAnsibleValue } from './situation.js';
 import { finderAt } from './sources.js';
 import type { Interpreter, Step, Viewpoint } from './trace.js';
 import { keyOfNames, type Names, type PlayLayer } from './written-layers.js';
+import { sharedAt } from './shared-at.js';
 
 const allRanks = [listUnread, ...belowInventory, askInventory, ...aboveInventory];
 
@@ -48,7 +52,10 @@ export function listPossibleLayers({ step, host }: Viewpoint, name: string): rea
   return layers.slice(Math.max(layers.findLastIndex(isWinner), 0));
 }
 
-/** What Ansible gives a name that nothing sets. Undefined if that is not known, as for the address of a delegated task. */
+/**
+ * The value that Ansible gives `ansible_host` if nothing sets it. Undefined for other names, and if it is not known, as in
+ * a delegated task.
+ */
 export function readDefault(viewpoint: Viewpoint, name: string): Node | undefined {
   if (
     name !== 'ansible_host' ||
@@ -80,52 +87,44 @@ export function readFromKeyword(viewpoint: Viewpoint, name: string): Value | und
   return value?.kind === 'string' ? knownValue(value) : unknownValue('run-time', written, name);
 }
 
-/** Use it within one computation for one host, since it remembers what it has read. */
+/**
+ * The variables for evaluating templates. Use the result within one computation for one host, since it remembers what it
+ * has read.
+ */
 export function variablesAt(viewpoint: Viewpoint): Variables {
+  const { step } = viewpoint;
   const values = new Map<string, Value>();
-  return viewpoint.step.run.interpreter.templates.open({
+  return step.run.interpreter.templates.open({
     read: (name) => memo(values, name, () => read(viewpoint, name)),
     readMagic: (name) => readMagic(viewpoint, name),
-    members: membersAt(viewpoint.step),
+    members: membersAt(step),
     readDefault: (name) => readDefault(viewpoint, name),
     // The start of a play reads `vars_files`, before any task has keywords.
-    readFromKeyword:
-      viewpoint.step.kind === 'play' ? undefined : (name) => readFromKeyword(viewpoint, name),
-    facts: listGivenFacts(viewpoint.step),
-    openFinder: finderAt(viewpoint.step),
+    readFromKeyword: step.kind === 'play' ? undefined : (name) => readFromKeyword(viewpoint, name),
+    facts: listGivenFacts(step),
+    openFinder: finderAt(step),
     lookupsOf: viewpoint.host === noHost ? undefined : (host) => lookupsOfHost(viewpoint, host),
   });
 }
 
-/** The certain layers, to be folded with those of the inventory. */
+/** The layers that a play certainly puts below and above those of the inventory. */
 export interface ScopeLayers extends PlayLayers {
-  /** The same, with those that only may apply in their places. */
+  /** These layers together with those that only may apply, in the order of precedence. */
   readonly possible: Readonly<Record<keyof PlayLayers, readonly PlayLayer[]>>;
 }
 
 /** Steps and hosts with the same layers get the same object. */
 export function listLayers(step: Step, host: string, names: Names): ScopeLayers {
-  const { keep, sharing } = step.run.interpreter;
-  const list = (one: string): ScopeLayers => collect({ step, host: one, names, wants: 'layers' });
-  return step.isLoading
-    ? list(noHost)
-    : keep(step, keyOfNames(names), () => sharing.share(list))(host);
-}
-
-/** The layers of all variables that certainly apply. */
-export function listCertainLayers(step: Step, host: string): PlayLayers {
-  const { keep, sharing } = step.run.interpreter;
-  return keep(step, listCertainLayers, () =>
-    sharing.share((one) => collect({ step, host: one, names: undefined, wants: 'certain' })),
-  )(step.isLoading ? noHost : host);
+  const list = (asked: string): ScopeLayers =>
+    collect({ step, host: asked, names, wants: 'layers' });
+  return step.isLoading ? list(noHost) : sharedAt(step, keyOfNames(names), list)(host);
 }
 
 /** Like `listLayers`, but without what tasks have written. */
 export function listWrittenLayers(step: Step, host: string, names?: Names): ScopeLayers {
-  const { keep, sharing } = step.run.interpreter;
-  return keep(step, `written ${names?.join() ?? '*'}`, () =>
-    sharing.share((one) => collect({ step, host: one, names, wants: 'written' })),
-  )(host);
+  const list = (asked: string): ScopeLayers =>
+    collect({ step, host: asked, names, wants: 'written' });
+  return sharedAt(step, `written ${names?.join() ?? '*'}`, list)(host);
 }
 
 /** Like `listLayers`, but only those that `hostvars` has. */

@@ -1,6 +1,7 @@
 /**
- * How a value comes about that the interpreter does not know whole. A reader that can show holes or secrets
- * follows the recipe for its own host.
+ * A *recipe* says where a value was computed that the interpreter knows only in part, such as a `set_fact` that reads a
+ * fact or a secret. The renderer of files can show such parts as holes, so it follows the recipe and evaluates the
+ * template again for its host.
  */
 import type { Node } from '../../formats/yaml/node.js';
 import type { Value } from '../playbooks/value.js';
@@ -14,11 +15,14 @@ export type Recipe =
 
 const recipes = new WeakMap<Value, Recipe>();
 
-/** A value that only may be this one is another object, and so has no recipe. */
+/**
+ * Returns a copy of the value that has the recipe. The recipe is tied to this object, so a value that is derived from it
+ * has none.
+ */
 export function withRecipe(value: Value, recipe: Recipe): Value {
-  const own = { ...value };
-  recipes.set(own, recipe);
-  return own;
+  const copy = { ...value };
+  recipes.set(copy, recipe);
+  return copy;
 }
 
 export function recipeOf(value: Value): Recipe | undefined {

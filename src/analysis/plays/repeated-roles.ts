@@ -1,10 +1,24 @@
-/** Ansible runs a role once in a play, unless its entries differ or it allows duplicates. */
+/**
+ * Ansible runs a role once in a play, unless its entries differ or it allows duplicates:
+ *
+ *     roles:
+ *       - {role: common, when: is_web}
+ *       - {role: app}    # depends on `common`, which runs here for the hosts that skipped it above
+ *
+ * `createRepeatTest` decides this for all hosts together. Where it cannot, `unlessEntered` and `unlessRun` add a condition
+ * that decides it for each host.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
-import { listSteps } from './list-steps.js';
 import type { ByHost } from './by-host.js';
-import { findEntryDoubts, hasFlag, toVerdict, withCondition, noDoubts } from './conditions.js';
-import { listIterations, findDoubtsIn } from './loops.js';
-import { variablesAt } from './read.js';
+import {
+  findEntryDoubts,
+  hasFlag,
+  toVerdict,
+  withCondition,
+  noDoubts,
+  mayReach,
+} from './conditions.js';
+import { findDoubtsIn, mapIterations } from './loops.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { flagOf } from '../playbooks/fields.js';
 import type { RoleUse } from '../playbooks/model.js';
@@ -12,30 +26,38 @@ import { describeEntry } from '../playbooks/role-entries.js';
 import { findRoleFiles } from '../playbooks/roles.js';
 import { linksOf } from '../playbooks/scopes.js';
 import { isInclude, readTasks, type Task } from '../playbooks/tasks.js';
-import { negate, lowest, type Verdict } from '../playbooks/value.js';
+import type { Verdict } from '../playbooks/value.js';
 import type { Step, PlayRun, TaskStep, Scope, Doubts } from './trace.js';
+import { listStepsWithin } from './list-steps.js';
+import { holdsForAny } from './verdicts.js';
 
 /** Roles that depend on each other in many ways are entered this often, unless they allow duplicates. */
 const maxRepeats = 8;
 
-/** Whether the tasks of a role run at this entry, or undefined if not even its dependencies need to be entered again. */
-export type RepeatTest = (parent: Step, use: RoleUse, isPlain: boolean) => Verdict | undefined;
+/**
+ * Whether the tasks of a role run at this entry. Undefined if it was entered so often that not even its dependencies are
+ * followed. `isForAllHosts` says that every host of the play gets to the entry.
+ */
+export type RepeatTest = (
+  parent: Step,
+  use: RoleUse,
+  isForAllHosts: boolean,
+) => Verdict | undefined;
 
-/** `isPlain` says that every host of the play gets to the entry. */
 export function createRepeatTest(): RepeatTest {
   const counts = new Map<RoleUse, number>();
-  const firsts = new Map<string, boolean>();
-  return (parent, use, isPlain) => {
+  const earlier = new Map<string, boolean>();
+  return (parent, use, isForAllHosts) => {
     if (use.args !== undefined && flagOf(nodeAt(use.args, 'allow_duplicates')) !== false)
       return 'yes';
     const count = (counts.get(use) ?? 0) + 1;
     counts.set(use, count);
     const key = describeEntry(use);
-    const wasPlain = firsts.get(key);
-    firsts.set(key, isPlain || wasPlain === true);
-    if (wasPlain === undefined || allowsDuplicates(parent, use)) return 'yes';
+    const wasForAllHosts = earlier.get(key);
+    earlier.set(key, isForAllHosts || wasForAllHosts === true);
+    if (wasForAllHosts === undefined || allowsDuplicates(parent, use)) return 'yes';
     if (count > maxRepeats) return undefined;
-    return wasPlain && isPlain && countsAsRun(parent, use) ? 'no' : 'may';
+    return wasForAllHosts && isForAllHosts && countsAsRun(parent, use) ? 'no' : 'may';
   };
 }
 
@@ -46,11 +68,14 @@ export function allowsDuplicates({ run }: Step, { role }: RoleUse): boolean {
   return meta !== '' && flagOf(nodeAt(meta, 'allow_duplicates')) === true;
 }
 
-/** A role counts as run once one of its tasks has. The roles that it imports run again in any case. */
-function countsAsRun({ run, play }: Step, use: RoleUse): boolean {
-  const { project } = run.interpreter;
-  const [path] = findRoleFiles(project.files, use.role, 'tasks');
-  const root = path === undefined ? undefined : project.files.parseIf(path).root;
+/**
+ * Whether a role certainly counts as run for a host that has entered it, which takes one task that runs. The roles that it
+ * imports run again in any case.
+ */
+function countsAsRun(parent: Step, use: RoleUse): boolean {
+  const { files } = parent.run.interpreter.project;
+  const [path] = findRoleFiles(files, use.role, 'tasks');
+  const root = path === undefined ? undefined : files.parseIf(path).root;
   const tasks = root ? readTasks(root) : [];
   const alwaysRuns = (task: Task): boolean =>
     !isInclude(task) &&
@@ -59,10 +84,10 @@ function countsAsRun({ run, play }: Step, use: RoleUse): boolean {
       entries.every(({ key }) => !/^(?:when|tags|loop|with_.*|run_once)$/.test(key)),
     );
 
-  return !importsRoles({ run, play }, use) && (tasks.length === 0 || tasks.some(alwaysRuns));
+  return !importsRoles(parent, use) && (tasks.length === 0 || tasks.some(alwaysRuns));
 }
 
-function importsRoles({ run, play }: Pick<Step, 'run' | 'play'>, use: RoleUse): boolean {
+function importsRoles({ run, play }: Step, use: RoleUse): boolean {
   return linksOf(run.interpreter.project, play, use).calls.some(({ isStatic }) => isStatic);
 }
 
@@ -79,8 +104,8 @@ export function listSkippedRoles(run: PlayRun, host: string): readonly Step[] {
   return [...repeats(run)].flatMap(([role, scope]) =>
     role.use !== undefined &&
     findRoleFiles(files, role.use.role, 'tasks', role.use.args).length > 0 &&
-    findEntryDoubts(role, host) !== undefined &&
-    (scope === undefined || findEntryDoubts({ scope }, host) === undefined)
+    mayReach(role, host) &&
+    (scope === undefined || !mayReach({ scope }, host))
       ? role
       : [],
   );
@@ -89,9 +114,13 @@ export function listSkippedRoles(run: PlayRun, host: string): readonly Step[] {
 /** For each entry of a role, whether a host has certainly got to it so far in a play. */
 const earlierEntries = oncePerObject((_run: PlayRun) => new Map<string, ByHost<boolean>>());
 
-/** Takes the start of a role that only includes guard. Unlike `noteRun`, it evaluates none of its tasks. */
+/**
+ * Records the start of a role that has no condition but the includes around it. Unlike `noteRun`, it evaluates none of its
+ * tasks.
+ */
 export function noteEntry(step: Step, use: RoleUse): void {
-  const [entries, key] = [earlierEntries(step.run), describeEntry(use)];
+  const entries = earlierEntries(step.run);
+  const key = describeEntry(use);
   const before = entries.get(key);
   // Every later entry shares the doubt whether the host is in the play.
   const hasEntered = (host: string): boolean =>
@@ -110,35 +139,27 @@ export function unlessEntered(parent: Step, outer: Scope, use: RoleUse): Scope {
 /** For each entry of a role, whether a host has run it so far in a play. */
 const earlierRuns = oncePerObject((_run: PlayRun) => new Map<string, ByHost<Verdict>>());
 
-/** Takes the start of a role whose steps are complete. */
-export function noteRun({ run, time, until }: Step, use: RoleUse): void {
+/** Records which hosts have run a task of a role. `role` is its start, and all its steps must have been appended. */
+export function noteRun(role: Step, use: RoleUse): void {
+  const { run } = role;
   const before = earlierRuns(run).get(describeEntry(use));
-  const first = run.steps[0]?.time ?? 0;
+  const counts = (step: Step): step is TaskStep =>
+    step.task !== undefined && step.use === use && !/^(?:import_|meta$)/.test(step.task.action);
   const hasRun = (host: string): Verdict => {
     let verdict = before?.(host) ?? 'no';
-    const steps =
-      verdict === 'yes' ? [] : listSteps(run.steps.slice(time - first, until - first), () => true);
-    for (const step of steps) {
-      if (
-        step.task === undefined ||
-        step.use !== use ||
-        /^(?:import_|meta$)/.test(step.task.action)
-      )
-        continue;
-      const own = runsAnyItem(step as TaskStep, host);
-      if (own === 'yes' && !hasFlag(step, 'run_once')) return own;
-      if (own !== 'no') verdict = 'may';
+    if (verdict === 'yes') return verdict;
+    for (const step of listStepsWithin(role).filter(counts)) {
+      const runs = holdsForAny(
+        mapIterations(step, host, (_variables, iteration) =>
+          toVerdict(findDoubtsIn(step, host, iteration)),
+        ),
+      );
+      if (runs === 'yes' && !hasFlag(step, 'run_once')) return runs;
+      if (runs !== 'no') verdict = 'may';
     }
     return verdict;
   };
   earlierRuns(run).set(describeEntry(use), run.interpreter.sharing.share(hasRun));
-}
-
-function runsAnyItem(step: TaskStep, host: string): Verdict {
-  const iterations = listIterations(step, variablesAt({ step, host }));
-  return negate(
-    iterations.map((one) => negate(toVerdict(findDoubtsIn(step, host, one)))).reduce(lowest, 'yes'),
-  );
 }
 
 /** The scope of a role that a host skips if it has run one of its tasks before. */

@@ -1,8 +1,12 @@
-/** The scope of the tasks in a role. */
+/**
+ * Helpers for what the tasks of a role inherit from it: its defaults, `vars/` and parameters, and the folders that they
+ * search.
+ */
 import { once } from '../../base/data/memo.js';
 import { dropRepeats, listInside } from '../playbooks/role-order.js';
 import { linksOf } from '../playbooks/scopes.js';
 import type { Scope, Step } from './trace.js';
+import type { RoleUse, TaskScope } from '../playbooks/model.js';
 
 /** `outer` is the scope around the role. */
 export function roleScope(
@@ -24,4 +28,14 @@ export function roleScope(
     role: once(() => keep(use ?? play, parents.map(sharing.numberOf).join(), listStacks)),
     search: linksOf(project, play, use).search,
   };
+}
+
+/** The roles that a step is in, outermost first. */
+export function listUses({ parents, use }: TaskScope): readonly RoleUse[] {
+  return use === undefined ? [] : [...parents, use];
+}
+
+/** Equal for steps that are in the same chain of roles, and therefore search the same folders. */
+export function keyOfRoles({ use, parents }: TaskScope): string {
+  return [use, ...parents].map((entry) => entry?.role.path).join('\n');
 }

@@ -1,11 +1,12 @@
 /**
- * The runs of a project. Named playbooks run one after the other, and each playbook that was found runs
- * alone. A play is run when a question first needs it or a later one.
+ * Plans in which order the interpreter goes through the plays of a project. Playbooks that the user has named run one
+ * after the other, so a later one sees what an earlier one has set. Each playbook that was only found runs alone. Nothing
+ * runs at once: a play is run when a question first needs it or a later play.
  */
 import { itemAt } from '../../base/data/arrays.js';
-import { memo, once } from '../../base/data/memo.js';
+import { once } from '../../base/data/memo.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
-import type { Play, Project } from '../playbooks/model.js';
+import type { Play } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { listCreated, mayCreate } from '../playbooks/run-time.js';
 import { listDistinctScopes, listTaskFiles } from '../playbooks/scope-files.js';
@@ -18,15 +19,16 @@ import { isConditional, openPlay, type Entry } from './open-play.js';
 import { createState } from './state.js';
 import type { Interpreter, PlayRun, Step } from './trace.js';
 import { runPlay } from './walk.js';
+import { noteGap } from './conditions.js';
 
-/** Call these functions only outside the computations of `by-host.ts`. */
+/** A play at one place of a playbook. Do not call its functions inside a computation that hosts share (`by-host.ts`). */
 export interface PlannedPlay {
   readonly play: Play;
   /** The path of the playbook that is run. */
   readonly playbook: string;
   /** Its start as Ansible sees it without a host. The earlier plays that can change its hosts have run. */
   readonly open: () => Step;
-  /** It has no steps if it applies to no host. */
+  /** Runs it and all plays before it, once. It has no steps if it applies to no host. */
   readonly run: () => PlayRun;
   /** What the hosts have joined when it ends. */
   readonly joinedAfter: () => ByHost<Membership>;
@@ -39,16 +41,11 @@ export function planProject(interpreter: Interpreter): readonly PlannedPlay[] {
   );
   // A playbook that only imports another runs as that one does.
   const { numberOf } = interpreter.sharing;
-  const keyOf = (list: readonly Entry[]): string =>
-    list
-      .map(
-        ({ play, imports = [] }) =>
-          `${numberOf(play)} ${interpreter.takesVisible ? imports.map(numberOf).join(' ') : imports.some(isConditional)}`,
-      )
-      .join();
+  const keyOfEntry = ({ play, imports = [] }: Entry): string =>
+    `${numberOf(play)} ${interpreter.takesVisible ? imports.map(numberOf).join(' ') : imports.some(isConditional)}`;
   const distinct = isNamed
     ? [entries.flat()]
-    : new Map(entries.map((list) => [keyOf(list), list])).values();
+    : new Map(entries.map((list) => [list.map(keyOfEntry).join(), list])).values();
   const ofServices = plays.flatMap((play) => (play.service ? [[{ play, playbook: '' }]] : []));
   return [...distinct, ...ofServices].flatMap((list) => planRun(interpreter, list));
 }
@@ -61,30 +58,29 @@ export function planForAnyHost(interpreter: Interpreter, play: Play): PlannedPla
 /** The plays of a playbook are followed for this many steps in all. */
 const maxStepsInAll = 300_000;
 
+/** Plans plays that run one after the other. */
 function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly PlannedPlay[] {
   const state = createState();
   const { runs } = state;
   // What the hosts have joined after each play that has run.
   const memberships: ByHost<Membership>[] = [];
-  let [scanned, lastChanger, stepCount] = [0, -1, 0];
-  const changers: number[] = [];
-  const starts = new Map<number, Step>();
-  const open = (index: number): Step => {
-    for (; scanned < index; scanned++) {
-      const { play } = itemAt(entries, scanned);
-      if (scanned < runs.length || mayChangeGroups(interpreter, play)) lastChanger = scanned;
-      changers[scanned + 1] = lastChanger;
+  const membershipAt = (index: number): ByHost<Membership> => memberships[index] ?? beforeAnyJoin;
+  // For each play, the index of the last play before it that has run or may change groups. It needs no later one to find its hosts.
+  const lastNeeded = [-1];
+  const open = (entry: Entry, index: number): Step => {
+    for (let earlier = lastNeeded.length - 1; earlier < index; earlier++) {
+      const isNeeded =
+        earlier < runs.length || mayChangeGroups(interpreter, itemAt(entries, earlier).play);
+      lastNeeded.push(isNeeded ? earlier : itemAt(lastNeeded, earlier));
     }
-    const last = changers[index] ?? -1;
+    const last = itemAt(lastNeeded, index);
     runUpTo(last);
-    const before = memberships[last] ?? beforeAnyJoin;
-    return memo(starts, index, () =>
-      openPlay(interpreter, itemAt(entries, index), { state, before, index }),
-    );
+    return openPlay(interpreter, entry, { state, before: membershipAt(last), index });
   };
+  let stepCount = 0;
   const runUpTo = (last: number): void => {
     while (runs.length <= last) {
-      const start = open(runs.length);
+      const start = itemAt(planned, runs.length).open();
       const { run, node } = start;
       if (stepCount >= maxStepsInAll) {
         const gap = interpreter.project.files.note(
@@ -93,28 +89,30 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
           node,
           'a playbook has too many tasks to follow',
         );
-        run.gaps.push({ gap, step: start, isMetBy: () => true });
+        noteGap(start, gap, () => true);
         run.steps.push(start, { ...start, kind: 'end' });
       } else if (hasHosts(run)) runPlay(start);
       stepCount += run.steps.length;
-      memberships.push(membershipAfter(run, memberships.at(-1) ?? beforeAnyJoin));
+      memberships.push(membershipAfter(run, membershipAt(runs.length - 1)));
       runs.push(run);
     }
   };
-  return entries.map(({ play, playbook }, index) => ({
-    play,
-    playbook,
-    open: once(() => open(index)),
+  const planned: readonly PlannedPlay[] = entries.map((entry, index) => ({
+    play: entry.play,
+    playbook: entry.playbook,
+    open: once(() => open(entry, index)),
     run() {
       runUpTo(index);
       return itemAt(runs, index);
     },
     joinedAfter() {
-      if (!mayChangeGroups(interpreter, play)) return open(index).run.joinedBefore;
+      if (!mayChangeGroups(interpreter, entry.play))
+        return itemAt(planned, index).open().run.joinedBefore;
       runUpTo(index);
-      return memberships[index] ?? beforeAnyJoin;
+      return membershipAt(index);
     },
   }));
+  return planned;
 }
 
 function hasHosts(run: PlayRun): boolean {
@@ -124,17 +122,22 @@ function hasHosts(run: PlayRun): boolean {
   );
 }
 
-/** It may say yes too often. A name with a template can lead to any file of tasks in the project. */
+/**
+ * Whether a play may get to a `group_by` or `add_host`, judged without running it. It may say yes too often: an include
+ * with a template can lead to any file of tasks in the project.
+ */
 function mayChangeGroups({ project, keep }: Interpreter, play: Play): boolean {
   const mayLeadAnywhere = (text: string): boolean => includesSomething(text) && isTemplated(text);
   const creates = (text: string): boolean => mayCreate(text) && !looksLikePlaybook(text);
-  const anyFileCreates = (all: Project): boolean =>
+  const anyFileCreates = (): boolean =>
     keep(
-      all,
+      project,
       mayChangeGroups,
       () =>
-        all.plays.some(({ node }) => mayCreate(node.source.text)) ||
-        listProjectFiles(all).some((path) => isTaskFile(path) && all.files.readIf(path, creates)),
+        project.plays.some(({ node }) => mayCreate(node.source.text)) ||
+        listProjectFiles(project).some(
+          (path) => isTaskFile(path) && project.files.readIf(path, creates),
+        ),
     );
   return keep(play, mayChangeGroups, () => {
     if (listCreated(project, [play]).length > 0) return true;
@@ -144,6 +147,6 @@ function mayChangeGroups({ project, keep }: Interpreter, play: Play): boolean {
     const isOpen =
       mayLeadAnywhere(play.node.source.text) ||
       paths.some((path) => project.files.readIf(path, mayLeadAnywhere));
-    return isOpen && anyFileCreates(project);
+    return isOpen && anyFileCreates();
   });
 }

@@ -1,4 +1,7 @@
-/** Describes a step to the table of Ansible's own variables, `../templates/magic-variables.ts`. */
+/**
+ * Gives the values of Ansible's own variables, such as `inventory_hostname`, `role_path` and `ansible_play_hosts`, for a
+ * host at a step. The table in `../templates/magic-variables.ts` computes them from a `Situation`, which this file fills.
+ */
 import { basename } from 'node:path';
 import { nowhere } from '../../base/source/source.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
@@ -15,6 +18,7 @@ import {
 import { noHost, otherHost } from './hosts.js';
 import { askView } from './membership.js';
 import type { Viewpoint, Step } from './trace.js';
+import { mayHaveAddedHosts } from './state.js';
 
 /**
  * The value that Ansible gives a name, even if the project replaces it. Undefined for any other name, and
@@ -76,17 +80,12 @@ function describePlay(step: Step): PlaySituation<Value> {
   };
 }
 
-/** It assumes that no host has failed. */
+/** The hosts of the play in their order, if that is certain. It assumes that no host has failed. */
 function readPlayHosts({ run }: Step): Value | undefined {
   const { hosts, takesVisible } = run.interpreter;
   const first = run.listHosts().size === 1 ? run.listInOrder() : run.listFirstHosts();
   const mayHaveMore =
-    hosts.world !== undefined ||
-    !(hosts.isComplete || takesVisible) ||
-    run.state.joins.some(
-      ({ step, written }) =>
-        step.run.index < run.index && written.some(({ kind }) => kind === 'host'),
-    );
+    hosts.world !== undefined || !(hosts.isComplete || takesVisible) || mayHaveAddedHosts(run);
   const areAll =
     first.length === run.listHosts().size && first.every((host) => run.appliesTo(host) === 'yes');
   return areAll && !mayHaveMore ? knownValue(listAt(nowhere, first)) : undefined;

@@ -32,6 +32,7 @@ import { expandPattern, locate, listBases } from '../playbooks/locate-files.js';
 import { maxLength, type ProjectFiles } from '../playbooks/project-files.js';
 import type { SecretOptions } from '../templates/read-secret.js';
 
+/** What may be read for one project, and whether secrets are decrypted. */
 export interface Access extends SecretOptions {
   readonly files: ProjectFiles;
   /** Inputs name files from here, so that two copies of a project have the same. */
@@ -84,12 +85,15 @@ export function finderAt(step: Step, access?: Access): NonNullable<HostVariables
     openSources(access ?? withoutSecrets(step.run.interpreter), searchAt(step), note);
 }
 
+/** The text of a file, or why it is not known. `inputs` say what a result that has read it depends on. */
 type FileContent = { readonly inputs: Inputs } & (
   | { readonly text: string; readonly unknown?: undefined }
   | { readonly unknown: Unknown }
 );
 
+/** Reads files for the templates of one task, and for lookups such as `file`, `template` and `fileglob` in them. */
 export interface Sources extends Finder {
+  /** The real paths of the files that were read so far. */
   readonly used: ReadonlySet<string>;
   readonly mayRead: (path: string) => boolean;
   readonly read: (path: string) => FileContent;
@@ -101,6 +105,7 @@ export interface Sources extends Finder {
 
 export const notReadable = 'it is missing, outside the project or ignored by Git';
 
+/** `note` is told about each file on which a result depends. */
 export function openSources(
   access: Access,
   search: SourceSearch,
@@ -123,20 +128,22 @@ export function openSources(
       folders = [join(dirname(path), 'templates'), dirname(path)];
     },
     load(use, name) {
-      if (use === 'include' && name.split('/').includes('..')) return undefined;
-      const below = use === 'include' ? name.replace(/^\/+/, '') : name;
-      const beside = use === 'include' ? folders.map((folder) => join(folder, below)) : [];
+      // An `{% include %}` cannot leave its folders, and reports a missing file itself.
+      const isInclude = use === 'include';
+      if (isInclude && name.split('/').includes('..')) return undefined;
+      const below = isInclude ? name.replace(/^\/+/, '') : name;
+      const beside = isInclude ? folders.map((folder) => join(folder, below)) : [];
       const path = [search.locate(use === 'file' ? 'files' : 'templates', below) ?? [], beside]
         .flat()
-        .find((one) => system.kindOf(one) === 'file');
-      if (path === undefined && use === 'include') return undefined;
+        .find((candidate) => system.kindOf(candidate) === 'file');
+      if (path === undefined && isInclude) return undefined;
       if (path === undefined || !mayRead(path)) {
         // The lookup has named its file, so it reads no other.
         if (use === 'file') note([{ kind: 'file', name: '', text: '' }]);
         return stop(notReadable);
       }
       const content = read(path);
-      if (use !== 'include' || content.unknown) note(content.inputs);
+      if (!isInclude || content.unknown) note(content.inputs);
       if (use !== 'file' && content.unknown) note([anything]);
       return content.unknown ? stopAt(content.unknown) : { name: path, text: content.text };
     },
@@ -151,10 +158,12 @@ export function openSources(
   };
 }
 
+/** Ends the evaluation of the template with an unknown result. */
 function stop(reason: string): never {
   return stopAt(unknownFor('unsupported', reason));
 }
 
+/** The files for `fileglob`. Only stars in the last part of the pattern are supported. */
 function listGlob(access: Access, search: SourceSearch, pattern: string): readonly string[] {
   const mayRead = (path: string): boolean => isReadable(access, path, search.home);
   if (/[?[]/.test(pattern) || dirname(pattern).includes('*'))
@@ -164,8 +173,8 @@ function listGlob(access: Access, search: SourceSearch, pattern: string): readon
   const name = basename(pattern);
   const folders =
     (name === pattern ? search.listFolders?.() : undefined) ?? (folder ? [folder] : []);
-  const matches = folders.map((one) =>
-    expandPattern(access.files, one, name.replaceAll('*', wildcard))
+  const matches = folders.map((candidate) =>
+    expandPattern(access.files, candidate, name.replaceAll('*', wildcard))
       .paths.filter((path) => name.startsWith('.') || !basename(path).startsWith('.'))
       .filter((path) => access.files.system.kindOf(path) === 'file' && mayRead(path)),
   );
@@ -181,8 +190,8 @@ function listBelow(access: Access, search: SourceSearch, folder: string): readon
   const isFolder = (path: string): boolean =>
     system.kindOf(path) === 'folder' && !isLink(access, path);
   const folders = paths.filter(isFolder);
-  const others = paths.filter((path) => !isFolder(path));
-  return [...folders, ...others, ...folders.flatMap((path) => listBelow(access, search, path))];
+  const files = paths.filter((path) => !isFolder(path));
+  return [...folders, ...files, ...folders.flatMap((path) => listBelow(access, search, path))];
 }
 
 function isLink({ files: { system } }: Access, path: string): boolean {
@@ -202,10 +211,10 @@ function listTree(access: Access, search: SourceSearch, term: string): readonly 
       path: relative(root, path),
       ...(isLink(access, path) ? { state: 'link', src: ofDisk } : plain),
     };
-    const others = 'uid gid owner group mode size mtime ctime'
+    const unknownFields = 'uid gid owner group mode size mtime ctime'
       .split(' ')
       .map((key) => [key, ofDisk] as const);
-    return dictOf([...Object.entries<Raw>(fields), ...others]);
+    return dictOf([...Object.entries<Raw>(fields), ...unknownFields]);
   });
 }
 
@@ -227,17 +236,18 @@ function listHosts(
 
 const contents = oncePerObject((_access: Access) => new Map<string, FileContent>());
 
+/** `home` is the folder of the role that reads. Git may ignore that folder and those above it, as for an installed role. */
 function isReadable({ files, isIgnored }: Access, path: string, home: string | undefined): boolean {
   if (!files.admits(path)) return false;
-  const own = new Set(
+  const aboveRole = new Set(
     home === undefined
       ? []
-      : [home, files.system.realPath(home)].flatMap((one) => pathAndParents(one)),
+      : [home, files.system.realPath(home)].flatMap((candidate) => pathAndParents(candidate)),
   );
   return [path, files.system.realPath(path)].every(
-    (one) =>
-      !one.split(sep).includes('.git') &&
-      !pathAndParents(one).some((parent) => !own.has(parent) && isIgnored(parent)),
+    (candidate) =>
+      !candidate.split(sep).includes('.git') &&
+      !pathAndParents(candidate).some((parent) => !aboveRole.has(parent) && isIgnored(parent)),
   );
 }
 

@@ -27,9 +27,11 @@ export type Spellings = readonly string[] | undefined;
 /** The most expressions that are followed for one name, and the most texts that it may give. */
 const maxWork = 100;
 
+/** A text that is being spelled, with the variables of its host. */
 interface Template extends Viewpoint {
   readonly text: string;
   readonly variables: Variables;
+  /** How many more expressions may be followed. All parts of one name share it. */
   readonly work: { left: number };
 }
 
@@ -55,6 +57,7 @@ function spellText(template: Template): Spellings {
   return spellBody(parsed.template.statements);
 }
 
+/** The texts that one expression in the template may give. */
 function spell(template: Template, node: ExpressionNode): Spellings {
   if (template.work.left-- <= 0) return undefined;
   const result = textOf(evaluate(template, node));
@@ -142,10 +145,12 @@ function evaluate(template: Template, node: ExpressionNode): Node | undefined {
   return nodeOf(variables.evaluate(templateAt(step.node, `{{ ${codeOf(template, node)} }}`)));
 }
 
+/** The texts of all alternatives. Undefined if those of one cannot be listed. */
 export function anyOf(choices: readonly Spellings[]): Spellings {
   return choices.every((texts) => texts !== undefined) ? [...new Set(choices.flat())] : undefined;
 }
 
+/** Each way to join one text of each part. */
 function inSequence(parts: readonly Spellings[]): Spellings {
   let starts = [''];
   for (const texts of parts) {

@@ -1,4 +1,8 @@
-/** Which stand-ins a play applies to, where that is more than its pattern says. */
+/**
+ * Decides which plays apply to a *stand-in*, a made-up host that takes the place of those which an unreadable inventory
+ * has. Mostly the pattern of the play decides. But a *guest* stands in for a group or host that has variables and that no
+ * play names. It visits some plays, and there borrows the group that the play is for.
+ */
 import { once } from '../../base/data/memo.js';
 import { patternOf, type Play } from '../playbooks/model.js';
 import type { Verdict } from '../playbooks/value.js';
@@ -8,13 +12,13 @@ import type { Match } from './match-hosts.js';
 import { listImpliedGroups } from './open-world.js';
 
 interface StandInMatch extends Pick<Match, 'appliesTo'> {
-  /** The groups that a guest counts as a member of, because it joins the play. */
+  /** The groups that a guest counts as a member of in this play. Empty for other hosts. */
   readonly listBorrowed: (host: string) => readonly string[];
 }
 
 const noJoins = (): readonly Join[] => [];
 
-/** For any other host, it answers as `match` does. */
+/** For a host that is no stand-in, the result answers as `match` does. */
 export function matchStandIns(hosts: Hosts, play: Play, match: () => Match): StandInMatch {
   const hasOwnHosts = once(() =>
     hosts.listAll().some((host) => match().appliesTo(host, noJoins) !== 'no'),

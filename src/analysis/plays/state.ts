@@ -1,5 +1,8 @@
-/** The state of a run: its writes, and which of them a reader sees. */
-import { countBefore } from '../../base/data/arrays.js';
+/**
+ * Keeps the *writes* of a playbook, which are the tasks that may change variables or groups, and decides which of their
+ * changes a host sees at a step, and how certainly.
+ */
+import { countBefore, itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import { fitsPattern, isTemplated, toPattern } from '../jinja/name-pattern.js';
 import type { Verdict } from '../playbooks/value.js';
@@ -13,6 +16,7 @@ import type {
   Write,
   PlayRun,
   GapWrite,
+  Step,
 } from './trace.js';
 
 export function createState(): State {
@@ -30,43 +34,45 @@ export function createState(): State {
 
 function createLog<Change>(): Log<Change> {
   const all = new Map<Write<Change>, readonly string[] | NameTest>();
-  // These may set names that are not written down. The list of a name takes them in when it is used.
-  const open: { readonly write: Write<Change>; readonly fits: (name: string) => boolean }[] = [];
-  const named = new Map<string, { readonly writes: Write<Change>[]; taken: number }>();
+  // These may set names that are not written down. The list of a name catches up with them when it is used.
+  const unnamed: { readonly write: Write<Change>; readonly fits: NameTest }[] = [];
+  const byName = new Map<string, { readonly writes: Write<Change>[]; checked: number }>();
   const listFor = (name: string): Write<Change>[] => {
-    const list = memo(named, name, () => ({ writes: [], taken: 0 }));
-    if (list.taken < open.length)
-      for (const { write, fits } of open.slice(list.taken)) if (fits(name)) list.writes.push(write);
-    list.taken = open.length;
+    const list = memo(byName, name, () => ({ writes: [], checked: 0 }));
+    for (; list.checked < unnamed.length; list.checked++) {
+      const { write, fits } = itemAt(unnamed, list.checked);
+      if (fits(name)) list.writes.push(write);
+    }
     return list.writes;
   };
-  const joined = new Map<unknown, { count: number; writes: readonly Write<Change>[] }>();
+  // The answers about several names hold until the next write.
+  const byNames = new Map<unknown, readonly Write<Change>[]>();
   return {
     namesOf: (write) => all.get(write),
     append(write, names) {
       all.set(write, names);
-      if (typeof names === 'function') open.push({ write, fits: names });
-      else if (!names.some(isTemplated))
-        for (const name of new Set(names)) listFor(name).push(write);
-      else {
+      byNames.clear();
+      if (typeof names === 'function') unnamed.push({ write, fits: names });
+      else if (names.some(isTemplated)) {
         const patterns = names.map(toPattern);
-        open.push({ write, fits: (name) => patterns.some((one) => fitsPattern(one, name)) });
-      }
+        unnamed.push({
+          write,
+          fits: (name) => patterns.some((pattern) => fitsPattern(pattern, name)),
+        });
+      } else for (const name of new Set(names)) listFor(name).push(write);
     },
     find(names) {
       if (names?.length === 1) return listFor(names[0] ?? '');
-      const kept = joined.get(names);
-      if (kept?.count === all.size) return kept.writes;
-      const writes = [...new Set(names?.flatMap(listFor) ?? all.keys())];
-      joined.set(names, {
-        count: all.size,
-        writes: writes.sort((a, b) => a.step.time - b.step.time),
-      });
-      return writes;
+      return memo(byNames, names, () =>
+        [...new Set(names?.flatMap(listFor) ?? all.keys())].sort(
+          (a, b) => a.step.time - b.step.time,
+        ),
+      );
     },
   };
 }
 
+/** How many of the writes come before a time. */
 export function countWrites(writes: readonly Write<unknown>[], until: number): number {
   return countBefore(writes, ({ step }) => step.time < until);
 }
@@ -74,7 +80,10 @@ export function countWrites(writes: readonly Write<unknown>[], until: number): n
 /** Gets a change, and whether it has certainly happened. It returns true if it needs no earlier one. */
 type Visit<Change> = (change: Change, isCertain: boolean) => boolean;
 
-/** Visits the changes that may have happened before a reader, the latest first. `skips` spares the evaluation of a write. */
+/**
+ * Visits the changes that may have happened before a host gets to a step, the latest first. A write for which `skips` is
+ * true is not evaluated.
+ */
 export function visitChanges<Change>(
   writes: readonly Write<Change>[],
   viewpoint: Viewpoint,
@@ -84,6 +93,7 @@ export function visitChanges<Change>(
   const { step: reader, host } = viewpoint;
   const end = countWrites(writes, reader.until);
   let early = end < writes.length ? findEarly(writes, end, viewpoint) : undefined;
+  // The last round has no write, and visits the early changes if no write was older than they are.
   for (let index = end - 1; index >= -1; index--) {
     const write = writes[index];
     if (early !== undefined && (write === undefined || write.step.time < early.since)) {
@@ -100,8 +110,9 @@ export function visitChanges<Change>(
 }
 
 /**
- * The later writes that may have happened already: in an earlier iteration of a loop whose items are not
- * known, or by another host. They are older than all that the reader's own iteration has written.
+ * The changes of later tasks that may have happened already: in an earlier iteration of a loop whose items are not known,
+ * or by a host that is further on. They are older than all writes from the time `since` on, which belong to the current
+ * iteration.
  */
 function findEarly<Change>(
   writes: readonly Write<Change>[],
@@ -120,13 +131,18 @@ function findEarly<Change>(
   return { since: innermost.start, changes: changes.reverse() };
 }
 
+/** The plays and includes around a step in which it may see the writes of later tasks, outermost first. */
 export function listOutOfOrder(conditions: readonly Condition[]): readonly Stretch[] {
   return conditions.flatMap(({ stretch }) =>
     stretch && stretch.order !== 'linear' ? stretch : [],
   );
 }
 
-/** Certainty is relative: a condition that the reader has itself counts as true, and a rival of one as false. */
+/**
+ * Whether a change with these doubts has happened for the step that reads it. A condition that this step has too counts as
+ * true. Another branch of an include that it is in counts as false, unless another host or an earlier iteration may have
+ * taken it.
+ */
 function judge(
   doubts: readonly Condition[],
   { step: { scope }, isTesting }: Viewpoint,
@@ -135,19 +151,33 @@ function judge(
   let verdict: Verdict = 'yes';
   for (const doubt of doubts) {
     const ofReader = scope.conditions[doubt.depth];
-    if (ofReader === doubt && !(isTesting === true && doubt.when)) continue;
+    const isBeingTested = isTesting === true && doubt.when !== undefined;
+    if (ofReader === doubt && !isBeingTested) continue;
     const isRival = doubt.stretch !== undefined && doubt.stretch === ofReader?.stretch;
-    if (isRival && !isShared && listOutOfOrder(scope.conditions).every(isNoRepeat)) return 'no';
+    if (
+      isRival &&
+      !isShared &&
+      !scope.conditions.some(({ stretch }) => stretch?.order === 'repeats')
+    )
+      return 'no';
     verdict = 'may';
   }
   return verdict;
 }
 
-function isNoRepeat({ order }: Stretch): boolean {
-  return order !== 'repeats';
-}
-
 /** What a play and the earlier ones could not read. */
 export function listGapsUpTo({ state, index }: PlayRun): readonly GapWrite[] {
   return state.runs.slice(0, index + 1).flatMap(({ gaps }) => gaps);
+}
+
+/** Whether an earlier play of the playbook has an `add_host`. */
+export function mayHaveAddedHosts({ state, index }: PlayRun): boolean {
+  return state.joins.some(
+    ({ step, written }) => step.run.index < index && written.some(({ kind }) => kind === 'host'),
+  );
+}
+
+/** A copy of a step that takes no condition as true, so that it sees only the writes that happen in any case as certain. */
+export function withoutConditions(step: Step): Step {
+  return { ...step, scope: { ...step.scope, conditions: [] } };
 }

@@ -9,7 +9,7 @@ import { noHost } from './hosts.js';
 import { variablesAt } from './read.js';
 import type { RunFlags, Step } from './trace.js';
 
-/** Own and inherited tags. One that cannot be evaluated stays a template. */
+/** The tags of a step, with those that it inherits. One that cannot be evaluated stays a template. */
 export function listTags(step: Step): readonly string[] {
   return step.run.interpreter.keep(step, listTags, () => {
     const owners = [
@@ -21,15 +21,10 @@ export function listTags(step: Step): readonly string[] {
   });
 }
 
-/** The tasks of a plain `include` inherit its tags, as those of an import do. */
-function listOldIncludes({ parent }: Step): readonly Node[] {
-  if (parent === undefined) return [];
-  return parent.task?.action === 'include'
-    ? [...listOldIncludes(parent), parent.node]
-    : listOldIncludes(parent);
-}
-
-/** Only a written text is split at commas. Templates are evaluated without a host, and a number matches no flag. */
+/**
+ * The `tags` of a task, block or play. Only a literal text is split at commas. Templates are evaluated without a host. A
+ * number gets a suffix, since it matches no flag.
+ */
 export function readTags(step: Step, owner: Node): readonly string[] {
   const written = nodeAt(owner, 'tags');
   if (written?.kind === 'string' && !isTemplated(written.value))
@@ -44,7 +39,10 @@ export function readTags(step: Step, owner: Node): readonly string[] {
     .map((tag) => (tag.kind === 'string' ? tag.value : `${textOf(tag) ?? ''} (no text)`));
 }
 
-/** Without flags, any tags may be selected. They never apply to handlers, nor to an import itself. */
+/**
+ * Whether the command line runs a step. Without a command line, every step counts. Tags never apply to handlers, nor to an
+ * import itself.
+ */
 export function isSelected(step: Step): Verdict {
   const { flags } = step.run.interpreter;
   if (flags === undefined || step.task === undefined || step.isHandler) return 'yes';
@@ -70,4 +68,10 @@ export function findRefusal(
     ? !tags.includes('always') || skipTags.includes('always')
     : isNamedIn(skipTags) || (isTagged && skipTags.includes('tagged'));
   return isSkipped ? '--skip-tags' : undefined;
+}
+
+/** The plain `include` tasks around a step. Their tasks inherit their tags, as those of an import do. */
+function listOldIncludes({ parent }: Step): readonly Node[] {
+  if (parent === undefined) return [];
+  return [...listOldIncludes(parent), ...(parent.task?.action === 'include' ? [parent.node] : [])];
 }

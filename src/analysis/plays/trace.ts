@@ -1,4 +1,8 @@
-/** The words of the interpreter, as types. `README.md` in this folder explains them with an example. */
+/**
+ * The types of the interpreter, which goes through the plays of a playbook for all hosts at once without running them. It
+ * leaves a list of *steps* for each play, about one for each task. A task that sets variables or groups also leaves a
+ * *write*, which is evaluated only when a later step reads it. `README.md` in this folder has an example.
+ */
 import type { Node } from '../../formats/yaml/node.js';
 import type { RoleSearch } from '../playbooks/locations.js';
 import type { Play, Project, RoleUse, TaskScope } from '../playbooks/model.js';
@@ -22,14 +26,18 @@ export interface Interpreter {
   readonly hosts: Hosts;
   readonly layers: WrittenLayers;
   readonly templates: TemplateRunner;
+  /** Lets hosts that are alike share the results that depend on a host. */
   readonly sharing: Sharing;
-  /** True if neither a file that cannot be read nor an unknown `-e` is taken to set anything. */
+  /**
+   * True to take the readable files of the project for the whole truth: neither a file that cannot be read nor an unknown
+   * `-e` then sets anything. Lists of tasks and of files on hosts need this, and answers about variables do not.
+   */
   readonly takesVisible: boolean;
   /** The installed Ansible, which counts only with `takesVisible`. Without it, any version may run the plays. */
   readonly controller: Controller | undefined;
   /** Set if the plays are followed for one command line. */
   readonly flags: RunFlags | undefined;
-  /** Computes something that depends on no host and no step, once for each key. */
+  /** A cache that lives as long as the interpreter. The result must not depend on a host, unless the key names it. */
   readonly keep: <T>(owner: object, key: unknown, compute: () => T) => T;
 }
 
@@ -53,31 +61,32 @@ export interface PlayRun {
   readonly state: State;
   /** Whether its pattern has the host. */
   readonly appliesTo: ByHost<Verdict>;
-  /** Apart from the other host, it applies to none but these. */
+  /** The hosts that its pattern can select. It applies to no other host of the inventory. */
   readonly candidates: Candidates;
   /** The names in its pattern. */
   readonly listTerms: () => PatternTerms;
-  /** The groups that a guest counts as a member of, because it has joined this play. Empty for other hosts. */
+  /** The groups that a guest (see `stand-in-plays.ts`) counts as a member of in this play. Empty for other hosts. */
   readonly listBorrowed: (host: string) => readonly string[];
   /** The hosts that it may apply to. */
   readonly listHosts: () => ReadonlySet<string>;
   /** Its first hosts, as far as their order is known. */
   readonly listInOrder: () => readonly string[];
-  /** Those that are known to be the first to run each task, in that order. */
+  /** Like `listInOrder`, but empty if `serial` or the strategy may let another host run a task first. */
   readonly listFirstHosts: () => readonly string[];
   /** The groups that a host has joined when the play starts. */
   readonly joinedBefore: ByHost<Membership>;
-  /** What the roles that are loaded with it expose. */
+  /** The defaults and `vars/` that all its tasks see of the roles which Ansible loads with the play. */
   readonly exposed: () => Readonly<Record<keyof RoleSources, Stack>>;
-  /** The roles that are exposed while it runs. */
+  /** The includes so far that make the defaults and `vars/` of more roles visible to all its tasks. */
   readonly exposures: Write<Exposure>[];
+  /** Its `group_by` and `add_host` tasks so far. */
   readonly joins: JoinWrite[];
   readonly gaps: GapWrite[];
-  /** Each evaluates a name again, and adds a gap if it now leads elsewhere. */
+  /** For each include so far, a function that evaluates its name again, and adds a gap if it leads to other files. */
   readonly rechecks: (() => void)[];
   /** The variables that its steps have looked up. */
   readonly namesRead: Set<string>;
-  /** The trace. */
+  /** Its steps so far, in the order of the run. */
   readonly steps: Step[];
   /** Each `meta: flush_handlers` so far that may run a handler, and that a host may skip. */
   readonly conditionalFlushes: Step[];
@@ -93,14 +102,17 @@ export interface Step extends TaskScope, Pick<PlayRun, 'hasEnded' | 'mayHaveLeft
   /** The task, or the entry or task that names the role or file, or the play. */
   readonly node: Node;
   readonly task: Task | undefined;
-  /** The path of a file. */
+  /** For the start of a file of tasks, its path. */
   readonly path: string | undefined;
   readonly parent: Step | undefined;
   readonly run: PlayRun;
   readonly scope: Scope;
-  /** It sees the writes before this time. */
+  /** Its position among the steps of the playbook. It sees the writes of steps with a smaller time. */
   readonly time: number;
-  /** The start of a play or role stands for all its tasks. The writes up to this time are possible for it. */
+  /**
+   * The time at which a play or role ends; otherwise equal to `time`. Its start stands for all its tasks, so it may see
+   * the writes up to here.
+   */
   until: number;
   /** Set for a file that writes nothing, and is therefore parsed only when a question needs it. */
   readonly postponed: Postponed | undefined;
@@ -126,15 +138,16 @@ export interface Scope {
   readonly role: () => Readonly<Record<keyof RoleSources | 'params', Stack>>;
   /** The `vars` that lose to `include_vars` and `set_fact`. */
   readonly vars: readonly VarsSource[];
-  /** Those that beat them, and the items of the loops around it. */
+  /** The parameters of includes, which beat `include_vars` and `set_fact`, and the items of the loops around it. */
   readonly params: readonly (VarsSource | ItemsByHost)[];
   /** The nodes whose keywords, such as `run_once`, it inherits. */
   readonly keywords: readonly Node[];
   readonly search: RoleSearch;
-  /** Below a name that is not known: the candidates that were entered so far. */
+  /** Set below an include whose name is not known: the files and roles that were entered as guesses so far. */
   readonly guessed: Set<string> | undefined;
 }
 
+/** The variables of the loop of an include, if its hosts have different items. */
 interface ItemsByHost {
   readonly names: readonly string[];
   readonly sourceOf: ByHost<VarsSource | undefined>;
@@ -146,12 +159,15 @@ export interface Condition {
   readonly depth: number;
   /** An inherited `when`, which is checked again at each task. */
   readonly when?: readonly Node[];
-  /** For a play or an include, which are judged once: whether a host gets inside. With neither, it only may hold. */
+  /**
+   * For a play or an include, which are judged once: whether a host gets inside. A condition with neither this nor `when`
+   * only may hold.
+   */
   readonly enters?: ByHost<Doubts>;
+  /** Set for every include: whether a host enters this file or role exactly once if the `when` of the include holds. */
+  readonly isOnlyWay?: ByHost<boolean>;
   /** True if it leads to a candidate of a name that is not known, and so is a doubt for every host. */
   readonly isGuess?: boolean;
-  /** For an include: whether a host takes this way exactly once if the `when` of the include holds. */
-  readonly isOnlyWay?: ByHost<boolean>;
   /** True if it leads to a file only because the name of an include may be any at all. */
   readonly isWild?: boolean;
   /** Set for handlers. */
@@ -160,9 +176,9 @@ export interface Condition {
   readonly load?: HandlerLoad | undefined;
   /** What it stands for, if it is neither a `when`, a play nor an include. */
   readonly reason?: 'tags' | 'repeated role';
-  /** True for an include that every host takes which gets to it. */
+  /** True for an include that no host can skip, and that leads all hosts to the same file or role. */
   readonly isForAll?: boolean;
-  /** The part of the run that it leads into. Conditions that share one are rivals: a host takes at most one. */
+  /** The part of the run that it leads into. Of the conditions that share one, a host meets at most one. */
   readonly stretch?: Stretch;
 }
 
@@ -183,10 +199,16 @@ export interface HandlerLoad {
   readonly isForOldCore: boolean;
 }
 
-/** The conditions that only may hold. It is empty if all hold, and undefined if one does not. */
+/**
+ * Whether something runs for a host: empty if it does, undefined if it does not, and otherwise the conditions that only a
+ * run decides.
+ */
 export type Doubts = readonly Condition[] | undefined;
 
-/** The steps of a play, or of one iteration of an include. */
+/**
+ * The steps of a play, or of one iteration of an include, by their times. A step can see later writes of a stretch that is
+ * not `linear`.
+ */
 export interface Stretch {
   readonly start: number;
   end: number;
@@ -201,18 +223,24 @@ export interface Stretch {
 /** What one step may change. Nothing is evaluated until something reads it. */
 export interface Write<Change> {
   readonly step: Step;
+  /** What it changes for a host. */
   readonly effects: ByHost<readonly Effect<Change>[]>;
-  /** All that it may do, as it is written. This is for a reader that comes before it in a stretch that is not linear. */
+  /**
+   * All that it may change, without evaluating anything. This is for an earlier step of a stretch that is not linear, on
+   * which the effects may depend.
+   */
   readonly guesses: ByHost<readonly Change[]>;
   /** True if it reaches other hosts than those that run it. */
   readonly isShared: boolean;
 }
 
+/** A change, with the conditions for it that only a run decides. */
 export interface Effect<Change> {
   readonly change: Change;
   readonly doubts: NonNullable<Doubts>;
 }
 
+/** The defaults and `vars/` of a role that an include makes visible to the whole play. */
 export interface Exposure extends RoleSources {
   readonly use: RoleUse;
   /** True if a role imports it. */
@@ -221,15 +249,17 @@ export interface Exposure extends RoleSources {
   readonly isRepeated?: boolean;
 }
 
+/** The write of `group_by` or `add_host`. */
 export interface JoinWrite extends Write<Join> {
-  /** The groups and hosts that it may create, as they are written, and with the names that any host gives them. */
+  /** The groups and hosts that it may create, as they are written. */
   readonly written: readonly Created[];
+  /** Like `written`, but a group whose name is wholly computed has the names that any host gives it. */
   readonly listCreated: () => readonly Created[];
   /** Set if the task names parents: the joins of any host that give a group a parent. */
   readonly listLinks?: (() => readonly Join[]) | undefined;
 }
 
-/** Something that could not be read. */
+/** A role or file that could not be read, at the place where the run needs it. */
 export interface GapWrite {
   readonly gap: Gap;
   readonly isMetBy: ByHost<boolean>;
@@ -241,9 +271,9 @@ export interface GapWrite {
 
 /** The writes of one kind, in the order of the run. */
 export interface Log<Change = PlayLayer> {
-  /** It takes the names that the write may set, which may be templates, or a test for them. */
+  /** `names` are the variables that the write may set, which may be templates, or a test for them. */
   readonly append: (write: Write<Change>, names: readonly string[] | NameTest) => void;
-  /** Those that may set one of the names, or without names all. */
+  /** The writes that may set one of the names, or without names all writes. */
   readonly find: (names: readonly string[] | undefined) => readonly Write<Change>[];
   readonly namesOf: (write: Write<Change>) => readonly string[] | NameTest | undefined;
 }
@@ -256,20 +286,20 @@ export interface State {
   readonly facts: Log;
   /** `include_vars`. A file is parsed when a name in it is read. */
   readonly loaded: Log<Stack>;
-  /** Those of `loaded` that rank as facts of the host, and so below the variables of a play. */
+  /** The writes in `loaded` that rank as facts of the host, and so below the variables of a play. */
   readonly loadedAsFacts: Set<Write<Stack>>;
-  /** The names in `include_vars` that may lead to any file, or to none. */
+  /** The `include_vars` tasks whose file cannot be found or read, and which may therefore set anything. */
   readonly unread: Write<Stack>[];
   /** The variables of `add_host`. */
   readonly added: Log;
   readonly joins: JoinWrite[];
   /** The plays that have run. */
   readonly runs: PlayRun[];
-  /** How many writes there are in all, and how many of them are shared. */
+  /** How many writes there are in all, and how many of them reach other hosts. */
   readonly counts: { all: number; shared: number };
 }
 
-/** Who reads, and where. */
+/** A host at a step, for which variables are looked up. */
 export interface Viewpoint {
   /** True where keywords such as `remote_user` have set no variables yet: in these keywords, and in a loop. */
   readonly ignoresKeywords?: true;
@@ -279,12 +309,10 @@ export interface Viewpoint {
   readonly isTesting?: boolean;
 }
 
-/** What an action can do with the run. */
+/** What an action such as `include_tasks` can ask of the walk through a play. New steps get `parent` and `scope`. */
 export interface Walker {
   /** The time of the next step. */
   readonly now: () => number;
-  /** Appends a step below `parent`, which has no task. */
-  readonly addStep: (parent: Step, scope: Scope, fields: Partial<Step>) => Step;
   readonly enterFile: (parent: Step, scope: Scope, path: string) => void;
   readonly enterRole: (parent: Step, scope: Scope, use: RoleUse) => void;
   readonly runTasks: (parent: Step, scope: Scope, tasks: readonly Task[]) => void;

@@ -4,6 +4,7 @@
  */
 import { findDoubts, toVerdict } from './conditions.js';
 import type { Step } from './trace.js';
+import { commonVerdict } from './verdicts.js';
 
 const affectedVersions = /^2\.(?:1[45]|16\.\d|17\.[0-2])(?!\d)/;
 
@@ -15,12 +16,11 @@ export function followsUnevenFlush({ run, time }: Step): boolean {
   );
 }
 
+/** Whether some hosts may run the flush while others skip it. */
 function isUneven(flush: Step): boolean {
   const { keep, sharing } = flush.run.interpreter;
-  const judge = (): boolean => {
-    const hosts = [...flush.run.listHosts()];
-    const verdicts = new Set(hosts.map((host) => toVerdict(findDoubts(flush, host))));
-    return verdicts.size > 1 || verdicts.has('may');
-  };
+  const judge = (): boolean =>
+    commonVerdict([...flush.run.listHosts()].map((host) => toVerdict(findDoubts(flush, host)))) ===
+    'may';
   return keep(flush, isUneven, () => sharing.once(judge))();
 }

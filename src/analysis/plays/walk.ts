@@ -1,4 +1,8 @@
-/** The loop of the interpreter. It goes through a play once, appends a step for each task, and calls its action. */
+/**
+ * The loop of the interpreter. It goes once through the sections, roles, files and tasks of a play, for all its hosts
+ * together, and appends a step for each to `run.steps`. For a task that affects later ones, such as `set_fact` or
+ * `include_tasks`, it calls the function in `actions/`. What cannot be read or followed is recorded as a *gap*.
+ */
 import { once } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf, type Span } from '../../base/source/source.js';
@@ -12,7 +16,7 @@ import { checkChain, checkNesting, linksOf } from '../playbooks/scopes.js';
 import { readTasks, type Task } from '../playbooks/tasks.js';
 import { actions } from './actions/index.js';
 import { register } from './actions/set-fact.js';
-import { findEntryDoubts, withCondition, withKeywords } from './conditions.js';
+import { withCondition, withKeywords, isReachedByAll, noteGap } from './conditions.js';
 import { runStretch } from './decide-now.js';
 import { openHandlers, type Handlers } from './handlers.js';
 import { maxSteps } from './list-steps.js';
@@ -26,25 +30,26 @@ import {
   unlessRun,
   type RepeatTest,
 } from './repeated-roles.js';
-import { roleScope } from './role-scope.js';
+import { roleScope, listUses } from './role-scope.js';
 import type { Scope, Step, TaskStep, Walker, GapWrite, PlayRun } from './trace.js';
 import { isOutOfStep } from './writes.js';
+import { itemAt } from '../../base/data/arrays.js';
+import { listChain } from './open-conditions.js';
 
 interface Walk extends Walker {
+  /** Appends a step below `parent`. It is the start of a file, unless `fields` say otherwise. */
+  readonly addStep: (parent: Step, scope: Scope, fields: Partial<Step>) => Step;
+  /** True once the limit of steps is reached. */
   readonly isFull: () => boolean;
   readonly handlers: () => Handlers;
   readonly runsAgain: RepeatTest;
 }
 
-/** `loading` is the start of the play, whose scope has only the condition that a host is in the play. */
+/** `loading` is the step that `openPlay` has made: the start of the play as Ansible sees it while it loads the play. */
 export function runPlay(loading: Step): void {
   const { run, play } = loading;
   const { project } = run.interpreter;
-  const walk = createWalk(
-    run.steps,
-    () => loading.time + run.steps.length,
-    () => start,
-  );
+  const walk = createWalk(run.steps, () => loading.time + run.steps.length);
   const start = walk.addStep(loading, loading.scope, { kind: 'play', parent: undefined });
   const { entries, gaps } = linksOf(project, play, undefined);
   const missing = noteLoadingGaps(start, gaps);
@@ -71,33 +76,29 @@ export function runPlay(loading: Step): void {
   start.until = walk.addStep(start, start.scope, { kind: 'end' }).time;
 }
 
-/** `file` is the step of a postponed file, whose tasks do not see the `meta` tasks after it. */
-function createWalk(steps: Step[], now: () => number, findStart: () => Step, file?: Step): Walk {
+/**
+ * `file` is set for a walk through a postponed file. That happens later, so its steps take the effects of `meta` tasks
+ * from there.
+ */
+function createWalk(steps: Step[], now: () => number, file?: Step): Walk {
   const walk: Walk = {
     now,
     isFull: () => steps.length >= maxSteps,
-    handlers: once(() => openHandlers(findStart(), walk)),
+    handlers: once(() => openHandlers(file ?? itemAt(steps, 0), walk)),
     runsAgain: createRepeatTest(),
     addStep(parent, scope, fields) {
-      const { run, play, use, parents, taskFiles, node, isHandler } = parent;
-      const { hasEnded, mayHaveLeftRole } = file ?? run;
+      const { hasEnded, mayHaveLeftRole } = file ?? parent.run;
       const time = now();
       const step: Step = {
+        ...parent,
         kind: 'file',
-        node,
         task: undefined,
         path: undefined,
         parent,
-        run,
         scope,
         time,
         until: time,
-        play,
-        use,
-        parents,
-        taskFiles,
         postponed: undefined,
-        isHandler,
         hasEnded,
         mayHaveLeftRole,
       };
@@ -131,7 +132,10 @@ function runTasks(walk: Walk, parent: Step, outer: Scope, tasks: readonly Task[]
   }
 }
 
-/** The tasks of a block share its conditions. With a `rescue`, the host may go on without some of them. */
+/**
+ * The scope of a task inside its blocks. The tasks of a block share its conditions through `scopes`. With a `rescue`, a
+ * host may skip any task but those of `always`.
+ */
 function enterBlocks(outer: Scope, { blocks, parts }: Task, scopes: Map<Node, Scope>): Scope {
   let scope = outer;
   for (const [depth, block] of blocks.entries()) {
@@ -144,26 +148,19 @@ function enterBlocks(outer: Scope, { blocks, parts }: Task, scopes: Map<Node, Sc
   return scope;
 }
 
+/** A file that changes nothing for later tasks is postponed: its tasks get steps only when a question needs them. */
 function enterFile(walk: Walk, parent: Step, scope: Scope, path: string): void {
-  const { interpreter } = parent.run;
-  if (walk.isFull() || !mayEnter(parent, scope, path)) return;
-  const paths = listQuietFiles(interpreter, path, parent.use?.role.path);
+  if (walk.isFull() || !mayEnter({ ...parent, scope }, path)) return;
+  const paths = listQuietFiles(parent.run.interpreter, path, parent.use?.role.path);
   const runFile = (inner: Walk): void => {
     const { root, gap } = parseTasks(step, path);
-    if (gap !== undefined && paths === undefined) noteGap(step, gap);
-    if (root !== undefined) inner.runTasks(step, scope, readTasks(root));
+    if (paths === undefined) noteGap(step, gap);
+    if (root !== undefined) runTasks(inner, step, scope, readTasks(root));
   };
-  // Nothing is written in a quiet file, so all its steps have one time.
+  // A postponed file changes nothing, so all its steps have one time.
   const listSteps = once(() => {
     const steps: Step[] = [];
-    runFile(
-      createWalk(
-        steps,
-        () => step.time,
-        () => step,
-        step,
-      ),
-    );
+    runFile(createWalk(steps, () => step.time, step));
     return steps;
   });
   const step = walk.addStep(parent, scope, { path, postponed: paths && { paths, listSteps } });
@@ -188,35 +185,44 @@ function parseTasks(
   };
 }
 
-/** A file that includes itself is entered twice, and the second time stands for all further ones. */
-function mayEnter(parent: Step, scope: Scope, path: string): boolean {
+/**
+ * False for a cycle of imports, and for files that are nested too deeply. A file that includes itself is entered twice,
+ * and the second time stands for all further ones.
+ */
+function mayEnter(parent: Step, path: string): boolean {
   const { project } = parent.run.interpreter;
   const { system } = project.files;
-  const files: Step[] = [];
-  for (let step: Step | undefined = parent; step !== undefined; step = step.parent)
-    if (step.path !== undefined) files.push(step);
-  const [inner, outer] = files.filter(
+  const openFiles = listChain(parent)
+    .filter((step) => step.path !== undefined)
+    .reverse();
+  const [lastVisit, earlierVisit] = openFiles.filter(
     (step) => system.realPath(step.path ?? '') === system.realPath(path),
   );
-  const stretch = inner?.scope.conditions.findLast((condition) => condition.stretch)?.stretch;
+  // Only includes start a stretch, so without a new one the file has come back to itself through imports alone.
   const isImportCycle =
-    inner !== undefined &&
-    !scope.conditions.slice(inner.scope.conditions.length).some((one) => one.stretch);
-  if (outer !== undefined && stretch !== undefined) stretch.order = 'repeats';
-  if (outer !== undefined && !isImportCycle) {
-    noteCut({ ...parent, scope }, 'a file includes itself, and is followed only twice');
+    lastVisit !== undefined &&
+    !parent.scope.conditions
+      .slice(lastVisit.scope.conditions.length)
+      .some(({ stretch }) => stretch);
+  const stretch = lastVisit?.scope.conditions.findLast((condition) => condition.stretch)?.stretch;
+  if (earlierVisit !== undefined && stretch !== undefined) stretch.order = 'repeats';
+  if (earlierVisit !== undefined && !isImportCycle) {
+    noteCut(parent, 'a file includes itself, and is followed only twice');
     return false;
   }
-  if (!isImportCycle && files.length < maxDepth) return true;
-  const open = new Map(
-    (isImportCycle ? [path] : files.map((_step, at) => String(at))).map((one) => [one, true]),
+  if (!isImportCycle && openFiles.length < maxDepth) return true;
+  // `checkNesting` words the gap. It reports a cycle if the map has the path, and otherwise the depth.
+  const nesting = new Map(
+    openFiles.map((_step, depth) => [isImportCycle ? path : String(depth), true]),
   );
-  const gap = checkNesting(project, open, path, true);
-  if (gap !== undefined) noteGap({ ...parent, scope }, gap);
+  noteGap(parent, checkNesting(project, nesting, path, true));
   return false;
 }
 
-/** A role of the list that is missing gets the time at which it would have started. */
+/**
+ * Enters the roles of `roles` or `dependencies`. The gap of a missing role among them gets the time at which that would
+ * have started.
+ */
 function enterRoles(
   walk: Walk,
   parent: Step,
@@ -234,25 +240,26 @@ function enterRoles(
 function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const { run, play } = parent;
   const { project } = run.interpreter;
-  const parents = parent.use === undefined ? [] : [...parent.parents, parent.use];
+  const parents = listUses(parent);
   const gap = checkChain(project, parents, use);
-  if (gap !== undefined) noteGap(parent, gap);
+  if (gap !== undefined) {
+    noteGap(parent, gap);
+    return;
+  }
   const inherited = use.args === undefined ? withKeywords(outer, use.node) : outer;
-  const isBare = hasOnlyIncludes(run, inherited);
-  const isPlain = isBare && inherited.conditions.slice(1).every(({ isForAll }) => isForAll);
-  const runs =
-    gap === undefined && !walk.isFull() ? walk.runsAgain(parent, use, isPlain) : undefined;
+  const isUnconditional = hasOnlyIncludes(run, inherited);
+  const isForAllHosts = isUnconditional && isReachedByAll(inherited);
+  const runs = walk.isFull() ? undefined : walk.runsAgain(parent, use, isForAllHosts);
   if (runs === undefined) {
-    if (gap === undefined)
-      noteCut(
-        { ...parent, node: use.node, scope: unlessRun(parent, inherited, use), time: walk.now() },
-        `the role \`${use.role.name}\` is named too often to follow`,
-      );
+    noteCut(
+      { ...parent, node: use.node, scope: unlessRun(parent, inherited, use), time: walk.now() },
+      `the role \`${use.role.name}\` is named too often to follow`,
+    );
     return;
   }
   const { entries, gaps, taskFiles } = linksOf(project, play, use);
   const fields = { kind: 'role', node: use.node, use, parents, taskFiles } as const;
-  const scope = roleScope({ run, play, ...fields }, inherited);
+  const scope = roleScope({ ...parent, ...fields }, inherited);
   const entry: Step = { ...parent, ...fields, scope, parent, task: undefined, path: undefined };
 
   // The dependencies come first, and those of a role that is skipped are judged on their own.
@@ -266,17 +273,17 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const step = walk.addStep(parent, scope, fields);
   walk.handlers().add(step);
   const { mayHaveLeftRole } = run;
-  const inner =
-    runs === 'may'
-      ? unlessRun(parent, isBare ? unlessEntered(parent, scope, use) : scope, use)
-      : scope;
-  if (runs === 'may') noteRepeat(step, inner);
+  let inner = scope;
+  if (runs === 'may') {
+    inner = unlessRun(parent, isUnconditional ? unlessEntered(parent, scope, use) : scope, use);
+    noteRepeat(step, inner);
+  }
   for (const path of findRoleFiles(project.files, use.role, 'tasks', use.args))
     enterFile(walk, step, inner, path);
   run.mayHaveLeftRole = mayHaveLeftRole;
   step.until = walk.now();
   if (run.interpreter.takesVisible) noteRun(step, use);
-  else if (isBare) noteEntry(step, use);
+  else if (isUnconditional) noteEntry(step, use);
 }
 
 /** Whether nothing but the includes around a role can keep a host of the play from its tasks. */
@@ -289,17 +296,10 @@ function hasOnlyIncludes(run: PlayRun, { conditions, keywords }: Scope): boolean
   );
 }
 
-function noteGap(step: Step, gap: Gap): GapWrite {
-  const write: GapWrite = {
-    gap,
-    step,
-    isMetBy: (host) => findEntryDoubts(step, host) !== undefined,
-  };
-  step.run.gaps.push(write);
-  return write;
-}
-
-/** The steps so far have all values that the rest could set, but a list of tasks lacks the rest. */
+/**
+ * Records that a repetition is not followed further. That matters only for a list of tasks, since the earlier rounds have
+ * all values that the rest could set.
+ */
 function noteCut(step: Step, message: string): void {
   const { project, takesVisible } = step.run.interpreter;
   if (takesVisible) noteGap(step, project.files.note('limit', 'repeats', step.node, message));
@@ -309,12 +309,17 @@ function selectsAll({ interpreter: { flags } }: PlayRun): boolean {
   return flags === undefined || (flags.tags.includes('all') && flags.skipTags.length === 0);
 }
 
-/** What Ansible misses when it loads a play or role. An include finds its own gaps when it runs. */
+/**
+ * Records and returns what Ansible misses when it loads a play or role. The gaps of includes and imports are left to their
+ * own steps.
+ */
 function noteLoadingGaps(step: Step, gaps: readonly Gap[]): readonly GapWrite[] {
   const isOfTask = (span: Span | Node): boolean =>
     'entries' in span &&
     span.entries.some(({ key }) =>
       /(?:include|import)_(?:tasks|role)$|^(?:include|action|local_action)$/.test(key),
     );
-  return gaps.filter(({ span }) => !isOfTask(span)).map((gap) => noteGap(step, gap));
+  const countBefore = step.run.gaps.length;
+  for (const gap of gaps) if (!isOfTask(gap.span)) noteGap(step, gap);
+  return step.run.gaps.slice(countBefore);
 }

@@ -1,4 +1,8 @@
-/** Turns what a task does for the host that runs it into a write for the hosts that get the result. */
+/**
+ * Builds the *write* of a task such as `set_fact`: what it changes for each host. The caller says what the task does for
+ * the host that runs it, and this file decides who gets the result. That is the same host, or with `run_once` every host
+ * of the play, or with `delegate_facts` the host of `delegate_to`.
+ */
 import { nodeOf } from '../playbooks/value.js';
 import { noHost } from './hosts.js';
 import { variablesAt } from './read.js';
@@ -15,6 +19,7 @@ import {
   noDoubts,
   ownDoubt,
   toVerdict,
+  mayReach,
 } from './conditions.js';
 import type { Condition, Effect, Step, Write } from './trace.js';
 import { followsUnevenFlush } from './uneven-flush.js';
@@ -29,13 +34,16 @@ export function shareEffects<Change extends object>(
 ): Effects<Change> {
   const { share, numberOf } = step.run.interpreter.sharing;
   return share(
-    (host) => (findEntryDoubts(step, host) === undefined ? [] : compute(host)),
+    (host) => (mayReach(step, host) ? compute(host) : []),
     (effects) =>
       effects.map(({ change, doubts }) => `${numberOf(change)}:${keyOfDoubts(doubts)}`).join(' '),
   );
 }
 
-/** The write of a task that sets variables of its host, unless it has `run_once` or `delegate_facts`. */
+/**
+ * `guesses` are the changes as they are written, without evaluation. Without `mayDelegate`, `delegate_facts` has no
+ * effect, as for `register`.
+ */
 export function toWrite<Change extends object>(
   step: Step,
   compute: Effects<Change>,
@@ -47,9 +55,9 @@ export function toWrite<Change extends object>(
   const target =
     mayDelegate && hasFlag(step, 'delegate_facts') ? findKeyword(step, 'delegate_to') : undefined;
   if (target !== undefined) {
-    const name = textOf(target) ?? '{{';
+    const name = textOf(target);
     const isTarget = (host: string): boolean =>
-      isTemplated(name) || ask((one) => one === name, host);
+      name === undefined || isTemplated(name) || ask((asked) => asked === name, host);
     const all = joinEffects(step, effects, () => listArriving(step));
     return countWrite({
       step,
@@ -62,14 +70,17 @@ export function toWrite<Change extends object>(
   }
   if (!hasFlag(step, 'run_once'))
     return countWrite({ step, effects, guesses: () => guesses, isShared: false });
-  const once = runOnce(step, effects);
+  const ofFirstHost = runOnce(step, effects);
   const inPlay = share((host) => {
     const doubts = step.scope.conditions[0]?.enters?.(host);
-    return doubts ? once(host).map((one) => ({ ...one, doubts: [...doubts, ...one.doubts] })) : [];
+    return doubts
+      ? ofFirstHost(host).map((effect) => ({ ...effect, doubts: [...doubts, ...effect.doubts] }))
+      : [];
   });
   return countWrite({ step, effects: inPlay, guesses: () => guesses, isShared: true });
 }
 
+/** Every new write must pass through here, so that `runStretch` can tell whether a part of a play has any. */
 export function countWrite<T extends Write<unknown>>(write: T): T {
   const { counts } = write.step.run.state;
   counts.all++;
@@ -79,9 +90,7 @@ export function countWrite<T extends Write<unknown>>(write: T): T {
 
 /** The hosts that can get to a step. */
 export function listArriving(step: Step): readonly string[] {
-  return [...(step.scope.hosts ?? step.run.listHosts())].filter(
-    (host) => findEntryDoubts(step, host) !== undefined,
-  );
+  return [...(step.scope.hosts ?? step.run.listHosts())].filter((host) => mayReach(step, host));
 }
 
 /**
@@ -102,6 +111,7 @@ export function runOnce<Change>(step: Step, effects: Effects<Change>): Effects<C
   });
 }
 
+/** The hosts that may be the first to get to a step. `isCertain` is true if at least one of them certainly gets there. */
 export function findFirstHosts(step: Step): { hosts: readonly string[]; isCertain: boolean } {
   const { run, scope, hasEnded } = step;
   const arrives = (host: string): boolean =>
@@ -110,14 +120,17 @@ export function findFirstHosts(step: Step): { hosts: readonly string[]; isCertai
   const hasOwnItems = scope.params.some((param) => 'sourceOf' in param);
   const hosts: string[] = [];
   for (const host of hasOwnItems || followsUnevenFlush(step) ? [] : run.listFirstHosts()) {
-    if (findEntryDoubts(step, host) !== undefined) hosts.push(host);
+    if (mayReach(step, host)) hosts.push(host);
     if (arrives(host)) return { hosts, isCertain: true };
   }
   const all = listArriving(step);
   return { hosts: all, isCertain: all.some(arrives) };
 }
 
-/** The changes of several hosts. One is agreed if each of them makes it once it has got to the step. */
+/**
+ * Returns a function that lists the changes of several hosts. A change `isAgreed` if each of them certainly makes it once
+ * it has got to the step.
+ */
 function joinEffects<Change>(
   step: Step,
   effects: Effects<Change>,
@@ -131,7 +144,7 @@ function joinEffects<Change>(
       for (const { change, doubts } of list) {
         const agreed = memo(agreeing, change, () => new Set());
         if (doubts.every(isOfEntry)) agreed.add(list);
-        // The last one wins.
+        // A repeated change moves to the end, since the last one wins.
         if (lists.size === 1 && agreeing.delete(change)) agreeing.set(change, agreed);
       }
     return [...agreeing].map(([change, { size }]) => ({ change, isAgreed: size === lists.size }));
@@ -145,7 +158,10 @@ export function isOutOfStep(step: Step): boolean {
   return findBatchSize(step) !== Infinity || !/linear$|debug$/.test(strategy);
 }
 
-/** Infinity if all hosts are one batch, and undefined if that is not known. Only `takesVisible` trusts a template here. */
+/**
+ * The number of hosts that `serial` runs together. It is Infinity for a single batch, and undefined if it is not known.
+ * `serial` is evaluated only with `takesVisible`.
+ */
 export function findBatchSize(step: Step): number | undefined {
   const { run, play } = step;
   const written = nodeAt(play.node, 'serial');

@@ -1,12 +1,13 @@
 /**
- * Turns the maps and files that plays name into layers for the fold. A question about some variables
- * parses only the files that have their names. Equal sources give the same layer.
+ * Turns the maps and files of variables that plays name into *layers*: maps with a kind, such as `vars_files`, from which
+ * the value of a variable is chosen by precedence. A question about some variables parses only the files that have their
+ * names. Equal sources give the same layer.
  */
 import { itemAt } from '../../base/data/arrays.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { startOf, type Source } from '../../base/source/source.js';
-import { findEntry, type MapNode } from '../../formats/yaml/node.js';
+import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { itemsOf, mapsOf } from '../playbooks/fields.js';
 import { noteWrongKind, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
@@ -14,6 +15,7 @@ import type { VarsSource, Versions } from '../playbooks/role-order.js';
 import { mapAt } from '../playbooks/nodes.js';
 import { unknownValue } from '../playbooks/value.js';
 import { mentions, wordSearcher } from '../playbooks/word-search.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 /** A layer with a `condition` only may apply. One with a `gap` has no variables, and may set any. */
 export interface PlayLayer extends Layer, Pick<VarsSource, 'condition' | 'gap' | 'result'> {
@@ -30,19 +32,26 @@ export interface PlayLayer extends Layer, Pick<VarsSource, 'condition' | 'gap' |
 /** The variables that a question is about; undefined for all. */
 export type Names = readonly string[] | undefined;
 
-/** Gives the layers that set one of the variables or cannot be read, lowest first. */
+/**
+ * A list of sources that can be asked about variables. It gives the layers that set one of them or cannot be read, lowest
+ * first.
+ */
 export interface Stack {
   (names: Names): readonly PlayLayer[];
-  /** Set for the candidates of a name. It gives a layer without a value if parsing those with the variable takes too long. */
+  /**
+   * Set if a run chooses one of many large files. It gives a layer with an unknown value if too many of them have the
+   * variable to parse them.
+   */
   readonly giveUp?: (name: string) => PlayLayer | undefined;
-  /** Set with `giveUp`: the candidates. */
+  /** Set with `giveUp`: these files. */
   readonly paths?: readonly string[];
 }
 
 export interface WrittenLayers {
+  /** Ansible's `hash_behaviour`. */
   readonly combines: NonNullable<Layer['combines']>;
   readonly load: (sources: readonly VarsSource[], names: Names) => readonly PlayLayer[];
-  /** For sources that are asked about many variables. */
+  /** Like `load`, with an index and a cache, for sources that are asked about many variables. */
   readonly stack: (sources: readonly VarsSource[]) => Stack;
   /** For files of which a host gets at most one. */
   readonly stackCandidates: (kind: VarsSource['kind'], paths: readonly string[]) => Stack;
@@ -72,29 +81,54 @@ export function openWrittenLayers(
     return layers.filter(({ vars, isUnread }) => isUnread === true || setsAny(vars, names));
   };
   const load: WrittenLayers['load'] = (sources, names) =>
-    sources.length === 0 ? [] : sources.flatMap((source) => loadOne(source, names));
+    sources.flatMap((source) => loadOne(source, names));
   const stack: WrittenLayers['stack'] = (sources) => openStack(files, sources, load);
   const stackCandidates: WrittenLayers['stackCandidates'] = (kind, paths) => {
     const whole = stack(paths.map((from) => ({ kind, from })));
     const texts = paths.flatMap((path) => files.readIf(path, () => true) ?? []);
     if (!isCostly(texts)) return whole;
     const span = startOf({ ...itemAt(texts, 0), text: '' });
-    const [vars, result] = [mapAt(span, []), unknownValue('limit', span)];
-    const layer = { kind, name: undefined, order: undefined, vars, result, condition: '' };
+    const layer = {
+      ...plainLayer(kind, mapAt(span, [])),
+      result: unknownValue('limit', span),
+      condition: '',
+    };
     const answers = new Map<string, PlayLayer | undefined>();
     const giveUp = (name: string): PlayLayer | undefined =>
-      isCostly(texts.filter((one) => listTopKeys(one)?.has(name) ?? one.text.includes(name)))
-        ? layer
-        : undefined;
-    return Object.assign((names: Names) => whole(names), {
-      paths,
-      giveUp: (name: string) => memo(answers, name, giveUp),
-    });
+      memo(answers, name, () => {
+        const having = texts.filter(
+          (source) => listTopKeys(source)?.has(name) ?? source.text.includes(name),
+        );
+        return isCostly(having) ? layer : undefined;
+      });
+    return Object.assign(whole, { paths, giveUp });
   };
   return { combines, load, stack, stackCandidates };
 }
 
-/** So much text is parsed to find the options of one variable. */
+/** A layer that belongs to no role, group or tag. */
+export function plainLayer(kind: Layer['kind'], vars: MapNode): Layer {
+  return { kind, name: undefined, order: undefined, vars };
+}
+
+/** The `vars` of a play, task or `apply`. */
+export function listVarsOf(
+  owner: Node | undefined,
+  kind: VarsSource['kind'],
+  role?: string,
+): readonly VarsSource[] {
+  return mapsOf(nodeAt(owner, 'vars')).map((from) => ({ kind, role, from }));
+}
+
+/** A copy of a layer with only some of its variables. */
+export function filterLayer<T extends Layer>(layer: T, keeps: (name: string) => boolean): T {
+  return {
+    ...layer,
+    vars: { ...layer.vars, entries: layer.vars.entries.filter(({ key }) => keeps(key)) },
+  };
+}
+
+/** The most characters that are parsed to find the possible values of one variable. */
 const maxParsed = 1_000_000;
 
 function isCostly(sources: readonly Source[]): boolean {
@@ -105,6 +139,7 @@ export function setsAny(vars: MapNode, names: Names): boolean {
   return names?.some((name) => findEntry(vars, name)) ?? vars.entries.length > 0;
 }
 
+/** False if a source certainly sets none of the variables. A file is parsed only if its text has one of the names. */
 function mayHave(files: ProjectFiles, { from, gap }: VarsSource, names: Names): boolean {
   if (gap !== undefined) return true;
   if (typeof from !== 'string') return setsAny(from, names);
@@ -115,15 +150,18 @@ function mayHave(files: ProjectFiles, { from, gap }: VarsSource, names: Names): 
   return (parsed.root ?? parsed.gap) !== undefined;
 }
 
-/** A larger file is not parsed for a word that is only deep inside it. */
+/** From this length on, the top-level keys of a file are read from its text, so that a word deep inside causes no parse. */
 const minOutlined = 10_000;
 
-/** Undefined unless each line that is not indented is a comment, an item or a plain key, and the first is a key. */
+/**
+ * The top-level keys of a file, without parsing it. Undefined unless it is a map in block style whose keys are plain
+ * words.
+ */
 const listTopKeys = oncePerObject(({ text }: Source): ReadonlySet<string> | undefined => {
-  const isPlain =
-    /^\w/.test(/^(?!---)[^\S\n]*[^\s#]/m.exec(text)?.[0] ?? '') &&
-    !/^(?![\s#-]|\w+ *:|$)/m.test(text);
-  return isPlain ? new Set(text.match(/^\w+/gm)) : undefined;
+  const startOfContent = /^(?!---)[^\S\n]*[^\s#]/m.exec(text)?.[0] ?? '';
+  // A line that is neither indented, a comment, an item, a plain key nor empty.
+  const hasOtherLine = /^(?![\s#-]|\w+ *:|$)/m.test(text);
+  return /^\w/.test(startOfContent) && !hasOtherLine ? new Set(text.match(/^\w+/gm)) : undefined;
 });
 
 function readMaps(
@@ -132,14 +170,14 @@ function readMaps(
 ): { readonly maps: readonly MapNode[]; readonly gap?: Gap | undefined } {
   const parsed = typeof from === 'string' && given === undefined ? files.parseIf(from) : undefined;
   const root = typeof from === 'string' ? parsed?.root : from;
-  const isOther = root !== undefined && itemsOf(root).some(({ kind }) => kind !== 'map');
+  const isNoMap = root !== undefined && itemsOf(root).some(({ kind }) => kind !== 'map');
   const gap =
     given ??
     parsed?.gap ??
-    (isOther ? noteWrongKind(files, root, 'a map of variables') : undefined);
+    (isNoMap ? noteWrongKind(files, root, 'a map of variables') : undefined);
   if (gap === undefined) return { maps: mapsOf(root) };
   const source = { path: gap.span.source.path, name: gap.name, text: '' };
-  return { maps: [{ kind: 'map', entries: [], ...startOf(source) }], gap };
+  return { maps: [mapAt(startOf(source), [])], gap };
 }
 
 function openStack(
@@ -151,14 +189,19 @@ function openStack(
   const index = once(() => {
     const texts = sources.map((source) => findSearchedText(files, source));
     const { search } = wordSearcher(texts.map((text) => text ?? ''));
-    return { search, others: texts.flatMap((text, at) => (text === undefined ? at : [])) };
+    return {
+      search,
+      unsearchable: texts.flatMap((text, position) => (text === undefined ? position : [])),
+    };
   });
   const find = (names: Names): readonly PlayLayer[] => {
     if (names === undefined) return load(sources, names);
-    const { search, others } = index();
-    const places = [...new Set([...names.flatMap(search), ...others])].sort((a, b) => a - b);
+    const { search, unsearchable } = index();
+    const positions = [...new Set([...names.flatMap(search), ...unsearchable])].sort(
+      (a, b) => a - b,
+    );
     return load(
-      places.flatMap((at) => sources[at] ?? []),
+      positions.flatMap((position) => sources[position] ?? []),
       names,
     );
   };
@@ -166,12 +209,12 @@ function openStack(
   return (names) => memo(answers, keyOfNames(names), () => find(names));
 }
 
-/** A list of several names is compared by identity. */
+/** The key of a question in a cache. A single name is compared by its text, and a list of several by identity. */
 export function keyOfNames(names: Names): Names | string {
   return names?.length === 1 ? names[0] : names;
 }
 
-/** Undefined if the source may set a variable without having its name. */
+/** A text that has the names of all variables of a source. Undefined if there is none, as for an encrypted file. */
 function findSearchedText(files: ProjectFiles, { from, gap }: VarsSource): string | undefined {
   if (gap !== undefined) return undefined;
   if (typeof from !== 'string') return from.entries.map(({ key }) => key).join(' ');

@@ -1,14 +1,20 @@
 /**
- * For the commands that give one value for a whole playbook. If a task sets a variable for which another
- * play sees another value, the value without the task stays the answer, and the task only may override it.
- * Plays in which the host lacks the variable are ignored, with a warning if none of the others is certain to run
- * on it.
+ * For the commands that give one value of a variable for a whole playbook, such as `get --playbook`. Here the second play
+ * has `port: 81`, and the first still has the 80 of the inventory:
+ *
+ *     - hosts: web
+ *     - hosts: web
+ *       tasks: [{set_fact: {port: 81}}]
+ *
+ * Rather than give no value, `asAgreeing` treats what a task sets as only possible if the plays would otherwise disagree.
+ * The answer is then 80, with a note that a task may override it.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { toScopeLayers } from '../plays/read.js';
 import { withLayers, type Plays } from './open-plays.js';
 import { findValue, type PlayLayer, type ScopeLayers } from './values.js';
 import { agree, isDisagreement } from '../answer-model/agree.js';
+import { filterLayer } from '../plays/written-layers.js';
 
 export function asAgreeing(plays: Plays): Plays {
   const isDisputed = (host: string, name: string): boolean => {
@@ -21,7 +27,7 @@ export function asAgreeing(plays: Plays): Plays {
     const layers = plays.listLayers(step, host);
     const names = listNamesOfTasks(layers).filter((name) => isDisputed(host, name));
     if (names.length === 0) return layers;
-    return memo(weakened(layers), names.join('\n'), () => {
+    return memo(weakenedLayers(layers), names.join('\n'), () => {
       const { below, above } = layers.possible;
       return toScopeLayers(
         step.run.interpreter,
@@ -33,8 +39,9 @@ export function asAgreeing(plays: Plays): Plays {
 }
 
 const disputes = oncePerObject((_starts: object) => new Map<string, boolean>());
-const weakened = oncePerObject((_layers: ScopeLayers) => new Map<string, ScopeLayers>());
+const weakenedLayers = oncePerObject((_layers: ScopeLayers) => new Map<string, ScopeLayers>());
 
+/** Whether a task certainly sets the variables of a layer. */
 function isOfTask({ kind, condition }: PlayLayer): boolean {
   return (
     /^(?:set_fact|include_vars|add_host|task vars|loop_var)$/.test(kind) && condition === undefined
@@ -45,16 +52,11 @@ const listNamesOfTasks = oncePerObject(({ above }: ScopeLayers): readonly string
   ...new Set(above.filter(isOfTask).flatMap(({ vars }) => vars.entries.map(({ key }) => key))),
 ]);
 
-/** Splits a layer into its certain variables, and those of `names`. */
+/** Moves the variables in `names` from the layer of a task into a second layer, which only may apply. */
 function weaken(layer: PlayLayer, names: ReadonlySet<string>): readonly PlayLayer[] {
-  const { vars } = layer;
-  if (!isOfTask(layer) || !vars.entries.some(({ key }) => names.has(key))) return [layer];
-  const part = (isNamed: boolean): PlayLayer['vars'] => ({
-    ...vars,
-    entries: vars.entries.filter(({ key }) => names.has(key) === isNamed),
-  });
+  if (!isOfTask(layer) || !layer.vars.entries.some(({ key }) => names.has(key))) return [layer];
   return [
-    { ...layer, vars: part(false) },
-    { ...layer, vars: part(true), condition: '' },
+    filterLayer(layer, (name) => !names.has(name)),
+    { ...filterLayer(layer, (name) => names.has(name)), condition: '' },
   ];
 }

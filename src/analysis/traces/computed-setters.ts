@@ -1,4 +1,9 @@
-/** Whether tasks set a variable under a name that they compute, which a search of the text cannot find. */
+/**
+ * Says whether tasks set a variable under a name that they compute, which a search of the text cannot find:
+ *
+ *     - set_fact: {"{{ item }}_port": 80}    # sets `web_port`
+ *       loop: [web]
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import { isTemplated, mayBe } from '../jinja/name-pattern.js';
 import type { Verdict } from '../playbooks/value.js';
@@ -10,7 +15,7 @@ import type { PlayLayer } from '../plays/written-layers.js';
 import type { Plays } from './open-plays.js';
 import type { Play } from '../playbooks/model.js';
 
-/** Looks at the runs of these plays, and at the plays before them. */
+/** `users` are the plays that read the variable. Their runs are searched, and the plays before them. */
 export function findComputedSetting(plays: Plays, users: readonly Play[], name: string): Verdict {
   const wanted = new Set(users);
   const runs = plays

@@ -1,6 +1,7 @@
 /**
- * The steps of a play that read a variable for a host. A template belongs to the task that renders it. What
- * no task is known to read, such as the `vars/` of a role, belongs to the start of its role or play.
+ * Finds the steps of a play that read a variable for a host. A step is one task, or the start of a role or of the play. A
+ * read in a template file belongs to the task that renders it. A read that no task is known to cause, such as one in the
+ * `vars/` of a role, belongs to the start of that role or play.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -21,7 +22,6 @@ import { keyOfFiles } from '../playbooks/scope-files.js';
 import { findLoop } from '../playbooks/tasks.js';
 import { nodeOf } from '../playbooks/value.js';
 import {
-  getsTo,
   listNamedFiles,
   listRounds,
   listSteps,
@@ -30,19 +30,20 @@ import {
   type Step,
 } from './steps.js';
 import type { TaskStep } from '../plays/trace.js';
-import { findDoubts } from '../plays/conditions.js';
+import { findDoubts, mayReach } from '../plays/conditions.js';
 import { findTaskDoubts } from '../plays/loops.js';
 
 export interface Reader {
   readonly step: Step;
-  /** In the order of the text. */
+  /** The reads, in the order of the text. */
   readonly spans: readonly Span[];
   /** True if the step is that of a role which is not installed, and is only given the variable. */
   readonly isAssumed?: boolean;
 }
 
-/** A step that reads the variable for all its hosts in `spans`, and may read it elsewhere for some. */
+/** A step that may read the variable. `spans` are the reads in its own text, which hold for all hosts. */
 interface Candidate extends Reader {
+  /** The reads in the templates and variables files of its role or play. Which of these it causes depends on the host. */
   readonly inFiles: readonly Span[];
 }
 
@@ -59,18 +60,20 @@ export function findReaders(
     only === undefined || system.realPath(source.path) === system.realPath(only.path);
   const candidates = keep(run, `readers ${name} ${only?.path ?? ''}`, () =>
     listCandidates(run, name, only),
-  ).filter(({ step }) => getsTo(step, host) !== 'no');
+  ).filter(({ step }) => mayReach(step, host));
   const inTemplates = candidates.map(({ step, inFiles }) =>
     step.task?.action === 'template' && inFiles.length > 0
       ? listNamedFiles(step, host).paths.flatMap((path) => readsInFile(project, path, name))
       : [],
   );
   const rendered = new Set(inTemplates.flat().map(({ source }) => source));
-  return candidates.flatMap(({ step, spans: own, inFiles }, index) => {
-    const others = step.task
+  return candidates.flatMap(({ step, spans: inText, inFiles }, index) => {
+    const elsewhere = step.task
       ? (inTemplates[index] ?? [])
       : inFiles.filter(({ source }) => !rendered.has(source));
-    const spans = [...own, ...listComputedReads(step, host, name), ...others].filter(isWanted);
+    const spans = [...inText, ...listComputedReads(step, host, name), ...elsewhere].filter(
+      isWanted,
+    );
     if (spans.length === 0) return [];
     return { step: step === run.steps[0] ? startOf(run, host) : step, spans };
   });
@@ -99,6 +102,7 @@ function listCandidates(
   only: Source | undefined,
 ): readonly Candidate[] {
   const { project, keep } = run.interpreter;
+  // This object only owns the cached results for this question.
   const byFiles = keep(project, `reads ${name} ${only?.path ?? ''}`, () => ({}));
   const listInFiles = (step: Step): readonly Span[] =>
     keep(byFiles, keyOfFiles(step), () => listReadsInFiles(project, step, name, only));
@@ -116,16 +120,19 @@ function listCandidates(
     if (only === undefined && last !== undefined && seesTheSame(step, last)) return [];
     const inFiles = task === undefined || task.action === 'template' ? listInFiles(step) : [];
     const isRead = kind === 'play' || (task !== undefined && mayRead(node.source));
-    const spans = isRead ? listOwn(step, name) : [];
+    const spans = isRead ? listReadsInText(step, name) : [];
     if (spans.length > 0) last = step;
-    const isOpen = isRead && task !== undefined && listOpen(node).length > 0;
-    return spans.length + inFiles.length > 0 || isOpen
+    const hasComputedRead = isRead && task !== undefined && listUnnamedReads(node).length > 0;
+    return spans.length + inFiles.length > 0 || hasComputedRead
       ? splitLoading({ step, spans, inFiles })
       : [];
   });
 }
 
-/** In a file that writes nothing, the first reader stands for the next ones that have no variables of their own. */
+/**
+ * Whether two tasks of one file see the same variables, so that the first stands for both. Tasks have the same time only
+ * in a file that sets nothing.
+ */
 function seesTheSame(step: Step, earlier: Step): boolean {
   const isPlain = ({ task }: Step): boolean =>
     task?.action === '' && task.vars.length === 0 && findLoop(task) === undefined;
@@ -138,10 +145,11 @@ function seesTheSame(step: Step, earlier: Step): boolean {
   );
 }
 
+/** Gives the reads that Ansible evaluates without a host, such as those in `hosts`, a step of their own. */
 function splitLoading(candidate: Candidate): readonly Candidate[] {
   const { step, spans } = candidate;
   const early = spans.length === 0 ? [] : listLoaded(step);
-  const isEarly = (span: Span): boolean => early.some((one) => isInside(span, one));
+  const isEarly = (span: Span): boolean => early.some((node) => isInside(span, node));
   if (!spans.some(isEarly)) return [candidate];
   return [
     { step: { ...step, isLoading: true }, spans: spans.filter(isEarly), inFiles: [] },
@@ -165,26 +173,26 @@ export function listLoaded({ node, task }: Pick<Step, 'node' | 'task'>): readonl
   );
 }
 
-const lists = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers)$/;
+const taskLists = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers)$/;
 
 /** The reads in a task and its blocks, or in what a play has beside its tasks. */
-function listOwn({ node, task, play }: Step, name: string): readonly Span[] {
+function listReadsInText({ node, task, play }: Step, name: string): readonly Span[] {
   const nodes = task
     ? [...task.blocks.map(withoutTasks), node]
     : [withoutTasks(node), ...play.importVars];
   return nodes
     .filter(({ source }) => source.text.includes(name) || hasComputedName(source))
-    .flatMap((own) => readsByName(readsIn(own), name));
+    .flatMap((part) => readsByName(readsIn(part), name));
 }
 
 const withoutTasks = oncePerObject((node: Node): Node =>
   node.kind === 'map'
-    ? { ...node, entries: node.entries.filter(({ key }) => !lists.test(key)) }
+    ? { ...node, entries: node.entries.filter(({ key }) => !taskLists.test(key)) }
     : node,
 );
 
 /** Reads such as `lookup('vars', item)`. A name with fixed text counts for every variable that fits it, and needs no host. */
-function listOpen(node: Node): readonly PlacedOpenRead[] {
+function listUnnamedReads(node: Node): readonly PlacedOpenRead[] {
   return hasComputedName(node.source)
     ? readsIn(node)
         .listOpen()
@@ -192,9 +200,12 @@ function listOpen(node: Node): readonly PlacedOpenRead[] {
     : [];
 }
 
-/** A name that only a run decides is no read, or the task would read every variable. */
+/**
+ * The reads whose computed name turns out to be `name` for this host. A name that only a run decides does not count, or
+ * the task would read every variable.
+ */
 function listComputedReads(step: Step, host: string, name: string): readonly Span[] {
-  const open = step.task === undefined || step.isLoading ? [] : listOpen(step.node);
+  const open = step.task === undefined || step.isLoading ? [] : listUnnamedReads(step.node);
   const rounds = open.length === 0 ? [] : listRounds(step, host);
   const hasName = ({ span, template = '' }: PlacedOpenRead): boolean =>
     rounds.some(({ evaluate }) => textOf(nodeOf(evaluate(templateAt(span, template)))) === name);

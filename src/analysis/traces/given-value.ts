@@ -1,4 +1,7 @@
-/** Where the value is written that a host has for a variable at a step. */
+/**
+ * Finds the place that gives a variable its value for a host at a step of a play, such as a line in `group_vars` or a
+ * `set_fact`, so that a message can point there.
+ */
 import type { Span } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';

@@ -1,4 +1,7 @@
-/** Keeps the values that Ansible's own variables hide out of what a play is said to see. */
+/**
+ * Ansible sets some variables itself, such as `role_name` or `inventory_hostname`, and a task then does not see a value
+ * that the project gives the same name. This file keeps such hidden values out of what a play is said to see.
+ */
 import { byCodePoint } from '../../base/data/order.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
@@ -17,7 +20,9 @@ import { readController } from '../templates/controller.js';
 import { unknownAt } from '../templates/evaluate-value.js';
 import { hasName } from '../templates/resolved-variables.js';
 import { mapAt } from '../playbooks/nodes.js';
+import { filterLayer, plainLayer } from '../plays/written-layers.js';
 
+/** Whether the layers set a variable, and Ansible's own value hides it from a task inside or outside a role. */
 function isHidden(
   inventory: OpenInventory,
   name: string,
@@ -46,13 +51,10 @@ export function withOwnLayer(
 ): readonly Layer[] {
   if (!isHidden(inventory, name, use ? 'role' : 'task', layers)) return layers;
   const vars = mapAt(play.node, [[name, unknownAt(play.node, 'Ansible sets it')]]);
-  return [
-    ...layers,
-    { kind: 'ansible', name: undefined, order: undefined, vars, combines: 'replace' },
-  ];
+  return [...layers, { ...plainLayer('ansible', vars), combines: 'replace' }];
 }
 
-/** Removes the values that a task outside roles does not see. */
+/** Removes the values that a task outside roles does not see. `hidden` has their names. */
 export function withoutHiddenValues(
   inventory: OpenInventory,
   outcome: Outcome<ResolvedInventory>,
@@ -68,18 +70,12 @@ export function withoutHiddenValues(
     const hidden = candidates.filter((name) => isHidden(inventory, name, 'task', layers));
     if (hidden.length === 0) return host;
     for (const name of hidden) all.add(name);
-    const listLayers = (): readonly Layer[] =>
-      layers.map((layer) => ({
-        ...layer,
-        vars: {
-          ...layer.vars,
-          entries: layer.vars.entries.filter(({ key }) => !hidden.includes(key)),
-        },
-      }));
+    const isVisible = (name: string): boolean => !hidden.includes(name);
+    const listLayers = (): readonly Layer[] => layers.map((layer) => filterLayer(layer, isVisible));
     return {
       ...host,
-      composed: host.composed.filter(({ name }) => !hidden.includes(name)),
-      variables: () => host.variables().filter(({ name }) => !hidden.includes(name)),
+      composed: host.composed.filter(({ name }) => isVisible(name)),
+      variables: () => host.variables().filter(({ name }) => isVisible(name)),
       ...(host.files && { files: { ...host.files, listLayers } }),
     };
   });

@@ -31,16 +31,15 @@ export function listHostRuns(opened: Plays, host: string): HostRuns {
   return { plays, roles };
 }
 
+/** Records a play or role, unless it does not run or is already recorded as at least as certain. */
 function keepSurest(
   runs: Map<string, HostRun>,
   key: string,
-  { name, span }: Omit<HostRun, 'isCertain'>,
+  run: Omit<HostRun, 'isCertain'>,
   verdict: Verdict,
 ): void {
-  const earlier = runs.get(key);
-  if (verdict === 'no' || earlier?.isCertain === true) return;
-  if (earlier === undefined || verdict === 'yes')
-    runs.set(key, { name, span, isCertain: verdict === 'yes' });
+  if (verdict === 'no' || runs.get(key)?.isCertain === true) return;
+  if (verdict === 'yes' || !runs.has(key)) runs.set(key, { ...run, isCertain: verdict === 'yes' });
 }
 
 /** The start of a play has the conditions of the imports that lead to it. */

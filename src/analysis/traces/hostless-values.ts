@@ -1,4 +1,7 @@
-/** The values that Ansible evaluates without a host, in all plays: `hosts`, `serial`, and the names of roles and imports. */
+/**
+ * Lists the values that Ansible evaluates while it loads a play, when it has no host and so no variables of the inventory:
+ * `hosts`, `serial`, and the names of roles and imports.
+ */
 import type { Node } from '../../formats/yaml/node.js';
 import type { Play, Project } from '../playbooks/model.js';
 import { textAt } from '../playbooks/nodes.js';

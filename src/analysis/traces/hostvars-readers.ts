@@ -1,6 +1,7 @@
 /**
- * The steps that read a variable of one host through `hostvars`, in any play and for any host that runs it.
- * A file is parsed, and a play is run, only if its text has such a read.
+ * Finds the tasks that read a variable of one host through `hostvars`, in any play and whichever host runs them. For the
+ * `port` of `db1`, that may be `{{ hostvars[groups.db[0]].port }}` in a play for `web`. A file is parsed, and a play is
+ * run, only if its text has such a read.
  */
 import { join } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -13,13 +14,14 @@ import { listLoadedParents, type Play } from '../playbooks/model.js';
 import { templateAt } from '../playbooks/nodes.js';
 import { listFilesOfScope, readsByName } from '../playbooks/reads.js';
 import { listDistinctScopes } from '../playbooks/scope-files.js';
-import { negate, lowest, nodeOf, verdictOf, type Verdict } from '../playbooks/value.js';
+import { nodeOf, verdictOf, type Verdict } from '../playbooks/value.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { findReaders, maySee, type Reader } from './find-readers.js';
 import { describeHostvarsRead, hasHostvarsRead, toHostTest } from './hostvars-reads.js';
 import type { Plays } from './open-plays.js';
 import { listRounds, type PlayRun, type Step } from './steps.js';
 import { readValue } from './values.js';
+import { holdsForAny } from '../plays/verdicts.js';
 
 interface HostvarsReader {
   readonly step: Step;
@@ -35,11 +37,14 @@ interface ReaderSearch {
   readonly plays: Plays;
   readonly host: string;
   readonly name: string;
-  /** The variables of the inventory whose templates read the name through `hostvars`. */
+  /**
+   * The variables of the inventory whose templates read the name through `hostvars`. A task that reads one of these reads
+   * the name too.
+   */
   readonly aliases: ReadonlySet<string>;
 }
 
-/** Each place once for each run of a play. */
+/** Lists each read once for each run of a play. */
 export function findHostvarsReaders(
   plays: Plays,
   host: string,
@@ -145,7 +150,7 @@ function createJudge(
         const verdicts = listRounds(step, runner).map(({ evaluate }) =>
           verdictOf(textOf(nodeOf(evaluate(test)))?.includes('yes')),
         );
-        return negate(verdicts.map(negate).reduce(lowest, 'yes'));
+        return holdsForAny(verdicts);
       }),
     ),
   );

@@ -1,4 +1,7 @@
-/** Reads from the text around the word `hostvars` which variable it gives, and of which hosts. */
+/**
+ * Reads from the text around the word `hostvars` which variable it gives, and of which hosts. In `{% for h in groups.db
+ * %}{{ hostvars[h].port }}`, the variable is `port`, and the hosts are the values of `h` in that loop.
+ */
 import type { Span } from '../../base/source/source.js';
 
 interface HostvarsRead {
@@ -19,7 +22,7 @@ const subscript =
 /** What follows `map('extract', `: `hostvars, 'name'`, or `hostvars) | map(attribute='name')`. */
 const extracted = /^hostvars(?: *, *\[? *|\)[^{}]*?\battribute *= *)["'](\w+)["'.]/;
 
-/** A variable with its keys and filters, before `| map('extract', `. */
+/** Captures the hosts before `| map('extract', `, such as `groups.web | sort`: a variable with its keys and filters. */
 const extractedFrom =
   /(?:^|[{(,=%-]|\bin)\s*(\w+(?:\.\w+|\[[^[\]]*\])*(?:\s*\|\s*\w+(?:\([^()]*\))?)*)\s*\|\s*map\(["'](?:ansible\.builtin\.)?extract["'], *$/;
 

@@ -1,4 +1,7 @@
-/** Sets up the interpreter of plays for a project. */
+/**
+ * Sets up the interpreter of plays for a project and its hosts, with the settings of `ansible.cfg` and the installed
+ * version of Ansible.
+ */
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Project } from '../playbooks/model.js';
 import { createTemplateRunner } from '../playbooks/variables.js';
@@ -49,14 +52,14 @@ export function openInterpreter(
     ),
     sharing: createSharing(isShared),
     keep<T>(owner: object, key: unknown, compute: () => T): T {
-      let own = kept.get(owner);
-      if (own === undefined) kept.set(owner, (own = new Map()));
-      return memo(own, key, compute) as T;
+      let ofOwner = kept.get(owner);
+      if (ofOwner === undefined) kept.set(owner, (ofOwner = new Map()));
+      return memo(ofOwner, key, compute) as T;
     },
   };
 }
 
-/** Its plays run for one host, of which nothing is known. */
+/** An interpreter whose plays run for one host, of which nothing is known. */
 export function openWithoutInventory(project: Project): Interpreter {
   return project.files.all.keep(project, 'interpreter', () =>
     openInterpreter(project, { hosts: openNoHosts() }),

@@ -13,12 +13,12 @@ import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import { mapsOf } from '../playbooks/fields.js';
 import type { RoleUse } from '../playbooks/model.js';
 import { listParameters } from '../playbooks/roles.js';
-import { withCondition } from '../plays/conditions.js';
+import { withCondition, mayReach } from '../plays/conditions.js';
 import { findTaskDoubts } from '../plays/loops.js';
-import { roleScope } from '../plays/role-scope.js';
+import { roleScope, listUses } from '../plays/role-scope.js';
 import type { GapWrite, PlayRun, Scope, Step, TaskStep } from '../plays/trace.js';
 import type { Reader } from './find-readers.js';
-import { getsTo } from './steps.js';
+import { listVarsOf } from '../plays/written-layers.js';
 
 /** The starts of the missing roles that get parameters or `vars`. */
 const listMissingStarts = oncePerObject((run: PlayRun): readonly Step[] =>
@@ -31,9 +31,7 @@ const listMissingStarts = oncePerObject((run: PlayRun): readonly Step[] =>
 /** A role is assumed to read the variables that it is given. */
 export function findMissingReaders(run: PlayRun, host: string, name: string): readonly Reader[] {
   return listMissingStarts(run).flatMap((step) =>
-    step.use &&
-    listGiven(step.use).some((map) => findEntry(map, name)) &&
-    getsTo(step, host) !== 'no'
+    step.use && listGiven(step.use).some((map) => findEntry(map, name)) && mayReach(step, host)
       ? { step, spans: [step.node], isAssumed: true }
       : [],
   );
@@ -43,6 +41,7 @@ function listGiven({ params, vars }: RoleUse): readonly MapNode[] {
   return [params ?? [], vars].flat();
 }
 
+/** Makes up the use of the role from the entry or task that names it. */
 function toUse({ gap: { name, span }, step: { task, play, use } }: GapWrite): RoleUse | undefined {
   // No folder has this path, so the role has no files.
   const path = join(play.folder.path, 'roles', `${encodeURIComponent(name)} (not installed)`);
@@ -65,8 +64,7 @@ function toUse({ gap: { name, span }, step: { task, play, use } }: GapWrite): Ro
 }
 
 function toStart({ step, time = step.time }: GapWrite, use: RoleUse): Step {
-  const parents = step.use ? [...step.parents, step.use] : [];
-  const role = { ...step, use, parents, taskFiles: [] };
+  const role = { ...step, use, parents: listUses(step), taskFiles: [] };
   const outer = use.how === 'include_role' ? enterInclude(step as TaskStep, use) : step.scope;
   return {
     ...role,
@@ -83,8 +81,6 @@ function toStart({ step, time = step.time }: GapWrite, use: RoleUse): Step {
 /** The `when` of an include decides who gets inside, and its `vars` rank as parameters. */
 function enterInclude(step: TaskStep, { role, node }: RoleUse): Scope {
   const enters = step.run.interpreter.sharing.share((host) => findTaskDoubts(step, host));
-  const given = mapsOf(nodeAt(node, 'vars')).map(
-    (from) => ({ kind: 'role_params', role: role.name, from }) as const,
-  );
+  const given = listVarsOf(node, 'role_params', role.name);
   return { ...withCondition(step.scope, { enters }), params: [...step.scope.params, ...given] };
 }

@@ -1,11 +1,11 @@
 /**
- * The answer of `--playbook`: what a task outside any role sees in the plays that apply to a host.
- * Plays without a variable do not count for it. If the others disagree, it has no value.
+ * Gives hosts the variables that they have in the playbooks which the user has named with `--playbook`. These are the
+ * values that a task outside any role sees in the plays that apply to a host. A play that lacks a variable does not count
+ * for it. If the other plays disagree, the variable is left out, with a warning.
  */
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
-import { nowhere } from '../../base/source/source.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { someNames } from '../../base/text/some-names.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { receivedValues } from '../../inventory/resolve/received-values.js';
@@ -17,23 +17,17 @@ import type { Project } from '../playbooks/model.js';
 import { appliesTo, openPlays, openProjectOf, type Plays } from './open-plays.js';
 import { withoutHiddenValues } from './hidden-values.js';
 import { asAgreeing } from './agreeing-plays.js';
-import { warnOfUncertainty } from './play-warnings.js';
-import { startOf, type Step } from './steps.js';
+import { warnOfUncertainty, type PlayView } from './play-warnings.js';
+import { startOf } from './steps.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Variable } from '../../inventory/resolve/variables.js';
-import { type UsedVariables, explainHelp } from '../answer-model/warnings.js';
+import { type UsedVariables, explainHelp, warnOfUncertainValue } from '../answer-model/warnings.js';
 import { agree, isDisagreement } from '../answer-model/agree.js';
+import { filterLayer } from '../plays/written-layers.js';
 
 export interface PlaybookOptions extends PlayOptions {
   /** The values of `--playbook`. */
   readonly playbooks: readonly string[];
-}
-
-/** What the tasks of a play see outside its roles. It has only the hosts that the play can apply to. */
-interface PlayView extends Outcome<ResolvedInventory> {
-  readonly scope: Step;
-  /** The variables that are left out, because Ansible's own hide them. */
-  readonly hidden: readonly string[];
 }
 
 interface NamedView extends Outcome<ResolvedInventory> {
@@ -49,6 +43,18 @@ export function openExplainedProject(
   return openProjectOf(inventory, playbooks.length > 0 ? { playbooks, services: [] } : {});
 }
 
+/** The hosts in question, and what the user says about the plays. */
+export interface Subject {
+  readonly inventory: OpenInventory;
+  /** The values of the inventory come from here, so its hosts need their variables files for those. */
+  readonly shown: ResolvedInventory;
+  readonly play: PlaybookOptions;
+}
+
+export function openPlaysOf({ inventory, shown, play }: Subject): Plays {
+  return openNamedPlays(inventory, shown, play);
+}
+
 export function openNamedPlays(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
@@ -62,9 +68,9 @@ function viewEachPlay(plays: Plays, hosts: readonly ResolvedHost[]): readonly Pl
     const reached = hosts.filter(({ host }) => appliesTo(planned, host.name) !== 'no');
     return Array.from(
       groupedBy(reached, ({ host }) => startOf(planned.run(), host.name)),
-      ([scope, own]) => ({
+      ([scope, alike]) => ({
         scope,
-        ...withoutHiddenValues(plays.inventory, plays.view(scope, own)),
+        ...withoutHiddenValues(plays.inventory, plays.view(scope, alike)),
       }),
     );
   });
@@ -90,48 +96,37 @@ export async function viewAsNamed(
   const hostsInPlays = new Set(
     views.flatMap(({ value }) => value.hosts.map(({ host }) => host.name)),
   );
-  const others = resolved.hosts.filter(({ host }) => !hostsInPlays.has(host.name));
+  const withoutPlay = resolved.hosts.filter(({ host }) => !hostsInPlays.has(host.name));
   const playbookDir = options.playbookDir ?? plays.project.plays[0]?.folder.path;
   const rest = await viewAsPlayDecrypted(
     inventory,
-    { ...resolved, hosts: others },
+    { ...resolved, hosts: withoutPlay },
     { ...options, playbookDir },
   );
-  const allViews = [...views, rest].map((view) => view.value);
-  const { value, disputed } = combineViews(resolved, allViews);
-  const warn = (names: readonly string[], message: string, help?: string): readonly Diagnostic[] =>
-    names.length === 0
-      ? []
-      : [
-          diagnostic(
-            'ansible/uncertain-value',
-            nowhere,
-            message.replace('…', () => someNames(names)),
-            { help },
-          ),
-        ];
-  const unread = new Map(
-    [...views, rest]
-      .flatMap(({ diagnostics }) => diagnostics)
-      .map((warning) => [warning.message, warning]),
+  const allViews = [...views, rest];
+  const { value, disputed } = combineViews(
+    resolved,
+    allViews.map((view) => view.value),
   );
-  return {
-    value,
-    disputed,
-    diagnostics: [
-      ...unread.values(),
-      ...notes,
-      ...warn(
-        [...disputed].filter(used.isUsed),
-        'the plays disagree about …, so no value is shown',
+  const unread = new Map(
+    allViews.flatMap(({ diagnostics }) => diagnostics).map((warning) => [warning.message, warning]),
+  );
+  const diagnostics = [...unread.values(), ...notes];
+  const missed = [...disputed].filter(used.isUsed);
+  if (missed.length > 0)
+    diagnostics.push(
+      warnOfUncertainValue(
+        `the plays disagree about ${someNames(missed)}, so no value is shown`,
         explainHelp,
       ),
-      ...warn(
-        others.map(({ host }) => host.name),
-        "no play applies to …, so the inventory's values are shown",
-      ),
-    ],
-  };
+    );
+  if (withoutPlay.length > 0) {
+    const names = someNames(withoutPlay.map(({ host }) => host.name));
+    diagnostics.push(
+      warnOfUncertainValue(`no play applies to ${names}, so the inventory's values are shown`),
+    );
+  }
+  return { value, disputed, diagnostics };
 }
 
 /** Gives each host the variables on which all its views agree. */
@@ -149,6 +144,7 @@ function combineViews(
     const seen = byHost.get(listed.host.name) ?? [];
     const { owners, disputed } = compareViews(seen.map(([host]) => host));
     for (const name of disputed) allDisputed.add(name);
+    // Each variable comes from the first view that has it.
     const isOwner = (index: number, name: string): boolean =>
       !disputed.has(name) && (owners.get(name) ?? 0) === index;
     const first = seen[0]?.[0] ?? listed;
@@ -168,26 +164,14 @@ function combineViews(
     const listLayers = (): readonly Layer[] =>
       seen.flatMap(([host, view], index) =>
         layersOf(host, view.inventory)
-          .map((layer) => ({
-            ...layer,
-            vars: {
-              ...layer.vars,
-              entries: layer.vars.entries.filter(({ key }) => isOwner(index, key)),
-            },
-          }))
+          .map((layer) => filterLayer(layer, (name) => isOwner(index, name)))
           .filter(({ vars }) => index === 0 || vars.entries.length > 0),
       );
     const allFiles = seen.flatMap(([{ files }]) => files ?? []);
-    const files =
-      allFiles[0] &&
-      (seen.length === 1
-        ? allFiles[0]
-        : {
-            ...allFiles[0],
-            names: new Map(allFiles.flatMap((own) => [...own.names])),
-            listLayers,
-          });
-    return { ...first, isAlone: true, variables, ...(files && { files }) };
+    const combined = { ...first, isAlone: true, variables };
+    if (seen.length === 1 || allFiles[0] === undefined) return combined;
+    const fileNames = new Map(allFiles.flatMap((files) => [...files.names]));
+    return { ...combined, files: { ...allFiles[0], names: fileNames, listLayers } };
   });
   return {
     value: { ...resolved, hosts, names, listed: resolved.listed ?? resolved },
@@ -200,8 +184,8 @@ function compareViews(hosts: readonly ResolvedHost[]): {
   readonly owners: ReadonlyMap<string, number>;
   readonly disputed: ReadonlySet<string>;
 } {
-  const values = (hosts.length > 1 ? hosts.map(receivedValues) : []).flatMap((own, index) =>
-    Array.from(own, ([name, written]) => ({ name, written, index })),
+  const values = (hosts.length > 1 ? hosts.map(receivedValues) : []).flatMap((received, index) =>
+    Array.from(received, ([name, written]) => ({ name, written, index })),
   );
   const owners = new Map<string, number>();
   const disputed = new Set<string>();

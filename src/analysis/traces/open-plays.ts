@@ -1,7 +1,8 @@
 /**
- * Joins an inventory with the plays of its project. This is where commands, rules and the editor ask
- * about plays. The variables of plays, roles and tasks become more layers of a host, which
- * `layers/play-view.ts` folds with the others.
+ * Joins an inventory with the plays of its project. Commands, rules and the editor ask the resulting `Plays` which plays
+ * apply to a host, and what a host sees at a *step*, which is a task or the start of a play or role. The variables of
+ * plays, roles and tasks become more *layers* (maps of variables) of a host, which `layers/play-view.ts` merges with those
+ * of the inventory.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -25,6 +26,7 @@ import type { Interpreter, RunFlags } from '../plays/trace.js';
 import { openInterpreter } from './interpreter.js';
 import { startOf, type PlannedPlay, type Step } from './steps.js';
 import { findMembership, listLayers, type ScopeLayers } from './values.js';
+import { commonVerdict, holdsForAny } from '../plays/verdicts.js';
 
 export interface Plays {
   readonly project: Project;
@@ -33,21 +35,24 @@ export interface Plays {
   readonly countsKeyOrder?: boolean;
   /** For the questions in this folder. */
   interpreter(): Interpreter;
-  /** A typed inventory may spell a variable differently. */
+  /** The name that Ansible gets for a variable, which a typed inventory may spell differently. */
   nameInAnsible(key: string): string;
   /** The groups of a host in the inventory, without `all`. */
   listGroups(host: string): readonly string[];
   /** Each place of a play in a playbook, or of all plays. Ask again after anything was decrypted. */
   listPlanned(play?: Play): readonly PlannedPlay[];
-  /** The plays in the order of their runs, if nothing but what is visible sets variables. Files on hosts come from these. */
+  /**
+   * The plays in the order of their runs, assuming that only the readable files of the project set variables. Lists of
+   * tasks and of files on hosts come from these.
+   */
   takeVisible(flags?: RunFlags): Pick<Runs, 'interpreter' | 'planned'>;
   /** For each run of a play that may apply to the host, the step that stands for its tasks outside roles. */
   listStarts(host: string): readonly Step[];
-  /** It only may apply if that depends on the playbook that is run. */
+  /** Whether a play applies to a host. The answer is also `may` if it depends on which playbook is run. */
   appliesTo(play: Play, host: string): Verdict;
   /** The task that may have added the host to a group, up to the end of the play. */
   mayJoin(play: Play, host: string, group: string): Created | undefined;
-  /** Hosts and steps with the same layers get the same object. */
+  /** The layers that the play adds at a step. Hosts and steps with the same layers get the same object. */
   listLayers(step: Step, host: string): ScopeLayers;
   /** The hosts as a step sees them. `request` replaces parts of what the play says. */
   view(
@@ -85,15 +90,17 @@ export function openPlays(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
 ): Plays {
-  return memo(opened(project)(inventory), resolved.listed ?? resolved, (own) =>
-    createPlays(project, inventory, own),
+  return memo(opened(project)(inventory), resolved.listed ?? resolved, (listed) =>
+    createPlays(project, inventory, listed),
   );
 }
 
 interface Runs {
   readonly interpreter: Interpreter;
   readonly byPlay: ReadonlyMap<Play, readonly PlannedPlay[]>;
+  /** In the order of the plays in the project, unless the user has named the playbooks. */
   readonly all: readonly PlannedPlay[];
+  /** In the order of their runs. */
   readonly planned: readonly PlannedPlay[];
 }
 
@@ -122,6 +129,7 @@ export function createPlays(
     const settings = inventory.readSettings(undefined);
     return planRuns(openInterpreter(project, { hosts, settings, isShared, takesVisible, flags }));
   };
+  // The key is `false` for the usual runs, and the flags or `true` for those of `takeVisible`.
   const kept = new Map<RunFlags | boolean, Runs>();
   const runs = (): Runs => memo(kept, false, () => open(false));
   const plays: Plays = {
@@ -136,11 +144,11 @@ export function createPlays(
       runs().interpreter.keep(plays, host, () =>
         listApplying(runs().all, host).map((planned) => startOf(planned.run(), host)),
       ),
-    appliesTo: (play, host) => appliesInAny(plays.listPlanned(play), host),
+    appliesTo: (play, host) => appliesInAll(plays.listPlanned(play), host),
     mayJoin: (play, host, group) =>
       plays
         .listPlanned(play)
-        .flatMap((one) => listJoins(one, host))
+        .flatMap((planned) => listJoins(planned, host))
         .find((join) => runs().interpreter.hosts.matcher().fits(join, group)),
     listLayers: (step, host) => listLayers(step, host, undefined),
     view(step, hosts, request) {
@@ -204,20 +212,22 @@ function listJoins(planned: PlannedPlay, host: string): readonly Join[] {
   return (isInside ? planned.joinedAfter() : planned.open().run.joinedBefore)(host).joins;
 }
 
-function appliesInAny(places: readonly PlannedPlay[], host: string): Verdict {
+/**
+ * `places` are those of one play. It applies in a playbook if it does at any place there, and certainly only if it does in
+ * every playbook.
+ */
+function appliesInAll(places: readonly PlannedPlay[], host: string): Verdict {
   const [only] = places;
   if (only !== undefined && places.length === 1) return appliesTo(only, host);
-  const byRun = new Map<unknown, Verdict>();
-  for (const planned of places) {
-    const [verdict, { state }] = [appliesTo(planned, host), planned.open().run];
-    if (byRun.get(state) !== 'yes' && (verdict !== 'no' || !byRun.has(state)))
-      byRun.set(state, verdict);
-  }
-  const [first = 'no', other] = new Set(byRun.values());
-  return other === undefined ? first : 'may';
+  const byPlaybook = groupedBy(places, (planned) => planned.open().run.state).values();
+  return commonVerdict(
+    Array.from(byPlaybook, (ofPlaybook) =>
+      holdsForAny(ofPlaybook.map((planned) => appliesTo(planned, host))),
+    ),
+  );
 }
 
-/** The same plays with other layers, such as only those of one variable. */
+/** The same plays with another function for their layers. */
 export function withLayers(plays: Plays, list: Plays['listLayers']): Plays {
   return {
     ...plays,
@@ -227,7 +237,10 @@ export function withLayers(plays: Plays, list: Plays['listLayers']): Plays {
   };
 }
 
-/** These plays are right only for these variables. They parse only the files that can set them. */
+/**
+ * The same plays with only the layers of these variables. They parse only the files that can set them, and are wrong for
+ * any other variable.
+ */
 export function narrowTo(plays: Plays, names: readonly string[]): Plays {
   return withLayers(plays, (step, host) => listLayers(step, host, names));
 }

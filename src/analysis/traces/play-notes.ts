@@ -1,4 +1,7 @@
-/** Notes on what the plays of a project may do to a variable that a template reads. */
+/**
+ * Notes for the result of a template, which say what plays may do to a variable that it reads, such as "a play may set
+ * `port` (site.yml:7)". Each function in `PlayNotes` takes the name of a variable, and computes its notes once.
+ */
 import { memo, once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
@@ -23,9 +26,12 @@ export interface PlayNotes {
   /** For the values of the inventory: whatever a play that applies to one of the hosts sets. */
   readonly inAnyPlay: ListPlayNotes;
   /** For the values of one play: what only a run decides. */
-  readonly inPlay: (findUncertainty: (name: string) => Uncertainty) => ListPlayNotes;
+  readonly inPlay: (findUncertainty: (name: string) => Uncertainty) => NoteFinder;
+  /** For the values in `hostvars`: whatever any task of the project sets. */
   readonly inHostvars: ListPlayNotes;
 }
+
+type NoteFinder = (name: string) => readonly ResultNote[];
 
 const ofTasks = /^(?:set_fact|register|include_vars|add_host)$/;
 
@@ -45,49 +51,52 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
   );
   const inFolders = once(() => listFolderLayers(openPlays(), applying(), shown));
   const findPlaySetters = once(() => openSetters(runs(), hosts));
-  const orGroups = createGroupNotes(openPlays);
-  const findAll = (name: string, isSet: boolean): readonly ResultNote[] => {
-    const setters = findPlaySetters()(name, !isSet);
-    const spans = [
-      ...inFolders().flatMap((vars) => findEntry(vars, name)?.value ?? []),
-      ...setters.spans,
-    ];
-    return [...noteSetters(name, spans), ...noteBroken(name, setters.gaps), ...gaps()];
+  const groupNotes = once((): readonly ResultNote[] => {
+    const spans = listCreated(openPlays().project).map(({ span }) => span);
+    return spans.length === 0
+      ? []
+      : [{ kind: 'run-time', text: `a play changes the groups (${placesOf(spans)})` }];
+  });
+  const perName = (find: NoteFinder): NoteFinder => {
+    const notes = new Map<string, readonly ResultNote[]>();
+    return (name) =>
+      name === 'groups' || name === 'group_names' ? groupNotes() : memo(notes, name, find);
   };
-  const ofSet = new Map<string, readonly ResultNote[]>();
-  const ofUnset = new Map<string, readonly ResultNote[]>();
-  const ofHostvars = new Map<string, readonly ResultNote[]>();
+  const inAnyPlay = (withDefaults: boolean): NoteFinder =>
+    perName((name) => {
+      const setters = findPlaySetters()(name, withDefaults);
+      const spans = [
+        ...inFolders().flatMap((vars) => findEntry(vars, name)?.value ?? []),
+        ...setters.spans,
+      ];
+      return [...noteSetters(name, spans, setters.gaps), ...gaps()];
+    });
+  // The defaults of roles lose to any value of the inventory.
+  const ofUnset = inAnyPlay(true);
+  const ofSet = inAnyPlay(false);
   return {
-    inAnyPlay: orGroups((name, value) =>
-      memo(value === undefined ? ofUnset : ofSet, name, () => findAll(name, value !== undefined)),
-    ),
-    inPlay: (findUncertainty) => {
-      const notes = new Map<string, readonly ResultNote[]>();
-      return orGroups((name) =>
-        memo(notes, name, () => {
-          const uncertainty = findUncertainty(name);
-          const spans = uncertainty.values.map(({ span }) => span);
-          const broken = uncertainty.gaps.filter((gap) =>
-            isBrokenWith(openPlays().project, gap, name),
-          );
-          const others = uncertainty.gaps.filter((gap) => !broken.includes(gap));
-          return [...noteSetters(name, spans), ...noteBroken(name, broken), ...noteGaps(others)];
-        }),
-      );
-    },
-    inHostvars: orGroups((name) =>
-      memo(ofHostvars, name, () => {
-        const { project } = openPlays();
-        const { definitions, gaps: unread } = findDefinitions(project, name);
-        const spans = definitions.flatMap(({ kind, span, value }) =>
-          ofTasks.test(kind) ? (value ?? span) : [],
+    inAnyPlay: (name, value) => (value === undefined ? ofUnset(name) : ofSet(name)),
+    inPlay: (findUncertainty) =>
+      perName((name) => {
+        const uncertainty = findUncertainty(name);
+        const spans = uncertainty.values.map(({ span }) => span);
+        const broken = uncertainty.gaps.filter((gap) =>
+          isBrokenWith(openPlays().project, gap, name),
         );
-        const broken = unread.filter(
-          (gap) => isBrokenWith(project, gap, name) && isRunByTasks(project, gap),
-        );
-        return [...noteSetters(name, spans), ...noteBroken(name, broken)];
+        const unread = uncertainty.gaps.filter((gap) => !broken.includes(gap));
+        return [...noteSetters(name, spans, broken), ...noteGaps(unread)];
       }),
-    ),
+    inHostvars: perName((name) => {
+      const { project } = openPlays();
+      const { definitions, gaps: unread } = findDefinitions(project, name);
+      const spans = definitions.flatMap(({ kind, span, value }) =>
+        ofTasks.test(kind) ? (value ?? span) : [],
+      );
+      const broken = unread.filter(
+        (gap) => isBrokenWith(project, gap, name) && isRunByTasks(project, gap),
+      );
+      return noteSetters(name, spans, broken);
+    }),
   };
 }
 
@@ -100,51 +109,41 @@ function isRunByTasks(project: Project, { span: { source } }: Gap): boolean {
   );
 }
 
-/** Returns a function that adds the note on `groups` and `group_names` to the notes on variables. */
-function createGroupNotes(openPlays: () => Plays): (list: ListPlayNotes) => ListPlayNotes {
-  const notes = once((): readonly ResultNote[] => {
-    const spans = listCreated(openPlays().project).map(({ span }) => span);
-    return spans.length === 0
-      ? []
-      : [{ kind: 'run-time', text: `a play changes the groups (${placesOf(spans)})` }];
-  });
-  return (list) => (name, value) =>
-    name === 'groups' || name === 'group_names' ? notes() : list(name, value);
-}
-
 /** The `group_vars` and `host_vars` that the plays add to those of the hosts. */
 function listFolderLayers(
   plays: Plays,
   applying: readonly PlannedPlay[],
   { hosts }: ResolvedInventory,
 ): readonly MapNode[] {
-  const pathsOf = (all: readonly ResolvedHost[]): ReadonlyMap<string, MapNode> =>
+  const filesByPath = (all: readonly ResolvedHost[]): ReadonlyMap<string, MapNode> =>
     new Map(
       listAllFiles(all).map(({ vars }) => [
         plays.inventory.files.system.realPath(vars.source.path),
         vars,
       ]),
     );
-  const own = pathsOf(hosts);
+  const inInventory = filesByPath(hosts);
   const byFolder = new Map(applying.map((planned) => [planned.play.folder.path, planned]));
   return [...byFolder.values()].flatMap((planned) => {
     const seen = plays.view(openingOf(planned), hosts, { playLayers: () => undefined }).value.hosts;
-    return [...pathsOf(seen)].flatMap(([path, vars]) => (own.has(path) ? [] : vars));
+    return [...filesByPath(seen)].flatMap(([path, vars]) => (inInventory.has(path) ? [] : vars));
   });
 }
 
-function noteSetters(name: string, spans: readonly Span[]): readonly ResultNote[] {
-  if (spans.length === 0) return [];
-  return [
-    { kind: 'setter', subject: name, text: `a play may set \`${name}\` (${placesOf(spans)})` },
+/** `spans` are the places that set the variable, and `broken` the files with errors that have its name. */
+function noteSetters(
+  name: string,
+  spans: readonly Span[],
+  broken: readonly Gap[],
+): readonly ResultNote[] {
+  const endings = [
+    ...(spans.length === 0 ? [] : [` (${placesOf(spans)})`]),
+    ...describeGaps(broken).map(({ text }) => `, because ${text}`),
   ];
-}
-
-function noteBroken(name: string, gaps: readonly Gap[]): readonly ResultNote[] {
-  return describeGaps(gaps).map(({ text }) => ({
+  return endings.map((ending) => ({
     kind: 'setter',
     subject: name,
-    text: `a play may set \`${name}\`, because ${text}`,
+    text: `a play may set \`${name}\`${ending}`,
   }));
 }
 

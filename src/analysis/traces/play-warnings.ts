@@ -1,7 +1,9 @@
-/** The warnings about the values that plays give many hosts. They are those that `get` has for each. */
+/**
+ * The warnings of `hosts --playbook` about values that are not certain, such as "`port` may be overridden while the plays
+ * run, on web1". They sum up for many hosts what `get` says for one.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { nowhere } from '../../base/source/source.js';
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { someNames } from '../../base/text/some-names.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
@@ -17,30 +19,33 @@ import {
   explainHelp,
   warnOfOwnNames,
   warnOfPossiblePlays,
+  warnOfUncertainValue,
 } from '../answer-model/warnings.js';
 
-interface View {
+/** The hosts of one play, with the variables that its tasks outside roles see. */
+export interface PlayView extends Outcome<ResolvedInventory> {
+  /** The step that stands for these tasks. */
   readonly scope: Step;
-  readonly value: ResolvedInventory;
+
+  /** The variables that are left out, because Ansible's own hide them. */
   readonly hidden: readonly string[];
 }
 
 export function warnOfUncertainty(
   plays: Plays,
-  views: readonly View[],
+  views: readonly PlayView[],
   { isUsed, named = [] }: UsedVariables,
 ): readonly Diagnostic[] {
-  const [names, hosts, gaps] = [
-    new Set<string>(),
-    new Set<string>(),
-    new Set<Gap>(plays.project.gaps),
-  ];
+  const names = new Set<string>();
+  const hosts = new Set<string>();
+  const gaps = new Set(plays.project.gaps);
   for (const { scope, value: view } of views) {
     const used = [...view.names.filter(isUsed), ...named];
     for (const host of view.hosts) {
       const { above } = plays.listLayers(scope, host.host.name);
       const isGiven = (name: string): boolean =>
         above.some(({ kind, vars }) => kind === 'extra_vars' && findEntry(vars, name));
+      // Nothing that was not read can override a value of `-e`.
       if (used.length === 0 || !used.every(isGiven))
         for (const gap of listGaps(scope.run, host.host.name)) gaps.add(gap);
       for (const name of listDoubtful(plays, scope, host, { used, isUsed, gaps })) {
@@ -58,15 +63,13 @@ export function warnOfUncertainty(
     ...(hidden.length === 0 ? [] : [warnOfOwnNames(hidden)]),
     ...findPossiblePlays(views, isUsed),
     ...warnOfGaps(gaps),
-    ...(names.size === 0
-      ? []
-      : [diagnostic('ansible/uncertain-value', nowhere, message, { help: explainHelp })]),
+    ...(names.size === 0 ? [] : [warnOfUncertainValue(message, explainHelp)]),
   ];
 }
 
 /** Warns of the variables that a host has only in plays which may not run on it. */
 function findPossiblePlays(
-  views: readonly View[],
+  views: readonly PlayView[],
   isUsed: (name: string) => boolean,
 ): readonly Diagnostic[] {
   const all = views.flatMap(({ scope, value }) =>
@@ -75,14 +78,15 @@ function findPossiblePlays(
       isCertain: scope.run.appliesTo(host.host.name) === 'yes',
     })),
   );
-  const [names, hosts] = [new Set<string>(), new Set<string>()];
-  for (const [hostName, own] of groupedBy(all, ({ host }) => host.host.name)) {
-    if (own.every(({ isCertain }) => isCertain)) continue;
-    const seen = own.flatMap(({ host, isCertain }) =>
+  const names = new Set<string>();
+  const hosts = new Set<string>();
+  for (const [hostName, inPlays] of groupedBy(all, ({ host }) => host.host.name)) {
+    if (inPlays.every(({ isCertain }) => isCertain)) continue;
+    const seen = inPlays.flatMap(({ host, isCertain }) =>
       host.variables().flatMap(({ name }) => (isUsed(name) ? { name, isCertain } : [])),
     );
     for (const [name, having] of groupedBy(seen, (variable) => variable.name)) {
-      if (having.length === own.length || having.some(({ isCertain }) => isCertain)) continue;
+      if (having.length === inPlays.length || having.some(({ isCertain }) => isCertain)) continue;
       names.add(name);
       hosts.add(hostName);
     }
@@ -98,7 +102,10 @@ interface Interest {
   readonly gaps: ReadonlySet<Gap>;
 }
 
-/** The variables that anything uncertain may set. The empty name stands for one that nothing visibly sets. */
+/**
+ * The variables that matter and that something uncertain may set. If that may set any name and none matters, the result
+ * has the empty name, so that the caller still finds its gaps.
+ */
 function listDoubtful(
   plays: Plays,
   step: Step,
@@ -107,11 +114,11 @@ function listDoubtful(
 ): ReadonlySet<string> {
   const { below, above } = plays.listLayers(step, host.host.name).possible;
   const joinable = [...(viewHost(step, host.host.name).viewJoinable()?.joins.keys() ?? [])];
-  const own = [...below, ...above];
-  const keys = [...own.filter(({ condition }) => condition !== undefined), ...joinable].flatMap(
+  const layers = [...below, ...above];
+  const keys = [...layers.filter(({ condition }) => condition !== undefined), ...joinable].flatMap(
     ({ vars }) => vars.entries.map(({ key }) => key),
   );
-  const hasNewGap = own.some(({ gap }) => gap !== undefined && !gaps.has(gap));
+  const hasNewGap = layers.some(({ gap }) => gap !== undefined && !gaps.has(gap));
   const maySetAny =
     hasNewGap || keys.some(isTemplated) || joinable.some(({ isUnread }) => isUnread);
   const all = used.length > 0 ? used : [''];

@@ -1,5 +1,8 @@
-/** What may override the value that the layers of a play give a host: all that only a run decides. */
-import type { Span } from '../../base/source/source.js';
+/**
+ * Lists what a run may put in the place of the value that a host certainly has for a variable at a step of a play. That
+ * can be a `set_fact` with a `when`, the `group_vars` of a group that the host may join, or a file that cannot be read.
+ * Values come from *layers*, which are maps of variables; one with a `condition` only may apply.
+ */
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
@@ -63,40 +66,44 @@ export function findUncertaintyIn(
   const isWinner = (layer: PlayLayer): boolean =>
     layer.condition === undefined &&
     layer.kind === winner?.kind &&
-    isSamePlace(layer.vars, winner.vars);
-  const isAbove = above.some(isWinner);
+    layer.vars.source === winner.vars.source &&
+    layer.vars.start === winner.vars.start;
+  // `below` and `above` are the layers of the play on either side of the inventory.
+  const beatsInventory = above.some(isWinner);
   const beatsDefaults = winner !== undefined && !below.some(isWinner);
   const rivals = [
     ...(beatsDefaults ? [] : below.slice(below.findLastIndex(isWinner) + 1)),
-    ...(isAbove || step.isLoading ? [] : listJoinedLayers(step, host, name, isMerged)),
+    ...(beatsInventory || step.isLoading ? [] : listJoinedLayers(step, host, name, isMerged)),
     ...above.slice(above.findLastIndex(isWinner) + 1),
   ];
   const values = rivals
     .filter((layer) => !isMerged || plays.countsKeyOrder === true || !isCovered(layer, above, name))
     .toReversed()
     .flatMap((layer) => fromLayer(layer, name));
-  const ofTasks = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
-  const ofRivals = [...rivals, ...listInputs(winner, above)].flatMap(({ gap }) =>
-    gap === undefined || ofTasks.includes(gap) ? [] : gap,
+  const gapsOfRun = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
+  // Any layer may have decided what a winning task has set.
+  const isSetByTask = winner?.kind === 'set_fact' || winner?.kind === 'include_vars';
+  const gapsOfLayers = (isSetByTask ? [...rivals, ...above] : rivals).flatMap(({ gap }) =>
+    gap === undefined || gapsOfRun.includes(gap) ? [] : gap,
   );
   const isSame = plays.countsKeyOrder ? isSameInOrder : identical;
   const isOther = (value: Node | undefined): boolean =>
     value === undefined || result === undefined || !isSame(value, result);
-  const others = values.filter(({ value }) => isOther(value));
-  // What a task sets may be replaced again, or outranked, before any other sees it.
-  const isSeen = (own: Step): boolean => {
-    const value = readValue(own, host, plays.nameInAnsible(name));
+  const differing = values.filter(({ value }) => isOther(value));
+  // The start of a play stands for its tasks outside roles. A value does not count if it is replaced before any of them sees it.
+  const seesOther = (task: Step): boolean => {
+    const value = readValue(task, host, plays.nameInAnsible(name));
     return value.kind !== 'known' || (value.node !== result && isOther(value.node));
   };
   const isSettled =
     step.kind === 'play' &&
     !step.isLoading &&
-    others.length > 0 &&
+    differing.length > 0 &&
     listWorkOutside(step.run, host).length > 0 &&
-    !listOutside(step.run, host).some(isSeen);
+    !listOutside(step.run, host).some(seesOther);
   return {
-    values: isSettled ? [] : others,
-    gaps: ofRivals.length === 0 ? ofTasks : [...new Set([...ofRivals, ...ofTasks])],
+    values: isSettled ? [] : differing,
+    gaps: gapsOfLayers.length === 0 ? gapsOfRun : [...new Set([...gapsOfLayers, ...gapsOfRun])],
   };
 }
 
@@ -116,15 +123,6 @@ function isCovered(layer: PlayLayer, above: readonly PlayLayer[], name: string):
   );
 }
 
-/** The layers that may have decided what the winning task has set. */
-function listInputs(winner: Layer | undefined, above: readonly PlayLayer[]): readonly PlayLayer[] {
-  return winner?.kind === 'set_fact' || winner?.kind === 'include_vars' ? above : [];
-}
-
-function isSamePlace(left: Span, right: Span): boolean {
-  return left.source === right.source && left.start === right.start;
-}
-
 const taskOrigins: Partial<Record<Layer['kind'], string>> = {
   'task vars': 'vars of a task or block, only there',
   loop_var: 'item of a loop, only there',
@@ -135,6 +133,7 @@ const taskOrigins: Partial<Record<Layer['kind'], string>> = {
   vars_prompt: 'vars_prompt',
 };
 
+/** The value of a layer that only may apply. Empty for a certain layer, and for one without the variable. */
 function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {
   const { kind, vars, condition } = layer;
   if (condition === undefined) return [];
@@ -159,7 +158,7 @@ function describeLimit({ result }: PlayLayer): string {
   return isLimited ? ', which exceeds the limit on reads of hostvars' : '';
 }
 
-/** The layers of the groups that the host may join, as far as they are above the last that sets `name`. */
+/** The layers of the groups that the host may join, as far as they would beat its value in the inventory. */
 function listJoinedLayers(
   step: Step,
   host: string,

@@ -1,4 +1,7 @@
-/** Some plays that reach a file, if any does. A role may have templates that no task names, and files of tasks that nothing includes. */
+/**
+ * Says whether any play gets to a file. A role may have templates that no task names, and files of tasks that nothing
+ * includes, and mistakes in these break no run.
+ */
 import { basename } from 'node:path';
 import { oncePerObject, memo } from '../../base/data/memo.js';
 import { listLoadingPlays } from '../file-users/loaded-places.js';
@@ -9,6 +12,7 @@ import { listMentions } from '../search/mentions.js';
 import { indexPossibleSteps } from './written-scopes.js';
 import { liesIn, isTemplateFile } from '../../ansible/files/path-kind.js';
 
+/** Some of the plays that reach the file. It is empty only if none does. */
 export function listReaching(project: Project, path: string): readonly Play[] {
   return memo(reachingByPath(project), path, () => findReaching(project, path));
 }

@@ -1,4 +1,7 @@
-/** Finds where some runs visibly set a variable, at whichever step. */
+/**
+ * Finds the places at which some plays set a variable for some hosts, at whichever step: in their `vars`, in their roles,
+ * and in tasks such as `set_fact`. Nothing is evaluated.
+ */
 import { once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
@@ -27,11 +30,11 @@ export function openSetters(
     const layers = [...new Set(listers().flatMap((list) => list(name)))].filter(
       ({ kind }) => withDefaults || kind !== 'role_defaults',
     );
-    const findKey = ({ vars }: PlayLayer): Span | undefined =>
+    const findValue = ({ vars }: PlayLayer): Span | undefined =>
       (findEntry(vars, name) ?? vars.entries.find(({ key }) => mayBe(key, name)))?.value;
     const project = runs[0]?.interpreter.project;
     return {
-      spans: [...new Set(layers.flatMap((layer) => findKey(layer) ?? []))],
+      spans: [...new Set(layers.flatMap((layer) => findValue(layer) ?? []))],
       gaps: layers.flatMap(({ gap }) =>
         gap && project && isBrokenWith(project, gap, name) ? gap : [],
       ),
@@ -39,10 +42,14 @@ export function openSetters(
   };
 }
 
-function layerLister(run: PlayRun, all: readonly string[]): (name: string) => readonly PlayLayer[] {
+/** Returns a function that gives all maps of variables in one play that may set a name. */
+function layerLister(
+  run: PlayRun,
+  askedHosts: readonly string[],
+): (name: string) => readonly PlayLayer[] {
   const { layers, sharing } = run.interpreter;
   const { facts, loaded, added } = run.state;
-  const hosts = all.filter((host) => run.appliesTo(host) !== 'no');
+  const hosts = askedHosts.filter((host) => run.appliesTo(host) !== 'no');
   const roles = new Set(
     run.steps.flatMap(({ kind, scope }) => (kind === 'role' ? [scope.role()] : [])),
   );
@@ -52,7 +59,7 @@ function layerLister(run: PlayRun, all: readonly string[]): (name: string) => re
       (host) => listWrittenLayers(endOf(run), host, names),
       () => hosts,
     );
-    const guess = <T>(log: Log<T>): readonly T[] =>
+    const listWritten = <T>(log: Log<T>): readonly T[] =>
       log
         .find(names)
         .filter(({ step }) => step.run === run || step.task?.action === 'add_host')
@@ -65,9 +72,9 @@ function layerLister(run: PlayRun, all: readonly string[]): (name: string) => re
     return [
       ...[...outside.keys()].flatMap(({ possible }) => [...possible.below, ...possible.above]),
       ...[...roles].flatMap((stacks) => Object.values(stacks).flatMap((stack) => stack(names))),
-      ...guess(added),
-      ...guess(loaded).flatMap((stack) => stack(names)),
-      ...guess(facts),
+      ...listWritten(added),
+      ...listWritten(loaded).flatMap((stack) => stack(names)),
+      ...listWritten(facts),
       ...layers.load(ofTasks, names),
     ];
   };

@@ -1,4 +1,7 @@
-/** The variables that a command evaluates at a step: the certain values, with notes on those that only may apply. */
+/**
+ * Gives the evaluator of templates the variables that a host has at a step of a play, for commands such as `explain` and
+ * `get`. Each variable has its certain value, and notes on what only may replace it, such as "a play may set `port`".
+ */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -35,7 +38,7 @@ import {
 import { variablesOfHost } from '../templates/resolved-variables.js';
 import { viewVariable } from './view-variable.js';
 
-/** For the start of a play, which stands for all its tasks outside roles. */
+/** Given if the step is the start of a play, which stands for all its tasks outside roles. */
 interface WholePlay {
   readonly plays: Plays;
   readonly notes: PlayNotes;
@@ -61,10 +64,7 @@ export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePla
   const listNotes = whole
     ? openNotes(step, hostName, whole)
     : (name: string) => noteSetter(step, hostName, name);
-  const explain = (name: string): HostVariables | undefined => {
-    const [view] = whole ? viewVariable(whole.plays, name, forTemplates).view(step, [host]) : [];
-    return view && variablesOfHost(view.resolved, view.host);
-  };
+
   return {
     get,
     ...toMagic(step, hostName, (name) => readMagic({ step, host: hostName }, name)),
@@ -73,7 +73,10 @@ export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePla
     hasUnreadFiles: whole
       ? viewHost(step, hostName).listNotes('').length > 0
       : hasUnreadFiles(step, hostName),
-    listLayers: (name = '') => explain(name)?.listLayers?.() ?? [],
+    listLayers(name = '') {
+      const [view] = whole ? viewVariable(whole.plays, name, forTemplates).view(step, [host]) : [];
+      return (view && variablesOfHost(view.resolved, view.host).listLayers?.()) ?? [];
+    },
     listNotes(name) {
       // `groups` has no value where an earlier task may have changed it.
       if (name === 'groups') return hasJoinsWithin(step) ? listNotes(name) : [];
@@ -96,19 +99,21 @@ function findInKeywords(step: Step, host: string, name: string): Node | undefine
   return value && (nodeOf(value) ?? undecidedAt(step.node));
 }
 
+/** Gives one value for the whole playbook, and takes a map with its keys in another order for another value. */
 function forTemplates(plays: Plays): Plays {
   return { ...asAgreeing(plays), countsKeyOrder: true };
 }
 
 const narrowed = oncePerObject((_plays: Plays) => new Map<string, Plays>());
 
+/** The plays from which the layers of a variable come. */
 function playsOf({ plays, readsFew }: WholePlay, name: string): Plays {
   return memo(narrowed(plays), readsFew ? name : '', () =>
     forTemplates(readsFew ? narrowTo(plays, [name]) : plays),
   );
 }
 
-/** These notes name the places that may set a variable. */
+/** Returns a function that gives the notes on a variable at the start of a play. They name the places that may set it. */
 function openNotes(
   step: Step,
   host: string,
@@ -124,9 +129,10 @@ function openNotes(
       name,
     );
   });
-  return (name) => [...viewHost(step, host).listNotes(name), ...ofPlay(name, undefined)];
+  return (name) => [...viewHost(step, host).listNotes(name), ...ofPlay(name)];
 }
 
+/** The note on a variable at a single task. It names no place. */
 function noteSetter(step: Step, host: string, name: string): readonly ResultNote[] {
   const isOpen =
     name === 'groups' || name === 'group_names'

@@ -1,21 +1,29 @@
-/** The steps of a run, for those who ask about them: which a host gets to, and those that stand for many. */
+/**
+ * Finds steps in the run of a play. A *step* is one task as the interpreter comes to it, or the start of a play, role or
+ * file. The functions say which steps a host gets to, and make up the steps that stand for a whole play. Code outside the
+ * analysis gets the types and helpers of the interpreter through this file.
+ */
 import { itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import type { VarsSource } from '../playbooks/role-order.js';
 import { nameOfFile } from '../playbooks/tasks.js';
 import type { Verdict } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
-import { findEntryDoubts, toVerdict } from '../plays/conditions.js';
+import { findEntryDoubts, toVerdict, mayReach } from '../plays/conditions.js';
 import { findNamed } from '../plays/find-files.js';
 import { otherHost } from '../plays/hosts.js';
-import { isWork, listSteps, type FileTest } from '../plays/list-steps.js';
-import { listIterations, withItem } from '../plays/loops.js';
+import { isWork, listSteps, listStepsWithin } from '../plays/list-steps.js';
 import { listOwnItems, listTaskVars } from '../plays/ranks.js';
 import { variablesAt } from '../plays/read.js';
 import type { PlannedPlay } from '../plays/run-playbooks.js';
 import type { Condition, PlayRun, Scope, Step, TaskStep } from '../plays/trace.js';
 import { findBatchSize } from '../plays/writes.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { mapIterations } from '../plays/loops.js';
+import { withoutConditions } from '../plays/state.js';
 
+export { fromWhen, listChain } from '../plays/open-conditions.js';
+export { isUsersName } from '../plays/open-world.js';
 export { isWork, listSteps, otherHost, type PlannedPlay, type PlayRun, type Step };
 
 /** Whether the host gets into the play and the includes around a step. */
@@ -23,7 +31,7 @@ export function getsTo(step: Step, host: string): Verdict {
   return toVerdict(findEntryDoubts(step, host));
 }
 
-/** Whether the host stands in for a group or host that no play names. */
+/** Whether the host is made up, only to show the variables of a group or host that no play names. */
 export function isGuest({ run }: Step, host: string): boolean {
   return run.interpreter.hosts.world?.findStandIn(host)?.visits !== undefined;
 }
@@ -31,10 +39,7 @@ export function isGuest({ run }: Step, host: string): boolean {
 /** The start of a play before anything in it has run, with only what is written around its tasks. */
 export function openingOf(planned: PlannedPlay): Step {
   const start = planned.open();
-  return start.run.interpreter.keep(start, openingOf, () => ({
-    ...start,
-    scope: { ...start.scope, conditions: [] },
-  }));
+  return start.run.interpreter.keep(start, openingOf, () => withoutConditions(start));
 }
 
 /**
@@ -51,25 +56,21 @@ export function endOf({ steps }: PlayRun): Step {
   return itemAt(steps, -1);
 }
 
-/** Some steps that a host gets to. Hosts that get to them alike share the object. */
-interface Way {
-  readonly steps: readonly Step[];
-  readonly isCertain: (step: Step) => boolean;
-}
-
-/** Returns a function that gives the way of a host through the steps. */
-function openWays(steps: readonly Step[]): (host: string) => Way {
-  const gates = new Map<Condition | undefined, Step>();
-  for (const step of steps) memo(gates, gateOf(step), () => step);
-  const ways = new Map<string, Way>();
-  const find = (host: string): Way => {
-    const verdicts = new Map(Array.from(gates, ([gate, step]) => [gate, getsTo(step, host)]));
-    return memo(ways, [...verdicts.values()].join(), () => ({
-      steps: steps.filter((step) => verdicts.get(gateOf(step)) !== 'no'),
-      isCertain: (step) => verdicts.get(gateOf(step)) === 'yes',
-    }));
+/**
+ * Returns a function that gives those of the steps which a host may get to. It judges one step in each play or include,
+ * and hosts with the same verdicts share a list.
+ */
+function openStepFilter(steps: readonly Step[]): (host: string) => readonly Step[] {
+  const samples = new Map<Condition | undefined, Step>();
+  for (const step of steps) memo(samples, gateOf(step), () => step);
+  const byVerdicts = new Map<string, readonly Step[]>();
+  const find = (host: string): readonly Step[] => {
+    const verdicts = new Map(Array.from(samples, ([gate, step]) => [gate, getsTo(step, host)]));
+    return memo(byVerdicts, [...verdicts.values()].join(), () =>
+      steps.filter((step) => verdicts.get(gateOf(step)) !== 'no'),
+    );
   };
-  const byHost = new Map<string, Way>();
+  const byHost = new Map<string, readonly Step[]>();
   return (host) => memo(byHost, host, find);
 }
 
@@ -78,13 +79,17 @@ function gateOf({ scope }: Step): Condition | undefined {
   return scope.conditions.findLast(({ enters }) => enters);
 }
 
-const isOutsideRoles: FileTest = (_source, { use }) => use === undefined;
-
-/** The tasks of a play that do something outside its roles. */
+/**
+ * The tasks outside the roles of a play that do something on the host. Those that only set variables or include others are
+ * left out.
+ */
 export function listWorkOutside(run: PlayRun, host: string): readonly Step[] {
+  const isOutside = ({ use }: Step): boolean => use === undefined;
   const list = (): readonly Step[] =>
-    listSteps(run.steps, isOutsideRoles).filter((step) => step.use === undefined && isWork(step));
-  return run.interpreter.keep(run, listWorkOutside, () => openWays(list()))(host).steps;
+    listSteps(run.steps, (_source, step) => isOutside(step)).filter(
+      (step) => isOutside(step) && isWork(step),
+    );
+  return run.interpreter.keep(run, listWorkOutside, () => openStepFilter(list()))(host);
 }
 
 /** The steps that the start of a play stands for: its tasks outside roles, and its end. */
@@ -92,23 +97,20 @@ export function listOutside(run: PlayRun, host: string): readonly Step[] {
   return [...listWorkOutside(run, host), endOf(run)];
 }
 
-/** The tasks that do something in a role, and in what it includes. */
-export function listInRole({ run, time, until }: Step, host: string): readonly Step[] {
-  const first = run.steps[0]?.time ?? 0;
-  return listSteps(run.steps.slice(time - first, until - first), () => true).filter(
-    (step) => isWork(step) && getsTo(step, host) !== 'no',
-  );
+/** Takes the start of a role, and gives the tasks that do something on the host in it, and in what it includes. */
+export function listInRole(role: Step, host: string): readonly Step[] {
+  return listStepsWithin(role).filter((step) => isWork(step) && mayReach(step, host));
 }
 
 /**
- * A step that stands for all tasks outside roles. What is written before the first of them has happened,
- * and the rest may have. Without such tasks, the first task in a role takes that place.
+ * A made-up step that stands for all tasks of a play outside its roles. It certainly sees what is set before the first of
+ * them that does something, and may see the rest. Without such tasks, the first task in a role takes that place.
  */
 export function startOf(run: PlayRun, host: string): Step {
   const { steps, interpreter } = run;
   const outside = listWorkOutside(run, host);
   const isFirst = (step: Step): boolean =>
-    !step.isHandler && (isWork(step) || hasWork(step)) && getsTo(step, host) !== 'no';
+    !step.isHandler && (isWork(step) || hasWork(step)) && mayReach(step, host);
   const first = outside.find(({ isHandler }) => !isHandler) ?? steps.find(isFirst) ?? endOf(run);
   return interpreter.keep(outside, first, (): Step => {
     const start = itemAt(steps, 0);
@@ -118,7 +120,10 @@ export function startOf(run: PlayRun, host: string): Step {
   });
 }
 
-/** Whether a postponed file does something. A line that names a module spares parsing it. */
+/**
+ * Whether a step stands for a file that is not parsed yet, and has a task that does something. A line such as `-
+ * ansible.builtin.copy:` spares parsing it.
+ */
 function hasWork({ postponed, run }: Step): boolean {
   const namesModule = (text: string): boolean =>
     /^[- ] [\w.]+\.(?!import_|include)\w+:/m.test(text);
@@ -130,24 +135,23 @@ function hasWork({ postponed, run }: Step): boolean {
   );
 }
 
-/** What only some of the tasks get is possible. Items that differ between hosts are left out. */
+/**
+ * Joins the variables of several tasks. Those that only some of the tasks have count as possible. Items of loops that
+ * differ between hosts are left out.
+ */
 function combine(lists: readonly Scope['params'][]): readonly VarsSource[] {
   const all = lists.flat().filter((source) => 'from' in source);
-  const counts = new Map<VarsSource['from'], number>();
-  for (const { from } of all) counts.set(from, (counts.get(from) ?? 0) + 1);
-  return [...new Map(all.map((source) => [source.from, source])).values()].map((source) =>
-    (counts.get(source.from) ?? 0) >= lists.length
-      ? source
-      : { ...source, condition: 'only there' },
-  );
+  return Array.from(groupedBy(all, ({ from }) => from).values(), (uses) => {
+    const source = itemAt(uses, -1);
+    return uses.length >= lists.length ? source : { ...source, condition: 'only there' };
+  });
 }
 
 /** The variables of a task in each iteration of its loop. */
 export function listRounds(step: Step, host: string): readonly Variables[] {
-  const variables = variablesAt({ step, host });
-  return step.task === undefined
-    ? [variables]
-    : listIterations(step as TaskStep, variables).map((one) => withItem(variables, one));
+  return step.task
+    ? mapIterations(step as TaskStep, host, (variables) => variables)
+    : [variablesAt({ step, host })];
 }
 
 /** The files that a task such as `template` may name for a host. If it `isOpen`, it may name any other too. */
@@ -170,10 +174,10 @@ export function listStepsIn(run: PlayRun, path: string): readonly Step[] {
   const { system } = project.files;
   const byPath = keep(run, listStepsIn, () => {
     const index = new Map<string, Step[]>();
-    for (const step of run.steps)
-      for (const own of step.postponed?.paths ??
-        (step.kind === 'file' ? [] : [step.node.source.path]))
-        memo(index, system.realPath(own), () => []).push(step);
+    for (const step of run.steps) {
+      const files = step.postponed?.paths ?? (step.kind === 'file' ? [] : [step.node.source.path]);
+      for (const file of files) memo(index, system.realPath(file), () => []).push(step);
+    }
     return index;
   });
   return listSteps(
@@ -181,5 +185,3 @@ export function listStepsIn(run: PlayRun, path: string): readonly Step[] {
     (source) => system.realPath(source.path) === path,
   ).filter(({ kind, node }) => kind !== 'file' && system.realPath(node.source.path) === path);
 }
-export { fromWhen, listChain } from '../plays/open-conditions.js';
-export { isUsersName } from '../plays/open-world.js';

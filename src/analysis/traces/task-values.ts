@@ -1,4 +1,7 @@
-/** Which of the places that set a variable a task gets its value from, in any play and for any host. */
+/**
+ * Says from which places a task may get the value of a variable, in any play and for any host. The editor needs this to go
+ * to the definition that counts.
+ */
 import { dirname, relative, sep } from 'node:path';
 import { spanOf, type Span } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
@@ -7,7 +10,6 @@ import { mapAt, textAt } from '../playbooks/nodes.js';
 import { findDoubts } from '../plays/conditions.js';
 import { otherHost } from '../plays/hosts.js';
 import { listJoinable } from '../plays/joinable-layers.js';
-import { planForAnyHost } from '../plays/run-playbooks.js';
 import type { Condition, Interpreter, Viewpoint } from '../plays/trace.js';
 import { isPlay } from '../file-users/file-users.js';
 import { findDirectUse } from '../file-users/loaded-places.js';
@@ -16,15 +18,20 @@ import type { Plays } from './open-plays.js';
 import { listStepsIn, type PlayRun, type Step } from './steps.js';
 import { listLayers, viewHost, type PlayLayer } from './values.js';
 import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
+import { runForAnyHost } from './written-scopes.js';
 
 /**
- * The values that one host may have at one step, highest first. Only the last one can be certain. In the
- * place of a host that the inventory lacks, it has `inventory`. In a play that is made up, it starts with
- * `tasks`, since any of them may have run before.
+ * The values that one host may have at one step, highest first. Only the last one can be certain. Two words stand for
+ * values without a place:
+ * - `inventory`: what the inventory may give a host that it does not list;
+ * - `tasks`: what earlier tasks may have set, if no play runs the task and one had to be made up.
  */
 export type Candidates = readonly (Span | 'inventory' | 'tasks')[];
 
-/** `owner` is a task, a block or the entry of a role. It is empty if nothing is known to run it. */
+/**
+ * The distinct lists for all hosts and steps. `owner` is a task, a block or the entry of a role. The result is empty if
+ * nothing is known to run it.
+ */
 export function listCandidates(
   project: Project,
   plays: Plays | undefined,
@@ -35,8 +42,8 @@ export function listCandidates(
   for (const { step, host } of findViewpoints(project, plays, owner)) {
     const isMadeUp = !project.plays.includes(step.play);
     const list: Candidates = [...(isMadeUp ? ['tasks' as const] : []), ...listAt(step, host, name)];
-    const key = list.map((one) =>
-      typeof one === 'string' ? one : `${one.source.path}:${one.start}`,
+    const key = list.map((place) =>
+      typeof place === 'string' ? place : `${place.source.path}:${place.start}`,
     );
     distinct.set(key.join(), list);
   }
@@ -46,6 +53,7 @@ export function listCandidates(
 function listAt(step: Step, host: string, name: string): Candidates {
   const { below, above } = listLayers(step, host, [name]).possible;
   const spans: Candidates[number][] = [];
+  // Adds the value of a layer, and says whether that hides all lower ones.
   const takes = ({ vars, written = vars, condition, hidesLower }: PlayLayer): boolean => {
     const value = findEntry(written, name)?.value;
     if (value !== undefined) spans.push(value);
@@ -53,18 +61,22 @@ function listAt(step: Step, host: string, name: string): Candidates {
   };
   if (above.toReversed().some(takes)) return spans;
   const view = viewHost(step, host);
-  const [own, joinable] = [view.get(name), view.viewJoinable()];
+  const inInventory = view.get(name);
+  const joinable = view.viewJoinable();
   for (const layer of joinable ? listJoinable(joinable, name).toReversed() : []) takes(layer);
-  if (own !== undefined) return [...spans, own];
+  if (inInventory !== undefined) return [...spans, inInventory];
   if (host === otherHost) spans.push('inventory');
   below.toReversed().some(takes);
   return spans;
 }
 
-/** A step of a role that is run many times is asked this often. */
+/** Of the steps of one task in a play, as in a role that is run many times, only so many are asked. */
 const maxSteps = 8;
 
-/** If no host gets to the task, its plays run for any host. Without a play, one is made up. */
+/**
+ * The steps and hosts that get to `owner`. If no host does, its plays are run for any host. If that fails too, a play is
+ * made up.
+ */
 function findViewpoints(
   project: Project,
   plays: Plays | undefined,
@@ -73,18 +85,17 @@ function findViewpoints(
   const path = project.files.system.realPath(owner.source.path);
   const users = findDirectUse(project, path)?.users.filter(isPlay) ?? [];
   const interpreter = plays?.interpreter() ?? openWithoutInventory(project);
-  const runAlone = (play: Play): PlayRun =>
-    interpreter.keep(play, findViewpoints, () => planForAnyHost(interpreter, play).run());
-  const ways: readonly (() => readonly PlayRun[])[] = [
-    () => users.flatMap((play) => plays?.listPlanned(play).map((one) => one.run()) ?? []),
+  const runAlone = (play: Play): PlayRun => runForAnyHost(interpreter, play);
+  const attempts: readonly (() => readonly PlayRun[])[] = [
+    () => users.flatMap((play) => plays?.listPlanned(play).map((planned) => planned.run()) ?? []),
     () => users.slice(0, maxSteps).map(runAlone),
     ...makeUpPlays(interpreter, owner, path).map((play) => () => [runAlone(play)]),
   ];
-  const isOwn = ({ node, task }: Step): boolean =>
+  const isOfOwner = ({ node, task }: Step): boolean =>
     node.start === owner.start || task?.blocks.some(({ start }) => start === owner.start) === true;
-  for (const listRuns of ways) {
+  for (const listRuns of attempts) {
     const steps = listRuns().flatMap((run) =>
-      listStepsIn(run, path).filter(isOwn).slice(0, maxSteps),
+      listStepsIn(run, path).filter(isOfOwner).slice(0, maxSteps),
     );
     const viewpoints = steps.flatMap((step) =>
       [...step.run.listHosts()].flatMap((host) =>
@@ -100,8 +111,8 @@ function findViewpoints(
 function mayJudge(step: Step, owner: Node, host: string): boolean {
   const isOuter = ({ when }: Condition): boolean =>
     when?.[0]?.source !== owner.source || when[0].start < owner.start;
-  const conditions = step.scope.conditions.map((one) =>
-    isOuter(one) ? one : { depth: one.depth },
+  const conditions = step.scope.conditions.map((condition) =>
+    isOuter(condition) ? condition : { depth: condition.depth },
   );
   return (
     findDoubts({ ...step, task: undefined, scope: { ...step.scope, conditions } }, host) !==
@@ -109,7 +120,10 @@ function mayJudge(step: Step, owner: Node, host: string): boolean {
   );
 }
 
-/** One that runs the role of a file, and one that runs the file itself. */
+/**
+ * Plays that lead to a file of tasks. For a file in a role, one runs the role, and one runs it with this file as
+ * `tasks_from`.
+ */
 function makeUpPlays({ project, keep }: Interpreter, span: Span, path: string): readonly Play[] {
   const role = liesIn(project, path, 'tasks', 'handlers', 'meta')
     ? classifyPath(project, path).home

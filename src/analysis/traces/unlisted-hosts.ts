@@ -1,6 +1,7 @@
 /**
- * The hosts of plays that a typed inventory does not list: the implicit `localhost`, and those from `add_host`.
- * Such a host gets only what `defaults` and `group_variables` put on its groups, and Ansible combines that by its own rules.
+ * Finds the hosts of plays that a typed inventory does not list: the implicit `localhost`, and those from `add_host`. Such
+ * a host gets only what `defaults` and `group_variables` put on its groups, and Ansible combines that by its own rules.
+ * `lint` warns where it therefore lacks a variable, or has another value than a listed host.
  */
 import { textAt, type Span } from '../../base/source/source.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
@@ -21,7 +22,9 @@ import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
 
 interface Unlisted {
   readonly label: string;
+  /** The tag into whose group `add_host` puts it. */
   readonly tag?: Tag;
+  /** The plays that run on it. */
   readonly plays: readonly Play[];
 }
 
@@ -32,7 +35,7 @@ export interface Difference {
   readonly hasOther: boolean;
 }
 
-/** Only those that a play runs on. */
+/** The unlisted hosts that some play runs on. */
 export function listUnlisted(
   project: Project,
   inventory: OpenInventory,
@@ -59,7 +62,8 @@ export function listDifferences(
     .flatMap(({ vars }) => vars.entries)
     .reverse()
     .flatMap((entry) => {
-      const [name, listed] = [variableName(entry.key, ansible), foldValue(layers, entry.key)];
+      const name = variableName(entry.key, ansible);
+      const listed = foldValue(layers, entry.key);
       if (listed === undefined) return [];
       const unlisted = foldValue(ofGroups, name);
       // Without `group_variables`, that is a default, which is meant for such hosts.
@@ -70,6 +74,7 @@ export function listDifferences(
     });
 }
 
+/** The names in the `hosts` of a play. */
 function listTargets({ node }: Play): readonly string[] {
   return stringsIn(itemsOf(nodeAt(node, 'hosts'))).flatMap((pattern) =>
     pattern.trim().split(/\s*[,:]\s*/),
@@ -96,17 +101,19 @@ function listAdded(
   return listDistinctScopes(project).flatMap((scope) =>
     listTasks(project, scope, adds).flatMap((task) => {
       const created = adds(task.action) ? readCreated(scope.play, task) : [];
+      // A task that adds a listed host to a group creates no new host.
       const mayBeListed =
         /inventory_hostname|play_hosts|\bgroups[.[]/.test(textAt(task.node)) ||
         created.some(
-          (one) =>
-            one.kind === 'host' && inventory.listHosts().some((host) => canCreate(one, host)),
+          (added) =>
+            added.kind === 'host' && inventory.listHosts().some((host) => canCreate(added, host)),
         );
       const groups = created.flatMap(({ kind, patterns }) =>
         kind === 'group' && !mayBeListed ? patterns : [],
       );
       return groups.flatMap((parts) => {
-        const [group, tag] = [parts.join('*'), byGroup.get(parts.join('*'))];
+        const group = parts.join('*');
+        const tag = byGroup.get(group);
         const plays = project.plays.filter(
           (play) => listTargets(play).includes(group) && runsBefore(project, scope.play, play),
         );

@@ -1,4 +1,8 @@
-/** What a host has at a step, apart from the layers that an explanation shows. */
+/**
+ * Questions about one host at one step of a play: the value of a variable, the groups that the host has joined, and the
+ * *gaps*, which are the roles and files that could not be read. It also passes on the functions of the interpreter that
+ * list the *layers* of a host, its maps of variables in the order of precedence.
+ */
 import { nowhere } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { foldValue } from '../../ansible/layers/fold.js';
@@ -11,7 +15,6 @@ import { fromOutside } from '../plays/hostvars.js';
 import type { Membership } from '../plays/joins.js';
 import { membershipAt } from '../plays/membership.js';
 import {
-  listCertainLayers,
   listHostvarsLayers,
   listLayers,
   listWrittenLayers,
@@ -20,11 +23,10 @@ import {
 } from '../plays/read.js';
 import { listGapsUpTo } from '../plays/state.js';
 import type { PlayRun, Step, GapWrite } from '../plays/trace.js';
-import type { PlayLayer } from '../plays/written-layers.js';
+import { type PlayLayer, plainLayer } from '../plays/written-layers.js';
 
 export {
   fromOutside,
-  listCertainLayers,
   listHostvarsLayers,
   listLayers,
   listWrittenLayers,
@@ -41,13 +43,16 @@ export function viewHost(step: Step, host: string): HostView {
   return step.run.interpreter.hosts.see(step.play.folder, host, findMembership(step, host));
 }
 
-/** The value as it is written, with all that only may apply. */
+/**
+ * The value as it is written, with an option for each thing that only may set it. The item of the loop of the task is
+ * unknown.
+ */
 export function readValue(step: Step, host: string, name: string): Value {
   const isItem = step.task !== undefined && listLoopVariables(step.task).includes(name);
   return isItem ? unknownValue('order', step.node) : read({ step, host }, name);
 }
 
-/** The value as it is written, if nothing applies that only may. */
+/** The value as it is written, if only the layers count that certainly apply. */
 export function findValue(
   step: Step,
   host: string,
@@ -66,15 +71,9 @@ export function findValue(
 
 /** The value of one variable in the inventory, as one layer. */
 export function layerOfInventory(step: Step, host: string, name: string): PlayLayer {
-  const own = step.isLoading ? undefined : viewHost(step, host).get(name);
-  const vars = mapAt(own ?? nowhere, own ? [[name, own]] : []);
-  return {
-    kind: 'host',
-    name: undefined,
-    order: undefined,
-    combines: step.run.interpreter.layers.combines,
-    vars,
-  };
+  const value = step.isLoading ? undefined : viewHost(step, host).get(name);
+  const vars = mapAt(value ?? nowhere, value ? [[name, value]] : []);
+  return { ...plainLayer('host', vars), combines: step.run.interpreter.layers.combines };
 }
 
 /** Whether a file that cannot be read may set a variable that nothing else sets. */
@@ -82,6 +81,7 @@ export function hasUnreadFiles(step: Step, host: string): boolean {
   return read({ step, host }, unusedName).kind === 'unknown';
 }
 
+/** No variable has this name. */
 const unusedName = '-';
 
 /** The roles and task files that cannot be read, and that the host may get to in a play. */
@@ -92,7 +92,10 @@ export function listOwnGaps(
   return gaps.flatMap(({ gap, isMetBy }) => (isMetBy(host) ? gap : []));
 }
 
-/** With those of the earlier plays, and the playbooks that cannot be read if the user has named them. */
+/**
+ * The gaps that the host may get to in a play or an earlier one. If the user has named the playbooks, those that cannot be
+ * read count too.
+ */
 export function listGaps(run: PlayRun, host: string): readonly Gap[] {
   const { project, keep } = run.interpreter;
   const gaps = keep(run, listGaps, () => listGapsUpTo(run));

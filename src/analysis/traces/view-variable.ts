@@ -1,6 +1,7 @@
 /**
- * The layers that hosts have at the steps of plays, as far as some variables need them. Only the files that can
- * set these are parsed, so a view is right for no other variable.
+ * Gives hosts all their *layers* (maps of variables, in the order of precedence) at a step of a play, for a question about
+ * one or a few variables. Only the files that can set these variables are parsed, so the result is right for no other
+ * variable.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -28,13 +29,16 @@ interface VariableView {
 export interface VariableViewer {
   /** The name of the variable in Ansible. */
   readonly name: string;
-  /** They have the layers of only this variable. */
+  /** The plays, with the layers of only this variable. */
   readonly plays: Plays;
   /** One view for each host. Steps with the same layers get the same object. */
   readonly view: (step: Step, hosts: readonly ResolvedHost[]) => readonly VariableView[];
 }
 
-/** `key` is the variable as the inventory spells it. Open it again after anything was decrypted. */
+/**
+ * `key` is the variable as the inventory spells it. `adapt` changes the plays after they were narrowed to it. Call this
+ * again after anything was decrypted.
+ */
 export function viewVariable(
   whole: Plays,
   key: string,
@@ -47,11 +51,11 @@ export function viewVariable(
 
 /** One view for several variables, as Ansible spells them. It is not right for a name that Ansible sets itself. */
 export function viewVariables(whole: Plays, names: readonly string[]): VariableViewer['view'] {
-  return openView(narrowTo(whole, names), undefined);
+  return openView(narrowTo(whole, names));
 }
 
-/** `ansibleName` is the variable of Ansible's own that the view is about, if it is about one. */
-function openView(plays: Plays, ansibleName: string | undefined): VariableViewer['view'] {
+/** `ansibleName` is set if the view is about a variable that Ansible may set itself. */
+function openView(plays: Plays, ansibleName?: string): VariableViewer['view'] {
   const viewsWith = oncePerObject((_layers: ScopeLayers) => new Map<string, VariableView>());
   return (step, hosts) => {
     const ofStep = [
@@ -59,6 +63,7 @@ function openView(plays: Plays, ansibleName: string | undefined): VariableViewer
       ansibleName !== undefined && step.use !== undefined,
       step.isLoading,
     ].join();
+    // A view is kept under the layers of the play, and a key for all else that it depends on.
     const slots = hosts.map((host) => {
       const hostName = host.host.name;
       const layers = plays.listLayers(step, hostName);
@@ -66,6 +71,7 @@ function openView(plays: Plays, ansibleName: string | undefined): VariableViewer
       return { host, layers, id };
     });
     const missing = slots.filter(({ layers, id }) => !viewsWith(layers).has(id));
+    // The hosts that have no view yet are resolved together.
     if (missing.length > 0) {
       const { value: resolved, diagnostics: warnings } = plays.view(
         step,

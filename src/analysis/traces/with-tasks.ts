@@ -1,7 +1,7 @@
 /**
- * Gives a command the scopes in which to evaluate the templates of its hosts: that of the inventory,
- * or with `--playbook` one for each play. The other hosts, their files, the playbooks and the vault
- * passwords are read only if a template needs them.
+ * Lets a command evaluate the templates of its hosts as a task would. A `Task` has an evaluator and the variables of one
+ * host: those of the inventory, or with `--playbook` those in one play. The other hosts, their files, the playbooks and
+ * the vault passwords are read only if a template needs them.
  */
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { createFileInterpreter } from '../../formats/jinja/template-files.js';
@@ -12,7 +12,7 @@ import { listInventoryPaths, type OpenInventory } from '../../ansible/layers/ope
 import { viewAsPlay, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import { withWrites, variablesAtStep } from './step-variables.js';
 import type { Step } from './steps.js';
-import { openNamedPlays, type PlaybookOptions } from './named-plays.js';
+import { type PlaybookOptions, type Subject, openPlaysOf } from './named-plays.js';
 import { readController } from '../templates/controller.js';
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../templates/evaluator.js';
 import { withVault } from '../templates/open-vault.js';
@@ -25,8 +25,12 @@ import {
 import type { HostVariables, OtherVariables } from '../templates/template-inventory.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { safeName } from '../../inventory/model/safe-name.js';
+import { type EvaluatedValue, evaluateValue } from '../templates/evaluate-value.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { hidingResults } from '../templates/hide-results.js';
+import type { Path } from '../templates/convert-value.js';
 
-/** A task outside any role, on one host. */
+/** Where a template is evaluated: on one host, at a step of a play or before any play. */
 export interface Task {
   /** Undefined if the task has only the values of the inventory. */
   readonly play: Step | undefined;
@@ -46,7 +50,7 @@ export interface TaskOpener {
   readonly atStep: (step: Step, host: ResolvedHost) => Task;
 }
 
-interface TaskOptions extends PlaybookOptions, Pick<EvaluatorOptions, 'reveals'> {
+interface TaskOptions extends Pick<EvaluatorOptions, 'reveals'> {
   /** True if `attempt` needs only steps, and the values of the inventory. */
   readonly skipsPlays?: boolean;
   /** True to leave out the notes on what plays may do to the values of the inventory. */
@@ -56,25 +60,26 @@ interface TaskOptions extends PlaybookOptions, Pick<EvaluatorOptions, 'reveals'>
 }
 
 /**
- * `shown` has the hosts in question, with their variables files. `attempt` is called again whenever
- * something that it needs has been decrypted.
+ * Calls `attempt` with the tasks, and again whenever something that it needs has been decrypted. The hosts of `subject`
+ * need their variables files.
  */
 export async function withTasks<T>(
-  inventory: OpenInventory,
-  shown: ResolvedInventory,
+  subject: Subject,
   options: TaskOptions,
   attempt: (listTasks: ListTasks, opener: TaskOpener) => T,
 ): Promise<T> {
-  const { playbooks, openKeyring, reveals, readsFew = false } = options;
+  const { inventory, shown, play: request } = subject;
+  const { playbooks, openKeyring } = request;
+  const { reveals, readsFew = false } = options;
   const isNamed = playbooks.length > 0 && options.skipsPlays !== true;
-  const named = once(() => openNamedPlays(inventory, shown, options));
+  const named = once(() => openPlaysOf(subject));
   const none = (): [] => [];
   const notes = {
     ...createPlayNotes(named, shown),
     ...(options.skipsNotes && { inAnyPlay: none, inHostvars: none }),
   };
 
-  const others = createOtherHosts(inventory, options);
+  const others = createOtherHosts(inventory, request);
   const run = (): Promise<T> =>
     withVault(openKeyring, (decrypt) => {
       const interpreter = createFileInterpreter();
@@ -117,17 +122,27 @@ export async function withTasks<T>(
   return (await others.complete()) ? await runDecrypted() : result;
 }
 
-/** The tasks that have the variable of a path, or the first if none has. */
-export function listHaving(
+/** Evaluates the value at a path in each task that has its variable, or in the first task if none has. */
+export function evaluateInEach(
   tasks: readonly Task[],
-  [name = '']: readonly string[],
-): readonly Task[] {
+  value: { readonly node: Node; readonly path: Path },
+  hidesPasswords = false,
+): readonly { readonly task: Task; readonly result: EvaluatedValue }[] {
+  const name = String(value.path[0] ?? '');
   const having = tasks.filter(
     ({ scope }) => (scope.variables.get(name) ?? scope.variables.get(safeName(name))) !== undefined,
   );
-  return having.length > 0 ? having : tasks.slice(0, 1);
+  return (having.length > 0 ? having : tasks.slice(0, 1)).map((task) => ({
+    task,
+    result: evaluateValue(
+      hidesPasswords ? hidingResults(task.evaluator) : task.evaluator,
+      task.scope,
+      value,
+    ),
+  }));
 }
 
+/** The whole inventory, for templates that read `hostvars` or `groups`. */
 interface OtherHosts {
   /** `folder` is that of a named playbook. */
   readonly describe: (folder: string | undefined) => WholeInventory;
@@ -139,7 +154,7 @@ function createOtherHosts(start: OpenInventory, options: PlaybookOptions): Other
   const { openKeyring } = options;
   const files = listInventoryPaths(start);
   let inventory = start;
-  const selectAll = oncePerObject((own: OpenInventory) => own.select(everything).value);
+  const selectAll = oncePerObject((current: OpenInventory) => current.select(everything).value);
   const listAll = (): ResolvedInventory => selectAll(inventory);
   const controller = readController(start.files.system, start.readSettings(undefined));
   const views = new Map<string | undefined, ResolvedInventory>();

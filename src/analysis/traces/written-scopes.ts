@@ -1,19 +1,25 @@
-/** The variables of plays and roles as they are written, for questions that need no run. */
+/**
+ * The variables of plays and roles as they are written, for the rules of `lint` and other questions that need no
+ * particular host or run.
+ */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
-import { mapsOf } from '../playbooks/fields.js';
+import type { Node } from '../../formats/yaml/node.js';
 import type { Play, Project, TaskScope } from '../playbooks/model.js';
 import { listInside, parameters, type VarsSource } from '../playbooks/role-order.js';
 import { contentsOf } from '../playbooks/scopes.js';
 import { otherHost } from '../plays/hosts.js';
 import { planForAnyHost } from '../plays/run-playbooks.js';
-import { roleScope } from '../plays/role-scope.js';
+import { roleScope, listUses } from '../plays/role-scope.js';
 import { openWithoutInventory } from './interpreter.js';
 import { listStepsIn, openingOf, type PlannedPlay, type Step } from './steps.js';
 import { listWrittenLayers, type PlayLayer, type ScopeLayers } from './values.js';
+import type { Interpreter, PlayRun } from '../plays/trace.js';
+import { listVarsOf } from '../plays/written-layers.js';
 
-/** The opening of a play, and the start of each role that it may lead to, as they are written. The play does not run. */
+/**
+ * Made-up steps for the start of a play and of each role that it may lead to, with the variables that are written for
+ * them. The play is not run.
+ */
 export function listScopes(planned: PlannedPlay): readonly Step[] {
   const opening = openingOf(planned);
   const { project, keep } = opening.run.interpreter;
@@ -28,17 +34,12 @@ export function listScopes(planned: PlannedPlay): readonly Step[] {
 }
 
 /** The `vars` of the tasks that include a role or one above it. The parameters of the role around such a task beat them. */
-function listGiven({ use, parents }: TaskScope): readonly VarsSource[] {
-  return [...parents, ...(use ? [use] : [])].flatMap(({ how, isOfService, node, role }, index) => {
+function listGiven(scope: TaskScope): readonly VarsSource[] {
+  return listUses(scope).flatMap(({ how, isOfService, node, role }, index) => {
     if (how !== 'include_role' || isOfService) return [];
-    const toSource = (from: MapNode): VarsSource => ({
-      kind: 'role_params',
-      role: role.name,
-      from,
-    });
     return [
-      ...mapsOf(nodeAt(node, 'vars')).map(toSource),
-      ...parents.slice(0, index).slice(-1).flatMap(parameters),
+      ...listVarsOf(node, 'role_params', role.name),
+      ...scope.parents.slice(0, index).slice(-1).flatMap(parameters),
     ];
   });
 }
@@ -72,10 +73,13 @@ export function indexPossibleSteps(
   path: string,
 ): ReadonlyMap<Node, readonly Step[]> {
   const interpreter = openWithoutInventory(project);
-  const run = interpreter.keep(play, indexPossibleSteps, () =>
-    planForAnyHost(interpreter, play).run(),
-  );
+  const run = runForAnyHost(interpreter, play);
   return interpreter.keep(run, path, () =>
     groupedBy(listStepsIn(run, project.files.system.realPath(path)), ({ node }): Node => node),
   );
+}
+
+/** Runs a play alone and once, as if its pattern might select any host. */
+export function runForAnyHost(interpreter: Interpreter, play: Play): PlayRun {
+  return interpreter.keep(play, runForAnyHost, () => planForAnyHost(interpreter, play).run());
 }

@@ -1,6 +1,7 @@
 /**
- * The roles that an include adds to its play: a public role, and those that the included file or role
- * imports. Whichever host adds one exposes its defaults and `vars/` to all hosts.
+ * Ansible *exposes* the defaults and `vars/` of some roles to all later tasks of the play. This file records which roles
+ * an include adds to these: its own role if it has `public: true`, and those that the included file or role imports. It is
+ * enough that one host runs the include; all hosts then see the variables.
  */
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
@@ -15,7 +16,7 @@ import type { Exposure, PlayRun, Scope, TaskStep } from '../trace.js';
 import { countWrite, listArriving } from '../writes.js';
 import type { Target } from './find-targets.js';
 
-/** `time` is that of the first step in the target, which sees the roles already. */
+/** `time` is that of the first step in the included file or role, which sees the roles already. */
 export function exposeTarget(task: TaskStep, time: number, scope: Scope, target: Target): void {
   const { run } = task;
   const { keep, sharing } = run.interpreter;
@@ -25,6 +26,7 @@ export function exposeTarget(task: TaskStep, time: number, scope: Scope, target:
     () => listExposures(task, scope, target),
   );
   if (exposures.length === 0) return;
+  // A step sees only the writes before its time.
   const step = { ...task, scope, time: time - 0.5 };
   const isAddedByAny = sharing.once(() => listArriving(step).length > 0);
   const listMarked = sharing.once(noteLoads(run, exposures, isAddedByAny));
@@ -35,7 +37,10 @@ export function exposeTarget(task: TaskStep, time: number, scope: Scope, target:
   run.exposures.push(countWrite({ step, effects, guesses: () => exposures, isShared: true }));
 }
 
-/** Ansible loads an import with the file or role that has it, so it comes first. */
+/**
+ * The roles with variables that the target exposes. Ansible loads an import with the file or role that has it, so imports
+ * come first.
+ */
 function listExposures(
   step: TaskStep,
   { search }: Scope,
@@ -48,22 +53,24 @@ function listExposures(
     path !== undefined && project.files.readIf(path, (text) => text.includes('import_'));
   const ofFile = mayImport ? linksOfFile(placeOf(step), search, path) : undefined;
   const links = use ? linksOf(project, play, use) : ofFile;
-  const imported = links ? listImports(project, play, links).map((one) => one.use) : [];
+  const imported = links ? listImports(project, play, links).map((call) => call.use) : [];
   const direct = new Set(use ? [use] : ofFile?.calls.map((call) => call.use));
-  const expose = (one: RoleUse): Exposure => ({
-    use: one,
-    isNested: !direct.has(one),
-    ...exposeRole(project, play, one),
-  });
-  return [...imported, ...(use ? [use] : [])]
-    .map(expose)
+  return (use ? [...imported, use] : imported)
+    .map((role): Exposure => ({
+      use: role,
+      isNested: !direct.has(role),
+      ...exposeRole(project, play, role),
+    }))
     .filter(({ defaults, vars }) => defaults.length + vars.length > 0);
 }
 
 /** Says whether any host reaches a task that loads a role. */
 type IsLoaded = () => boolean;
 
-/** Remembers the roles that a task loads. The result gives them with a mark on the imports that were loaded before. */
+/**
+ * Records the roles that a task loads. The returned function gives `exposures`, with `isRepeated` on each nested import
+ * that an earlier task has loaded too.
+ */
 function noteLoads(
   run: PlayRun,
   exposures: readonly Exposure[],
@@ -74,19 +81,20 @@ function noteLoads(
     const imports = listImports(project, run.play, linksOf(project, run.play, undefined));
     return new Map(imports.map(({ use }): [RoleUse, IsLoaded[]] => [use, [() => true]]));
   });
-  const noted = exposures.map((exposure) => {
+  const markers = exposures.map((exposure) => {
     const loads = memo(loadsByUse, exposure.use, () => []);
-    return { exposure, loads, place: loads.push(isLoaded) - 1 };
+    const position = loads.push(isLoaded) - 1;
+    const wasLoadedBefore = (): boolean =>
+      loads.findIndex((isReached, index) => index === position || isReached()) < position;
+    return () => (exposure.isNested && wasLoadedBefore() ? asRepeated(exposure) : exposure);
   });
-  return () =>
-    noted.map(({ exposure, loads, place }) =>
-      exposure.isNested && loads.findIndex((isTrue, index) => index === place || isTrue()) < place
-        ? asRepeated(exposure)
-        : exposure,
-    );
+  return () => markers.map((mark) => mark());
 }
 
-const asRepeated = oncePerObject((one: Exposure): Exposure => ({ ...one, isRepeated: true }));
+const asRepeated = oncePerObject((exposure: Exposure): Exposure => ({
+  ...exposure,
+  isRepeated: true,
+}));
 
 /** Whether an import has a name that was not known when the play was loaded. */
 function hasLateName({ task, scope, node }: TaskStep): boolean {

@@ -1,4 +1,8 @@
-/** The files and roles that one iteration of an include leads to. */
+/**
+ * Finds the files of tasks or the roles that one iteration of an include or import leads to, for one host. If the name has
+ * a template that cannot be evaluated, as in `"{{ ansible_os_family }}.yml"`, each file or role that fits it is a
+ * candidate. What is missing, or cannot be listed, is returned as a gap.
+ */
 import { join, relative, sep } from 'node:path';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Entry } from '../../../formats/yaml/node.js';
@@ -18,11 +22,13 @@ import type { TaskStep } from '../trace.js';
 
 /** A file of tasks, or a role with the arguments that this host gives it. */
 export interface Target {
+  /** Equal for targets that run the same files. */
   readonly key: string;
   readonly path?: string;
   readonly use?: RoleUse;
 }
 
+/** Where one iteration leads. */
 export interface Choice {
   readonly iteration: Iteration;
   readonly targets: readonly Target[];
@@ -37,6 +43,7 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
   const { files } = step.run.interpreter.project;
   const name = nameOfFile(step.task);
   const { paths, isKnown, gap } = findNamed(step, variables, name);
+  // A name such as `{{ hook }}` fits every file.
   const isWild = !isKnown && gap !== undefined && !hasFixedText(toPattern(name));
   const targets = paths
     .filter((path) => (isKnown || /\.ya?ml$/.test(path)) && files.system.kindOf(path) === 'file')
@@ -50,8 +57,8 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
 }
 
 /**
- * Whether a candidate would come to the same open name again, as in a role that offers a hook in each of its files.
- * Such candidates would multiply each other, so the gap of the name stands for them.
+ * Whether a candidate would come to the same unknown name again, as in a role that offers a hook in each of its files.
+ * Such candidates would multiply each other, so they are left out, and the gap of the name stands for them.
  */
 function leadsBack({ use, run }: TaskStep, path: string, name: string): boolean {
   const isMain = use !== undefined && path === join(use.role.path, 'tasks', 'main.yml');
@@ -64,7 +71,8 @@ function leadsBack({ use, run }: TaskStep, path: string, name: string): boolean 
 function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteration'> {
   const { task, node, run } = step;
   const gaps: Gap[] = [];
-  const others = task.args.entries.map((entry) => {
+  // First evaluate `tasks_from`, `vars_from` and the like.
+  const args = task.args.entries.map((entry) => {
     const written = entry.key.endsWith('_from') ? (textOf(entry.value) ?? '') : '';
     if (!isTemplated(written)) return entry;
     const { text, reach } = resolveOne(variables, written, entry.value);
@@ -76,17 +84,16 @@ function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteratio
   const written = textOf(given) ?? '';
   const names = resolveName(variables, written, given ?? node);
   const targets = names.flatMap(({ text, reach }) => {
-    const entries = others.map((entry) => (entry.value === given ? withText(entry, text) : entry));
+    const entries = args.map((entry) => (entry.value === given ? withText(entry, text) : entry));
     const results = readTargets(step, entries);
     const message = `the role \`${written}\` has a name that only a run decides`;
-    const isOpen =
-      reach === 'open' || (reach === 'fitting' && !results.some((one) => 'key' in one));
-    if (isOpen)
+    const fitting = results.filter((result) => 'key' in result);
+    if (reach === 'open' || (reach === 'fitting' && fitting.length === 0))
       gaps.push(run.interpreter.project.files.noteRole('templated', written, node, message));
     else for (const result of results) if ('message' in result) gaps.push(result);
-    return results.filter((result) => 'key' in result);
+    return fitting;
   });
-  const from = textOf(others.find(({ key }) => key === 'tasks_from')?.value) ?? '';
+  const from = textOf(args.find(({ key }) => key === 'tasks_from')?.value) ?? '';
   return {
     targets,
     gaps,
@@ -98,7 +105,9 @@ function withText(entry: Entry, text: string): Entry {
   return text === textOf(entry.value) ? entry : { ...entry, value: textAt(entry.value, text) };
 }
 
-/** A task that runs again with the same arguments gets the same targets. */
+/**
+ * The roles that the task names with these arguments, or the gap of a missing one. Equal arguments give the same objects.
+ */
 function readTargets(step: TaskStep, entries: readonly Entry[]): readonly (Target | Gap)[] {
   const { task, run, scope } = step;
   const { project, keep, sharing } = run.interpreter;

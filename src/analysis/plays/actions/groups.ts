@@ -1,4 +1,9 @@
-/** `group_by` and `add_host`, which put hosts into groups. `add_host` runs once, and also sets variables. */
+/**
+ * `group_by` and `add_host`. Each records a write that says which groups a host *joins*:
+ *
+ *     - group_by: {key: "os_{{ os }}", parents: [linux]}    # the host that runs it joins
+ *     - add_host: {name: db9, groups: [db], port: 5432}     # runs once; `db9` joins, and gets `port`
+ */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
@@ -19,8 +24,7 @@ import type { ByHost } from '../by-host.js';
 import { noteComputedArguments } from '../computed-names.js';
 import { hasFlag, ownDoubt, withDoubt } from '../conditions.js';
 import type { Join } from '../joins.js';
-import { findDoubtsIn, listIterations, withItem } from '../loops.js';
-import { variablesAt } from '../read.js';
+import { findDoubtsIn, mapIterations } from '../loops.js';
 import type { Effect, JoinWrite, TaskStep } from '../trace.js';
 import { countWrite, listArriving, runOnce, shareEffects, type Effects } from '../writes.js';
 import type { PlayLayer } from '../written-layers.js';
@@ -29,20 +33,21 @@ import { assign, guessLayer, toLayer } from './set-fact.js';
 export function groupBy(step: TaskStep): void {
   const { sharing, hosts } = step.run.interpreter;
   const isForFirstHost = hasFlag(step, 'run_once');
-  const own = forEachIteration(step, (variables) => {
+  const joinsOf = forEachIteration(step, (variables) => {
     const parents = resolveArguments(step, variables, ['parents']);
-    const named = parents.filter(({ isCertain }) => isCertain);
-    const others = parents.filter(({ isCertain }) => !isCertain);
-    const isCertain = others.length === 0 && !isForFirstHost;
+    const certainParents = parents.filter(({ isCertain }) => isCertain);
+    // The host may get into any group that an uncertain parent can be, so each is a join of its own.
+    const possibleParents = parents.filter(({ isCertain }) => !isCertain);
+    const isCertain = possibleParents.length === 0 && !isForFirstHost;
     return [
       ...resolveArguments(step, variables, ['key']).map((key) =>
-        toJoin(step, { ...key, isCertain: key.isCertain && isCertain }, named),
+        toJoin(step, { ...key, isCertain: key.isCertain && isCertain }, certainParents),
       ),
-      ...others.map((name) => toJoin(step, name)),
+      ...possibleParents.map((name) => toJoin(step, name)),
     ];
   });
   const all = sharing.once(() => [
-    ...new Set([...new Set(listArriving(step).map(own))].flat().map(({ change }) => change)),
+    ...new Set([...new Set(listArriving(step).map(joinsOf))].flat().map(({ change }) => change)),
   ]);
   const hasParents = nodeAt(step.task.args, 'parents') !== undefined;
   const listLinks = sharing.once(() => all().filter(({ parents }) => parents.length > 0));
@@ -51,16 +56,18 @@ export function groupBy(step: TaskStep): void {
   );
   // A group that gets a parent brings the hosts along that it has in the inventory.
   const withMembers: Effects<Join> = (host) => [
-    ...own(host),
+    ...joinsOf(host),
     ...listInventoryLinks()
-      .filter(({ group = '' }) => sharing.ask((one) => hosts.listGroups(one).includes(group), host))
+      .filter(({ group = '' }) =>
+        sharing.ask((name) => hosts.listGroups(name).includes(group), host),
+      )
       .map((change) => ({ change, doubts: [ownDoubt] })),
   ];
   const written = readCreated(step.play, step.task);
   const guesses = written.map(asGuess);
   appendJoins({
     step,
-    effects: hasParents ? sharing.share(withMembers) : own,
+    effects: hasParents ? sharing.share(withMembers) : joinsOf,
     listLinks: hasParents ? listLinks : undefined,
     guesses: () => guesses,
     isShared: false,
@@ -98,12 +105,13 @@ export function addHost(step: TaskStep): void {
       );
     }),
   );
+  // Of the additions, a host gets the joins or the variables of those that may name it.
   const select = <Change>(list: (addition: Addition) => readonly Change[]): Effects<Change> =>
     sharing.share((host) => {
       const find = finderIn(additions(host));
       return sharing.ask(find, host).flatMap(({ change, doubts }) =>
-        list(change).map((one) => ({
-          change: one,
+        list(change).map((part) => ({
+          change: part,
           doubts: change.name.isCertain ? doubts : withDoubt(doubts),
         })),
       );
@@ -119,31 +127,32 @@ export function addHost(step: TaskStep): void {
     (host) =>
       sharing.ask(mayName, host) ? changes : [];
   const groups = written.filter(({ kind }) => kind === 'group').map(asGuess);
-  const common = { step, isShared: true };
-  const listCreated = (): readonly Created[] => written;
   appendJoins({
-    ...common,
+    step,
+    isShared: true,
     effects: select(({ joins }) => joins),
     guesses: ifNamed(groups),
     written,
-    listCreated,
+    listCreated: () => written,
   });
   const guesses = ifNamed(entries.map((entry) => guessLayer(step, 'add_host', entry)));
   step.run.state.added.append(
-    countWrite({ ...common, effects: select(({ layers }) => layers), guesses }),
+    countWrite({ step, isShared: true, effects: select(({ layers }) => layers), guesses }),
     entries.map(({ key }) => key),
   );
 }
 
 const nothing: readonly Effect<Addition>[] = [];
 
-/** Returns a function that gives the additions which may name a host. */
+/**
+ * Returns a function that gives the additions which may name a host. Hosts with the same additions mostly get the same
+ * list.
+ */
 const finderIn = oncePerObject((all: readonly Effect<Addition>[]): Effects<Addition> => {
-  const open = all.filter(({ change }) => isTemplated(change.name.text));
-  const named = groupedBy(all, ({ change }) => change.name.text);
-  const patterns = open.map(({ change }) => toPattern(change.name.text));
+  const byName = groupedBy(all, ({ change }) => change.name.text);
+  const patterns = [...byName.keys()].filter(isTemplated).map(toPattern);
   return (host) => {
-    if (!patterns.some((pattern) => fitsPattern(pattern, host))) return named.get(host) ?? nothing;
+    if (!patterns.some((pattern) => fitsPattern(pattern, host))) return byName.get(host) ?? nothing;
     const fitting = all.filter(({ change }) => mayBe(change.name.text, host));
     return fitting.length === all.length ? all : fitting;
   };
@@ -155,28 +164,29 @@ function appendJoins(write: JoinWrite): void {
   run.state.joins.push(write);
 }
 
+/** Collects the changes of all iterations that may run for a host. */
 function forEachIteration<Change extends object>(
   step: TaskStep,
   list: (variables: Variables) => readonly Change[],
 ): Effects<Change> {
-  return shareEffects(step, (host) => {
-    const variables = variablesAt({ step, host });
-    return listIterations(step, variables).flatMap((iteration) => {
+  return shareEffects(step, (host) =>
+    mapIterations(step, host, (variables, iteration) => {
       const doubts = findDoubtsIn(step, host, iteration);
-      return doubts
-        ? list(withItem(variables, iteration)).map((change) => ({ change, doubts }))
-        : [];
-    });
-  });
+      return doubts ? list(variables).map((change) => ({ change, doubts })) : [];
+    }).flat(),
+  );
 }
 
-/** A name in an argument. It is not certain if it has a template, or is one of several. */
+/**
+ * The name of a host or group in an argument. It is not certain if it still has a template, or if a run chooses it among
+ * several.
+ */
 interface Argument extends Pick<ResolvedName, 'text'> {
   readonly isCertain: boolean;
   readonly isOneOfSeveral?: boolean;
 }
 
-/** Each argument may be a list. */
+/** The names in the arguments with these keys. Each argument may be a list. */
 function resolveArguments(
   step: TaskStep,
   variables: Variables,
@@ -197,10 +207,11 @@ function resolveArguments(
   return keys.flatMap((key) => itemsOf(nodeAt(step.task.args, key)).flatMap(resolve));
 }
 
+/** `groups: "web,db"` names two groups. */
 function splitGroups({ text, isOneOfSeveral }: Argument): readonly Argument[] {
-  return splitNames(text).map((one) => ({
-    text: one,
-    isCertain: isOneOfSeveral !== true && !isTemplated(one),
+  return splitNames(text).map((group) => ({
+    text: group,
+    isCertain: isOneOfSeveral !== true && !isTemplated(group),
   }));
 }
 
@@ -227,6 +238,7 @@ function toJoin(
   });
 }
 
+/** The join that a task may make, judged from its text alone. */
 function asGuess(created: Created): Join {
   const [[group, ...rest] = []] = created.patterns;
   const isNamed = group !== undefined && rest.length === 0 && !created.isOpen;

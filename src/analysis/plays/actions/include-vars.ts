@@ -1,4 +1,7 @@
-/** `include_vars`. It stores templates, which are evaluated where they are read. */
+/**
+ * `include_vars`. It finds the files that the task loads for each host, and records them as a write. A file is parsed, and
+ * its templates are evaluated, only where a later step reads one of its variables.
+ */
 import { once } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
@@ -13,16 +16,16 @@ import type { Variables } from '../../playbooks/variables.js';
 import { withDoubt } from '../conditions.js';
 import { decideNow } from '../decide-now.js';
 import { findInFolder, findNamed, noteOpenName } from '../find-files.js';
-import { findDoubtsIn, listIterations, withItem, type Iteration } from '../loops.js';
+import { findDoubtsIn, type Iteration, mapIterations } from '../loops.js';
 import { replacing } from '../ranks.js';
-import { variablesAt } from '../read.js';
 import type { Effect, TaskStep } from '../trace.js';
 import { toWrite } from '../writes.js';
-import type { PlayLayer, Stack } from '../written-layers.js';
+import { type PlayLayer, type Stack, plainLayer } from '../written-layers.js';
 
-/** What one iteration loads. Equal files give the same stack. */
+/** What one iteration of the task loads. Equal files give the same stack. */
 interface Load {
   readonly iteration: Iteration;
+  /** False if only a run decides which of the files are loaded, or how they are combined. */
   readonly isKnown: boolean;
   readonly loaded?: Stack | undefined;
   /** Stands for the files that the name may lead to, but that were not found. */
@@ -32,22 +35,19 @@ interface Load {
 /** The names in a file are not known before the file is, so its name is evaluated at once. */
 export function includeVars(step: TaskStep): void {
   const { state, interpreter } = step.run;
-  const loads = decideNow(step, {
-    decide(host) {
-      const variables = variablesAt({ step, host });
-      return listIterations(step, variables).map((iteration) =>
-        load(step, withItem(variables, iteration), iteration),
-      );
-    },
-    describe: ({ isKnown, loaded, unread }) =>
-      [
-        isKnown,
-        ...[loaded, unread].map((stack) => stack && interpreter.sharing.numberOf(stack)),
-      ].join(),
-  });
+  const describe = ({ isKnown, loaded, unread }: Load): string =>
+    [
+      isKnown,
+      ...[loaded, unread].map((stack) => stack && interpreter.sharing.numberOf(stack)),
+    ].join();
+  const loads = decideNow(
+    step,
+    (host) => mapIterations(step, host, (variables, iteration) => load(step, variables, iteration)),
+    describe,
+  );
   const all = [...loads.classes.keys()].flat();
   for (const part of ['loaded', 'unread'] as const) {
-    const stacks = [...new Set(all.flatMap((one) => one[part] ?? []))];
+    const stacks = [...new Set(all.flatMap((each) => each[part] ?? []))];
     if (stacks.length === 0) continue;
     const listEffects = (host: string): readonly Effect<Stack>[] =>
       loads.of(host).flatMap(({ iteration, isKnown, [part]: change }) => {
@@ -79,9 +79,11 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
   const { node, args } = step.task;
   const { layers, keep } = step.run.interpreter;
   const { paths, gap, ...located } = findFiles(step, variables, iteration);
-  const isKnown = located.isKnown && nodeAt(args, 'hash_behaviour') === undefined;
-  const toUnread = (one: Found['gap']): Stack | undefined =>
-    one && keep(one, kind, () => layers.stack([{ kind, from: node, condition: '', gap: one }]));
+  const hasOwnMerging = nodeAt(args, 'hash_behaviour') !== undefined;
+  const isKnown = located.isKnown && !hasOwnMerging;
+  const toUnread = (missed: Found['gap']): Stack | undefined =>
+    missed &&
+    keep(missed, kind, () => layers.stack([{ kind, from: node, condition: '', gap: missed }]));
   const files = keep(layers, `${isKnown} ${paths.join('\n')}`, (): Stack => {
     if (!isKnown) return layers.stackCandidates(kind, paths);
     const stack = layers.stack(paths.map((from) => ({ kind, from })));
@@ -96,12 +98,12 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
       loaded: paths.length > 0 ? files : undefined,
       unread: toUnread(gap),
     };
+  // With `name`, the task sets one variable, which holds all that the files set.
   const holder = resolveOne(variables, name, node);
   if (holder.reach !== 'known')
     return { iteration, isKnown, unread: toUnread(noteOpenName(step, name)) };
   const isFound = isKnown && paths.length > 0 && gap === undefined;
-  const holdsOneFile =
-    !isFound && gap === undefined && !nodeAt(args, 'dir') && !nodeAt(args, 'hash_behaviour');
+  const holdsOneFile = !isFound && gap === undefined && !nodeAt(args, 'dir') && !hasOwnMerging;
   const key = [kind, holder.text, isFound, holdsOneFile, ...paths].join('\n');
   const loaded = keep(node, key, (): Stack => {
     const list = once(() => [
@@ -116,7 +118,7 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
   return { iteration, isKnown, loaded };
 }
 
-/** The one variable that holds all that the files set. */
+/** The layer of the variable that `name` names. `files` is undefined if it is not known which files are loaded. */
 function toHolder(
   step: TaskStep,
   name: string,
@@ -125,12 +127,13 @@ function toHolder(
   const { node, run } = step;
   const isRead = files !== undefined && !files.some(({ isUnread }) => isUnread);
   const vars = mapAt(node, [[name, isRead ? joinMaps(step, files) : undecidedAt(node)]]);
-  const { combines } = run.interpreter.layers;
-  const layer = { kind, name: undefined, order: undefined, combines, vars } as const;
+  const layer = { ...plainLayer(kind, vars), combines: run.interpreter.layers.combines };
   return isRead ? layer : { ...layer, condition: '', result: unknownValue('input', node) };
 }
 
 function joinMaps({ node }: TaskStep, layers: readonly PlayLayer[]): MapNode {
-  const entries = new Map(layers.flatMap(({ vars }) => vars.entries.map((one) => [one.key, one])));
+  const entries = new Map(
+    layers.flatMap(({ vars }) => vars.entries.map((entry) => [entry.key, entry])),
+  );
   return { ...(layers[0]?.vars ?? mapAt(node, [])), entries: [...entries.values()] };
 }

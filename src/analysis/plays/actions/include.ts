@@ -1,8 +1,15 @@
-/** `include_tasks`, `include_role` and their imports. The hosts split only here, where their names or loops differ. */
+/**
+ * `include_tasks`, `include_role` and their imports. The name and the loop are evaluated for each host, and each file or
+ * role that results is entered once for all hosts that name it. With Debian and Red Hat hosts, this task has two
+ * *branches*:
+ *
+ *     - include_tasks: "{{ os }}.yml"
+ *
+ * If only a run knows the name, each file that fits it is entered as a *guess*.
+ */
 import { itemAt, addIfNew } from '../../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
-import type { MapNode } from '../../../formats/yaml/node.js';
 import { keyOfOrigin } from '../../playbooks/describe-read.js';
 import { mapsOf } from '../../playbooks/fields.js';
 import { isTemplated, hasFixedText, toPattern } from '../../jinja/name-pattern.js';
@@ -19,24 +26,27 @@ import {
 import { unknownValue } from '../../playbooks/value.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import {
-  findEntryDoubts,
   hasFlag,
   keyOfDoubts,
   ownDoubt,
   withCondition,
   withDoubt,
   withKeywords,
+  mayReach,
+  noteGap,
 } from '../conditions.js';
 import { decideNow, forAllHosts, runStretch, type Decided } from '../decide-now.js';
 import { noteOpenName } from '../find-files.js';
 import { noHost } from '../hosts.js';
-import { findDoubtsIn, listIterations, withItem, listLoopNames, type Iteration } from '../loops.js';
-import { variablesAt } from '../read.js';
+import { findDoubtsIn, listLoopNames, type Iteration, mapIterations } from '../loops.js';
 import { withRecipe } from '../recipes.js';
 import { isSelected } from '../tags.js';
 import type { Doubts, Scope, Stretch, TaskStep, Walker } from '../trace.js';
 import { exposeTarget } from './expose.js';
 import { findTargets, type Choice, type Target } from './find-targets.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { keyOfRoles } from '../role-scope.js';
+import { listVarsOf } from '../written-layers.js';
 
 export function include(step: TaskStep, walker: Walker): void {
   const isImport = step.task.action.startsWith('import');
@@ -44,6 +54,7 @@ export function include(step: TaskStep, walker: Walker): void {
   noteGaps(step, choices, isImport);
   for (const branches of listBranches(choices)) {
     const [first] = branches;
+    // An import with a known name is no condition: its tasks only inherit its keywords.
     if (isImport && first?.isGuess === false && branches.length === 1) {
       enter(step, walker, withKeywords(step.scope, step.node), { target: first.target, items: [] });
       continue;
@@ -64,26 +75,21 @@ export function include(step: TaskStep, walker: Walker): void {
   }
 }
 
-/** A task without a template or loop leads all hosts to the same place, wherever its roles are entered. */
+/**
+ * Finds where the task leads each host. One without a template or loop is resolved once for each chain of roles around it.
+ */
 function choose(step: TaskStep, isImport: boolean): Decided<Choice> {
-  const { task, run, scope, play, use, parents } = step;
-  const decide = (host: string): readonly Choice[] => {
-    const variables = variablesAt({ step, host: isImport ? noHost : host });
-    return listIterations(step, variables).map((iteration) =>
-      findTargets(step, withItem(variables, iteration), iteration),
+  const { task, run, scope, play } = step;
+  const decide = (host: string): readonly Choice[] =>
+    mapIterations(step, isImport ? noHost : host, (variables, iteration) =>
+      findTargets(step, variables, iteration),
     );
-  };
-  if (!isFixed(task))
-    return decideNow(step, {
-      decide,
-      describe: ({ targets, isKnown, gaps }) =>
-        [isKnown, ...targets.map(({ key }) => key), ...gaps.map(({ name }) => name)].join('\n'),
-    });
+  const describe = ({ targets, isKnown, gaps }: Choice): string =>
+    [isKnown, ...targets.map(({ key }) => key), ...gaps.map(({ name }) => name)].join('\n');
+  if (!isFixed(task)) return decideNow(step, decide, describe);
   const { keep, sharing } = run.interpreter;
-  const places = [scope.search, play.folder].map(sharing.numberOf);
-  return keep(task, [...places, ...[use, ...parents].map((one) => one?.role.path)].join(), () =>
-    forAllHosts(decide(noHost)),
-  );
+  const key = [...[scope.search, play.folder].map(sharing.numberOf), keyOfRoles(step)].join();
+  return keep(task, key, () => forAllHosts(decide(noHost)));
 }
 
 /** Whether a task names the same file or role for every host. */
@@ -97,11 +103,12 @@ const isFixed = oncePerObject(
 /** One file or role in one iteration, and the hosts that take it. */
 interface Branch {
   readonly target: Target;
-  /** For each list of choices that has it, the choice. */
+  /** Each host has a list with one choice for each iteration. This maps the lists that lead here to the choice that does. */
   readonly choices: Map<readonly Choice[], Choice>;
+  /** True if the loop is not known, so that a host may enter it any number of times. */
   readonly repeats: boolean;
   /** Undefined if all hosts of the step take it. */
-  hosts: Set<string> | undefined;
+  hosts?: Set<string>;
   isGuess: boolean;
 }
 
@@ -122,7 +129,6 @@ const listBranches = oncePerObject(
             target,
             choices: new Map(),
             repeats,
-            hosts: undefined,
             isGuess: false,
           })).choices.set(list, choice);
       }
@@ -135,7 +141,7 @@ const listBranches = oncePerObject(
           const lists = [...branch.choices.keys()];
           if (lists.length < classes.size)
             branch.hosts = new Set(lists.flatMap((list) => classes.get(list) ?? []));
-          branch.isGuess ||= [...branch.choices.values()].some(isCandidate);
+          branch.isGuess = [...branch.choices.values()].some(isCandidate);
         }
         return branches;
       });
@@ -148,18 +154,17 @@ function isCandidate({ isKnown, iteration }: Choice): boolean {
 
 /** In older versions, such as 2.18, all hosts that include a role get the `tasks_from` and `vars_from` of one of them. */
 function shareFromFiles(branches: readonly Branch[]): void {
-  const byRole = new Map<string, Branch[]>();
-  for (const branch of branches)
-    if (branch.target.use !== undefined)
-      memo(byRole, branch.target.use.role.path, () => []).push(branch);
-  for (const same of byRole.values()) {
-    const all = same.length < 2 ? [] : same.flatMap(({ choices }) => [...choices]);
+  for (const ofRole of groupedBy(branches, ({ target }) => target.use?.role.path).values()) {
+    const all = ofRole.length < 2 ? [] : ofRole.flatMap(({ choices }) => [...choices]);
     for (const [list, choice] of all)
-      for (const { choices } of same) choices.set(list, { ...choice, isKnown: false });
+      for (const { choices } of ofRole) choices.set(list, { ...choice, isKnown: false });
   }
 }
 
-/** The scope behind the condition that a host takes this branch. The `when` of an include is judged once. */
+/**
+ * The scope inside a branch, with the condition that a host takes it. Unlike that of an import, the `when` of an include
+ * is judged only here.
+ */
 function withEntry(
   step: TaskStep,
   { of }: Decided<Choice>,
@@ -176,23 +181,22 @@ function withEntry(
     const choice = branch.choices.get(of(host));
     const doubts = choice && findDoubtsIn(step, host, choice.iteration);
     if (choice === undefined || doubts === undefined) return undefined;
-    const others = doubts.filter((doubt) => doubt !== ownDoubt);
-    const isOpen = others.length < doubts.length || !choice.isKnown || isForFirstHost;
-    return isOpen ? withDoubt(others, itemAt(scope.conditions, -1)) : others;
+    // A doubt about the task itself becomes one about the new condition, which the steps inside take as true.
+    const inherited = doubts.filter((doubt) => doubt !== ownDoubt);
+    const isOpen = inherited.length < doubts.length || !choice.isKnown || isForFirstHost;
+    return isOpen ? withDoubt(inherited, itemAt(scope.conditions, -1)) : inherited;
   }, keyOfDoubts);
-  const isGuess = [...branch.choices.values()].every(({ isKnown }) => !isKnown);
+
+  const choices = [...branch.choices.values()];
+  const isGuess = choices.every(({ isKnown }) => !isKnown);
   const isWild =
+    isGuess &&
     includesTasks(step.task) &&
     !hasFixedText(toPattern(nameOfFile(step.task))) &&
-    [...branch.choices.values()].every(({ isKnown, gaps }) => !isKnown && gaps.length > 0);
-  const isForAll =
-    !isForFirstHost &&
-    !branch.isGuess &&
-    !branch.repeats &&
-    branch.hosts === undefined &&
-    nodeAt(step.node, 'when') === undefined &&
-    !isOptional(step.node) &&
-    isSelected(step) === 'yes';
+    choices.every(({ gaps }) => gaps.length > 0);
+  const isSameForAll = !branch.isGuess && !branch.repeats && branch.hosts === undefined;
+  const maySkip = nodeAt(step.node, 'when') !== undefined || isOptional(step.node);
+  const isForAll = isSameForAll && !isForFirstHost && !maySkip && isSelected(step) === 'yes';
   const isOnlyWay = (host: string): boolean => {
     const choice = branch.choices.get(of(host));
     return choice?.isKnown === true && !choice.iteration.isGuess && !isForFirstHost;
@@ -208,16 +212,22 @@ function withEntry(
   return { ...scope, hosts: branch.hosts ?? scope.hosts };
 }
 
-/** Guesses within a guess would multiply. Each candidate is entered once, and a gap stands for the other times. */
+/**
+ * Whether a guess was already entered below the same unknown name. Nested guesses would multiply, so it is then recorded
+ * as a gap instead.
+ */
 function isGuessedAgain(step: TaskStep, { guessed, conditions }: Scope, branch: Branch): boolean {
   const { key } = branch.target;
   if (!branch.isGuess || guessed === undefined || addIfNew(guessed, key)) return false;
-  const gap = noteOpenName(step, nameOfFile(step.task) || key);
-  const enters = conditions.at(-1)?.enters;
-  if (gap) step.run.gaps.push({ gap, step, isMetBy: (host) => enters?.(host) !== undefined });
+  noteGap(
+    step,
+    noteOpenName(step, nameOfFile(step.task) || key),
+    (host) => itemAt(conditions, -1).enters?.(host) !== undefined,
+  );
   return true;
 }
 
+/** Adds the variables and keywords that the task gives to what it includes, and walks through that. */
 function enter(
   step: TaskStep,
   walker: Walker,
@@ -229,18 +239,18 @@ function enter(
   const isIncluded = task.action.startsWith('include');
   const [applied] = mapsOf(nodeAt(task.args, 'apply'));
   const role = use?.role.name;
-  const toSources = (kind: VarsSource['kind'], maps: readonly MapNode[]): VarsSource[] =>
-    maps.map((from) => ({ kind: role === undefined ? 'task vars' : kind, role, from }));
+  const kindOfVars = use ? 'role_entry_vars' : 'task vars';
+  const kindOfParams = use ? 'role_params' : 'task vars';
   const scope: Scope = {
     ...(applied ? withKeywords(outer, applied) : outer),
     vars: [
       ...outer.vars,
-      ...toSources('role_entry_vars', task.vars),
-      ...mapsOf(nodeAt(applied, 'vars')).map((from): VarsSource => ({ kind: 'task vars', from })),
+      ...task.vars.map((from): VarsSource => ({ kind: kindOfVars, role, from })),
+      ...listVarsOf(applied, 'task vars'),
     ],
     params: [
       ...outer.params,
-      ...toSources('role_params', isIncluded ? mapsOf(nodeAt(task.node, 'vars')) : []),
+      ...(isIncluded ? listVarsOf(task.node, kindOfParams, role) : []),
       ...items,
       ...(use && step.use ? parameters(step.use) : []),
     ],
@@ -251,7 +261,9 @@ function enter(
   else if (path !== undefined) walker.enterFile(step, scope, path);
 }
 
-/** The variables of the loop. They depend on the host only if its hosts have different items. */
+/**
+ * The variables of the loop, such as `item`. They depend on the host only if the hosts of the branch have different items.
+ */
 function listItems(step: TaskStep, { of }: Decided<Choice>, { choices }: Branch): Scope['params'] {
   return listLoopNames(step.task).flatMap((name): Scope['params'] => {
     const toSource = (choice: Choice | undefined): VarsSource | undefined =>
@@ -263,6 +275,7 @@ function listItems(step: TaskStep, { of }: Decided<Choice>, { choices }: Branch)
   });
 }
 
+/** One variable of the loop as a source of variables. Equal items give the same object, so that their hosts stay alike. */
 function toItemSource(
   step: TaskStep,
   { vars, index, anyItem }: Iteration,
@@ -273,9 +286,10 @@ function toItemSource(
   if (vars === undefined || node === undefined) return undefined;
   const source = { kind: 'loop_var', from: mapAt(vars, [[name, node]]) } as const;
   const key = `item ${name} ${keyOfValue(node)} ${keyOfOrigin(node)}`;
-  const isOpen = node.kind === 'unknown' || containsTemplate(node);
-  if (!isOpen && !(takesVisible && hasUnknownPart(node))) return keep(step.node, key, () => source);
-  const unknown = { ...unknownValue('input', vars), parts: isOpen ? undefined : node };
+  const isUnknown = node.kind === 'unknown' || containsTemplate(node);
+  if (!isUnknown && !(takesVisible && hasUnknownPart(node)))
+    return keep(step.node, key, () => source);
+  const unknown = { ...unknownValue('input', vars), parts: isUnknown ? undefined : node };
   return keep(takesVisible ? step : step.node, `${key} ${takesVisible && index}`, () => ({
     ...source,
     condition: 'only there',
@@ -283,15 +297,17 @@ function toItemSource(
   }));
 }
 
-/** Ansible cannot load a play without its imports, whatever their conditions are. */
+/**
+ * Records the targets that cannot be found. A missing import affects a host whatever its `when` is, since Ansible cannot
+ * load the play.
+ */
 function noteGaps(step: TaskStep, { classes, of }: Decided<Choice>, isImport: boolean): void {
   for (const gap of new Set([...classes.keys()].flat().flatMap(({ gaps }) => gaps))) {
     const meets = (host: string, { gaps, iteration }: Choice): boolean =>
       gaps.includes(gap) && (isImport || findDoubtsIn(step, host, iteration) !== undefined);
     const isMetBy = step.run.interpreter.sharing.share(
-      (host) =>
-        findEntryDoubts(step, host) !== undefined && of(host).some((choice) => meets(host, choice)),
+      (host) => mayReach(step, host) && of(host).some((choice) => meets(host, choice)),
     );
-    step.run.gaps.push({ gap, step, isMetBy });
+    noteGap(step, gap, isMetBy);
   }
 }

@@ -1,12 +1,13 @@
-/** `meta`, which runs the handlers, or ends a play or role. */
+/** `meta`, which runs the handlers, or ends a play or role for some hosts. */
 import { isSelected } from '../tags.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { textOf } from '../../playbooks/fields.js';
 import { isTemplated } from '../../jinja/name-pattern.js';
-import { lowest, negate, type Verdict } from '../../playbooks/value.js';
+import type { Verdict } from '../../playbooks/value.js';
 import { findDoubts, toVerdict } from '../conditions.js';
 import type { TaskStep, Walker } from '../trace.js';
 import { listArriving, isOutOfStep } from '../writes.js';
+import { commonVerdict, holdsForAny } from '../verdicts.js';
 
 export function meta(step: TaskStep, walker: Walker): void {
   const { run, task, hasEnded: before } = step;
@@ -18,14 +19,14 @@ export function meta(step: TaskStep, walker: Walker): void {
   const { share, once } = run.interpreter.sharing;
   // One host can end the play for all.
   const endsAll = once((): Verdict => {
-    const [only = 'no', other] = new Set(
+    const verdict = commonVerdict(
       listArriving(step).map((host) => toVerdict(findDoubts(step, host))),
     );
     const isExact = run.interpreter.takesVisible && !isTemplated(word) && !isOutOfStep(step);
-    return other === undefined && (isExact || only === 'no') ? only : 'may';
+    return isExact || verdict === 'no' ? verdict : 'may';
   });
   run.hasEnded = share((host) => {
     const ends = word === 'end_host' ? toVerdict(findDoubts(step, host)) : endsAll();
-    return negate(lowest(negate(before?.(host) ?? 'no'), negate(ends)));
+    return holdsForAny([before?.(host) ?? 'no', ends]);
   });
 }

@@ -1,4 +1,7 @@
-/** `set_fact` and `register`. Their templates are evaluated at the task, so what they leave is a result. */
+/**
+ * `set_fact` and `register`. Each records a write, which gives the variables that the task sets for a host, as layers. The
+ * templates of `set_fact` are evaluated with the variables at the task, so later steps see their results.
+ */
 import { isSelected } from '../tags.js';
 import { spanOf } from '../../../base/source/source.js';
 import type { Entry, Node } from '../../../formats/yaml/node.js';
@@ -28,7 +31,7 @@ import { variablesAt } from '../read.js';
 import { withRecipe } from '../recipes.js';
 import type { Condition, Effect, TaskStep } from '../trace.js';
 import { toWrite } from '../writes.js';
-import type { PlayLayer } from '../written-layers.js';
+import { type PlayLayer, plainLayer } from '../written-layers.js';
 
 export function setFact(step: TaskStep): void {
   noteComputedArguments(step);
@@ -51,7 +54,7 @@ function setFacts(step: TaskStep, entries: readonly Entry[]): void {
   );
 }
 
-/** Even a task that `when` skips has a result, but not one that the tags leave out. */
+/** A registered result is always unknown. Even a task that `when` skips has one, but not a task that the tags leave out. */
 export function register(step: TaskStep): void {
   for (const { name, span } of listRegistered(step.task.node)) {
     if (isSelected(step) === 'no') return;
@@ -66,16 +69,20 @@ export function register(step: TaskStep): void {
   }
 }
 
+/** One argument of `set_fact` or `add_host`, evaluated for a host. */
 interface Assignment {
   readonly entry: Entry;
-  /** A template, if it is not known. */
+  /** The name of the variable. It is still a template if only a run knows it. */
   readonly name: string;
   readonly value: Value;
 }
 
 type Fact = Assignment & { readonly doubts: readonly Condition[] };
 
-/** The iterations run in order, and each sees what the earlier ones have set, even if a parameter outranks facts. */
+/**
+ * What the task sets for a host after all iterations of its loop. Each iteration sees what the earlier ones have set, even
+ * if a parameter outranks facts.
+ */
 function assignAll(
   step: TaskStep,
   host: string,
@@ -94,10 +101,13 @@ function assignAll(
     const readItem = overlayOf(iteration);
     const overlay = (name: string): Value | undefined => {
       const mayBeSet = (key: string): boolean => mayBe(key, name);
-      const isOpen = iteration.anyItem
+      // The value is unknown if an unknown number of iterations, or one with an unknown name, may have set it.
+      const mayHaveChanged = iteration.anyItem
         ? entries.some(({ key }) => mayBeSet(key))
         : [...facts.keys()].some((key) => isTemplated(key) && mayBeSet(key));
-      return readItem?.(name) ?? (isOpen ? unknownValue('order', step.node) : readEarlier(name));
+      return (
+        readItem?.(name) ?? (mayHaveChanged ? unknownValue('order', step.node) : readEarlier(name))
+      );
     };
     const doubts = findDoubtsIn(step, host, iteration, overlay);
     if (doubts === undefined) continue;
@@ -114,7 +124,10 @@ function assignAll(
   }));
 }
 
-/** What a loop builds from items in a random order has that order too. */
+/**
+ * If the order of the items differs between runs, so may the value that a loop builds from them. This passes on the notes
+ * that say so.
+ */
 function inOrderOf({ orderNotes = [] }: Iteration, assignment: Assignment): Assignment {
   const node =
     orderNotes.length > 0 && !isTemplated(assignment.entry.key)
@@ -126,6 +139,7 @@ function inOrderOf({ orderNotes = [] }: Iteration, assignment: Assignment): Assi
   return { ...assignment, value: knownValue(withOwnOrigin(node, { ...origin, notes })) };
 }
 
+/** The fact after one more iteration. Unless that runs whenever the earlier one has, the variable may have either value. */
 function replace(earlier: Fact | undefined, next: Assignment, doubts: readonly Condition[]): Fact {
   const fact = { ...next, doubts: isTemplated(next.name) ? withDoubt(doubts) : doubts };
   const isImplied = (doubt: Condition): boolean =>
@@ -160,7 +174,7 @@ function hideUnlogged(step: TaskStep, value: Value): Value {
 
 type Kind = 'set_fact' | 'register' | 'add_host';
 
-/** What an entry sets if nothing is evaluated. */
+/** What an argument sets, without evaluating it: its value if it is a literal, and otherwise an unknown one. */
 export function guessLayer(step: TaskStep, kind: Kind, entry: Entry): PlayLayer {
   const isPlain = !isTemplated(entry.key) && !containsTemplate(entry.value);
   const value = isPlain
@@ -169,7 +183,10 @@ export function guessLayer(step: TaskStep, kind: Kind, entry: Entry): PlayLayer 
   return toLayer(step, kind, { entry, name: entry.key, value });
 }
 
-/** Equal assignments give the same layer. One whose value is not known shows what is written, as possible. */
+/**
+ * The layer of an assignment; equal assignments give the same object. If the value is not known, the layer has the written
+ * one, and counts as only possible.
+ */
 export function toLayer(step: TaskStep, kind: Kind, { entry, name, value }: Assignment): PlayLayer {
   const { keep, layers, sharing } = step.run.interpreter;
   const node = nodeOf(value);
@@ -177,7 +194,8 @@ export function toLayer(step: TaskStep, kind: Kind, { entry, name, value }: Assi
     node === undefined && kind === 'set_fact' && !isTemplated(name) && isRepeatable(step);
   const origin = keyOfOrigin(value.kind === 'unknown' ? value.parts : node);
   const isUnlogged = hasFlag(step, 'no_log');
-  const key = `${name} ${isUnlogged} ${hasRecipe && sharing.numberOf(step)}\n${node === entry.value ? '' : keyOf(value) + origin}`;
+  const valueKey = node === entry.value ? '' : keyOf(value) + origin;
+  const key = `${name} ${isUnlogged} ${hasRecipe && sharing.numberOf(step)}\n${valueKey}`;
   const result = hasRecipe ? withRecipe(value, { kind: 'fact', step, node: entry.value }) : value;
   return keep(entry, key, (): PlayLayer => {
     const toMap = (shown: Node): PlayLayer['vars'] => ({
@@ -186,14 +204,17 @@ export function toLayer(step: TaskStep, kind: Kind, { entry, name, value }: Assi
     });
     const given = isUnlogged ? asUnlogged(entry.value) : entry.value;
     const written = toMap(isTemplated(name) ? undecidedAt(entry.value) : given);
-    const layer = { kind, name: undefined, order: undefined, combines: layers.combines, written };
+    const layer = { ...plainLayer(kind, written), combines: layers.combines, written };
     return node === undefined
-      ? { ...layer, vars: written, condition: '', result, hidesLower: true }
+      ? { ...layer, condition: '', result, hidesLower: true }
       : { ...layer, vars: node === entry.value ? written : toMap(node) };
   });
 }
 
-/** Whether a reader with holes gets the value by evaluating the task once for its own host. */
+/**
+ * Whether evaluating the argument again, once and for the host that reads it, gives the value. The renderer does that to
+ * show its known parts.
+ */
 function isRepeatable(step: TaskStep): boolean {
   return (
     step.run.interpreter.takesVisible &&
