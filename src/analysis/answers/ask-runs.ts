@@ -5,9 +5,8 @@
 import { listHostRuns } from '../traces/host-runs.js';
 import type { Subject } from './ask-variable.js';
 import type { HostRuns } from '../answer-model/model.js';
-import { openPlaysOf } from '../traces/named-plays.js';
+import { withPlays } from '../traces/named-plays.js';
 
 export function askRuns(subject: Subject, host: string): Promise<HostRuns> {
-  const plays = openPlaysOf(subject);
-  return plays.withDecrypted(subject.play.openKeyring, () => listHostRuns(plays, host));
+  return withPlays(subject, (plays) => listHostRuns(plays, host));
 }

@@ -5,11 +5,10 @@
  * Loads late: only a question about plays or templates needs it.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
-import type { Node } from '../../formats/yaml/node.js';
+import { memo } from '../../base/data/memo.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { asAgreeing } from '../traces/agreeing-plays.js';
-import { type Subject, openPlaysOf } from '../traces/named-plays.js';
+import { type Subject, openPlaysOf, withPlays } from '../traces/named-plays.js';
 import type { Plays } from '../traces/open-plays.js';
 import { withTasks, type TaskOpener, type Task } from '../traces/with-tasks.js';
 import { lookAtReaders } from './at-readers.js';
@@ -42,21 +41,21 @@ export async function askVariable(
   keys: Keys,
   question: Question,
 ): Promise<readonly Answer[]> {
-  const { shown, play } = subject;
+  const { shown } = subject;
   const { at, evaluates = false } = question;
-  const plays = once(() => openPlaysOf(subject));
-  const look = (): readonly Look[] =>
-    at === 'inventory' ? lookInInventory(shown, keys) : lookInPlays(plays(), shown, keys, at);
-  const looks = at === 'inventory' ? look() : await plays().withDecrypted(play.openKeyring, look);
+  const looks =
+    at === 'inventory'
+      ? lookInInventory(shown, keys)
+      : await withPlays(subject, (plays) => lookInPlays(plays, shown, keys, at));
   const isEvaluated = (seen: Look): boolean =>
     seen.origin.whole !== undefined &&
     (at !== 'readers' || seen.reads !== undefined) &&
     findTemplate(seen.origin.whole, keys, question) !== undefined;
-  if (!evaluates || !looks.some(isEvaluated)) return toAnswers(looks, () => undefined);
+  if (!evaluates || !looks.some(isEvaluated)) return toAnswers(looks);
   const options = { ...question, skipsPlays: at !== 'starts' };
   return await withTasks(subject, options, (_listTasks, opener) => {
     // To decrypt what a template reads, the plays are followed again.
-    const current = at === 'starts' ? look() : looks;
+    const current = at === 'starts' ? lookInPlays(openPlaysOf(subject), shown, keys, at) : looks;
     const chosen = new Set(limitEvaluations(current.filter(isEvaluated), at));
     const evaluate = createEvaluation(opener, keys, question);
     return toAnswers(current, (seen) => (chosen.has(seen) ? evaluate(seen) : undefined));
@@ -123,7 +122,7 @@ function createEvaluation(
   question: Question,
 ): (look: Look) => Result | undefined {
   const openInPlay = question.at === 'starts' ? opener.atStart : opener.atStep;
-  const templateOf = oncePerObject((whole: Node) => findTemplate(whole, keys, question));
+
   return ({ step, host, isInHostvars, origin: { whole } }) => {
     const openTask = (): Task => {
       const task = step ? openInPlay(step, host) : opener.inInventory(host);
@@ -132,7 +131,7 @@ function createEvaluation(
         : task;
     };
     if (whole === undefined) return evaluateUnset(openTask, keys, question);
-    const template = templateOf(whole);
+    const template = findTemplate(whole, keys, question);
     return template && evaluateTemplate(openTask(), template, question);
   };
 }
@@ -140,14 +139,15 @@ function createEvaluation(
 /** Hosts that see the same in one place share an answer. */
 export function toAnswers(
   looks: readonly Look[],
-  resultOf: (look: Look) => Result | undefined,
+  resultOf?: (look: Look) => Result | undefined,
 ): readonly Answer[] {
   const numbers = new Map<unknown, number>();
   const answers = new Map<string, Answer & { readonly hosts: string[] }>();
   for (const look of looks) {
     const { place, origin, uncertainty, reads = [], isUsed = true } = look;
-    const result = resultOf(look);
+    const result = resultOf?.(look);
     const ofResult = [result?.value, result?.obstacles[0]?.message, ...(result?.notes ?? [])];
+    // Equal parts are the same objects, so their numbers make a key.
     const key = [place, origin, uncertainty, look.reads, ...ofResult]
       .map((part) => memo(numbers, part, () => numbers.size))
       .join();

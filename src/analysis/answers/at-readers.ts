@@ -4,7 +4,6 @@
  * of a play or role, which stands for all its tasks.
  */
 import { itemAt } from '../../base/data/arrays.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -13,7 +12,7 @@ import { findMissingReaders } from '../traces/missing-roles.js';
 import { listInRole, listOutside, listWorkOutside, type Step } from '../traces/steps.js';
 import { findThroughAliases } from './aliases.js';
 import { keyOfLeaves, keyOfSpan } from './join-answers.js';
-import type { Look, Looker } from './look.js';
+import { type Look, type Looker, toReads } from './look.js';
 import type { PossibleValue } from '../answer-model/model.js';
 
 /** Every play reads the settings of the connection. */
@@ -81,13 +80,9 @@ function lookInPlay(
   return [
     ...(isStartSeen ? [keepPossible(atStart, () => false)] : []),
     ...(isStartListed ? expand(atStart, start).map(lookBriefly) : []),
-    ...all.map(({ step, spans, isAssumed = false }) => ({
+    ...all.map(({ step, spans, isAssumed }) => ({
       ...lookBriefly(step),
-      reads: Array.from(groupedBy(spans, ({ source }) => source).values(), ([span]) => ({
-        span,
-        through,
-        isAssumed,
-      })),
+      reads: toReads(spans, through, isAssumed),
     })),
   ];
 }

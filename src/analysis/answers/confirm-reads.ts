@@ -47,7 +47,7 @@ export function askWinnersInPlay(
         uncertainty: certain,
       })),
     );
-    return toAnswers(looks, () => undefined);
+    return toAnswers(looks);
   };
 }
 

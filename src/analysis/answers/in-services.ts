@@ -3,7 +3,6 @@
  * values of the inventory. Each result is a *look*: what one host sees in one place.
  */
 import { dirname } from 'node:path';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
@@ -16,7 +15,7 @@ import { mapAt, textAt } from '../playbooks/nodes.js';
 import { mayReadByName, readsByName } from '../playbooks/reads.js';
 import type { Plays } from '../traces/open-plays.js';
 import { findThroughAliases } from './aliases.js';
-import { lookInInventory, type Look } from './look.js';
+import { lookInInventory, type Look, toReads } from './look.js';
 import type { Keys } from './origins.js';
 
 /** One look for each host and each of its services that reads the variable. `shown` has the variables files. */
@@ -36,11 +35,11 @@ export function lookInServices(
         (name) => listTemplates(service).flatMap((template) => findReads(plays, template, name)),
       );
       if (readers.length === 0) return [];
-      const firsts = [...groupedBy(readers, ({ source }) => source).values()];
+
       return {
         ...look,
         place: { ...inEveryRun, play: playOf(plays, service, look.host.host.name) },
-        reads: firsts.map(([span]) => ({ span, through, isAssumed: false })),
+        reads: toReads(readers, through),
       };
     }),
   );

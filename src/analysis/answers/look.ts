@@ -13,6 +13,8 @@ import { viewHost } from '../traces/values.js';
 import { viewVariable, type VariableViewer } from '../traces/view-variable.js';
 import type { Origin, PlayPlace, Read } from '../answer-model/model.js';
 import { createOriginFinder, type Keys } from './origins.js';
+import type { Span } from '../../base/source/source.js';
+import { firstOfEach } from '../playbooks/project-files.js';
 
 /** Hosts that see the same share the objects in their looks. */
 export interface Look {
@@ -87,4 +89,13 @@ export function createPlaceFinder(plays: Plays): (step: Step, host: string) => P
       isHostless: isLoading === true,
     }));
   };
+}
+
+/** The first of the reads in each file. */
+export function toReads(
+  spans: readonly Span[],
+  through: string | undefined,
+  isAssumed = false,
+): NonNullable<Look['reads']> {
+  return firstOfEach(spans, ({ source }) => source).map((span) => ({ span, through, isAssumed }));
 }

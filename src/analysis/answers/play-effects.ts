@@ -13,7 +13,7 @@ import { type Plays, appliesTo } from '../traces/open-plays.js';
 import { openingOf } from '../traces/steps.js';
 import { findMembership, listWrittenLayers } from '../traces/values.js';
 import type { Subject } from './ask-variable.js';
-import { openPlaysOf } from '../traces/named-plays.js';
+import { withPlays } from '../traces/named-plays.js';
 
 export interface PlayEffects {
   /** The variables of the inventory for which a play has another value. */
@@ -24,8 +24,7 @@ export interface PlayEffects {
 
 /** `shown` has one host, with its variables files. */
 export function findPlayEffects(subject: Subject): Promise<PlayEffects> {
-  const plays = openPlaysOf(subject);
-  return plays.withDecrypted(subject.play.openKeyring, () => compareOpenings(plays, subject.shown));
+  return withPlays(subject, (plays) => compareOpenings(plays, subject.shown));
 }
 
 function compareOpenings(plays: Plays, shown: ResolvedInventory): PlayEffects {

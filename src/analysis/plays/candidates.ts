@@ -7,7 +7,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { ByHost } from './by-host.js';
 import type { Hosts } from './hosts.js';
-import type { Membership } from './joins.js';
+import { type Membership, beforeAnyJoin } from './joins.js';
 import type { Match } from './match-hosts.js';
 
 export interface Candidates {
@@ -23,26 +23,27 @@ export function everyHost(hosts: Hosts): Candidates {
   return { listSets: () => undefined, has: () => true, list: hosts.listAll };
 }
 
-/** `joined` gives what a host has joined in earlier plays. It is undefined if no task has changed a group. */
+/** `joined` gives the groups that a host has joined in earlier plays, which may bring it into this one. */
 export function findCandidates(
   hosts: Hosts,
   match: () => Pick<Match, 'listSelections' | 'admits'>,
-  joined: ByHost<Membership> | undefined,
+  joined: ByHost<Membership>,
 ): Candidates {
+  const hasJoins = joined !== beforeAnyJoin;
   const listSelected = once(() => {
     const selections = match().listSelections();
     return selections && [...selections, implicitOf(hosts)];
   });
   return {
-    listSets: () => (joined ? undefined : listSelected()),
+    listSets: () => (hasJoins ? undefined : listSelected()),
     has: (host) =>
       (listSelected()?.some((set) => set.has(host)) ?? true) ||
-      (joined !== undefined && match().admits(joined(host).joins)),
+      (hasJoins && match().admits(joined(host).joins)),
     list: once(() => {
       const sets = listSelected();
       if (sets === undefined || sets.some(({ size }) => size >= hosts.read().hosts.size))
         return hosts.listAll();
-      const joiners = [...(joined ? groupByMembership(hosts)(joined) : [])].flatMap(
+      const joiners = [...(hasJoins ? groupByMembership(hosts)(joined) : [])].flatMap(
         ([{ joins }, members]) => (match().admits(joins) ? members : []),
       );
       return inInventoryOrder(hosts, new Set([...sets.flatMap((set) => [...set]), ...joiners]));

@@ -23,6 +23,12 @@ import type { Step } from './trace.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { keyOfRoles } from './role-scope.js';
+import { byCodeUnit } from '../../base/data/order.js';
+
+/** The files of `lookup('first_found', …)`, with its terms. */
+interface LookupResult extends Found {
+  readonly terms: readonly Node[];
+}
 
 export function placeOf({ run, play, use, parents, node }: Step): SearchStart {
   const { project } = run.interpreter;
@@ -62,8 +68,8 @@ function joinFound(all: readonly Found[]): Found {
 
 /** `written` is the file of an include, of `template` or of `copy`. */
 export function findNamed(step: Step, variables: Variables, written: string): Found {
-  const terms = readLookup(step, variables, written);
-  if (terms !== undefined) return searchAsLookup(step, variables, terms);
+  const search = searchAsLookup(step, variables, written);
+  if (search !== undefined) return search;
   const { project } = step.run.interpreter;
   return joinFound(
     resolveName(variables, written, step.node).map((name) => {
@@ -78,11 +84,9 @@ export function findSearch(
   step: Step,
   variables: Variables,
   written: string,
-): { readonly terms: readonly Node[]; readonly paths: readonly string[] } | undefined {
-  const terms = readLookup(step, variables, written);
-  if (terms === undefined) return undefined;
-  const { paths, gap } = searchAsLookup(step, variables, terms);
-  return gap ? undefined : { terms, paths };
+): LookupResult | undefined {
+  const search = searchAsLookup(step, variables, written);
+  return search?.gap ? undefined : search;
 }
 
 /** The files of a loop over `first_found`; undefined for any other loop. */
@@ -91,8 +95,7 @@ export function findFirst(step: Step, variables: Variables, loop: Entry): Found 
     const terms = itemsOf(follow(variables, loop.value));
     return searchTerms(step, variables, terms, subfolderOfSearch(step));
   }
-  const terms = readLookup(step, variables, textOf(loop.value) ?? '');
-  return terms && searchAsLookup(step, variables, terms);
+  return searchAsLookup(step, variables, textOf(loop.value) ?? '');
 }
 
 /** The folder in which `first_found` looks, which depends on the action. */
@@ -100,13 +103,23 @@ function subfolderOfSearch(step: Step): string {
   return /^(?:include_vars|template)$/.test(step.task?.action ?? '') ? subfolderOf(step) : 'files';
 }
 
-/** For `lookup("first_found", …)`. Older versions search `files` there whatever the action is, so both folders count. */
-function searchAsLookup(step: Step, variables: Variables, terms: readonly Node[]): Found {
+/**
+ * Undefined unless the text is one call of `first_found`. Older versions search `files` there whatever the action is, so
+ * both folders count.
+ */
+function searchAsLookup(step: Step, variables: Variables, text: string): LookupResult | undefined {
+  const terms = readLookup(step, variables, text);
+  if (terms === undefined) return undefined;
   const results = [...new Set([subfolderOfSearch(step), 'files'])].map((subfolder) =>
     searchTerms(step, variables, terms, subfolder),
   );
   const { paths, gap } = joinFound(results);
-  return { paths, gap, isKnown: paths.length <= 1 && results.every(({ isKnown }) => isKnown) };
+  return {
+    terms,
+    paths,
+    gap,
+    isKnown: paths.length <= 1 && results.every(({ isKnown }) => isKnown),
+  };
 }
 
 /** Matches `{{ lookup('first_found', params) }}`, and captures the arguments after the name. */
@@ -125,6 +138,7 @@ function readLookup(
   const call = text.includes('{{') ? textOf(follow(variables, templateAt(node, text))) : undefined;
   const code = lookupCall.exec(call ?? '')?.[1]?.replace(/,\s*(?:errors|skip)\s*=[^,]*/g, '');
   if (code === undefined) return undefined;
+  // A single variable holds all terms. Anything else is the list of the terms.
   const written = templateAt(node, /^\s*\w+\s*$/.test(code) ? `{{${code}}}` : `{{ [${code}] }}`);
   const terms = follow(variables, written);
   const value = terms.kind === 'string' ? nodeOf(variables.evaluate(written)) : terms;
@@ -209,11 +223,12 @@ export function findInFolder(step: Step, variables: Variables, written: string):
   const text =
     name.reach === 'known' && !name.text.startsWith('/') ? join(base, name.text) : name.text;
   const located = locateAt(step, 'vars', { ...name, text });
+  // The files of a folder come before those of its subfolders.
   const sortKey = (path: string): string => `${dirname(path)}\0${path}`;
   const paths = located.paths
     .filter((path) => files.system.kindOf(path) === 'folder')
     .flatMap((folder) =>
-      files.listFiles(folder).toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)),
+      files.listFiles(folder).toSorted((a, b) => byCodeUnit(sortKey(a), sortKey(b))),
     );
   const filters = ['depth', 'files_matching', 'ignore_files', 'extensions'];
   const isFiltered = filters.some((key) => nodeAt(step.task?.args, key) !== undefined);

@@ -6,11 +6,11 @@
 import { itemAt } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { itemsOf, stringsIn, textOf } from '../playbooks/fields.js';
+import { textOf, stringsAt } from '../playbooks/fields.js';
 import { isTemplated, mayBe } from '../jinja/name-pattern.js';
 import { readTasks, type Task } from '../playbooks/tasks.js';
 import type { ByHost } from './by-host.js';
-import { findEntryDoubts, ownDoubt, withCondition, isReachedByAll } from './conditions.js';
+import { ownDoubt, withCondition, isReachedByAll, mayReach } from './conditions.js';
 import {
   isBeforePlay,
   isIncluded,
@@ -52,11 +52,10 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
       else runNotified({ ...parent, kind: 'file', path, parent }, readHandlerFile(start, path));
     };
     const loads = listLoads(start, entered, flush, start.time + flushed);
-    const isEarly = ({ role }: FileLoad): boolean => isBeforePlay(role);
-    loads.filter(isEarly).forEach(runFile);
+    loads.filter(({ role }) => isBeforePlay(role)).forEach(runFile);
     const ofPlay = nodeAt(play.node, 'handlers');
     if (ofPlay !== undefined) runNotified(asHandlers(start, flush), readTasks(ofPlay));
-    loads.filter((load) => !isEarly(load)).forEach(runFile);
+    loads.filter(({ role }) => !isBeforePlay(role)).forEach(runFile);
   };
   return {
     add(role) {
@@ -111,13 +110,13 @@ function whereIncluded({ role, uses }: FileLoad): ByHost<Doubts> {
   const { share, once } = role.run.interpreter.sharing;
   const isLoaded = once(() => listArriving(role).length > 0);
   return share((host) =>
-    findEntryDoubts(role, host) || (usesRole(uses)(host) && isLoaded()) ? mayRun : undefined,
+    mayReach(role, host) || (usesRole(uses)(host) && isLoaded()) ? mayRun : undefined,
   );
 }
 
 const usesRole = oncePerObject((uses: FileLoad['uses']) =>
   itemAt(uses, 0).run.interpreter.sharing.share((host) =>
-    uses.some((role) => findEntryDoubts(role, host)),
+    uses.some((role) => mayReach(role, host)),
   ),
 );
 
@@ -130,9 +129,7 @@ const joinHosts = oncePerObject((uses: FileLoad['uses']) =>
 
 function listNotified(steps: readonly Step[]): readonly string[] {
   return listSteps(steps, ({ text }) => text.includes('notify')).flatMap(({ task, scope }) =>
-    [...scope.keywords, ...(task ? [task.node] : [])].flatMap((node) =>
-      stringsIn(itemsOf(nodeAt(node, 'notify'))),
-    ),
+    [...scope.keywords, task?.node].flatMap((node) => stringsAt(node, 'notify')),
   );
 }
 
@@ -142,7 +139,7 @@ function listNotified(steps: readonly Step[]): readonly string[] {
  */
 function isNotified({ use }: Step, { node, action, blocks }: Task, notified: Set<string>): boolean {
   const name = textOf(nodeAt(node, 'name')) ?? '';
-  const names = [name, ...stringsIn(itemsOf(nodeAt(node, 'listen')))];
+  const names = [name, ...stringsAt(node, 'listen')];
   const fits = (wanted: string): boolean => {
     // A handler of a role can be notified as `role : name`.
     const short = use === undefined ? wanted : wanted.replace(/^[\w.-]+ : /, '');
@@ -150,7 +147,7 @@ function isNotified({ use }: Step, { node, action, blocks }: Task, notified: Set
   };
   if (!action.startsWith('import') && blocks.length === 0 && ![...notified].some(fits))
     return false;
-  const next = action.startsWith('i') ? ['{{ any }}'] : stringsIn(itemsOf(nodeAt(node, 'notify')));
+  const next = action.startsWith('i') ? ['{{ any }}'] : stringsAt(node, 'notify');
   for (const text of next) notified.add(text);
   return true;
 }

@@ -24,6 +24,7 @@ import { variablesOfHost } from '../templates/resolved-variables.js';
 import type { HostVariables } from '../templates/template-inventory.js';
 import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
 import type { Joined } from './joins.js';
+import { listNamesIn } from './written-layers.js';
 
 export interface FolderViews {
   /** Some hosts as a play from this folder sees them. `request` has their joined groups, and the layers of the play. */
@@ -36,8 +37,6 @@ export interface FolderViews {
   see(folder: PlaybookFolder, host: string, joined: Joined): SeenHost;
   /** The groups of the inventory, and those with variables files. No others can change a value. */
   listEffective(folder: PlaybookFolder): ReadonlySet<string>;
-  /** Whether a group other than `all` may set the variable. Any host gives the same answer. */
-  isOfGroups(folder: PlaybookFolder, host: string, name: string): boolean;
   /**
    * Returns a test whether a host may get a variable by joining a group that passes `mayJoin`, or from its parents other
    * than `all`. Any host gives the same answer. Without a host, the test is always true.
@@ -90,11 +89,10 @@ export function openFolderViews(
     () => inventory.select({ ...everything, hosts: ['localhost'] }).value,
   );
   const views = new Map<string, (host: string) => SeenHost>();
-  const inGroups = new Map<PlaybookFolder, NameTest>();
+
   const folders: FolderViews = {
     listEffective,
-    isOfGroups: (folder, host, name) =>
-      memo(inGroups, folder, () => folders.indexJoinable(folder, host, () => true))(name),
+
     indexJoinable(folder, host, mayJoin) {
       if (host === undefined) return () => true;
       const groups = [...listEffective(folder)].filter(
@@ -122,7 +120,7 @@ export function openFolderViews(
       for (const [selected, folders] of withUnread.splice(0))
         await viewAsPlayDecrypted(inventory, selected, { ...folders, openKeyring });
       const hasOpened = inventory.varsFiles.size > fileCount && openKeyring().isConfigured;
-      if (hasOpened) for (const kept of [views, inGroups]) kept.clear();
+      if (hasOpened) views.clear();
       return hasOpened;
     },
   };
@@ -189,7 +187,7 @@ function indexGroupNames(
   const layers = [...listLayers(), ...listAllGroupLayers(inventory)].filter(
     ({ kind, name = '' }) => kind.startsWith('group') && name !== 'all' && joined.has(name),
   );
-  const names = new Set(layers.flatMap(({ vars }) => vars.entries.map(({ key }) => key)));
+  const names = new Set(listNamesIn(layers));
   return layers.some(({ isUnread }) => isUnread) ? () => true : (name) => names.has(name);
 }
 

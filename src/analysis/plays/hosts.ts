@@ -129,27 +129,30 @@ export function openHosts(
   const views = oncePerObject((_folder: PlaybookFolder) =>
     oncePerObject((_membership: Membership) => new Map<string, HostView>()),
   );
+  // For each folder, whether any group but `all` may set a variable.
+  const setByGroups = new Map<PlaybookFolder, NameTest>();
   const openView = (folder: PlaybookFolder, host: string, membership: Membership): HostView => {
     const seen = once(() => folders.see(folder, host, membership.joined));
     const joinable = once(() =>
       viewJoinable(hosts, folders, folder, { ...membership, name: host }),
     );
     const mayChange = (name: string): boolean =>
-      membership.possible.length > 0 && folders.isOfGroups(folder, host, name);
+      membership.possible.length > 0 &&
+      memo(setByGroups, folder, () => folders.indexJoinable(folder, host, () => true))(name);
     const layers = new Map<string, readonly PlayLayer[]>();
     const findLayers = (name: string): readonly PlayLayer[] => {
       const { get, hasUnreadFiles } = seen().variables;
       const value = get(name);
       if (value === undefined && hasUnreadFiles === true && !takesVisible) return unknownLayers;
       const ofJoins = mayChange(name) ? joinable() : undefined;
-      const rivals = world?.findStandIn(host) ? listRivalLayers(world, read(), seen(), name) : [];
+      const rivals = world?.standIns.has(host) ? listRivalLayers(world, read(), seen(), name) : [];
       return rivals === undefined ? unknownLayers : toLayers(name, value, ofJoins, rivals);
     };
     return {
       ...describeVariables(seen, joinable),
       listLayers: (name) => memo(layers, name, findLayers),
       readGroupNames: once(() =>
-        world?.findStandIn(host) ? unknown : listGroupNames(host, membership),
+        world?.standIns.has(host) ? unknown : listGroupNames(host, membership),
       ),
     };
   };

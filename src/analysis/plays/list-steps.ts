@@ -34,7 +34,7 @@ export function listStepsWithin({ run: { steps }, time, until }: Step): readonly
 export function hasWantedFile(step: Step, isWanted: FileTest, ifUnread = false): boolean {
   const { files } = step.run.interpreter.project;
   return (step.postponed?.paths ?? []).some((path) => {
-    const source = files.readIf(path, () => true);
+    const source = files.readIf(path);
     return source === undefined ? ifUnread : isWanted(source, step);
   });
 }

@@ -7,7 +7,6 @@ import { memo, once } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import type { Play } from '../playbooks/model.js';
-import { listExposed } from '../playbooks/role-order.js';
 import { linksOf } from '../playbooks/scopes.js';
 import { isOptional } from '../playbooks/tasks.js';
 import type { Verdict } from '../playbooks/value.js';
@@ -15,14 +14,14 @@ import type { ByHost } from './by-host.js';
 import { everyHost, findCandidates, type Candidates } from './candidates.js';
 import { noDoubts, withKeywords } from './conditions.js';
 import { noHost, otherHost } from './hosts.js';
-import { beforeAnyJoin, type Membership } from './joins.js';
+import type { Membership } from './joins.js';
 import type { Match } from './match-hosts.js';
 import { toMembership } from './membership.js';
 import { variablesAt } from './read.js';
 import { matchStandIns } from './stand-in-plays.js';
 import type { Condition, Interpreter, PlayRun, Scope, State, Step } from './trace.js';
-import { isOutOfStep } from './writes.js';
 import { mayHaveAddedHosts } from './state.js';
+import { isOutOfStep } from './writes.js';
 
 /** A play at one place of a playbook. */
 export interface Entry {
@@ -53,61 +52,52 @@ export function openPlay(
 ): Step {
   const { play, isForAnyHost = false } = entry;
   const { hosts, sharing } = interpreter;
-  const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
   const usesPattern = !isForAnyHost && !play.service;
-  // A stand-in may visit a play whose pattern does not select it.
-  const candidates =
-    usesPattern && !hosts.world
-      ? findCandidates(hosts, match, before === beforeAnyJoin ? undefined : before)
-      : everyHost(hosts);
-  const listed = once(() =>
-    sharing.apart(() => candidates.list().filter((host) => lookUp(host) !== 'no')),
-  );
-  const decide = (host: string): Verdict => {
-    if (!isForAnyHost && isOutsideLimit(interpreter, host)) return 'no';
-    if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
-    if (host === hosts.implicit) return !isForAnyHost && match().namesLocalhost ? 'yes' : 'no';
-    if (host === otherHost) return decideOther(run, isForAnyHost ? undefined : match(), listed);
-    return isForAnyHost ? 'may' : withStandIns.appliesTo(host, () => before(host).joins);
-  };
+  const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
   const withStandIns = matchStandIns(hosts, play, match);
   const listBorrowed = usesPattern ? withStandIns.listBorrowed : () => [];
-  const lookUp = onlyFor(candidates, decide);
+  // A made-up host that stands in for unknown ones may visit a play whose pattern does not select it.
+  const candidates =
+    usesPattern && !hosts.world ? findCandidates(hosts, match, before) : everyHost(hosts);
+  const verdictOf = onlyFor(candidates, (host) => {
+    if (!isForAnyHost && isOutsideLimit(interpreter, host)) return 'no';
+    if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
+    if (host === hosts.implicit) return usesPattern && match().namesLocalhost ? 'yes' : 'no';
+    if (host === otherHost) return decideOther(run, usesPattern ? match() : undefined, listed);
+    return usesPattern ? withStandIns.appliesTo(host, () => before(host).joins) : 'may';
+  });
+  const isPossible = (host: string): boolean => verdictOf(host) !== 'no';
+  const listed = once(() => sharing.apart(() => candidates.list().filter(isPossible)));
   // Inside the play, a host is in the groups without which the play would not apply to it.
-  const withRequired = (host: string): Membership => {
+  const findMembership = (host: string): Membership => {
     const { joins } = before(host);
     const borrowed = listBorrowed(host);
     if (borrowed.length > 0) return toMembership(interpreter, joins, borrowed);
-    if (joins.length === 0 || !usesPattern || lookUp(host) !== 'may') return before(host);
-    return toMembership(
-      interpreter,
-      joins,
-      match().listRequired(host, () => joins),
-    );
+    if (joins.length === 0 || !usesPattern || verdictOf(host) !== 'may') return before(host);
+    const required = match().listRequired(host, () => joins);
+    return toMembership(interpreter, joins, required);
   };
-  const required = new Map<string, Membership>();
-  const lookUpJoined = (host: string): Membership => memo(required, host, withRequired);
-  const isInOrder = usesPattern && !nodeAt(play.node, 'order');
+  const memberships = new Map<string, Membership>();
+  const membershipOf = (host: string): Membership => memo(memberships, host, findMembership);
   const run: PlayRun = {
     interpreter,
     play,
     playbook: entry.playbook,
     index,
     state,
-    appliesTo: (host) => sharing.ask(lookUp, host),
+    appliesTo: (host) => sharing.ask(verdictOf, host),
     candidates,
     listTerms: () => match().listTerms(),
     listBorrowed,
-    listHosts: sharing.once(
-      () => new Set([...listed(), ...(lookUp(otherHost) === 'no' ? [] : [otherHost])]),
-    ),
+    listHosts: sharing.once(() => new Set([...listed(), ...[otherHost].filter(isPossible)])),
     listInOrder: once(() => {
       if (interpreter.flags && listed().length === 1) return listed();
-      return (isInOrder ? match().listFirst() : []).filter((host) => lookUp(host) !== 'no');
+      return usesPattern && !nodeAt(play.node, 'order')
+        ? match().listFirst().filter(isPossible)
+        : [];
     }),
     listFirstHosts: () => (isOutOfStep(start) ? [] : run.listInOrder()),
-    joinedBefore: (host) => sharing.ask(lookUpJoined, host),
-    exposed: () => stackExposed(interpreter, play),
+    joinedBefore: (host) => sharing.ask(membershipOf, host),
     ...startProgress(),
   };
   const start = toStart(run, index * timePerPlay, entry.imports ?? []);
@@ -120,16 +110,6 @@ function onlyFor(candidates: Candidates, decide: ByHost<Verdict>): ByHost<Verdic
   return (host) =>
     verdicts.get(host) ??
     (host === otherHost || candidates.has(host) ? memo(verdicts, host, decide) : 'no');
-}
-
-function stackExposed(
-  { project, layers, keep }: Interpreter,
-  play: Play,
-): ReturnType<PlayRun['exposed']> {
-  return keep(play, listExposed, () => {
-    const { defaults, vars } = listExposed(project, play);
-    return { defaults: layers.stack(defaults), vars: layers.stack(vars) };
-  });
 }
 
 /** The fields of a run that the walk through its tasks fills. */

@@ -3,7 +3,6 @@
  * each group that a play names. This file says what the interpreter may not take for granted about such a host, since the
  * unseen inventory may give it more variables and may nest its groups.
  */
-import { oncePerObject } from '../../base/data/memo.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { isOwnName } from '../../ansible/layers/own-names.js';
@@ -16,21 +15,18 @@ import type { PatternTerms } from './match-hosts.js';
 import { listGroupsBelow } from './joins.js';
 
 export interface OpenWorld {
-  /** Undefined for a host of a source that was read. */
-  readonly findStandIn: (host: string) => StandInHost | undefined;
-  readonly isStandIn: (host: string) => boolean;
+  /** By their names. The hosts of the sources that were read are not among them. */
+  readonly standIns: ReadonlyMap<string, StandInHost>;
   /** The variables whose defaults decide conditions, such as `app_enabled: false`. The unseen inventory probably sets them. */
   readonly switches: ReadonlySet<string>;
 }
 
-export const openWorld = oncePerObject(({ standIns, switches }: UnknownHosts): OpenWorld => {
-  const byName = new Map(standIns.map((standIn) => [standIn.name, standIn]));
+export function openWorld({ standIns, switches }: UnknownHosts): OpenWorld {
   return {
-    findStandIn: (host) => byName.get(host),
-    isStandIn: (host) => byName.has(host),
+    standIns: new Map(standIns.map((standIn) => [standIn.name, standIn])),
     switches: new Set(switches),
   };
-});
+}
 
 /** The groups that make a host one of a play's: the first of the pattern, and those after `&`. */
 export function listImpliedGroups({ added, required }: PatternTerms): readonly string[] {

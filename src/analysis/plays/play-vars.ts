@@ -6,12 +6,17 @@ import { pushAll } from '../../base/data/arrays.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { isReplaceable } from '../../ansible/layers/own-names.js';
-import { itemsOf, mapsOf, textOf } from '../playbooks/fields.js';
+import { itemsOf, mapsOf, textOf, entriesIn } from '../playbooks/fields.js';
 import { locateResolved, noteUnlocated } from '../playbooks/locate-files.js';
 import { mapAt, undecidedAt } from '../playbooks/nodes.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { resolveName } from '../playbooks/resolve-name.js';
-import { dropRepeats, type VarsSource } from '../playbooks/role-order.js';
+import {
+  dropRepeats,
+  type VarsSource,
+  listExposed,
+  type RoleSources,
+} from '../playbooks/role-order.js';
 import { unknownValue } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import { nameOfFact } from '../templates/fact-keys.js';
@@ -22,14 +27,7 @@ import { noHost } from './hosts.js';
 import { askView, membershipAt } from './membership.js';
 import { readAnsibleValue } from './situation.js';
 import type { PlayRun, Step, Viewpoint } from './trace.js';
-import {
-  setsAny,
-  type Names,
-  type PlayLayer,
-  type Stack,
-  listVarsOf,
-  plainLayer,
-} from './written-layers.js';
+import { type Names, type PlayLayer, type Stack, listVarsOf } from './written-layers.js';
 
 export function listPlayVars({ play, interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
   return interpreter.keep(play, listPlayVars, () =>
@@ -40,27 +38,38 @@ export function listPlayVars({ play, interpreter }: PlayRun, names: Names): read
   )(names);
 }
 
+/** The defaults or `vars/` of the roles that Ansible loads with the play, which all its tasks see. */
+export function listLoadedRoleVars(
+  { play, interpreter }: PlayRun,
+  part: keyof RoleSources,
+  names: Names,
+): readonly PlayLayer[] {
+  const { project, layers, keep } = interpreter;
+  const stacks = keep(play, listExposed, () => {
+    const { defaults, vars } = listExposed(project, play);
+    return { defaults: layers.stack(defaults), vars: layers.stack(vars) };
+  });
+  return stacks[part](names);
+}
+
 export function listPrompts({ play, interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
-  const toLayer = (prompt: Node): PlayLayer => ({
-    ...plainLayer(
-      'vars_prompt',
-      mapAt(prompt, [[textOf(nodeAt(prompt, 'name')) ?? '', undecidedAt(prompt)]]),
-    ),
-    combines: interpreter.layers.combines,
+  const toSource = (prompt: Node): VarsSource => ({
+    kind: 'vars_prompt',
+    from: mapAt(prompt, [[textOf(nodeAt(prompt, 'name')) ?? '', undecidedAt(prompt)]]),
     condition: '',
     result: unknownValue('input', prompt),
   });
-  return interpreter
-    .keep(play, listPrompts, () => mapsOf(nodeAt(play.node, 'vars_prompt')).map(toLayer))
-    .filter(({ vars }) => setsAny(vars, names));
+  const sources = interpreter.keep(play, listPrompts, () =>
+    mapsOf(nodeAt(play.node, 'vars_prompt')).map(toSource),
+  );
+  return interpreter.layers.load(sources, names);
 }
 
 export function listGivenVars({ interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
   const { project, layers, keep } = interpreter;
-  const extraVars = listExtraVars(project.files.all);
-  if (extraVars.length === 0) return [];
+
   return keep(project, listGivenVars, () =>
-    layers.stack(extraVars.map((from) => ({ kind: 'extra_vars', from }))),
+    layers.stack(listExtraVars(project.files.all).map((from) => ({ kind: 'extra_vars', from }))),
   )(names);
 }
 
@@ -73,9 +82,7 @@ export function listGivenFacts({ run }: Step): ReadonlyMap<string, Node> {
     );
     const named = entries.flatMap(({ key, value }) =>
       key === 'ansible_facts'
-        ? mapsOf(value).flatMap((map) =>
-            map.entries.map((fact) => [nameOfFact(fact.key), fact.value] as const),
-          )
+        ? entriesIn(value).map((fact) => [nameOfFact(fact.key), fact.value] as const)
         : [[key, value] as const],
     );
     return new Map(named.filter(([name]) => isFact(name) && name !== 'ansible_facts'));
@@ -112,7 +119,7 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
   const { project, templates, layers } = run.interpreter;
   const sources: VarsSource[] = [];
   const ranks: readonly Rank<string>[] = [
-    (name) => run.exposed().defaults([name]),
+    (name) => listLoadedRoleVars(run, 'defaults', [name]),
     (name) => (host === noHost ? [] : askView(viewpoint, (view) => view.listLayers(name))),
     (name) => listPlayVars(run, [name]),
     (name) => listPrompts(run, [name]),

@@ -30,7 +30,7 @@ export function listQuietFiles(
   const isInRole = role !== undefined && dirname(path) === `${role}${sep}tasks`;
   const list = (): readonly string[] | undefined => {
     const { files } = interpreter.project;
-    const text = files.readIf(path, () => true)?.text;
+    const text = files.readIf(path)?.text;
     if (text === undefined || isEncrypted(files, path)) return undefined;
     if (activeWord.test(isInRole ? text.replaceAll(plainInclude, '') : text)) return undefined;
     const paths = new Set([path]);

@@ -22,7 +22,13 @@ import { chooseValue, type Rank } from './choose-value.js';
 import { noHost } from './hosts.js';
 import { askView } from './membership.js';
 import { mayComeFromInventory } from './open-world.js';
-import { listGivenVars, listPlayVars, listPrompts, listVarsFiles } from './play-vars.js';
+import {
+  listGivenVars,
+  listPlayVars,
+  listPrompts,
+  listVarsFiles,
+  listLoadedRoleVars,
+} from './play-vars.js';
 import { readAnsibleValue } from './situation.js';
 import { visitChanges } from './state.js';
 import type { Exposure, Log, PlayRun, Step, Viewpoint, Write } from './trace.js';
@@ -101,7 +107,7 @@ export function readRanks(
     value === notSet &&
     hosts.world !== undefined &&
     mayComeFromInventory(name) &&
-    sharing.ask(hosts.world.isStandIn, host);
+    sharing.ask((asked) => hosts.world?.standIns.has(asked) === true, host);
   return mayBeSetUnseen ? ofUnseenInventory : value;
 }
 
@@ -165,7 +171,7 @@ const itemSources = oncePerObject((task: NonNullable<Step['task']>): readonly Va
  */
 function listExposed(question: Question, part: keyof RoleSources): readonly PlayLayer[] {
   const { run } = question.step;
-  const loaded = run.exposed()[part](question.names);
+  const loaded = listLoadedRoleVars(run, part, question.names);
   if (run.exposures.length === 0 || question.host === noHost) return loaded;
   const load = (sources: readonly VarsSource[]): readonly PlayLayer[] =>
     run.interpreter.layers.load(sources, question.names).toReversed();

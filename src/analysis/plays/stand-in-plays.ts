@@ -25,7 +25,7 @@ export function matchStandIns(hosts: Hosts, play: Play, match: () => Match): Sta
   );
   // A guest joins no play that excludes it, or that is for single hosts.
   const listBorrowed = (host: string): readonly string[] => {
-    const { groups = [], visits } = hosts.world?.findStandIn(host) ?? {};
+    const { groups = [], visits } = hosts.world?.standIns.get(host) ?? {};
     if (visits === undefined) return [];
     const terms = match().listTerms();
     const implied = listImpliedGroups(terms);
@@ -35,7 +35,7 @@ export function matchStandIns(hosts: Hosts, play: Play, match: () => Match): Sta
     return fits ? implied.filter((group) => !groups.includes(group)) : [];
   };
   const appliesTo: Match['appliesTo'] = (host, joins): Verdict => {
-    const standIn = hosts.world?.findStandIn(host);
+    const standIn = hosts.world?.standIns.get(host);
     if (standIn === undefined) return match().appliesTo(host, joins);
     if (standIn.visits?.includes(patternOf(play)) === false) return 'no';
     if (listBorrowed(host).length > 0) return 'yes';

@@ -75,8 +75,6 @@ export interface PlayRun {
   readonly listFirstHosts: () => readonly string[];
   /** The groups that a host has joined when the play starts. */
   readonly joinedBefore: ByHost<Membership>;
-  /** The defaults and `vars/` that all its tasks see of the roles which Ansible loads with the play. */
-  readonly exposed: () => Readonly<Record<keyof RoleSources, Stack>>;
   /** The includes so far that make the defaults and `vars/` of more roles visible to all its tasks. */
   readonly exposures: Write<Exposure>[];
   /** Its `group_by` and `add_host` tasks so far. */

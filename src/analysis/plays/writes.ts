@@ -54,6 +54,7 @@ export function toWrite<Change extends object>(
   const { share, ask } = step.run.interpreter.sharing;
   const target =
     mayDelegate && hasFlag(step, 'delegate_facts') ? findKeyword(step, 'delegate_to') : undefined;
+  const write = { step, effects, guesses: () => guesses, isShared: false };
   if (target !== undefined) {
     const name = textOf(target);
     const isTarget = (host: string): boolean =>
@@ -68,8 +69,7 @@ export function toWrite<Change extends object>(
       isShared: true,
     });
   }
-  if (!hasFlag(step, 'run_once'))
-    return countWrite({ step, effects, guesses: () => guesses, isShared: false });
+  if (!hasFlag(step, 'run_once')) return countWrite(write);
   const ofFirstHost = runOnce(step, effects);
   const inPlay = share((host) => {
     const doubts = step.scope.conditions[0]?.enters?.(host);
@@ -77,7 +77,7 @@ export function toWrite<Change extends object>(
       ? ofFirstHost(host).map((effect) => ({ ...effect, doubts: [...doubts, ...effect.doubts] }))
       : [];
   });
-  return countWrite({ step, effects: inPlay, guesses: () => guesses, isShared: true });
+  return countWrite({ ...write, effects: inPlay, isShared: true });
 }
 
 /** Every new write must pass through here, so that `runStretch` can tell whether a part of a play has any. */

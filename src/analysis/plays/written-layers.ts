@@ -85,7 +85,7 @@ export function openWrittenLayers(
   const stack: WrittenLayers['stack'] = (sources) => openStack(files, sources, load);
   const stackCandidates: WrittenLayers['stackCandidates'] = (kind, paths) => {
     const whole = stack(paths.map((from) => ({ kind, from })));
-    const texts = paths.flatMap((path) => files.readIf(path, () => true) ?? []);
+    const texts = paths.flatMap((path) => files.readIf(path) ?? []);
     if (!isCostly(texts)) return whole;
     const span = startOf({ ...itemAt(texts, 0), text: '' });
     const layer = {
@@ -118,6 +118,10 @@ export function listVarsOf(
   role?: string,
 ): readonly VarsSource[] {
   return mapsOf(nodeAt(owner, 'vars')).map((from) => ({ kind, role, from }));
+}
+
+export function listNamesIn(layers: readonly Layer[]): readonly string[] {
+  return layers.flatMap(({ vars }) => vars.entries.map(({ key }) => key));
 }
 
 /** A copy of a layer with only some of its variables. */

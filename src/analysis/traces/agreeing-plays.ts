@@ -14,7 +14,7 @@ import { toScopeLayers } from '../plays/read.js';
 import { withLayers, type Plays } from './open-plays.js';
 import { findValue, type PlayLayer, type ScopeLayers } from './values.js';
 import { agree, isDisagreement } from '../answer-model/agree.js';
-import { filterLayer } from '../plays/written-layers.js';
+import { filterLayer, listNamesIn } from '../plays/written-layers.js';
 
 export function asAgreeing(plays: Plays): Plays {
   const isDisputed = (host: string, name: string): boolean => {
@@ -49,7 +49,7 @@ function isOfTask({ kind, condition }: PlayLayer): boolean {
 }
 
 const listNamesOfTasks = oncePerObject(({ above }: ScopeLayers): readonly string[] => [
-  ...new Set(above.filter(isOfTask).flatMap(({ vars }) => vars.entries.map(({ key }) => key))),
+  ...new Set(listNamesIn(above.filter(isOfTask))),
 ]);
 
 /** Moves the variables in `names` from the layer of a task into a second layer, which only may apply. */

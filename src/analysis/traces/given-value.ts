@@ -9,6 +9,7 @@ import { askView } from '../plays/membership.js';
 import { askInventory } from '../plays/ranks.js';
 import { listPossibleLayers } from '../plays/read.js';
 import type { Step } from '../plays/trace.js';
+import { findDecidingLayer } from '../../ansible/layers/fold.js';
 
 export interface GivenValue {
   readonly span: Span;
@@ -19,7 +20,7 @@ export interface GivenValue {
 /** Of several possible values, it takes the one with the highest precedence. Undefined if nothing visible sets the name. */
 export function findGivenValue(step: Step, host: string, name: string): GivenValue | undefined {
   const viewpoint = { step, host };
-  const layer = listPossibleLayers(viewpoint, name).findLast(({ vars }) => findEntry(vars, name));
+  const layer = findDecidingLayer(listPossibleLayers(viewpoint, name), name);
   const entry = layer && findEntry(layer.vars, name);
   if (layer === undefined || entry === undefined) return undefined;
   if (!askInventory({ ...viewpoint, names: [name], wants: 'options' }).includes(layer))

@@ -55,6 +55,12 @@ export function openPlaysOf({ inventory, shown, play }: Subject): Plays {
   return openNamedPlays(inventory, shown, play);
 }
 
+/** Computes something from the plays of a subject, and again if that met encrypted files which can be decrypted. */
+export function withPlays<T>(subject: Subject, compute: (plays: Plays) => T): Promise<T> {
+  const plays = openPlaysOf(subject);
+  return plays.withDecrypted(subject.play.openKeyring, () => compute(plays));
+}
+
 export function openNamedPlays(
   inventory: OpenInventory,
   resolved: ResolvedInventory,

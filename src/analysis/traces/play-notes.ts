@@ -86,18 +86,19 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
         const unread = uncertainty.gaps.filter((gap) => !broken.includes(gap));
         return [...noteSetters(name, spans, broken), ...noteGaps(unread)];
       }),
-    inHostvars: perName((name) => {
-      const { project } = openPlays();
-      const { definitions, gaps: unread } = findDefinitions(project, name);
-      const spans = definitions.flatMap(({ kind, span, value }) =>
-        ofTasks.test(kind) ? (value ?? span) : [],
-      );
-      const broken = unread.filter(
-        (gap) => isBrokenWith(project, gap, name) && isRunByTasks(project, gap),
-      );
-      return noteSetters(name, spans, broken);
-    }),
+    inHostvars: perName((name) => noteAllTasks(openPlays().project, name)),
   };
+}
+
+function noteAllTasks(project: Project, name: string): readonly ResultNote[] {
+  const { definitions, gaps } = findDefinitions(project, name);
+  const spans = definitions.flatMap(({ kind, span, value }) =>
+    ofTasks.test(kind) ? (value ?? span) : [],
+  );
+  const broken = gaps.filter(
+    (gap) => isBrokenWith(project, gap, name) && isRunByTasks(project, gap),
+  );
+  return noteSetters(name, spans, broken);
 }
 
 /** Whether the gap is a file of tasks, or one that a task loads. */

@@ -1,6 +1,6 @@
 /**
- * The warnings of `hosts --playbook` about values that are not certain, such as "`port` may be overridden while the plays
- * run, on web1". They sum up for many hosts what `get` says for one.
+ * Warns of the values in the plays of `--playbook` that are not certain, as in "`port` may be overridden while the plays
+ * run, on web1". Each warning sums up for many hosts and variables what `get` says for one.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
@@ -21,6 +21,7 @@ import {
   warnOfPossiblePlays,
   warnOfUncertainValue,
 } from '../answer-model/warnings.js';
+import { listNamesIn } from '../plays/written-layers.js';
 
 /** The hosts of one play, with the variables that its tasks outside roles see. */
 export interface PlayView extends Outcome<ResolvedInventory> {
@@ -115,9 +116,10 @@ function listDoubtful(
   const { below, above } = plays.listLayers(step, host.host.name).possible;
   const joinable = [...(viewHost(step, host.host.name).viewJoinable()?.joins.keys() ?? [])];
   const layers = [...below, ...above];
-  const keys = [...layers.filter(({ condition }) => condition !== undefined), ...joinable].flatMap(
-    ({ vars }) => vars.entries.map(({ key }) => key),
-  );
+  const keys = listNamesIn([
+    ...layers.filter(({ condition }) => condition !== undefined),
+    ...joinable,
+  ]);
   const hasNewGap = layers.some(({ gap }) => gap !== undefined && !gaps.has(gap));
   const maySetAny =
     hasNewGap || keys.some(isTemplated) || joinable.some(({ isUnread }) => isUnread);

@@ -19,6 +19,7 @@ import type { Plays } from './open-plays.js';
 import { listOutside, listWorkOutside, type Step } from './steps.js';
 import { listGaps, readValue, viewHost, type PlayLayer } from './values.js';
 import type { PossibleValue } from '../answer-model/model.js';
+import type { ScopeLayers } from '../plays/read.js';
 
 export interface Uncertainty {
   /** Highest first. Values that equal the result are omitted. */
@@ -27,6 +28,7 @@ export interface Uncertainty {
   readonly gaps: readonly Gap[];
 }
 
+/** The kinds of layers that Ansible has while it loads a play. */
 const ofPlays = /^(?:role_|play_vars|import_vars|vars_|extra_vars|task vars)/;
 
 /** All layers of a host that is seen through a step. While Ansible loads a play, it has none of the inventory. */
@@ -61,50 +63,70 @@ export function findUncertaintyIn(
   const result = foldValue(layers, name);
   const isMerged = result?.kind === 'map' && step.run.interpreter.layers.combines === 'merge';
   const winner = isMerged ? undefined : findDecidingLayer(layers, name);
-  const { below, above } = plays.listLayers(step, host).possible;
-  // The layers in `layers` may be copies with another spelling.
-  const isWinner = (layer: PlayLayer): boolean =>
-    layer.condition === undefined &&
-    layer.kind === winner?.kind &&
-    layer.vars.source === winner.vars.source &&
-    layer.vars.start === winner.vars.start;
-  // `below` and `above` are the layers of the play on either side of the inventory.
-  const beatsInventory = above.some(isWinner);
-  const beatsDefaults = winner !== undefined && !below.some(isWinner);
-  const rivals = [
-    ...(beatsDefaults ? [] : below.slice(below.findLastIndex(isWinner) + 1)),
-    ...(beatsInventory || step.isLoading ? [] : listJoinedLayers(step, host, name, isMerged)),
-    ...above.slice(above.findLastIndex(isWinner) + 1),
-  ];
-  const values = rivals
-    .filter((layer) => !isMerged || plays.countsKeyOrder === true || !isCovered(layer, above, name))
-    .toReversed()
-    .flatMap((layer) => fromLayer(layer, name));
-  const gapsOfRun = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
-  // Any layer may have decided what a winning task has set.
-  const isSetByTask = winner?.kind === 'set_fact' || winner?.kind === 'include_vars';
-  const gapsOfLayers = (isSetByTask ? [...rivals, ...above] : rivals).flatMap(({ gap }) =>
-    gap === undefined || gapsOfRun.includes(gap) ? [] : gap,
+  const { possible } = plays.listLayers(step, host);
+  const rivals = listAbove(winner, possible, () =>
+    step.isLoading ? [] : listJoinedLayers(step, host, name, isMerged),
   );
   const isSame = plays.countsKeyOrder ? isSameInOrder : identical;
-  const isOther = (value: Node | undefined): boolean =>
+  const differs = (value: Node | undefined): boolean =>
     value === undefined || result === undefined || !isSame(value, result);
-  const differing = values.filter(({ value }) => isOther(value));
-  // The start of a play stands for its tasks outside roles. A value does not count if it is replaced before any of them sees it.
+  const values = rivals
+    .filter(
+      (layer) =>
+        !isMerged || plays.countsKeyOrder === true || !isCovered(layer, possible.above, name),
+    )
+    .toReversed()
+    .flatMap((layer) => fromLayer(layer, name))
+    .filter(({ value }) => differs(value));
+  // The start of a play stands for its tasks outside roles. Values do not count if they are replaced before any of these sees them.
   const seesOther = (task: Step): boolean => {
     const value = readValue(task, host, plays.nameInAnsible(name));
-    return value.kind !== 'known' || (value.node !== result && isOther(value.node));
+    return value.kind !== 'known' || (value.node !== result && differs(value.node));
   };
-  const isSettled =
-    step.kind === 'play' &&
-    !step.isLoading &&
-    differing.length > 0 &&
+  // Any layer may have decided what a winning task has set.
+  const isSetByTask = winner?.kind === 'set_fact' || winner?.kind === 'include_vars';
+  const gapsOfRun = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
+  const isStartOfPlay = step.kind === 'play' && !step.isLoading;
+  const areUnseen =
+    isStartOfPlay &&
+    values.length > 0 &&
     listWorkOutside(step.run, host).length > 0 &&
     !listOutside(step.run, host).some(seesOther);
   return {
-    values: isSettled ? [] : differing,
-    gaps: gapsOfLayers.length === 0 ? gapsOfRun : [...new Set([...gapsOfLayers, ...gapsOfRun])],
+    values: areUnseen ? [] : values,
+    gaps: withGapsOf(isSetByTask ? [...rivals, ...possible.above] : rivals, gapsOfRun),
   };
+}
+
+/**
+ * The layers that rank above the winner, lowest first. `below` and `above` are those of the play on either side of the
+ * inventory, and `listJoined` gives those that the host may get in the inventory by joining groups.
+ */
+function listAbove(
+  winner: Layer | undefined,
+  { below, above }: ScopeLayers['possible'],
+  listJoined: () => readonly PlayLayer[],
+): readonly PlayLayer[] {
+  // The winner may be a copy with another spelling, so it is recognised by its place.
+  const isWinner = ({ condition, kind, vars }: PlayLayer): boolean =>
+    condition === undefined &&
+    kind === winner?.kind &&
+    vars.source === winner.vars.source &&
+    vars.start === winner.vars.start;
+  const after = (layers: readonly PlayLayer[]): readonly PlayLayer[] =>
+    layers.slice(layers.findLastIndex(isWinner) + 1);
+  const beatsDefaults = winner !== undefined && !below.some(isWinner);
+  return [
+    ...(beatsDefaults ? [] : after(below)),
+    ...(above.some(isWinner) ? [] : listJoined()),
+    ...after(above),
+  ];
+}
+
+/** Puts the gaps of the layers that could not be read before the others. */
+function withGapsOf(layers: readonly PlayLayer[], gaps: readonly Gap[]): readonly Gap[] {
+  const more = layers.flatMap(({ gap }) => (gap === undefined || gaps.includes(gap) ? [] : gap));
+  return more.length === 0 ? gaps : [...new Set([...more, ...gaps])];
 }
 
 /** Whether certain layers above it replace each key of its map, so that merging it would change nothing. */
@@ -123,15 +145,7 @@ function isCovered(layer: PlayLayer, above: readonly PlayLayer[], name: string):
   );
 }
 
-const taskOrigins: Partial<Record<Layer['kind'], string>> = {
-  'task vars': 'vars of a task or block, only there',
-  loop_var: 'item of a loop, only there',
-  include_vars: 'include_vars',
-  set_fact: 'set_fact',
-  register: 'register',
-  add_host: 'add_host',
-  vars_prompt: 'vars_prompt',
-};
+const ofTasks = /^(?:task vars|loop_var|include_vars|set_fact|register|add_host|vars_prompt)$/;
 
 /** The value of a layer that only may apply. Empty for a certain layer, and for one without the variable. */
 function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {
@@ -147,9 +161,14 @@ function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {
     kind,
     span: value ?? vars,
     value: value?.kind === 'unknown' ? undefined : value,
-    origin: (taskOrigins[kind] ?? `${describeLayer(layer)}, ${condition}`) + describeLimit(layer),
-    isTask: kind in taskOrigins,
+    origin: describeLayer(layer) + describeCondition(layer) + describeLimit(layer),
+    isTask: ofTasks.test(kind),
   };
+}
+
+function describeCondition({ kind, condition = '' }: PlayLayer): string {
+  if (kind === 'task vars' || kind === 'loop_var') return ', only there';
+  return ofTasks.test(kind) ? '' : `, ${condition}`;
 }
 
 function describeLimit({ result }: PlayLayer): string {

@@ -33,7 +33,7 @@ export function getsTo(step: Step, host: string): Verdict {
 
 /** Whether the host is made up, only to show the variables of a group or host that no play names. */
 export function isGuest({ run }: Step, host: string): boolean {
-  return run.interpreter.hosts.world?.findStandIn(host)?.visits !== undefined;
+  return run.interpreter.hosts.world?.standIns.get(host)?.visits !== undefined;
 }
 
 /** The start of a play before anything in it has run, with only what is written around its tasks. */

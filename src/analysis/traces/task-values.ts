@@ -1,6 +1,6 @@
 /**
- * Says from which places a task may get the value of a variable, in any play and for any host. The editor needs this to go
- * to the definition that counts.
+ * Says from which places a task may get the value of a variable, in any play and for any host. `lint` needs this to judge
+ * a condition only by the definitions that can win at its task.
  */
 import { dirname, relative, sep } from 'node:path';
 import { spanOf, type Span } from '../../base/source/source.js';

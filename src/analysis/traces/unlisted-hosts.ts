@@ -5,7 +5,6 @@
  */
 import { textAt, type Span } from '../../base/source/source.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Tag } from '../../inventory/model/inventory.js';
 import { tagGroup, variableName } from '../../inventory/model/safe-name.js';
 import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
@@ -14,11 +13,11 @@ import { foldValue } from '../../ansible/layers/fold.js';
 import { listSharedLayers } from '../../ansible/layers/host-layers.js';
 import { listLayersOfAddedHost, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { listWithIncluded } from '../../inventory/resolve/whole-lists.js';
-import { itemsOf, stringsIn } from '../playbooks/fields.js';
 import type { Play, Project } from '../playbooks/model.js';
 import { keyOfValue } from '../playbooks/nodes.js';
 import { canCreate, readCreated, runsBefore } from '../playbooks/run-time.js';
 import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
+import { stringsAt } from '../playbooks/fields.js';
 
 interface Unlisted {
   readonly label: string;
@@ -76,9 +75,7 @@ export function listDifferences(
 
 /** The names in the `hosts` of a play. */
 function listTargets({ node }: Play): readonly string[] {
-  return stringsIn(itemsOf(nodeAt(node, 'hosts'))).flatMap((pattern) =>
-    pattern.trim().split(/\s*[,:]\s*/),
-  );
+  return stringsAt(node, 'hosts').flatMap((pattern) => pattern.trim().split(/\s*[,:]\s*/));
 }
 
 function findLocalhost(project: Project, inventory: OpenInventory): Unlisted {

@@ -11,7 +11,7 @@ import { locate } from '../../playbooks/locate-files.js';
 import type { RoleUse } from '../../playbooks/model.js';
 import { hasFixedText, isTemplated, toPattern } from '../../jinja/name-pattern.js';
 import { textAt } from '../../playbooks/nodes.js';
-import type { Gap } from '../../playbooks/project-files.js';
+import { type Gap, noteUnfound } from '../../playbooks/project-files.js';
 import { resolveName, resolveOne } from '../../playbooks/resolve-name.js';
 import { readRoleTask } from '../../playbooks/roles.js';
 import { includesTasks, nameOfFile } from '../../playbooks/tasks.js';
@@ -51,7 +51,7 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
     .map((path) => ({ key: path, path }));
   const missing =
     isKnown && targets.length < paths.length
-      ? files.note('missing-file', name, step.node, `the task file \`${name}\` does not exist`)
+      ? noteUnfound(files, 'missing-file', { name, span: step.node, noun: 'task file' })
       : gap;
   return { iteration, targets, isKnown, gaps: missing ? [missing] : [] };
 }
@@ -86,10 +86,16 @@ function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteratio
   const targets = names.flatMap(({ text, reach }) => {
     const entries = args.map((entry) => (entry.value === given ? withText(entry, text) : entry));
     const results = readTargets(step, entries);
-    const message = `the role \`${written}\` has a name that only a run decides`;
+
     const fitting = results.filter((result) => 'key' in result);
     if (reach === 'open' || (reach === 'fitting' && fitting.length === 0))
-      gaps.push(run.interpreter.project.files.noteRole('templated', written, node, message));
+      gaps.push(
+        noteUnfound(run.interpreter.project.files, 'templated', {
+          name: written,
+          span: node,
+          noun: 'role',
+        }),
+      );
     else for (const result of results) if ('message' in result) gaps.push(result);
     return fitting;
   });

@@ -16,6 +16,7 @@ import {
   readCreated,
   splitNames,
   type Created,
+  canCreate,
 } from '../../playbooks/run-time.js';
 import { listAssigned } from '../../playbooks/tasks.js';
 import { nodeOf } from '../../playbooks/value.js';
@@ -119,8 +120,7 @@ export function addHost(step: TaskStep): void {
   const written = readCreated(step.play, step.task);
   const mayName = (host: string): boolean =>
     written.some(
-      ({ kind, isOpen, patterns }) =>
-        kind === 'host' && (isOpen || patterns.some((pattern) => fitsPattern(pattern, host))),
+      (created) => created.kind === 'host' && (created.isOpen || canCreate(created, host)),
     );
   const ifNamed =
     <Change>(changes: readonly Change[]): ByHost<readonly Change[]> =>

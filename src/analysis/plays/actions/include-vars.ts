@@ -46,6 +46,7 @@ export function includeVars(step: TaskStep): void {
     describe,
   );
   const all = [...loads.classes.keys()].flat();
+  // The files that were found make one write, and those that were not make another.
   for (const part of ['loaded', 'unread'] as const) {
     const stacks = [...new Set(all.flatMap((each) => each[part] ?? []))];
     if (stacks.length === 0) continue;
