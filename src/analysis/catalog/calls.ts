@@ -135,9 +135,11 @@ function runLoop(
   if (!engine.isCompared) return [failing];
   // A comparison still needs the arguments, since a run may give the missing name.
   const entries = passes.flatMap(run);
-  const first = entries.find((entry) => entry.kind === 'call');
-  if (first === undefined) return [failing];
-  return entries.map((entry) => (entry === first ? { ...first, fault: failing.fault } : entry));
+  const firstCall = entries.find((entry) => entry.kind === 'call');
+  if (firstCall === undefined) return [failing];
+  return entries.map((entry) =>
+    entry === firstCall ? { ...firstCall, fault: failing.fault } : entry,
+  );
 }
 
 /** After a loop has failed, Ansible evaluates the conditions without an item. It forgets the failure if one is false. */
@@ -295,7 +297,7 @@ function describePass({ doubt, locals }: Pass<Raw>, inputs: Inputs): readonly Op
   if (doubt === undefined) return [];
   return [
     typeof path === 'string'
-      ? { kind: 'choice', written: `it finds ${basename(path)} first`, inputs }
+      ? { kind: 'choice', written: `it finds ${basename(path)} firstCall`, inputs }
       : { kind: 'loop', written: 'its loop has items', inputs },
   ];
 }

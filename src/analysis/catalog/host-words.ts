@@ -27,7 +27,8 @@ export function ofOtherHost(name: string): string {
 export function wordOfPattern(pattern: NamePattern): string {
   const [first = '', last = ''] = [pattern[0], pattern.at(-1)];
   if (pattern.length === 1) return first;
-  const [start, end] = [/^\w*_/.exec(first)?.[0] ?? '', /_\w*$/.exec(last)?.[0] ?? ''];
+  const start = /^\w*_/.exec(first)?.[0] ?? '';
+  const end = /_\w*$/.exec(last)?.[0] ?? '';
   return start.length > end.length ? `${start}${anyVariable}` : `${anyVariable}${end}`;
 }
 

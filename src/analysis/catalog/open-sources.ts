@@ -34,22 +34,24 @@ export function mayReadFile(call: Call, host: string, path: string): boolean {
   if (src[0] && isMadeByRun(src[0])) return false;
   const { project, keep } = step.run.interpreter;
   const names = globs ?? [nameOf(src, () => '{{ x }}')];
-  const fits = (other: string): boolean =>
+  const fits = (candidate: string): boolean =>
     names.some((name) =>
-      mayNamePath(name, other, (folder) => project.files.system.realPath(folder)),
+      mayNamePath(name, candidate, (folder) => project.files.system.realPath(folder)),
     );
   // `copy` also takes a folder.
   if (step.task.action === 'copy') return pathAndParents(path).some(fits);
   if (fits(path)) return true;
-  // A template that fits may include the file.
-  const words = keep(step, `words of ${names.join()}`, () => {
+  // A template that fits may include the file. The words of a template say what it may read (`words.ts`).
+  const wordsOfTemplates = keep(step, `wordsOfTemplates of ${names.join()}`, () => {
     const roles = [undefined, ...[step.use, ...step.parents].map((use) => use?.role.path)];
     const templates = walkProject(project.files.all, project.root).files.filter(
-      (other) => fits(other) && roles.includes(classifyPath(project, other).role),
+      (candidate) => fits(candidate) && roles.includes(classifyPath(project, candidate).role),
     );
     return new Set(templates.flatMap((template) => wordsIn(project).ofTemplate(template)));
   });
-  return [wordOfPath(path), ...listComputedWords('near', path)].some((word) => words.has(word));
+  return [wordOfPath(path), ...listComputedWords('near', path)].some((word) =>
+    wordsOfTemplates.has(word),
+  );
 }
 
 /** Whether a part is the path of what a task has downloaded or created, such as `{{ fetched.dest }}`. */

@@ -37,11 +37,13 @@ export function traceOutcome(catalog: Catalog, step: Step, host: string): Inputs
 /** What the arguments and conditions of a task with a loop read, whatever its item is. */
 function traceAnyItem({ scopes, step, openScope }: TaskJob): Inputs {
   const { task } = step;
+  // `items` for `with_items`, and empty for `loop`.
   const plugin = findLoop(task)?.key.replace(/^(?:with_|loop$)/, '');
   if (plugin === undefined) return [];
   // The files that an include or `include_vars` finds are compared as such.
-  const isPlain = plugin === '' || (plugin === 'first_found' && steers(step));
-  if (!isPlain && wordsOfLookup(plugin, false).length > 0) return [anything];
+  const hasNoHiddenReads = plugin === '' || (plugin === 'first_found' && steers(step));
+  // A lookup that may read files or variables beside its terms makes the outcome depend on anything.
+  if (!hasNoHiddenReads && wordsOfLookup(plugin, false).length > 0) return [anything];
   const item = unknownFor('run-time', 'it stands for each item');
   const scope = openScope(new Map(listLoopNames(task).map((name) => [name, item])));
   const conditions = [...step.scope.keywords, task.node].flatMap((node) =>

@@ -181,7 +181,12 @@ function inStartOrder(processes: Components['processes']): readonly Process[] {
     const process = byName.get(name);
     byName.delete(name);
     return process
-      ? [...process.after.flatMap((other) => visit(other.name.replace(/^process\./, ''))), process]
+      ? [
+          ...process.after.flatMap((predecessor) =>
+            visit(predecessor.name.replace(/^process\./, '')),
+          ),
+          process,
+        ]
       : [];
   };
   return processes.flatMap(({ name }) => visit(name));

@@ -98,7 +98,7 @@ export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] =>
   const toMaps = (layers: readonly PlayLayer[]): readonly MapNode[] =>
     layers.flatMap(({ vars, holds = [], result }) => {
       const held = holds.flatMap((path) => parse(path));
-      // With `include_vars: {name: x}`, the variable `x` holds a whole file, and so reads what any candidate reads.
+      // With `include_vars: {name: x}`, `x` holds a whole file. If only a run chooses it, `x` reads what any candidate reads.
       const holders = result
         ? held.map((map) => mapAt(vars, [[vars.entries[0]?.key ?? '', map]]))
         : [];

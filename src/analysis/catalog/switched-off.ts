@@ -76,7 +76,7 @@ function isSetNowhere({ interpreter, plays }: Catalog, name: string): boolean {
 
 /** The `when` and the loop of a task and of the includes around it, as they are written. */
 function listConditions(step: Step): readonly OpenCondition[] {
-  const all = listChain(step).flatMap((outer): readonly OpenCondition[] => {
+  const conditions = listChain(step).flatMap((outer): readonly OpenCondition[] => {
     const loop = outer.task && findLoop(outer.task);
     const whens = listWhens(outer).map((node): OpenCondition => ({
       kind: 'when',
@@ -87,5 +87,5 @@ function listConditions(step: Step): readonly OpenCondition[] {
     if (loop?.value.kind !== 'string') return whens;
     return [...whens, { kind: 'loop', written: `${loop.value.value} has items`, inputs: [] }];
   });
-  return firstOfEach(all, ({ written }) => written);
+  return firstOfEach(conditions, ({ written }) => written);
 }

@@ -57,10 +57,10 @@ export function createDigests({ roots }: DigestOptions): Digests {
     );
   };
   const ofConditions: Digests['ofConditions'] = (conditions) => {
-    const all = conditions.flatMap(({ when, written, inputs }) =>
+    const digests = conditions.flatMap(({ when, written, inputs }) =>
       when ? inputs.map((input) => ofInputs([input])) : written + ofInputs(inputs),
     );
-    return [...new Set(all)].sort().join();
+    return [...new Set(digests)].sort().join();
   };
   const ofWrite = oncePerObject(({ content, attributes, conditions, inputs }: FileWrite): string =>
     JSON.stringify([
@@ -153,8 +153,8 @@ export function certainlyDiffer(...texts: readonly [string, string]): boolean {
   let end = 0;
   while (end < shorter - start && left.at(-1 - end) === right.at(-1 - end)) end++;
   // What is left between the common start and the common end.
-  const [leftRest = [], rightRest = []] = [left, right].map((all) =>
-    all.slice(start, all.length - end),
+  const [leftRest = [], rightRest = []] = [left, right].map((characters) =>
+    characters.slice(start, characters.length - end),
   );
   // A hole may be empty, so only a known character is certainly more than nothing.
   if (leftRest.length === 0 || rightRest.length === 0)

@@ -32,6 +32,7 @@ export interface Items {
   readonly passes: readonly Pass<Raw>[];
   /** What the passes with a doubt depend on. */
   readonly inputs: Inputs;
+  /** Set if Ansible fails on the loop, or if it exceeds our limits. */
   readonly failure?: FileFailure | undefined;
   /** The template of a loop that fails. */
   readonly failingCode?: string | undefined;
@@ -83,10 +84,11 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
     map: dictOf,
   });
   const failingCode = failure && !isRedacted(loop.value) ? textOf(loop.value) : undefined;
-  // Without a place, the message would call the template of the loop that of the loop variable.
+  // Without a place, the message would say that the failing template is the value of the loop variable.
   if (failure && failingCode !== undefined)
     failure = { ...failure, place: failure.place ?? { name: '', text: failingCode, offset: 0 } };
   const doubtful = passes.filter(({ doubt }) => doubt);
+  // If all passes are in doubt, the whole loop decides.
   const traced =
     doubtful.length === passes.length ? undefined : traceItems(engine, scope, doubtful);
   return { passes, failure, failingCode, inputs: traced ?? (doubtful.length > 0 ? trace() : []) };

@@ -28,7 +28,7 @@ export function openRenderer(access: Access, engine: Engine, step: Step): Render
   const sources = openSources(access, searchAt(step), engine.note);
   const scopes = createScopes(
     engine,
-    (other) => (other === step ? () => sources : finderAt(other, access)),
+    (reader) => (reader === step ? () => sources : finderAt(reader, access)),
     (writer, fact) =>
       isBefore(writer.step, step) ? traceShared({ access, engine }, writer, fact) : undefined,
   );

@@ -1,6 +1,7 @@
 /**
- * A task whose `when` is false may fail before Ansible skips it: its module does not exist, its `delegate_to` cannot be
- * evaluated, or the false result is no boolean, as an empty list is not.
+ * Finds the fault of a task that fails although its `when` is false, because Ansible meets the problem before it skips
+ * the task. There are three cases: its module does not exist, its `delegate_to` cannot be evaluated, or the false
+ * result is no boolean, such as an empty list. The last two fail only from ansible-core 2.19 on.
  */
 import { findEntryDoubts, hasFlag } from '../../plays/conditions.js';
 import { describeDoubts } from '../../plays/open-conditions.js';
@@ -29,29 +30,28 @@ export function failBeforeSkip(
   const { step, host } = job;
   const unknownModule = findUnknownModule(step);
   const refusal = findRefusedCondition(job, scope);
-  const mayDelegate = delegatesFirst(job) && !listTags(step).includes('never');
-  if (unknownModule === undefined && refusal === undefined && !mayDelegate) return undefined;
+  const evaluatesDelegate = delegatesFirst(job) && !listTags(step).includes('never');
+  if (unknownModule === undefined && refusal === undefined && !evaluatesDelegate) return undefined;
   const firstPass = readItems(job, step, host).passes.find(({ doubt }) => doubt === undefined);
-  let early = unknownModule;
-  if (early === undefined) {
-    // Without items, Ansible evaluates nothing.
-    if (firstPass === undefined) return undefined;
-    if (mayDelegate)
-      early = findFailingKeyword(job, isWholeTask ? job.openScope(firstPass.locals) : scope, [
-        'delegate_to',
-      ]);
-  }
-  if (early === undefined && refusal === undefined) return undefined;
+  // Without items, Ansible loads the module but evaluates nothing.
+  if (unknownModule === undefined && firstPass === undefined) return undefined;
+  const findInDelegate = (): Fault | undefined => {
+    const ofItem = isWholeTask ? job.openScope(firstPass?.locals) : scope;
+    return findFailingKeyword(job, ofItem, ['delegate_to']);
+  };
+  const faultBeforeWhen = unknownModule ?? (evaluatesDelegate ? findInDelegate() : undefined);
+  if (faultBeforeWhen === undefined && refusal === undefined) return undefined;
+  // The conditions that only a run decides on the way to the failure.
   const ofIncludes = describeDoubts(job, findEntryDoubts(step, host) ?? []).map((doubt) => ({
     ...doubt,
     inputs: [],
   }));
-  const conditions = [...ofIncludes, ...(early ? [] : (refusal?.open ?? []))];
-  const fault = placeFault(early ?? toRefusalFault(step, refusal), step, conditions);
+  const conditions = [...ofIncludes, ...(faultBeforeWhen ? [] : (refusal?.open ?? []))];
+  const fault = placeFault(faultBeforeWhen ?? toRefusalFault(step, refusal), step, conditions);
   return {
     isIdle: true,
     conditions,
-    refusal: early ? undefined : refusal,
+    refusal: faultBeforeWhen ? undefined : refusal,
     // Nothing catches an unknown module, since Ansible refuses it when it loads the task.
     fault: fault && unknownModule ? { ...fault, isCaught: false } : fault,
   };
