@@ -188,7 +188,10 @@ async function compareEntry(
   return ok({ ...enter({ status: 'not_compared', reason }), coverage, advisory });
 }
 
-/** The revisions record the commit of a submodule, so its sources are known to be the same even if it is not checked out. */
+/**
+ * Whether all sources are in a submodule that is not checked out, and the change touches neither its recorded commit
+ * nor the plays. The inventory is then known to be unaffected without reading it.
+ */
 function isInUntouchedSubmodule({ system }: Machine, pair: InventoryPair): boolean {
   const { sources } = pair.expected.new;
   return (
@@ -201,7 +204,7 @@ function isInUntouchedSubmodule({ system }: Machine, pair: InventoryPair): boole
 
 /** Whether an inventory has to be loaded: the change may affect it, or it must be named as not compared. */
 function mayBeAffected(machine: Machine, pair: InventoryPair, settings: ListSettings): boolean {
-  // Git shows no changes in private sources, nor in those that the sides lack.
+  // Git shows no changes in a source that is kept out of it.
   if (pair.causes !== undefined || pair.new.privateSources !== undefined) return true;
   if (!isAbsent(pair)) return mayBeUnread(machine, pair, settings);
   if (settings.standIns === 'none') return false;

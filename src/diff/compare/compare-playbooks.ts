@@ -92,12 +92,12 @@ export async function comparePlaybooks(
   const touched = new Set([...diff.changes, ...diff.reordered].flatMap(({ hosts }) => hosts ?? []));
   // A variable that no host of the inventory gets may reach a play through `localhost`, `group_by` or `vars_files`.
   const editsVariables = touched.size + owners.length > 0 || listEditedGroups(sides).length > 0;
-  // Tasks that only changed variables may reach are compared unasked, but only up to a limit.
-  const mayReachTasks =
-    !needsTasks &&
-    (isOneInventory || diff.changes.length === 0) &&
-    editsVariables &&
+  const hasPlaybooks = (): boolean =>
     sides.new.plays().project.plays.some(({ service }) => service === undefined);
+  // Two different inventories, such as staging and production, would differ in nearly all tasks.
+  const isComparable = isOneInventory || diff.changes.length === 0;
+  // Tasks that only changed variables may reach are compared unasked, but only up to a limit.
+  const mayReachTasks = !needsTasks && isComparable && editsVariables && hasPlaybooks();
   const changedHosts = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
   const comparesTasks = needsTasks || (mayReachTasks && fitsLimit(sides.new, [...touched]));
   const hosts = {
@@ -140,20 +140,19 @@ export async function decryptVariables(
 }
 
 /**
- * Whether the change edits a file that plays may read, apart from the inventory and its variables files. Those of
- * another inventory do not count either.
+ * Whether the change edits a file that plays may read. A file in `group_vars` or `host_vars` counts only if it is known
+ * to be used.
  */
 function mayBeReadByPlays(
   { new: side }: Both<PlaySide>,
   { reachable }: ChangedFiles,
   { claimed }: Claims,
 ): boolean {
-  return reachable.some(
-    (file) =>
-      claimed.has(file.new) ||
-      (findVarsParent(side.inventory, file.new) === undefined &&
-        side.plays().project.plays.length > 0),
-  );
+  return reachable.some(({ new: path }) => {
+    if (claimed.has(path)) return true;
+    const isVariablesFile = findVarsParent(side.inventory, path) !== undefined;
+    return !isVariablesFile && side.plays().project.plays.length > 0;
+  });
 }
 
 /**

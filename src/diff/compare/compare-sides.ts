@@ -96,6 +96,7 @@ export async function compare(
   // If the change moves files that plays use into `.gitignore`, the new side gets them, and all starts again.
   const completed = addUntrackedFiles(system, projects, origins, inGit);
   if (completed) return await compare(machine, completed, given, inGit);
+  // There are no projects to compare if only one side has the inventory.
   const { value, diagnostics } = projects
     ? await compareProjects(machine, projects, { ...change, listed, names }, settings)
     : {
@@ -182,18 +183,10 @@ function outcomeOf({ name, valid, diagnostics, unreadSources }: SideOutcome): Si
   return { name, valid, diagnostics, unreadSources };
 }
 
-/**
- * The doubt for a warning about values that could not be read. Its text gets the name of the file, unless it has that.
- */
+/** The doubt for a warning about values that could not be read. Its text always names the file. */
 function doubtValues(warning: Diagnostic): Doubt {
   const { span, help, message } = warning;
-  return {
-    kind: 'unread-values',
-    warning:
-      isNowhere(span) || message.includes(basename(span.source.path))
-        ? message
-        : `${span.source.name}: ${message}`,
-    help,
-    isEncrypted: isOfEncryptedFile(warning),
-  };
+  const needsName = !isNowhere(span) && !message.includes(basename(span.source.path));
+  const text = needsName ? `${span.source.name}: ${message}` : message;
+  return { kind: 'unread-values', warning: text, help, isEncrypted: isOfEncryptedFile(warning) };
 }

@@ -38,12 +38,10 @@ export async function explainRefusal(
 ): Promise<Obstacle> {
   const diagnostics = sides.flatMap((side) => side.diagnostics);
   const skipReason = findSkipReason(pair.member, diagnostics);
-  if (
-    skipReason !== undefined &&
-    !settings.areRequired &&
-    (isAlwaysSkippable(pair.member) || (await others.canReadNamed()))
-  )
-    return { reason: skipReason, isFailure: false };
+  if (skipReason !== undefined && !settings.areRequired) {
+    const isSkipped = isAlwaysSkippable(pair.member) || (await others.canReadNamed());
+    if (isSkipped) return { reason: skipReason, isFailure: false };
+  }
   if (isOldFault(pair, sides, settings) && (await others.canReadAny()))
     return { reason: 'it has errors before and after the change', isFailure: false };
   const reason = isAbsent(pair) ? 'its sources do not exist' : findReason(sides);
@@ -73,11 +71,12 @@ function isOldFault(
  * ones. Without a typed one beside it, it also holds for the main inventory, or for each one if none is the main.
  */
 export function mustBeRead(pair: InventoryPair, settings: Settings): boolean {
-  const { path, environment, isBesideTyped, isOptional } = pair.member;
+  const { path: typedPath, environment, isBesideTyped, isOptional } = pair.member;
+  // A nested project that only borrows the inventory of another is never required.
   if (environment.borrower !== undefined) return false;
   if (settings.areRequired) return true;
   if (isOptional === true) return false;
-  if (path !== undefined || environment.origin === 'named') return true;
+  if (typedPath !== undefined || environment.origin === 'named') return true;
   if (settings.play.failOn !== undefined && isMain(pair, settings)) return true;
   return !isBesideTyped && (settings.mainSources === undefined || isMain(pair, settings));
 }

@@ -26,7 +26,8 @@ export function createAllowance(): Allowance {
   const takeRoom = createRoom(maxResults, smallResults);
   return (old, current) => {
     const values = [old, current].flatMap((result) => (result.kind === 'value' ? result.node : []));
-    return takeRoom(values) ? [old, current] : [withoutValue(old), withoutValue(current)];
+    if (takeRoom(values)) return [old, current];
+    return [old.kind === 'value' ? tooLarge : old, current.kind === 'value' ? tooLarge : current];
   };
 }
 
@@ -55,8 +56,4 @@ export function chargingOmitted(allowance: Allowance, interpreter: FileInterpret
     for (const result of [old, current]) if (result.kind === 'value') charge(result.node);
     return kept;
   };
-}
-
-function withoutValue(result: TemplateResult): TemplateResult {
-  return result.kind === 'value' ? tooLarge : result;
 }

@@ -44,6 +44,7 @@ export function createCauseFinder(context: CauseContext): CauseFinder {
   const search = (start: Start, follow: CauseFinder): Change | undefined => {
     const { evaluator, scope } = start;
     for (const read of listReads(evaluator, scope, start)) {
+      // `mayReach` only speaks for the compared host, so a variable of another host is always followed.
       const isFollowed =
         read.kind === 'variable' && (!read.scope.isTask || context.mayReach(String(read.path[0])));
       const cause = causeOfRead(read) ?? (isFollowed ? follow({ evaluator, ...read }) : undefined);
@@ -78,6 +79,7 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
   const causeOfHostList = once(() => structure.find(({ subject }) => subject === 'host'));
   /** For a variable that follows from the name or the groups of a host, such as `group_names`. */
   const causeOfMagic = (host: string, name: string): Change | undefined => {
+    // The name of a host changes with a rename, and all its variables are new if the host is.
     if (name.startsWith('inventory_hostname') || !old.read().hosts.has(host))
       return memberships.get(host)?.find(({ action }) => action !== 'moved' && action !== 'joined');
     if (!/^(?:group_names|inventory_tags|inventory_services)$/.test(name)) return undefined;

@@ -81,6 +81,7 @@ export function createCollector(allowance: Allowance, evaluated: EvaluatedSides)
       const hosts = [host];
       collected.last = { before, after, hosts };
       results.push({ old, new: current, hosts });
+      // A note may quote a value, so there is none near a secret.
       if (!isSecret && !hasPassword)
         for (const note of [...before.notes.filter(isOldCoreNote), ...notesOf(after)])
           notes.set(note.text, note);

@@ -53,7 +53,10 @@ interface Baseline {
 }
 
 interface LayerDifference extends Difference {
-  /** The layer that sets the value on each side that has one, the new side first. */
+  /**
+   * The layers that set the value: that of the new side, and then that of the old one. A side without the value has
+   * none.
+   */
   readonly deciding: readonly [Layer, ...Layer[]];
 }
 
@@ -170,18 +173,18 @@ function createComparer(
   return (host) => {
     const layers = listWritten(host, current);
     const namesOfHost = listNames(layers.filter((layer) => !isShared(layer)));
+    // A difference from the tags does not count if the host overrides that value itself.
     const isDecidedByTags = ({ keys }: Difference): boolean =>
       !namesOfHost.has(keys[0] ?? '') ||
       explainLeaves(layers, keys)
         .flatMap(decidingIn)
         .every(({ layer }) => isShared(layer));
-    return [
-      ...fromTags.filter(isDecidedByTags),
-      ...agreedNames
-        .filter((name) => namesOfHost.has(name))
-        .flatMap((name) => compareVariable(predecessor, layers, name))
-        .filter(({ deciding }) => deciding.length === 2 && !deciding.some(isShared)),
-    ];
+    const fromHost = agreedNames
+      .filter((name) => namesOfHost.has(name))
+      .flatMap((name) => compareVariable(predecessor, layers, name))
+      // Both the removed and the added host must set the value themselves.
+      .filter(({ deciding }) => deciding.length === 2 && !deciding.some(isShared));
+    return [...fromTags.filter(isDecidedByTags), ...fromHost];
   };
 }
 

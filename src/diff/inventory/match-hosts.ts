@@ -26,7 +26,7 @@ export interface HostMatches {
 }
 
 export function matchHosts(old: ResolvedInventory, current: ResolvedInventory): HostMatches {
-  const before = new Map(old.hosts.map((host) => [host.host.name, host]));
+  const before = new Map(old.hosts.map((resolved) => [resolved.host.name, resolved]));
   const after = new Set(current.hosts.map(({ host }) => host.name));
   const oldOnly = old.hosts.filter(({ host }) => !after.has(host.name));
   const newOnly = current.hosts.filter(({ host }) => !before.has(host.name));
@@ -62,6 +62,7 @@ export function movedHosts(
 ): readonly HostPair[] {
   const oldPositions = new Map(old.hosts.map((host, index) => [host, index]));
   const order = pairs.map((pair) => oldPositions.get(pair.old) ?? 0);
+  // Usually no host has moved.
   if (order.every((position, index) => index === 0 || position > (order[index - 1] ?? 0)))
     return [];
   const unmoved = longestIncreasingSubsequence(order);

@@ -13,9 +13,10 @@ import { mapBoth, otherOf, type Both, keepUnshared } from '../model/both.js';
 /** The renamed tags, old name → new name. */
 export type TagRenames = ReadonlyMap<string, string>;
 
+/** A tag that only one side has. */
 interface RenameCandidate {
   readonly tag: Tag;
-  /** The hosts that list the tag and exist on both sides. */
+  /** The names of the hosts that list the tag and exist on both sides, sorted and joined. */
   readonly hosts: string;
   /** The hosts, order and services, which must be equal for two tags to match. */
   readonly signature: string;

@@ -1,6 +1,6 @@
 /**
- * Compares the order of the hosts in each group, which decides `groups[NAME][0]` and the order of a
- * play. It follows from the order of the group's own hosts, and from that of its children.
+ * Compares the order of the hosts in each group. That order decides which host `groups.web[0]` is, and in which order a
+ * play runs. It follows from the order of the hosts that the group lists, and from that of its children.
  */
 import { readBack } from '../../ansible/output/read-back.js';
 import { byCodePoint } from '../../base/data/order.js';

@@ -153,7 +153,10 @@ function hasSharedVars({ resolved }: Side): boolean {
   return new Set(vars).size < vars.length;
 }
 
-/** Whether a host-specific layer or a file sets the variable. */
+/**
+ * Whether a host may get the variable in another way than through its tags: from its `vars`, its transport, an
+ * expression or a file.
+ */
 function setsItself({ host, composed, files }: ResolvedHost, variable: string): boolean {
   const { vars, transport } = host.definition;
   return (

@@ -7,7 +7,6 @@ import type { OpenOptions } from '../../analysis/analysis.js';
 import { isMixed } from '../../ansible/environments/environment.js';
 import { sortDiagnostics } from '../../ansible/layers/open-inventory.js';
 import { isOldCore } from '../../ansible/plugin-setup/python-packages.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import { runSteps } from '../../base/data/steps.js';
 import { secretsOf } from '../../base/diagnostics/conceal.js';
@@ -48,12 +47,13 @@ import { readConfiguredLevels, readSettings, type LintSettings } from '../../lin
 import { sharedRules } from '../../lint/share-rules.js';
 import { withDisabledHosts } from '../../lint/with-disabled.js';
 import { mergeOtherSources } from '../../lint/other-sources.js';
+import { firstOfEach } from '../../analysis/playbooks/project-files.js';
 
 /** What the rules get for a side. */
 interface OpenedSide {
   readonly side: SideToLint;
   readonly inputs: LintInputs;
-  /** The warnings from reading its inventory. */
+  /** The diagnostics that exist before any rule runs, such as those from reading its inventory. */
   readonly earlier: readonly Diagnostic[];
   readonly settings: LintSettings;
 }
@@ -138,9 +138,10 @@ async function openTypedSide(
   const { inventory, environment } = side;
   const { files, path } = inventory;
   const validated = validatePath(files.system, path, everything, { store: files.store() });
-  const lacksDisabled = listLeftOut(validated.loaded.inventory).length > 0;
+  // If there are disabled hosts, the other sources of the environment have to be merged again, this time with those.
+  const hasDisabledHosts = listLeftOut(validated.loaded.inventory).length > 0;
   const otherSources =
-    validated.valid && environment && isMixed(environment) && lacksDisabled
+    validated.valid && environment && isMixed(environment) && hasDisabledHosts
       ? await mergeOtherSources(files, validated, environment, reading)
       : { merged: inventory.merged && inventory };
   const { project } = adaptRules(openProjectRules(files, [path], choice), otherSources);
@@ -172,6 +173,7 @@ function lintSide(
     const version = inputs.files && findInstalledVersion(inputs.files.use.project, inputs.hosts);
     return version !== undefined && version !== '' && !isOldCore(version);
   });
+  // A finding about this machine, or about a version of Ansible that the project does not use, must not fail a gate.
   const warnings = findings.filter(
     ({ diagnostic: { code, severity }, needsNewCore = false }) =>
       severity !== 'hint' && recordOf(code).about !== 'machine' && (!needsNewCore || isOnNewCore()),
@@ -183,14 +185,14 @@ function lintSide(
   ]);
   const isSecret = (span: Span): boolean =>
     isEncrypted(files, span.source.path) || isSensitive(span);
-  // A rule may report one place for each host, and through each link.
-  const byPlace = groupedBy(
+  // A rule may report the same position once for each host, and once for each link to the file.
+  const distinct = firstOfEach(
     warnings.map((finding) => toLintFinding(side, finding, isSecret)),
     ({ code, span, text }) => `${code} ${realPath(span.source.path)} ${span.start} ${text}`,
   );
   const unreadable = diagnostics.filter(({ code }) => recordOf(code).about === 'unreadable file');
   return {
-    findings: Array.from(byPlace.values(), ([first]) => first),
+    findings: distinct,
     unreadable: new Set(unreadable.map(({ span }) => span.source.path)),
     warned: new Set(diagnostics.map(identify)),
   };

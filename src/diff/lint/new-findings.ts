@@ -68,10 +68,14 @@ function listUnmatched(
     return isKept ? fileOf(finding, key) : '';
   };
   const pairs = pairBy(findings, [
+    // It is unchanged.
     (finding, key) =>
       [finding.code, fileOf(finding, key), finding.text, textBefore(finding)].join('\0'),
+    // It has moved within its file.
     (finding, key) => [finding.code, fileOf(finding, key), finding.text].join('\0'),
+    // It has moved to another file.
     ({ code, text }) => [code, text].join('\0'),
+    // The expression or value that it is about was edited.
     (finding, key) =>
       [finding.code, keptFileOf(finding, key), finding.isName ? finding.text : ''].join('\0'),
   ]);

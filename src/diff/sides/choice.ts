@@ -42,7 +42,7 @@ export interface ChosenInventories {
    * The sources of the main inventory, which the command line or the settings in use name. Undefined if there is none,
    * as after a search.
    */
-  readonly mainSources: readonly string[] | undefined;
+  readonly mainSources?: readonly string[] | undefined;
   /** True if the command fails unless it can read each of them. */
   readonly areRequired: boolean;
   /** True for the one inventory that the user means. Its sides are complete, and JSON has no list of inventories. */
@@ -96,3 +96,8 @@ export interface ProjectStart {
 }
 
 export type Choice = ChosenInventories | FailedChoice | ProjectStart;
+
+/** Tells a finished choice from the intermediate result of a step. */
+export function isChoice(result: object): result is Choice {
+  return 'kind' in result;
+}

@@ -83,7 +83,8 @@ async function chooseBetween(
   const isAboutProject =
     !hasPath &&
     ((isSubmodule && !request.isNamed) || comparesPlaysOf(machine, project, ofInventory, request));
-  // No fallback here: in the inventory's repository, an edit of the project would pass unseen.
+  // If the project lacks a revision, as a shallow clone may, falling back to the inventory's repository would let
+  // any edit of the project pass. Only the submodule of a complete clone may serve as a fallback.
   if (isAboutProject && (!isSubmodule || (await isShallow(project)))) return ok(project);
   // A published review must not even show the names of the changed files of another repository.
   if (!isSubmodule && request.isPublished) {
@@ -94,8 +95,8 @@ async function chooseBetween(
     });
   }
   if (hasPath) return ok(ofInventory);
-  const [meant, other] = isAboutProject ? [project, ofInventory] : [ofInventory, project];
-  for (const repository of [meant, other])
+  const [meant, fallback] = isAboutProject ? [project, ofInventory] : [ofInventory, project];
+  for (const repository of [meant, fallback])
     if ((await commitsOf(repository, operands, false)).ok) return ok(repository);
   return ok(meant);
 }

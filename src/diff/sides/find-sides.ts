@@ -12,7 +12,7 @@ import type { System } from '../../base/platform/system.js';
 import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, type Both, listPresent } from '../model/both.js';
 import { type Comparison, type DiffOperand, listPathOperands } from './operands.js';
 import { commitsOf } from './revision-range.js';
 import {
@@ -40,6 +40,7 @@ interface SingleRequest extends SideRequest {
 /** Where one side looks for its inventory. */
 interface SidePlace {
   readonly snapshot: Snapshot;
+  /** The file or folder of the inventory. */
   readonly target: string;
   /** The sources to read there: all that `-i` names, or else just the target. */
   readonly sources: readonly string[];
@@ -100,9 +101,7 @@ async function findPlaces(
       : await followTarget(system, target);
   const commits = await commitsOf(repository, operands, comparison.fromMergeBase);
   if (!commits.ok) return fail(withRevisionHelp(system, commits.error));
-  const outside = [operandPaths.old, operandPaths.new].find(
-    (path) => path !== undefined && !isWithin(root, path),
-  );
+  const outside = listPresent(operandPaths).find((path) => !isWithin(root, path));
   if (outside !== undefined)
     return fail({ problem: `\`${outside}\` is outside the repository \`${root}\`` });
   const [oldCommit, newCommit] = commits.value;
@@ -113,9 +112,10 @@ async function findPlaces(
     path === target ? sharedPath : followFolders(system, path),
   );
   const sources = namedSources.length > 0 ? namedSources : [sharedPath];
-  const isIgnoredFind =
+  // Each side follows its own default inventory, unless this machine has found one that Git ignores.
+  const isFoundAndIgnored =
     onDisk?.origin === 'found' && isIgnored(followFolders(system, mainSourceOf(onDisk) ?? root));
-  const usesDefault = named.length === 0 && target !== undefined && !isIgnoredFind;
+  const usesDefault = named.length === 0 && target !== undefined && !isFoundAndIgnored;
   return ok(
     mapBoth(operandPaths, (path, side): SidePlace => {
       const snapshot = snapshots.value[side];
@@ -134,7 +134,7 @@ async function findPlaces(
   );
 }
 
-/** The path by which the revisions know the target. */
+/** The real path of the target, by which Git knows it. */
 async function followTarget(system: System, target: string): Promise<string> {
   const lookup = await findRepository(system, target);
   return lookup.ok

@@ -6,7 +6,6 @@ import { dirname, join } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import type { Files } from '../../ansible/files/files.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import { expandOperands, type Operands } from '../../analysis/discover/expand-operands.js';
 import { locateQuietly } from '../../analysis/discover/locate-quietly.js';
@@ -18,6 +17,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import { describeAmbiguity } from './side-environments.js';
 import type { Machine, Snapshot } from './snapshots.js';
 import { splitFolder } from './split-folders.js';
+import { firstOfEach } from '../../analysis/playbooks/project-files.js';
 
 export interface MemberSearch extends Omit<Operands, 'locate'> {
   /** Gives the environments of a folder in which the search finds none. */
@@ -35,6 +35,7 @@ interface Listing {
   readonly members: readonly Member[];
   /** False if an operand leads to no inventory. */
   readonly isComplete: boolean;
+  /** Set if a folder has several typed inventories, so that it is not clear which is meant. */
   readonly failure: GitFailure | undefined;
 }
 
@@ -63,7 +64,7 @@ export function listMembers(
     ...assumed.map((environment) => ordinaryMember(system, environment)),
   ];
   const all = [...listed, ...listNested(files, search, listed)];
-  const members = [...groupedBy(all, ({ name }) => name).values()].map(([first]) => first);
+  const members = firstOfEach(all, ({ name }) => name);
   return { members, isComplete: expanded.diagnostics.length === 0 || assumed.length > 0, failure };
 }
 

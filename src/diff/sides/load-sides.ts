@@ -83,7 +83,10 @@ export function listStoppingErrors({
   );
 }
 
-/** Gives each warning once, even if both sides are affected. */
+/**
+ * The diagnostics of all sides, sorted by position. Of those with the same code and message, the last side gives its
+ * first.
+ */
 export function distinctWarnings(sides: readonly SideOutcome[]): readonly Diagnostic[] {
   const diagnosticsByMessage = new Map(
     sides

@@ -6,10 +6,8 @@
 import { isAbsolute, join, resolve } from 'node:path';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import { resolveSources } from '../../ansible/environments/source-format.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import { findRepository, resolveRevision } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder, type Viewpoint } from '../../base/source/display-name.js';
 import { relativePath } from '../../base/source/relative-path.js';
@@ -45,8 +43,9 @@ import {
   type Snapshot,
 } from './snapshots.js';
 import { chooseRepository, type Purpose } from './choose-repository.js';
-import { mainSourceOf } from './side.js';
+import { mainSourceOf, nameSide } from './side.js';
 import { movePath } from './move-path.js';
+import { firstOfEach } from '../../analysis/playbooks/project-files.js';
 
 export interface InventoryPair extends Origins {
   /** The display name of the inventory. */
@@ -74,7 +73,7 @@ export interface PairOptions {
   readonly recursive: boolean;
   /** True if an operand that is both a revision and a path means the revision. */
   readonly git: boolean;
-  /** Without a password, an encrypted `inventory.yaml` counts as ours. */
+  /** Without a password, an encrypted `inventory.yaml` is taken for a typed inventory. */
   readonly hasPassword: boolean;
   /** Gives the inventory of a folder in which the search finds none. */
   readonly assume?: MemberSearch['assume'];
@@ -91,31 +90,10 @@ export interface SortedOperands {
   readonly areSeveral: boolean;
 }
 
-export async function sortOperands(
-  system: System,
-  { operands, files, recursive, git }: PairOptions,
-): Promise<SortedOperands> {
-  const paths: string[] = [];
-  const revisions: string[] = [];
-  for (const word of operands) ((await isPath(system, word, git)) ? paths : revisions).push(word);
-  const areSides = paths.length === 2 && operands.length + files.length === 2 && !git;
-  // A range counts as two operands, so a path next to it selects an inventory.
-  const ranges = revisions.filter((revision) => /^[^:]*\.\./.test(revision));
-  const namesSeveral =
-    new Set([...paths, ...files]).size > 1 || operands.length + ranges.length > 2;
-  return { paths, revisions, areSides, areSeveral: recursive || (namesSeveral && !areSides) };
-}
-
-/** Whether an operand is a path. One that does not exist is a path if it starts with `/`, `./` or `../`. */
-async function isPath(system: System, word: string, prefersRevisions: boolean): Promise<boolean> {
-  const path = resolve(system.cwd, word);
-  if (word === '' || system.kindOf(path) === undefined) return /^\.{0,2}\//.test(word);
-  if (!prefersRevisions) return true;
-  const lookup = await findRepository(system, path);
-  return !lookup.ok || !(await resolveRevision(lookup.value.repository, word)).ok;
-}
-
-/** The pairs are sorted by path. */
+/**
+ * Finds the inventories in the files and folders that the operands name, or else in the project. They are sorted by
+ * path.
+ */
 export async function pairInventories(
   machine: Machine,
   { paths, revisions, areSides }: SortedOperands,
@@ -125,6 +103,7 @@ export async function pairInventories(
   const { files, recursive: isRecursive, hasPassword, assume, play } = options;
   const [oldFolder = '', newFolder = ''] = paths;
   if (areSides) return pairFolders(machine, { old: oldFolder, new: newFolder }, options);
+  // The files and folders to search, as the user wrote them.
   const words = files.length + paths.length === 0 ? [system.project ?? '.'] : [...files, ...paths];
   const comparison = comparisonOf(system, revisions, true);
   const chosen = await chooseRepository(machine, {
@@ -157,12 +136,9 @@ export async function pairInventories(
     changed,
   };
   const listed = mapBoth(snapshots.value, (snapshot) => listWithIgnored(machine, snapshot, search));
-  const failure =
-    listed.old.failure ??
-    listed.new.failure ??
-    (listed.old.isComplete || listed.new.isComplete
-      ? undefined
-      : findEmptyOperand(machine, snapshots.value, search, words));
+  let failure: SearchFailure | undefined = listed.old.failure ?? listed.new.failure;
+  if (!listed.old.isComplete && !listed.new.isComplete)
+    failure ??= findEmptyOperand(machine, snapshots.value, search, words);
   if (failure !== undefined) return fail(failure);
   const members = mapBoth(listed, (side) => side.members);
   const pairs = openPairs(snapshots.value, members, { old: system, new: system });
@@ -252,7 +228,9 @@ function pairFolders(
     ...pair,
     ...mapBoth(pair, (origin, key) => ({
       ...origin,
-      name: join(origin.name, relativePath(roots[key], origin.target)),
+      name: areProjects
+        ? nameSide(system, origin.name, origin.target)
+        : join(origin.name, relativePath(roots[key], origin.target)),
     })),
   }));
   return ok(pairs);
@@ -273,9 +251,9 @@ function openPairs(
     const member = pair.new ?? pair.old;
     if (member === undefined) continue;
     const foundOn = pair.new ? 'new' : 'old';
-    const expected = mapBoth(pair, (environment, key) =>
-      environment
-        ? narrowEnvironment(environment)
+    const expected = mapBoth(pair, (ofSide, key) =>
+      ofSide
+        ? narrowEnvironment(ofSide)
         : move(narrowEnvironment(member), roots[foundOn], roots[key]),
     );
     const origins = mapBoth(snapshots, (snapshot, key) => {
@@ -283,6 +261,7 @@ function openPairs(
       const environment = pair[key] ? wanted : borrowEnvironment(snapshot.analysis.files, wanted);
       return { ...snapshot, target: mainSourceOf(wanted) ?? '', environment };
     });
+    // The name of a nested project that borrows the inventory already says so.
     const { path, environment } = member;
     const file = environment.borrower
       ? member.name
@@ -315,6 +294,8 @@ type Affected = ReadonlyMap<Environment, readonly AffectingFile[]>;
 function joinCauses(pair: Origins, affected: Affected): readonly AffectingFile[] | undefined {
   const environments = listEnvironments(pair);
   const causes = environments.flatMap((environment) => affected.get(environment) ?? []);
-  const distinct = [...groupedBy(causes, ({ file }) => file).values()].map(([first]) => first);
-  return distinct.length === 0 ? undefined : distinct.sort((a, b) => byCodePoint(a.file, b.file));
+  const distinct = firstOfEach(causes, ({ file }) => file);
+  return distinct.length === 0
+    ? undefined
+    : distinct.toSorted((a, b) => byCodePoint(a.file, b.file));
 }

@@ -57,7 +57,7 @@ export function withPrivateSources<Sides extends Origins>(
     candidate?.sources.flatMap((source) => listPrivatePaths(scope, origins, source, areRead)) ?? [];
   const ofSides = [origins.new.environment, origins.old.environment];
   const privateOnSides = ofSides.flatMap(listPrivate);
-  // If the sides have a complete inventory in Git, an ignored source that only this machine adds stays left out.
+  // If the sides have an inventory without private sources, an ignored source that only this machine adds stays left out.
   if (privateOnSides.length === 0 && !isAbsent(origins)) return undefined;
   const privateOnDisk = listPrivate(onDisk);
   const paths = [...new Set([...privateOnDisk, ...privateOnSides])];
@@ -67,10 +67,8 @@ export function withPrivateSources<Sides extends Origins>(
   const parts = listParts(files, paths, [...new Set(typed)]);
   const sides = mapBoth(origins, (origin): SideOrigin => {
     const original = origin.tree ?? { system: files.system, withUntracked: files.system };
-    const tree = {
-      ...original,
-      system: (areRead ? addPrivate : withhold)(original.system, scope, parts),
-    };
+    const alter = areRead ? addPrivate : withhold;
+    const tree = { ...original, system: alter(original.system, scope, parts) };
     // Each side follows its own `ansible.cfg`, unless the inventory of this machine is private too.
     const used = privateOnDisk.length > 0 ? onDisk : origin.environment;
     return {
@@ -87,7 +85,10 @@ export function withPrivateSources<Sides extends Origins>(
   return { ...origins, ...(areRead ? dropMissingSources(sides) : { ...sides, missing: [] }) };
 }
 
-/** Whether no revision could have an absolute path, which need not exist: it is foreign, or Git would ignore it. */
+/**
+ * Whether an absolute path is foreign, or Git would ignore it, so that no revision could have it. The path need not
+ * exist.
+ */
 export function isKeptOutOfGit(side: SideOrigin, path: string): boolean {
   const { repository, analysis, isIgnored, isForeign } = side;
   if (isIgnored?.(path) === true || isForeign?.(path) === true) return true;
@@ -127,8 +128,10 @@ function listPrivatePaths(
     (side) => side.kindOf(source) === 'file' || findFormat(side, [source]) !== 'unknown',
   );
   const paths = listSourceFiles(disk, [source]);
-  if (!isOnSide && paths.some((path) => [path, disk.realPath(path)].some(isIgnored)))
-    return [source];
+  const isIgnoredFile = (path: string): boolean =>
+    isIgnored(path) || isIgnored(disk.realPath(path));
+  if (!isOnSide && paths.some(isIgnoredFile)) return [source];
+  // A link to this program is no source of hosts.
   return paths.filter(
     (path) =>
       isForeign(disk.realPath(path)) &&
@@ -155,7 +158,7 @@ function listParts(
     ...sources,
     ...folders.flatMap((folder) => varsKinds.map((kind) => join(folder, kind))),
     ...typed.flatMap((path) =>
-      listTypedDependencies(files.store(), path).own.flatMap(([, each]) => each),
+      listTypedDependencies(files.store(), path).own.flatMap(([, dependencies]) => dependencies),
     ),
   ];
   return { folders, paths };
@@ -176,6 +179,7 @@ function addPrivate(
   const hasPrivate = (path: string): boolean =>
     [path, disk.realPath(path)].some(isKeptOut) ||
     (disk.listFolder(path) ?? []).some((name) => isKeptOut(path + sep + name));
+  // A path comes from the disk if the side lacks it, and it is private or leads to something private.
   const isAdded = (path: string): boolean =>
     (isPart(path) || holdsPart(path)) && side.kindOf(path) === undefined && hasPrivate(path);
   const pick = (path: string): System => (isAdded(path) ? disk : side);

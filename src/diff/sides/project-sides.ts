@@ -6,15 +6,14 @@ import { join, resolve } from 'node:path';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
 import { findProject } from '../../ansible/environments/find-project.js';
 import { overlay, type System } from '../../base/platform/system.js';
-import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { dropMissingSources, type Origins } from './side-environments.js';
-import { type SideOrigin, mainSourceOf } from './side.js';
+import { type SideOrigin, mainSourceOf, nameSide } from './side.js';
 import { inProject, snapshotOfDisk, type Machine } from './snapshots.js';
-import { noInventory } from '../../base/text/stand-in-names.js';
 import { isProjectFolder } from '../../analysis/discover/project-folder.js';
-import { sortOperands, type SortedOperands } from './pair-inventories.js';
+import type { SortedOperands } from './pair-inventories.js';
 import type { SideChoiceRequest, ProjectStart } from './choice.js';
+import { sortOperands } from './sort-operands.js';
 
 /**
  * Sorts the operands into paths and revisions. If the only path is the last operand and a project, the result has that
@@ -75,14 +74,4 @@ function findSide(
   const hasSettings = isProject || system.kindOf(join(path, 'ansible.cfg')) === 'file';
   const reader = hasSettings ? inProject(machine, searched?.system.project ?? path) : machine;
   return { ...snapshotOfDisk(reader, 'path', nameSide(system, word, target)), target, environment };
-}
-
-/**
- * The name of a side in the output: the path of its inventory, `target`, if that lies below the operand `word`, and
- * otherwise the operand.
- */
-export function nameSide(system: System, word: string, target: string): string {
-  const folder = resolve(system.cwd, word);
-  const isInside = isWithin(folder, target) && !target.endsWith(noInventory);
-  return isInside ? join(word, relativePath(folder, target)) : word;
 }

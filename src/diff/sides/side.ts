@@ -3,7 +3,7 @@
  * their variables. All files of a revision come from its commit. Only a state file that Git does not track is read from
  * this machine.
  */
-import { dirname, isAbsolute, join } from 'node:path';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
 import type { OpenOptions } from '../../analysis/analysis.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { StandIn } from '../../ansible/ask/session.js';
@@ -29,9 +29,9 @@ import {
 } from '../../base/diagnostics/diagnostic.js';
 import type { RevisionTree } from '../../base/git/revision-tree.js';
 import type { System } from '../../base/platform/system.js';
-import { isWithin } from '../../base/source/relative-path.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { isNowhere, startOf, type Span } from '../../base/source/source.js';
-import { standInSource } from '../../base/text/stand-in-names.js';
+import { standInSource, noInventory } from '../../base/text/stand-in-names.js';
 import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { everything } from '../../inventory/resolve/select.js';
@@ -309,4 +309,14 @@ function withRevision(
     span: prefix(original.span),
     related: original.related.map((related) => ({ ...related, span: prefix(related.span) })),
   };
+}
+
+/**
+ * The name of a side in the output: the path of its inventory, `target`, if that lies below the operand `word`, and
+ * otherwise the operand.
+ */
+export function nameSide(system: System, word: string, target: string): string {
+  const folder = resolve(system.cwd, word);
+  const isInside = isWithin(folder, target) && !target.endsWith(noInventory);
+  return isInside ? join(word, relativePath(folder, target)) : word;
 }

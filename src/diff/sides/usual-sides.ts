@@ -21,11 +21,12 @@ import {
 import { type SideChoiceRequest, type FailedChoice, refusal } from './choice.js';
 import { findSides } from './find-sides.js';
 import { mainSourceOf } from './side.js';
+import { fail, type Result } from '../../base/data/result.js';
 
 export interface UsualSides {
   readonly origins: Origins;
   /** The inventory as this machine has it, or the error which says that it has none. */
-  readonly located: Environment | Diagnostic;
+  readonly located: Result<Environment, Diagnostic>;
   /** True if an operand has a path, as in `diff PATH` and `diff REV:PATH`. */
   readonly hasPaths: boolean;
   /** True if an operand is a `REV:PATH`, or both are paths. The sides then have just what these name. */
@@ -40,24 +41,26 @@ export async function findUsualSides(
   { operands, files: namedFiles }: Pick<PairOptions, 'operands' | 'files'>,
 ): Promise<UsualSides | FailedChoice> {
   const { system } = machine;
-  // Git usually ignores the link of `init --link`, so no revision has it.
+  // `init --link` makes a link that serves an inventory. Git usually ignores it, so the inventory itself is compared.
   const files = namedFiles.map((file) => {
     const served = findThroughLink(system, resolve(system.cwd, file));
     return served !== undefined && 'path' in served ? served.path : file;
   });
   const comparison = comparisonOf(system, operands, options.git);
   const search = { scriptPath, hasPassword: options.hasPassword, files };
-  const locate = (words: readonly string[]): Environment | Diagnostic => {
+  const locate = (words: readonly string[]): UsualSides['located'] => {
     const located = findEnvironment(system, { ...search, files: words });
-    return located.ok ? located.value : explainNotFound(system, located.error, words[0]);
+    return located.ok ? located : fail(explainNotFound(system, located.error, words[0]));
   };
   const paths = listPathOperands(comparison);
   // Without Git, each side must exist.
   const checked = files.length === 0 && paths.length === 2 ? paths : [];
-  const errors = checked.map((path) => locate([path])).filter((located) => 'code' in located);
+  const errors = checked
+    .map((path) => locate([path]))
+    .flatMap((located) => (located.ok ? [] : located.error));
   if (errors.length > 0) return refusal(errors);
   const located = locate([...files, ...paths]);
-  const onDisk = files.length + paths.length === 0 && 'sources' in located ? located : undefined;
+  const onDisk = files.length + paths.length === 0 && located.ok ? located.value : undefined;
   if (onDisk?.origin === 'found') notifyOfOtherInventory(system, onDisk.sources[0] ?? '');
   for (const file of files.length === 1 ? files : paths) noteLeftOutSources(system, file);
   const areSidesNamed =
@@ -68,7 +71,7 @@ export async function findUsualSides(
     ...search,
     onDisk,
     purpose: options.play,
-    mayLackHistory: !hasPaths && 'sources' in located && located.origin !== 'found',
+    mayLackHistory: !hasPaths && located.ok && located.value.origin !== 'found',
   });
   if (!opened.ok) return refusal(opened.error);
   const origins = opened.value;
@@ -84,16 +87,16 @@ export function refuseAbsent(
   { file }: SideChoiceRequest,
   { located, origins: { old, new: current } }: UsualSides,
 ): FailedChoice {
-  const path = 'code' in located ? current.target : (mainSourceOf(located) ?? '');
-  const isOnDisk =
-    'code' in located ? system.kindOf(path) === 'file' : system.kindOf(path) !== undefined;
+  const path = located.ok ? (mainSourceOf(located.value) ?? '') : current.target;
+  const kind = system.kindOf(path);
+  const isOnDisk = located.ok ? kind !== undefined : kind === 'file';
   if (current.kind === 'working tree' && isOnDisk) {
     const problem = `Git ignores the inventory \`${displayName(system, path)}\`, so no revision has it`;
     const help = 'commit it, or compare two files or folders: `diff OLD NEW`';
     return refusal({ problem, help });
   }
-  if (file === undefined && 'code' in located && old.target === current.target)
-    return refusal([located]);
+  if (file === undefined && !located.ok && old.target === current.target)
+    return refusal([located.error]);
   const problem = `inventory \`${current.target}\` does not exist on either side`;
   return refusal({ problem });
 }

@@ -81,6 +81,7 @@ export function createFolder(
     if (everyone.every((host) => listed.has(host)))
       return hasImplicitHost ? [anyHost, 'localhost'] : [anyHost];
     const isIncluded = (name: string): boolean => {
+      // A change that reaches even a host in no group does not depend on the variables of a guest.
       if (guests.has(name)) return listed.has(hostOfNoGroup);
       if (!isStandInName(name)) return false;
       const { groups } = readStandInName(name);

@@ -42,6 +42,7 @@ export function inviteGuests(
   const standIns = new Set(ofPlays.map(({ name }) => name));
   const groupsOfPlays = new Set(ofPlays.flatMap(({ groups }) => groups));
   const realHosts = new Set(sides.new.inventory.listHosts());
+  // The groups and hosts that have no host in any play so far.
   const unnamed = owners.filter(({ kind, name }) =>
     kind === 'group_vars'
       ? name !== 'all' && !groupsOfPlays.has(name)

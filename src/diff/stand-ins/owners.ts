@@ -5,8 +5,7 @@
  */
 import { mapsOf } from '../../analysis/playbooks/fields.js';
 import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { once } from '../../base/data/memo.js';
+import { once, memo } from '../../base/data/memo.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { mapBoth, type Both } from '../model/both.js';
@@ -29,52 +28,47 @@ export interface Owner {
 
 /** Only the folders beside the inventory and beside a playbook count, since Ansible reads no others. */
 export function listOwners(sides: Both<PlaySide>): readonly Owner[] {
-  const files = (['new', 'old'] as const).flatMap((key) => {
-    const { inventory, plays } = sides[key];
+  const owners = new Map<
+    string,
+    Pick<Owner, 'kind' | 'name'> & { readonly paths: Both<string[]> }
+  >();
+  const addOwner = (kind: VarsKind, name: string): Both<string[]> =>
+    memo(owners, `${kind} ${name}`, () => ({ kind, name, paths: { old: [], new: [] } })).paths;
+  for (const side of ['new', 'old'] as const) {
+    const { inventory, plays } = sides[side];
     const { inventoryFolders, extensions, sops } = inventory.readSettings(undefined);
-    const parents = [
+    const parents = new Set([
       ...inventoryFolders,
       ...plays().project.plays.map(({ folder }) => folder.path),
-    ];
-    return openVarsFolders(inventory.files.system, [...new Set(parents)], extensions, sops).flatMap(
-      (folder) =>
-        [...new Set(folder.entries.map((entry) => folder.findOwner(entry)))].flatMap((name) =>
-          folder.findFiles(name).map((path) => ({ key, kind: folder.kind, name, path })),
-        ),
-    );
-  });
+    ]);
+    for (const folder of openVarsFolders(inventory.files.system, [...parents], extensions, sops))
+      for (const name of new Set(folder.entries.map((entry) => folder.findOwner(entry))))
+        for (const path of folder.findFiles(name)) addOwner(folder.kind, name)[side].push(path);
+  }
+  // The variables that the sources themselves give to groups, as in `[web:vars]`.
   const inline = mapBoth(sides, listInlineVariables);
-  const ofSources = [...inline.new.keys(), ...inline.old.keys()].map(
-    (name) => ({ kind: 'group_vars', name }) as const,
-  );
-  const mentions = [...files, ...ofSources];
-  return Array.from(
-    groupedBy(mentions, ({ kind, name }) => `${kind} ${name}`).values(),
-    (ofOwner) => {
-      const [{ kind, name }] = ofOwner;
-      const paths = mapBoth(sides, (_side, key) =>
-        ofOwner.flatMap((file) => ('path' in file && file.key === key ? file.path : [])),
-      );
-      const inSources = mapBoth(inline, (byGroup) =>
-        kind === 'group_vars' ? (byGroup.get(name) ?? []) : [],
-      );
-      const listMaps = mapBoth(paths, (list, key) =>
-        once(() => [
-          ...inSources[key],
-          ...list.flatMap((path) => mapsOf(sides[key].plays().project.files.parseIf(path).root)),
-        ]),
-      );
-      const hasChanged = !haveSameText(sides, paths) || findChangedInMaps(inSources).length > 0;
-      return {
-        kind,
-        name,
-        paths,
-        hasChanged,
-        changedNames: hasChanged ? findChangedInMaps(mapBoth(listMaps, (list) => list())) : [],
-        listEntries: () => listMaps.new().flatMap(({ entries }) => entries),
-      };
-    },
-  );
+  for (const group of [...inline.new.keys(), ...inline.old.keys()]) addOwner('group_vars', group);
+  return [...owners.values()].map(({ kind, name, paths }) => {
+    const inlineMaps = mapBoth(inline, (byGroup) =>
+      kind === 'group_vars' ? (byGroup.get(name) ?? []) : [],
+    );
+    // The files are only parsed if they have changed, or if their variables are asked for.
+    const listMaps = mapBoth(paths, (ofSide, side) =>
+      once(() => [
+        ...inlineMaps[side],
+        ...ofSide.flatMap((path) => mapsOf(sides[side].plays().project.files.parseIf(path).root)),
+      ]),
+    );
+    const hasChanged = !haveSameText(sides, paths) || findChangedInMaps(inlineMaps).length > 0;
+    return {
+      kind,
+      name,
+      paths,
+      hasChanged,
+      changedNames: hasChanged ? findChangedInMaps(mapBoth(listMaps, (list) => list())) : [],
+      listEntries: () => listMaps.new().flatMap(({ entries }) => entries),
+    };
+  });
 }
 
 /** The variables of the group `all` on the new side. */

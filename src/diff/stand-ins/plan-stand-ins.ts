@@ -6,7 +6,6 @@
  */
 import type { PlayRun } from '../../analysis/traces/steps.js';
 import type { StandInHost, UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
-import { addIfNew } from '../../base/data/arrays.js';
 import { compileGlob } from '../../inventory/patterns/glob.js';
 import { patternOf } from '../../analysis/playbooks/model.js';
 import { canCreate, listCreated } from '../../analysis/playbooks/run-time.js';
@@ -20,6 +19,7 @@ import { readEditedText } from './edited-text.js';
 import { inviteGuests } from './guests.js';
 import { listOwners, type Owner } from './owners.js';
 import { findSwitches } from './switches.js';
+import { firstOfEach } from '../../analysis/playbooks/project-files.js';
 
 interface StandInPlan extends UnknownHosts {
   /** The groups and hosts that would be guests, if there were not too many. */
@@ -87,12 +87,6 @@ function listMovedChildren(sides: Both<PlaySide>): readonly StandInHost[] {
 /** The stand-in for a host that is in all these groups; nothing without a group. */
 function inGroups(groups: readonly string[]): readonly StandInHost[] {
   return groups.length === 0 ? [] : [{ name: nameStandIn(groups), groups }];
-}
-
-/** Keeps the first stand-in of each name. */
-function distinct(standIns: readonly StandInHost[]): readonly StandInHost[] {
-  const names = new Set<string>();
-  return standIns.filter(({ name }) => addIfNew(names, name));
 }
 
 /**
@@ -183,4 +177,9 @@ function createTermResolver(
     );
     return fitting.length > 0 ? fitting : [{ kind: 'group_vars', name: term }];
   };
+}
+
+/** Keeps the first stand-in of each name. */
+function distinct(standIns: readonly StandInHost[]): readonly StandInHost[] {
+  return firstOfEach(standIns, ({ name }) => name);
 }
