@@ -12,7 +12,7 @@ import type { Entry } from '../formats/yaml/node.js';
 import { fileStart } from '../ansible/ask/log-diagnostics.js';
 import type { System } from '../base/platform/system.js';
 import { type Span, startOf } from '../base/source/source.js';
-import { readAnsibleConfig } from '../formats/ansible-config/read-config.js';
+import { readAnsibleConfig, type AnsibleConfig } from '../formats/ansible-config/read-config.js';
 import { readSource } from '../inventory/load/read-source.js';
 import { listLevels, parseLevel, type LintLevel } from '../inventory/model/lint-levels.js';
 
@@ -47,12 +47,15 @@ export function readConfiguredLevels(system: System): LintSettings {
   const { file } = readAnsibleConfig(system);
   const levels = new Map<string, LintLevel>();
   const diagnostics: Diagnostic[] = [];
-  for (const key of file?.listKeys(configSection) ?? []) {
-    const text = file?.lookUp(configSection, key)?.replace(/\s+#.*/s, '') ?? '';
+  if (file === undefined) return { levelOf: () => undefined, diagnostics };
+  for (const key of file.listKeys(configSection)) {
+    const text = file.lookUp(configSection, key)?.replace(/\s+#.*/s, '') ?? '';
     const code = findCode(key);
     const level = parseLevel(text);
     const report = (message: string, help: Help | undefined): void => {
-      diagnostics.push(reportUnknownCode(locateKey(system, file?.path ?? '', key), message, help));
+      diagnostics.push(
+        reportUnknownCode(locateOption(system, file, configSection, key), message, help),
+      );
     };
     if (code === undefined || !isAnyLintCode(code))
       report(`\`${key}\` is not a code of \`lint\``, suggestedCode(key, isAnyLintCode));
@@ -63,10 +66,15 @@ export function readConfiguredLevels(system: System): LintSettings {
   return { levelOf: (code) => levels.get(code), diagnostics };
 }
 
-function locateKey(system: System, path: string, key: string): Span {
-  const source = readSource(system, path).value ?? fileStart(system, path).source;
-  const start = source.text.toLowerCase().indexOf(key, source.text.indexOf(`[${configSection}]`));
-  return start < 0 ? startOf(source) : { source, start, end: start + key.length };
+/** The place of a key in `ansible.cfg`, or without one that of the section. */
+export function locateOption(
+  system: System,
+  file: NonNullable<AnsibleConfig['file']>,
+  section: string,
+  key?: string,
+): Span {
+  const source = readSource(system, file.path).value ?? fileStart(system, file.path).source;
+  return { ...startOf(source), ...(source.text !== '' && file.locate(section, key)) };
 }
 
 /** The diagnostic with its configured level; undefined if that is `off`. An error keeps its level. */

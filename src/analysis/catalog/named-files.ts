@@ -38,6 +38,9 @@ export function listNamedInputs(
     const isSource = sourceKey.test(key) || module === 'script';
     return listLeaves(value).flatMap((leaf) => listPaths(job, leaf, isSource));
   });
+  // An edit of a file changes the result of `stat` only for those who read such fields.
+  if (module === 'stat' && !/checksum|\.(?:size|mtime)\b/.test(step.node.source.text))
+    return paths.map((path) => decisive(relativePath(access.root, path), 'exists'));
   const files = new Set<string>();
   const names: Input[] = [];
   for (const path of new Set(paths))
@@ -71,9 +74,11 @@ export function isOwnAction({ run }: Step, module: string): boolean {
   return listOwnPlugins(run.interpreter.project).actions.has(module.replace(/^.*\./, ''));
 }
 
-/** Whether the module is known to read no file of the project, although it may have a `src`. */
+/** Whether the module is known to read no file of the project, although it may have a `src`. For a firewall, that is an address. */
 export function namesNoFile(module: string): boolean {
-  return /(?:^|\.)(?:file|fetch|slurp|debug|fail|assert|mount)$/.test(module);
+  return /(?:^|\.)(?:file|fetch|slurp|debug|fail|assert|mount|ufw|iptables|firewalld)$/.test(
+    module,
+  );
 }
 
 /** Whether the module may treat a file as a template. That is assumed for each module that we do not know. */

@@ -4,14 +4,13 @@
  */
 import { minorOf } from '../../ansible/plugin-setup/python-packages.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { startOf, type Span } from '../../base/source/source.js';
-import { fileStart } from '../../ansible/ask/log-diagnostics.js';
+import type { Span } from '../../base/source/source.js';
 import { findHome, type ConfigFile } from '../../formats/ansible-config/read-config.js';
-import { readSource } from '../../inventory/load/read-source.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { findInstalledVersion } from '../installed-version.js';
 import { asHint } from '../seriousness.js';
 import { retired, type DeadKey } from './retired-table.js';
+import { locateOption } from '../settings.js';
 
 export function findRetiredSettings(
   { use: { project } }: LintedFiles,
@@ -21,10 +20,7 @@ export function findRetiredSettings(
   const config = all.config();
   const { file } = config;
   if (file === undefined || findHome(config) === undefined) return [];
-  const locate = (section: string, key?: string): Span => {
-    const source = readSource(system, file.path).value ?? fileStart(system, file.path).source;
-    return { ...startOf(source), ...(source.text !== '' && file.locate(section, key)) };
-  };
+  const locate = (section: string, key?: string): Span => locateOption(system, file, section, key);
   // An ignored key does no harm if the file also has the key that Ansible reads.
   const ofKeys = retired.deadKeys
     .filter(({ successor }) => !hasDefault(file, successor))
