@@ -15,7 +15,7 @@ import type { Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
-import { mayChange, type Outcome } from '../model/task-changes.js';
+import { mayChange, type Outcome, type MissingName } from '../model/task-changes.js';
 import type { Failure, FaultyCall } from '../tasks/differences.js';
 
 import { findLostName } from './lost-names.js';
@@ -43,14 +43,7 @@ export function judgeCall(
       isShown: isOnRealHost || isEvident(faulty),
     };
   if (!mayStopGate(faulty)) return undefined;
-
-  // A name is expected if the play asks for it, as with `mandatory` or an assertion.
-  const names = fault.missingNames
-    .filter(() => !lacksFact(call))
-    .map((name) => ({
-      name,
-      isExpected: asksFor(toNameScope(sides.new.plays()), call.step.run, name),
-    }));
+  const names = listMissingNames(sides.new, faulty);
   const unasked = names.filter(({ isExpected }) => !isExpected);
   // A name that the old call did not lack explains the most.
   const missingName =
@@ -104,7 +97,7 @@ function mayStopGate({ fault, old }: FaultyCall): boolean {
   // A new task of a role may notify a handler of the plays that use the role elsewhere.
   if (fault.kind === 'missing handler') return old !== undefined && old.notifies.length > 0;
   if (fault.kind !== 'missing source') return fault.isCertain;
-  // Of a source that Git ignores, only the deletion of a committed copy is known.
+  // A source that Git ignores may exist where Ansible runs, so it counts only if the old side had it in Git.
   if (fault.ignoredName !== undefined)
     return old?.files[0]?.source?.endsWith(`/${fault.ignoredName}`) === true;
   const before = old?.files[0]?.content.kind;
@@ -133,6 +126,18 @@ function findLostDefinition(
   if (oldStep === undefined) return undefined;
   const reader = { steps: { old: oldStep, new: call.step }, host };
   return names.flatMap((name) => findLostName(sides, reader, name) ?? [])[0];
+}
+
+/** A name is expected if the play asks for it, as with `mandatory` or an assertion. */
+function listMissingNames(
+  side: PlaySide,
+  { call, fault }: FaultyCall,
+): readonly MissingName<never>[] {
+  if (fault.missingNames.length === 0 || lacksFact(call)) return [];
+  return fault.missingNames.map((name) => ({
+    name,
+    isExpected: asksFor(toNameScope(side.plays()), call.step.run, name),
+  }));
 }
 
 /** With `inject_facts_as_vars` off, `ansible_os_family` is undefined, but no definition of it is missing. */

@@ -3,40 +3,32 @@
  * playbooks, roles and included files that are gone. Each stops a run, and so fails `diff --fail-on`. A *gap* is a role
  * or file that a play names and that could not be read.
  */
-import { dirname, resolve } from 'node:path';
+import { dirname } from 'node:path';
 import { mayExistElsewhere } from '../../analysis/catalog/faults/missing-parts.js';
 import type { Call } from '../../analysis/catalog/model.js';
 import { otherHost } from '../../analysis/traces/steps.js';
 import { listMissing } from '../../analysis/search/project-gaps.js';
 import { listRoleUses } from '../../analysis/search/role-uses.js';
-import { findVarsParent } from '../../ansible/files/path-kind.js';
 import { mayBeIgnored } from '../../analysis/playbooks/ignore-files.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
 import { isSlip } from '../../analysis/playbooks/near-paths.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
-import {
-  findLoadFault,
-  type Expected,
-  type LoadFault,
-} from '../../analysis/playbooks/refusals/load-faults.js';
-import { loadPlaybook } from '../../analysis/playbooks/refusals/loaded-refusals.js';
 import { findRequirements } from '../../analysis/playbooks/requirements.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { relativePath } from '../../base/source/relative-path.js';
 import { type Both, mapBoth } from '../model/both.js';
-import { inHostOrder, type PlaySide, realPathOn } from '../plays/play-side.js';
-import { listReachedHosts } from '../plays/side-users.js';
+import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listUncommittedRoles } from './uncommitted-roles.js';
 import { listRemovedSubmodules } from './removed-submodules.js';
 import type { LoadFailure } from '../model/comparison.js';
 import type { Difference } from '../tasks/differences.js';
-import type { EditedFile, Edits } from '../tasks/reach/edits.js';
+import type { Edits } from '../tasks/reach/edits.js';
 import { checkEntryPoint } from '../../analysis/catalog/unknown.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { findRoleFiles } from '../../analysis/playbooks/roles.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Project, RoleUse } from '../../analysis/playbooks/model.js';
+import type { RoleUse } from '../../analysis/playbooks/model.js';
+import { listUnparsed } from './unparsed-files.js';
 
 export function listLoadFailures(
   sides: Both<PlaySide>,
@@ -49,89 +41,6 @@ export function listLoadFailures(
     ...listLostParts(sides, differences),
     ...listRemovedSubmodules(sides),
   ];
-}
-
-/** A file that Ansible parses, and the kind of content that it must have. */
-interface FileToParse extends Pick<EditedFile, 'paths' | 'listHosts'> {
-  readonly expected: Expected;
-}
-
-function listUnparsed(
-  sides: Both<PlaySide>,
-  edited: readonly EditedFile[],
-): readonly LoadFailure[] {
-  const side = sides.new;
-  const { project } = side.plays();
-  const byPath = new Map<string, FileToParse>();
-  const add = (file: FileToParse): unknown => byPath.set(file.paths.new, file);
-  // No play uses a playbook that cannot be read, so it need not be among the edited files.
-  for (const path of listInvalidPlaybooks(side))
-    add({
-      expected: 'yaml',
-      paths: { old: resolve(sides.old.root, side.identify(path)), new: path },
-      listHosts: () => [],
-    });
-  // The same holds for a file to which a link in `group_vars` or `host_vars` leads.
-  for (const [path, file] of side.inventory.varsFiles) {
-    if (file.unread === undefined || file.isEncrypted) continue;
-    const paths = {
-      old: resolve(sides.old.root, relativePath(side.root, path)),
-      new: realPathOn(side, path),
-    };
-    add({ expected: 'map', paths, listHosts: () => listReachedHosts(side, side.plays(), file) });
-  }
-  for (const file of edited) {
-    const path = file.paths.new;
-    if (!isParsed(file) || !project.files.admits(path)) continue;
-    // The files of groups and hosts must be maps.
-    const isOfGroupOrHost = byPath.get(path)?.expected === 'map' || findVarsParent(project, path);
-    const ofVariables = isOfGroupOrHost ? 'map' : 'data';
-    add({ ...file, expected: file.kind === 'variables' ? ofVariables : 'yaml' });
-  }
-  return [...byPath.values()].flatMap(({ expected, paths, listHosts }) => {
-    const fault = findLoadFault(side.inventory.files, paths.new, expected);
-    if (fault === undefined) return [];
-    const isOld =
-      paths.old !== '' &&
-      findLoadFault(sides.old.inventory.files, paths.old, expected) !== undefined;
-    if (isOld || (expected === 'data' && isRefusedWithPlaybook(project, fault))) return [];
-    const { span, reason: message } = fault;
-    return {
-      name: span.source.name,
-      span,
-      reason: { kind: 'message', message },
-      hosts: inHostOrder(side, listHosts()),
-    };
-  });
-}
-
-/** The real paths of the playbooks that are no valid YAML, or no list of plays. */
-export function listInvalidPlaybooks(side: PlaySide): readonly string[] {
-  return side
-    .plays()
-    .project.gaps.flatMap(({ kind, span }) =>
-      kind === 'invalid' ? realPathOn(side, span.source.path) : [],
-    );
-}
-
-function isParsed({ kind, paths, role }: EditedFile): boolean {
-  if (kind === 'content' || kind === 'settings' || paths.new === '') return false;
-  // The folders of a role may also hold notes and backups.
-  return role === undefined || /\.(?:ya?ml|json)$|[/\\]main$/.test(paths.new);
-}
-
-/**
- * Whether Ansible refuses a playbook because this file of variables is no map. The review has another entry for that.
- */
-function isRefusedWithPlaybook(project: Project, { kind, span }: LoadFault): boolean {
-  return (
-    kind === 'no map' &&
-    project.playbooks.some((playbook) =>
-      loadPlaybook(project, playbook).refusals.some(
-        (refusal) => refusal.span.source.path === span.source.path,
-      ),
-    )
-  );
 }
 
 /**
@@ -159,6 +68,7 @@ function listLostParts(
   sides: Both<PlaySide>,
   differences: readonly Difference[],
 ): readonly LoadFailure[] {
+  // The tasks that are skipped, may be skipped, or whose failure is caught, need nothing for certain.
   const needs = differences.flatMap(({ host, calls: { old, new: call }, switches }) => {
     if (call?.gap === undefined || old?.gap || switches || host === otherHost) return [];
     const { fault } = call;

@@ -12,7 +12,7 @@ import { lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, type Both, keepUnshared } from '../model/both.js';
 import { type PlaySide, realPathOn } from '../plays/play-side.js';
 import type { MissingName } from '../model/task-changes.js';
 import type { Loss } from '../model/reasons.js';
@@ -107,9 +107,7 @@ function explainMove(
  * so then each group that the host has left counts.
  */
 function explainLeftGroup({ steps, host }: Reader, { kind, owner }: Definition): Loss | undefined {
-  const groups = mapBoth(steps, ({ run }) => new Set(run.interpreter.hosts.listGroups(host)));
-  const left = [...groups.old].filter(
-    (group) => !groups.new.has(group) && (kind === 'inventory' || group === owner),
-  );
+  const groups = mapBoth(steps, ({ run }) => run.interpreter.hosts.listGroups(host));
+  const left = keepUnshared(groups).old.filter((group) => kind === 'inventory' || group === owner);
   return left.length === 0 ? undefined : { kind: 'left-groups', groups: left };
 }

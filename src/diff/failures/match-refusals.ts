@@ -6,6 +6,7 @@
 import type { JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
 import type { Span } from '../../base/source/source.js';
 import { latestOf, pairBy } from '../plays/pair-plays.js';
+import { textAfter, textBefore } from '../../analysis/search/mentions.js';
 
 export interface Located {
   readonly refusal: JudgedRefusal;
@@ -13,18 +14,16 @@ export interface Located {
   readonly file: string;
 }
 
-const maxContext = 200;
-
 /** A module is the same with or without this prefix. */
 const ownCollection = /\bansible\.(?:builtin|legacy)\./g;
 
-function restOfLine({ source, start }: Span): string {
-  return source.text.slice(start, start + maxContext).split('\n', 1)[0] ?? '';
+function restOfLine(span: Span): string {
+  return textAfter({ ...span, end: span.start }).split('\n', 1)[0] ?? '';
 }
 
 /** The nearest line above that is not empty. */
-function lineAbove({ source, start }: Span): string {
-  const lines = source.text.slice(Math.max(0, start - maxContext), start).split('\n');
+function lineAbove(span: Span): string {
+  const lines = textBefore(span).split('\n');
   return (
     lines
       .slice(0, -1)
@@ -43,7 +42,9 @@ const marks: readonly ((span: Span) => string)[] = [
   lineAbove,
 ];
 
-/** The refusals without a counterpart among `others`. A counterpart has the same file and message, and one same mark. */
+/**
+ * The refusals without a counterpart among `others`. A counterpart has the same file and message, and one same mark.
+ */
 export function listUnmatched(
   refusals: readonly Located[],
   others: readonly Located[],

@@ -73,7 +73,9 @@ function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
   );
 }
 
-/** Whether the playbook could not run on the host without this name before, as when one more task reads a value of `-e`. */
+/**
+ * Whether the playbook could not run on the host without this name before, as when one more task reads a value of `-e`.
+ */
 function lackedName({ host, fault, oldCalls }: FaultyCall, name: string): boolean {
   return oldCalls.listMentioning(host, name).some((old) => {
     const before = findSeriousFault(old, fault);
@@ -118,7 +120,10 @@ const readOtherEnvironments = oncePerObject((project: Project) => {
   };
 });
 
-/** Whether a host or an item joins a task that has failed in the same way wherever it ran. A renamed host is such a host. */
+/**
+ * Whether a host or an item joins a task that has failed in the same way wherever it ran. A renamed host is such a
+ * host.
+ */
 function failedOnAllHosts({ fault, old, findOldStop, oldCalls }: FaultyCall): boolean {
   const oldStop = old === undefined ? findOldStop() : undefined;
   if (oldStop === undefined) return false;

@@ -35,7 +35,7 @@ import { namePlaybook } from '../tasks/context/name-playbook.js';
 import { listUnmatched, type Located } from './match-refusals.js';
 import type { PlaybookPair } from '../tasks/reach/pair-playbooks.js';
 import type { OpenCondition } from '../../analysis/host-files/model.js';
-import { listInvalidPlaybooks } from './load-failures.js';
+import { listInvalidPlaybooks } from './unparsed-files.js';
 
 export interface RefusedChanges {
   readonly loadings: readonly RefusedLoading[];
@@ -133,7 +133,9 @@ export function listRefusedChanges(
   return { loadings: refused, unread, files };
 }
 
-/** The playbooks of a side that have no readable play, each with a function that gives its hosts. These are not known. */
+/**
+ * The playbooks of a side that have no readable play, each with a function that gives its hosts. These are not known.
+ */
 function indexInvalidPlaybooks(side: PlaySide): Map<string, () => readonly string[]> {
   return new Map(listInvalidPlaybooks(side).map((path) => [path, () => []]));
 }

@@ -9,7 +9,7 @@ import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
 import { listRoleFolders } from '../../analysis/playbooks/locations.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';
-import type { Gap } from '../../analysis/playbooks/project-files.js';
+import { type Gap, distinctGaps } from '../../analysis/playbooks/project-files.js';
 import { mayBeSupplied } from '../../analysis/playbooks/role-supply.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -44,13 +44,13 @@ export const listUncommittedRoles = oncePerObject(
 
 /** The first use of each missing role that nothing can supply. */
 function listUnsupplied(project: Project): readonly Gap[] {
-  const byName = new Map<string, Gap>();
-  for (const play of project.plays)
-    for (const gap of contentsOf(project, play).gaps) {
-      if (gap.kind !== 'missing-role' || byName.has(gap.name)) continue;
-      if (!mayExistElsewhere(project, play, gap)) byName.set(gap.name, gap);
-    }
-  return [...byName.values()];
+  return distinctGaps(
+    project.plays.flatMap((play) =>
+      contentsOf(project, play).gaps.filter(
+        (gap) => gap.kind === 'missing-role' && !mayExistElsewhere(project, play, gap),
+      ),
+    ),
+  );
 }
 
 /** A name with a dot is one of Galaxy or of a collection, and an absolute path is outside the project. */

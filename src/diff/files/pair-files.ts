@@ -12,8 +12,9 @@ import {
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { mapBoth, type Both, otherOf, sideKeys } from '../model/both.js';
-import { pairBy, isPaired, latestOf } from '../plays/pair-plays.js';
+import { pairBy, latestOf } from '../plays/pair-plays.js';
 import type { PlaySide } from '../plays/play-side.js';
+import { isOnBothSides } from '../inventory/pair-lists.js';
 
 export interface WritePair {
   readonly host: string;
@@ -59,10 +60,13 @@ export function pairFiles(
 
 type Writes = WritePair['writes'];
 
-/** Pairs the writes of one file, and keeps the pairs that differ. If the tasks have only changed places, the last such place counts. */
+/**
+ * Pairs the writes of one file, and keeps the pairs that differ. If the tasks have only changed places, the last such
+ * place counts.
+ */
 function pairWrites(lists: Both<readonly FileWrite[]>, { ofWrite }: Digests): readonly Writes[] {
   const differ = (writes: Writes): boolean =>
-    !isPaired(writes) || ofWrite(writes.old) !== ofWrite(writes.new);
+    !isOnBothSides(writes) || ofWrite(writes.old) !== ofWrite(writes.new);
   const changed = pairBy(lists, [
     ofWrite,
     ({ conditions }) => conditions.map(({ written }) => written).join(),

@@ -21,7 +21,8 @@ export function amendDiff(
   differences: readonly Difference[],
 ): Diff {
   const { changes, reordered } = splitReorders(additions);
-  // If the new side cannot read a file, it may have encrypted a value that the old side has in plain text, and the other way round.
+  // If the new side cannot read a file, it may have encrypted a value that the old side has in plain text, and the
+  // other way round.
   const unread = changes.filter(({ subject }) => subject === 'file');
   const exposure = findExposure(sides.old, sides.new, differences);
   const exposed = new Set([

@@ -9,6 +9,7 @@ import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from './play-side.js';
 import { walkOutsideRoles } from '../../analysis/playbooks/project-walk.js';
+import { areSameLists } from '../inventory/pair-lists.js';
 
 /** The files of one group or host in one folder. */
 export interface OwnerFiles {
@@ -33,10 +34,7 @@ export function findChangedOwners(sides: Both<PlaySide>): readonly OwnerFiles[] 
 
 export function haveSameText(sides: Both<PlaySide>, paths: Both<readonly string[]>): boolean {
   const texts = mapBoth(sides, (side, key) => paths[key].map((path) => readText(side, path)));
-  return (
-    texts.old.length === texts.new.length &&
-    texts.old.every((text, index) => text === texts.new[index])
-  );
+  return areSameLists(texts.old, texts.new, Object.is);
 }
 
 function readText({ inventory }: PlaySide, path: string): string | undefined {

@@ -6,7 +6,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import type { MapNode, Entry } from '../../formats/yaml/node.js';
 import { isSameInOrder } from '../inventory/key-order.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { itemAt } from '../../base/data/arrays.js';
+import { areSameLists } from '../inventory/pair-lists.js';
 
 type Maps = Both<readonly MapNode[]>;
 
@@ -22,7 +22,9 @@ export function findChangedInMaps(...levels: readonly Maps[]): readonly string[]
     ),
   );
   return [...names].filter((name) =>
-    byName.some((level) => !haveSameValues(level.old.get(name), level.new.get(name))),
+    byName.some(
+      (level) => !areSameLists(level.old.get(name) ?? [], level.new.get(name) ?? [], haveSameValue),
+    ),
   );
 }
 
@@ -35,18 +37,10 @@ function listUnshared({ old, new: current }: Maps): readonly MapNode[] {
   const sharedInNew = current.filter((map) => inOld.has(map));
   const shared = new Set(sharedInNew);
   const sharedInOld = old.filter((map) => shared.has(map));
-  const isInOrder =
-    sharedInOld.length === sharedInNew.length &&
-    sharedInOld.every((map, index) => map === sharedInNew[index]);
+  const isInOrder = areSameLists(sharedInOld, sharedInNew, Object.is);
   return [...old, ...current].filter((map) => !isInOrder || !shared.has(map));
 }
 
-function haveSameValues(old: readonly Entry[] = [], current: readonly Entry[] = []): boolean {
-  return (
-    old.length === current.length &&
-    old.every(({ value }, index) => {
-      const counterpart = itemAt(current, index).value;
-      return value === counterpart || isSameInOrder(value, counterpart);
-    })
-  );
+function haveSameValue({ value: old }: Entry, { value: current }: Entry): boolean {
+  return old === current || isSameInOrder(old, current);
 }

@@ -1,24 +1,25 @@
-/** The variables that an inventory sets on each group, as in `[web:vars]` or through `group_variables`, whether or not the group has hosts. */
+/**
+ * The variables that an inventory sets on each group, as in `[web:vars]` or through `group_variables`, whether or not
+ * the group has hosts.
+ */
 import { listAllGroupLayers } from '../../ansible/layers/open-inventory.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import { findFillers } from './created-owners.js';
 import { type PlaySide, listSourcePaths } from './play-side.js';
 import type { Created } from '../../analysis/playbooks/run-time.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { findChangedInMaps } from './changed-names.js';
-import { oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, memo } from '../../base/data/memo.js';
 import { haveSameText } from './changed-folders.js';
 
 /** Maps the name of each group to the maps of variables that the inventory's sources give it. */
 export function listInlineVariables({
   inventory,
 }: PlaySide): ReadonlyMap<string, readonly MapNode[]> {
-  const layers = listAllGroupLayers(inventory).filter(
-    ({ kind, vars }) => kind === 'group' && vars.entries.length > 0,
-  );
-  const byGroup = groupedBy(layers, ({ name }) => name ?? '');
-  return new Map([...byGroup].map(([group, ofGroup]) => [group, ofGroup.map(({ vars }) => vars)]));
+  const byGroup = new Map<string, MapNode[]>();
+  for (const { kind, name = '', vars } of listAllGroupLayers(inventory))
+    if (kind === 'group' && vars.entries.length > 0) memo(byGroup, name, () => []).push(vars);
+  return byGroup;
 }
 
 interface EditedGroup {

@@ -9,7 +9,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import type { LoadedSide, SideOrigin } from '../sides/side.js';
 import { openPlaySides, type OpenSide, type PlaySide } from './play-side.js';
 import { findRenamedPlaybooks } from './renamed-playbooks.js';
-import { isPaired } from './pair-plays.js';
+import { isOnBothSides } from '../inventory/pair-lists.js';
 
 interface SidePaths {
   /** The playbooks that the user has named. */
@@ -26,7 +26,7 @@ export function openLoadedSides(
   { playbooks, inGit }: SidePaths,
 ): Both<PlaySide> | undefined {
   const opened = mapBoth(loaded, (side, key) => openSide(side, origins[key]));
-  if (!isPaired(opened)) return undefined;
+  if (!isOnBothSides(opened)) return undefined;
   const sides = openPlaySides(system, opened, playbooks);
   const renamed = findRenamedPlaybooks(sides, inGit);
   return renamed.length === 0 ? sides : openPlaySides(system, sides, playbooks, renamed);

@@ -1,7 +1,5 @@
 /** Finds the counterpart of each item of the new side among those of the old side: for any two lists, and for plays. */
-import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Play } from '../../analysis/playbooks/model.js';
+import { type Play, patternOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, type Both, listPresent } from '../model/both.js';
 import type { PlaySide } from './play-side.js';
@@ -39,12 +37,6 @@ export function pairBy<T>(
   ];
 }
 
-export function isPaired<Item extends Pair<unknown>>(
-  pair: Item,
-): pair is Item & Both<NonNullable<Item['old']>> {
-  return pair.old !== undefined && pair.new !== undefined;
-}
-
 /** The new item of a pair, or else the old one. The pair must have one. */
 export function latestOf<T>(pair: Pair<T>): T {
   return pair.new ?? itemAt(listPresent(pair), 0);
@@ -57,13 +49,12 @@ export function pairPlays(
 ): readonly Pair<Play>[] {
   const fileOf = (play: Play, side: SideKey): string =>
     play.service ? 'service' : sides[side].identify(play.node.source.path);
-  const hostsOf = ({ node }: Play): string => stringsIn(itemsOf(nodeAt(node, 'hosts'))).join();
   return pairBy(
     mapBoth(sides, (side) => side.plays().project.plays.filter(isCompared)),
     [
-      (play, side) => [fileOf(play, side), play.name, hostsOf(play)].join('\n'),
-      (play) => [play.name, hostsOf(play)].join('\n'),
-      (play, side) => [fileOf(play, side), hostsOf(play)].join('\n'),
+      (play, side) => [fileOf(play, side), play.name, patternOf(play)].join('\n'),
+      (play) => [play.name, patternOf(play)].join('\n'),
+      (play, side) => [fileOf(play, side), patternOf(play)].join('\n'),
       (play, side) => [fileOf(play, side), play.name].join('\n'),
     ],
   );

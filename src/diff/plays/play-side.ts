@@ -2,14 +2,12 @@
  * One side of `diff`, old or new, with the project around its inventory: the root folder, the plays, and names for its
  * files that are the same on both sides. The sides are two revisions of one folder, or two copies of a project.
  */
-import { dirname, resolve, join, basename } from 'node:path';
+import { resolve, join, basename } from 'node:path';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { findRoot } from '../../analysis/playbooks/find-playbooks.js';
 import { openPlays, openProjectOf, type Plays } from '../../analysis/traces/open-plays.js';
 import { readBack } from '../../ansible/output/read-back.js';
-import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
-import type { Play } from '../../analysis/playbooks/model.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
+import { type Play, patternOf } from '../../analysis/playbooks/model.js';
 import { once, oncePerObject, memo } from '../../base/data/memo.js';
 import type { RevisionTree } from '../../base/git/revision-tree.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
@@ -19,6 +17,7 @@ import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { Side, SideKey } from '../model/model.js';
 import { itemAt } from '../../base/data/arrays.js';
+import { varsFoldersIn, withRealFolder } from '../../analysis/vars-use/vars-paths.js';
 
 /** A side whose inventory is loaded, and whose project has not been looked for yet. */
 export interface OpenSide {
@@ -63,9 +62,7 @@ export function openPlaySides(
   renamedPlaybooks: readonly Both<string>[] = [],
 ): Both<PlaySide> {
   const roots = findRoots(system, sides);
-  const named = playbooks
-    .map((written) => resolve(system.cwd, written))
-    .map((path) => join(system.realPath(dirname(path)), basename(path)));
+  const named = playbooks.map((path) => withRealFolder(system, resolve(system.cwd, path)));
   return mapBoth(sides, (open, key) => {
     const { inventory, side, borrower } = open;
     const root = roots[key];
@@ -85,7 +82,7 @@ export function openPlaySides(
       .inventoryFolders.map((folder) => realPathOn(open, folder));
     const identify = (path: string): string => {
       const index = folders.findIndex((folder) =>
-        ['group_vars', 'host_vars'].some((kind) => isWithin(join(folder, kind), path)),
+        varsFoldersIn(folder).some((varsFolder) => isWithin(varsFolder, path)),
       );
       if (index >= 0) return `${index}:${relativePath(itemAt(folders, index), path)}`;
       const renamed = renames.get(path);
@@ -137,10 +134,8 @@ export function listSourcePaths({ inventory }: OpenSide): readonly string[] {
 /** The hosts and groups of a side, as Ansible gets them. */
 export const readInventory = oncePerObject(({ side }: PlaySide) => readBack(side.resolved));
 
-export function targetsLocalhost({ node }: Play): boolean {
-  return stringsIn(itemsOf(nodeAt(node, 'hosts'))).some((text) =>
-    /\blocalhost\b|127\.0\.0\.1/.test(text),
-  );
+export function targetsLocalhost(play: Play): boolean {
+  return /\blocalhost\b|127\.0\.0\.1/.test(patternOf(play));
 }
 
 /**
@@ -156,6 +151,7 @@ function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
     const mayBeCopy = areInTwoTrees && project === undefined;
     return findRoot(overlay(system, { project }), folder, files.config(), mayBeCopy);
   });
+  // Separate roots that hold their inventories need no correction.
   const areApart =
     roots.old !== roots.new && isWithin(roots.old, folders.old) && isWithin(roots.new, folders.new);
   const copies = areApart ? undefined : findCopies(system, sides);

@@ -10,8 +10,9 @@ import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { listChanged, type ChangedFile } from './changed-files.js';
-import { pairBy, isPaired } from './pair-plays.js';
+import { pairBy } from './pair-plays.js';
 import { type PlaySide, existsOn } from './play-side.js';
+import { isOnBothSides } from '../inventory/pair-lists.js';
 
 interface Playbook {
   readonly path: string;
@@ -70,7 +71,9 @@ function pairMostSimilar(playbooks: Both<readonly Playbook[]>): readonly Both<Pl
 function listPossiblePairs(playbooks: Both<readonly Playbook[]>): readonly Both<Playbook>[] {
   if (playbooks.old.length * playbooks.new.length <= maxPairs)
     return playbooks.new.flatMap((current) => playbooks.old.map((old) => ({ old, new: current })));
-  return pairBy(playbooks, [({ text }) => text, ({ path }) => basename(path)]).filter(isPaired);
+  return pairBy(playbooks, [({ text }) => text, ({ path }) => basename(path)]).filter(
+    isOnBothSides,
+  );
 }
 
 function measureSimilarity({ old, new: current }: Both<Playbook>): number {

@@ -4,7 +4,7 @@
  */
 import { listDistinctScopes, listTaskFiles } from '../../analysis/playbooks/scope-files.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import type { Source } from '../../base/source/source.js';
+import { type Source, textAt } from '../../base/source/source.js';
 import type { PlaySide } from './play-side.js';
 
 /** The limit on the number of tasks times the number of hosts. */
@@ -24,8 +24,8 @@ export function fitsLimit({ plays }: PlaySide, hosts: readonly string[]): boolea
         ? hosts.length
         : hosts.filter((host) => plays().appliesTo(play, host) !== 'no').length;
     const scopes = hostCount === 0 ? [] : listDistinctScopes(project, [play]);
-    const { source, start, end } = play.node;
-    steps += hostCount * countTasks(source.text.slice(start, end));
+
+    steps += hostCount * countTasks(textAt(play.node));
     for (const path of scopes.flatMap((scope) => listTaskFiles(project, scope))) {
       const read = project.files.all.read(path);
       steps += read.ok ? hostCount * countInFile(read.value) : 0;

@@ -162,7 +162,7 @@ function listStopsOf(
   // A playbook that was not compared is affected through the services that it applies, or through an import.
   if (compared.length === 0)
     return [...ordinary.flatMap((play) => listStops(play.run())), ...listCompared('')];
-  const appliesServices = planned.length === 0 || ordinary.length < planned.length;
+  const appliesServices = ordinary.length < planned.length;
   return appliesServices ? [...compared, ...listCompared('')] : compared;
 }
 

@@ -53,10 +53,10 @@ export function narrowPlaybooks(
   );
   const chosen = new Map<string, AffectedPlaybook>();
 
-  for (const widest of widestFirst) {
-    if ([...chosen.keys()].some((path) => listPaths(path).includes(widest.path))) continue;
-    const playbook = byPath.get(widest.path);
-    for (const part of (playbook && split(calls, playbook, widest)) ?? [widest]) {
+  for (const candidate of widestFirst) {
+    if ([...chosen.keys()].some((path) => listPaths(path).includes(candidate.path))) continue;
+    const playbook = byPath.get(candidate.path);
+    for (const part of (playbook && split(calls, playbook, candidate)) ?? [candidate]) {
       const merged = memo(chosen, part.path, () => ({ ...part, plays: new Map() }));
       for (const [play, hosts] of part.plays)
         merged.plays.set(play, new Set([...(merged.plays.get(play) ?? []), ...hosts]));
@@ -77,6 +77,7 @@ function split(
     .plays()
     .project.playbooks.filter((inner) => inner !== outer && outer.paths.includes(inner.path))
     .sort((left, right) => left.paths.length - right.paths.length);
+  /** The share of an imported playbook in the change. Undefined if it is not safe alone. */
   const toPart = oncePerObject((inner: Playbook): AffectedPlaybook | undefined => {
     const start = findImport(calls, outer, inner);
     if (start === undefined) return undefined;
@@ -96,9 +97,8 @@ function split(
   const plays = [...affected.plays.keys()];
   const indexOf = (play: Play | undefined): number => (play ? outer.plays.indexOf(play) : -1);
   for (const play of plays.sort((left, right) => indexOf(left) - indexOf(right))) {
-    const inner = narrowestFirst.find(
-      (playbook) => play && playbook.plays.includes(play) && toPart(playbook),
-    );
+    const inner =
+      play && narrowestFirst.find((playbook) => playbook.plays.includes(play) && toPart(playbook));
     const part = inner && toPart(inner);
     if (part === undefined) return undefined;
     parts.add(part);
@@ -146,7 +146,8 @@ function needsEarlier(calls: ComparedCalls, { earlier, imported }: Parts): boole
   );
   const setOnAnyHost = listSetNames(earlier);
   const setOnSameHosts = listSetNames(onSameHosts);
-  // Facts may come from an earlier play if an imported one gathers none, or if a module such as `package_facts` adds some.
+  // Facts may come from an earlier play if an imported one gathers none, or if a module such as `package_facts` adds
+  // some.
   const needsFacts =
     (onSameHosts.length > 0 &&
       imported.some(({ step }) => step.kind === 'play' && !certainlyGathers(step))) ||

@@ -32,7 +32,7 @@ import { createComparer } from './pair/call-comparer.js';
 import { compareSkippedReaders } from './pair/skipped-readers.js';
 import { type PlaybookComparison, causesAt } from './playbook-comparison.js';
 import { compareHost } from './compare-host.js';
-import { isPaired } from '../plays/pair-plays.js';
+import { isOnBothSides } from '../inventory/pair-lists.js';
 
 export interface WorkRequest {
   /** False to evaluate every call. The output is the same. */
@@ -129,9 +129,9 @@ function noteCauses({ rows, byRow, edits, result }: PlaybookComparison): void {
   const ofFiles = edits.origins.select(({ kind }) => kind === 'file');
   for (const [index, row] of rows.entries()) {
     const causes = byRow[index] ?? noCauses;
-    if (causes === noCauses && isPaired(row)) continue;
+    if (causes === noCauses && isOnBothSides(row)) continue;
     for (const { step } of listPresent<Stop>(row)) {
-      if (!isPaired(row) || commonOf(causes, ofFiles) !== noCauses) result.touched.add(step);
+      if (!isOnBothSides(row) || commonOf(causes, ofFiles) !== noCauses) result.touched.add(step);
       result.causes.set(step, causes | (result.causes.get(step) ?? noCauses));
     }
   }
@@ -146,10 +146,16 @@ function isWanted(playbook: PlaybookComparison, row: number, host: string): bool
   return false;
 }
 
-/** The rows next to an edit have a reserve of their own, since a single step may have spent the first. All playbooks share it. */
+/**
+ * The rows next to an edit have a reserve of their own, since a single step may have spent the first. All playbooks
+ * share it.
+ */
 const startNearRows = oncePerObject(startWork);
 
-/** Past the limit on calls, a gate (`--fail-on`) keeps only what may stop it, and any other review compares only the rows next to an edit. */
+/**
+ * Past the limit on calls, a gate (`--fail-on`) keeps only what may stop it, and any other review compares only the
+ * rows next to an edit.
+ */
 function compareInLimit(
   playbook: PlaybookComparison,
   host: string,

@@ -6,14 +6,14 @@
  */
 import { type Both, mapBoth, sideKeys } from '../model/both.js';
 import type { Call } from '../../analysis/catalog/model.js';
-import { type CallPair, type PlacedCall, callsOfPair } from './pair/call-comparer.js';
+import type { CallPair, PlacedCall } from './pair/call-comparer.js';
 import type { Difference } from './differences.js';
 import { type PlaybookComparison, causesAt, toDifference } from './playbook-comparison.js';
 import { findMoves, pairCalls } from './pair/pair-calls.js';
 import { findOldStep, noteFaultyCall } from './pair/faulty-calls.js';
 import { findSuspects } from './pair/doubts.js';
 import { isIdleHandler, keepIfSwitched } from './pair/idle-handlers.js';
-import { isPaired, latestOf } from '../plays/pair-plays.js';
+import { latestOf } from '../plays/pair-plays.js';
 import { itemAt, pushAll } from '../../base/data/arrays.js';
 import { listCallsAt } from '../../analysis/catalog/stops.js';
 import { memo } from '../../base/data/memo.js';
@@ -21,6 +21,7 @@ import { noCauses } from './reach/causes.js';
 import { openLoneCalls } from './pair/lone-calls.js';
 import { withoutIdleRefusals } from './pair/refusals.js';
 import { compareSwitchedCalls } from './pair/switched-calls.js';
+import { isOnBothSides, areSameLists } from '../inventory/pair-lists.js';
 
 /** `wanted` has the indexes of the rows to compare, in ascending order. */
 export function compareHost(
@@ -30,24 +31,24 @@ export function compareHost(
 ): readonly Difference[] {
   const { comparer, rows, result } = playbook;
   const byRow = evaluateRows(playbook, host, wanted);
+  const isSameCall = (old: Call, current: Call): boolean => comparer.isSame({ old, new: current });
   const equal: CallPair[] = [];
   const unequal: Both<PlacedCall[]> = { old: [], new: [] };
   const changedRows = new Set<number>();
   for (const [row, inRow] of byRow) {
     const calls = mapBoth(inRow, (ofSide) => ofSide.map((call) => ({ call, row })));
-    const inOrder = calls.old.map((old, index) => ({ old, new: calls.new[index] }));
-    if (calls.old.length === calls.new.length && inOrder.map(callsOfPair).every(comparer.isSame))
-      pushAll(equal, inOrder);
+    if (areSameLists(inRow.old, inRow.new, isSameCall))
+      for (const [index, old] of calls.old.entries()) equal.push({ old, new: calls.new[index] });
     else {
       changedRows.add(row);
       for (const key of sideKeys) pushAll(unequal[key], calls[key]);
     }
   }
   const pairs = withoutIdleRefusals(pairCalls(comparer, unequal));
-  for (const pair of pairs.filter(isPaired))
+  for (const pair of pairs.filter(isOnBothSides))
     if (pair.old.row !== pair.new.row) playbook.displaced.push({ ...pair, host });
   const judgeMove = findMoves(comparer, unequal.old, pairs, (row) =>
-    changedRows.has(row) || !isPaired(itemAt(rows, row))
+    changedRows.has(row) || !isOnBothSides(itemAt(rows, row))
       ? []
       : listCallsInRow(playbook, row, host).new,
   );
@@ -56,7 +57,7 @@ export function compareHost(
     const difference = { ...toDifference(playbook, host, pair), hasMoved: judgeMove(pair) };
     const { calls, causes } = difference;
     noteFaultyCall(playbook, pair, difference);
-    if (isPaired(calls) && difference.hasMoved === 'no' && comparer.isSame(calls)) {
+    if (isOnBothSides(calls) && difference.hasMoved === 'no' && comparer.isSame(calls)) {
       if (pair.old?.row !== pair.new?.row) result.rewritten.set(calls.new.step.node, calls);
       const suspects = findSuspects(playbook, calls, host, causes);
       return suspects.length === 0 || isIdleHandler(playbook, host, pair)
@@ -91,7 +92,7 @@ function evaluateRows(
   host: string,
   wanted: readonly number[],
 ): readonly (readonly [row: number, calls: Both<readonly Call[]>])[] {
-  const isShared = (row: number): boolean => isPaired(itemAt(playbook.rows, row));
+  const isShared = (row: number): boolean => isOnBothSides(itemAt(playbook.rows, row));
   const unshared = wanted.filter((row) => !isShared(row));
   const evaluated: [number, Both<readonly Call[]>][] = [];
   for (const row of [...unshared, ...wanted.filter(isShared)]) {

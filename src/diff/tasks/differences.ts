@@ -89,7 +89,9 @@ export interface Failure {
   readonly missingName: MissingName<Loss> | undefined;
   /** True if it stops the gate: it is new and ends every run, or the change has taken away what the call needs. */
   readonly isNewFailure: boolean;
-  /** For `--fail-on warning`: true if it is new, and ends the runs that get to it. Only a run decides whether one does. */
+  /**
+   * For `--fail-on warning`: true if it is new, and ends the runs that get to it. Only a run decides whether one does.
+   */
   readonly isNewIfReached: boolean;
   /** Whether the old side failed in the same way, perhaps on other hosts. Finding out may take work. */
   readonly isOld?: () => boolean;
@@ -151,9 +153,14 @@ export interface CatalogDiff {
   readonly mayStopGate: ((difference: Difference) => boolean) | undefined;
   /** For each limit that the work has exceeded: the hosts that were left out, and a step of the first such playbook. */
   readonly leftOut: Map<WorkLimit, { readonly step: Step; readonly hosts: Set<string> }>;
-  /** The hosts with tasks that were not evaluated, because only a lookup reaches them. Each has a step of its playbook. */
+  /**
+   * The hosts with tasks that were not evaluated, because only a lookup reaches them. Each has a step of its playbook.
+   */
   readonly lookupReaders: Map<string, Step>;
-  /** The causes of each row that was not evaluated, because the entry of an unreadable file stands for it, with its hosts. */
+  /**
+   * The causes of each row that was not evaluated, because the entry of an unreadable file stands for it, with its
+   * hosts.
+   */
   readonly hiddenCauses: Map<Causes, Set<string>>;
 }
 

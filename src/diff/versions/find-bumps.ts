@@ -18,8 +18,8 @@ import { isCollectionName, listAllCollections, listCopies, type Copy } from './f
 import { findUsers } from './find-users.js';
 import { fitsVersion } from './fits-version.js';
 import { pairRequirements } from './pair-requirements.js';
-import { isPaired } from '../plays/pair-plays.js';
 import { pushAll } from '../../base/data/arrays.js';
+import { isOnBothSides } from '../inventory/pair-lists.js';
 
 export interface Bump {
   readonly change: VersionChange;
@@ -45,7 +45,7 @@ export function findBumps(
     const file = byName.get(entry.file);
     if (entry.kind !== 'settings' || file === undefined || !/\.ya?ml$/.test(file.new)) return entry;
     const roots = mapBoth(sides, (side, key) => readYaml(side.plays().project, file[key]));
-    if (!isPaired(roots)) return entry;
+    if (!isOnBothSides(roots)) return entry;
     const { bumped, lone, hasOtherEdits } = pairRequirements(roots);
     const bumps = bumped.map((pair) => describeBump(sides.new, pair, file.new, changed));
     pushAll(all, bumps);
@@ -108,7 +108,7 @@ function findFittingSides(
 ): 'old' | 'new' | 'both' | 'neither' | 'unknown' {
   if (version === undefined) return 'unknown';
   const fits = mapBoth(pair, (requirement) => fitsVersion(version, requirement));
-  if (!isPaired(fits)) return 'unknown';
+  if (!isOnBothSides(fits)) return 'unknown';
   if (fits.old === fits.new) return fits.new ? 'both' : 'neither';
   return fits.new ? 'new' : 'old';
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { findCollection, listCollections } from '../../analysis/playbooks/collections.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { findRole } from '../../analysis/playbooks/locations.js';
-import type { PlaybookFolder, Project } from '../../analysis/playbooks/model.js';
+import { type Project, listPlayFolders } from '../../analysis/playbooks/model.js';
 import { readYaml } from '../../analysis/playbooks/read-yaml.js';
 import {
   nameOfRepository,
@@ -26,10 +26,6 @@ export interface Copy {
   readonly version: string | undefined;
 }
 
-const listFolders = oncePerObject(({ plays }: Project): readonly PlaybookFolder[] => [
-  ...new Set(plays.map(({ folder }) => folder)),
-]);
-
 /** Playbooks in different folders may find different copies. */
 export function listCopies(
   project: Project,
@@ -37,7 +33,7 @@ export function listCopies(
 ): readonly Copy[] {
   const { files } = project;
   if (type === 'role')
-    return listFolders(project)
+    return listPlayFolders(project)
       .flatMap((folder) => findRole(files, written, { folder, collections: [] })?.path ?? [])
       .map((path) => ({
         name: written,
@@ -47,7 +43,7 @@ export function listCopies(
   // An entry may name a Git repository instead of a collection.
   const name = isCollectionName(written) ? written : indexRepositories(project).get(written);
   if (name === undefined) return [];
-  return listFolders(project)
+  return listPlayFolders(project)
     .flatMap((folder) => findCollection(files.system, folder, name) ?? [])
     .map((path) => ({
       name,
@@ -61,7 +57,7 @@ export function isCollectionName(name: string): boolean {
 }
 
 export const listAllCollections = oncePerObject((project: Project) =>
-  listFolders(project).flatMap((folder) => listCollections(project.files.system, folder)),
+  listPlayFolders(project).flatMap((folder) => listCollections(project.files.system, folder)),
 );
 
 /** Maps the name of a repository to the collection whose manifest names it, or to undefined if several do. */

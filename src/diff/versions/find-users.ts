@@ -1,4 +1,6 @@
-/** Finds the hosts whose plays use a role or collection, whether or not it is installed. Conditions are not evaluated. */
+/**
+ * Finds the hosts whose plays use a role or collection, whether or not it is installed. Conditions are not evaluated.
+ */
 import { basename } from 'node:path';
 import { stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';

@@ -16,7 +16,7 @@ import { isSameInOrder } from '../inventory/key-order.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import { spanOf } from '../../base/source/source.js';
 
-export interface PairedRequirements {
+interface PairedRequirements {
   /** The entries that both sides have, with another version or source. */
   readonly bumped: readonly Both<Requirement>[];
   /** The names of the entries that only one side has. */

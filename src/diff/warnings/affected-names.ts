@@ -34,20 +34,18 @@ export function listAffectedNames(
       ...without(set.old.defined, set.new.defined),
     ];
   });
-  const mayChangeReach = edited.some((file) =>
-    sideKeys.some((key) => isCode(sides[key], file[key])),
+  const mayUseOtherFiles = edited.some((file) =>
+    sideKeys.some((key) => {
+      const kind = findUse(sides[key].plays(), file[key])?.kind;
+      return kind === 'playbook' || kind === 'tasks';
+    }),
   );
-  return new Set([...inEdited, ...(mayChangeReach ? listNamesOfReach(sides) : [])]);
+  return new Set([...inEdited, ...(mayUseOtherFiles ? listNamesOfOtherFiles(sides) : [])]);
 }
 
 function without(names: Iterable<string>, others: Iterable<string>): readonly string[] {
   const excluded = new Set(others);
   return [...names].filter((name) => !excluded.has(name));
-}
-
-function isCode(side: PlaySide, path: string): boolean {
-  const kind = findUse(side.plays(), path)?.kind;
-  return kind === 'playbook' || kind === 'tasks';
 }
 
 function listReadNames(side: PlaySide, path: string): readonly string[] {
@@ -58,7 +56,9 @@ function listReadNames(side: PlaySide, path: string): readonly string[] {
   );
 }
 
-/** The words that look like reads, also in Jinja that cannot be parsed. A change that repairs such Jinja adds no read. */
+/**
+ * The words that look like reads, also in Jinja that cannot be parsed. A change that repairs such Jinja adds no read.
+ */
 function listSeemingReads(side: PlaySide, path: string): readonly string[] {
   const file = readEvaluatedFile(side, path);
   if (file === undefined) return [];
@@ -66,7 +66,10 @@ function listSeemingReads(side: PlaySide, path: string): readonly string[] {
   return reads.listNamed().map(({ name }) => name);
 }
 
-/** Undefined unless Ansible evaluates the templates in a file. `root` is set if it is valid YAML, and no template as a whole. */
+/**
+ * Undefined unless Ansible evaluates the templates in a file. `root` is set if it is valid YAML, and no template as a
+ * whole.
+ */
 function readEvaluatedFile(
   side: PlaySide,
   path: string,
@@ -98,7 +101,7 @@ function listSetNames(
  * The names that are read in the files which only the new playbooks use, and those that are set in the files which a
  * remaining playbook no longer uses.
  */
-function listNamesOfReach(sides: Both<PlaySide>): readonly string[] {
+function listNamesOfOtherFiles(sides: Both<PlaySide>): readonly string[] {
   const reach = mapBoth(sides, listFilesOfPlaybooks);
   const before = new Set([...reach.old.values()].flatMap((files) => [...files.keys()]));
   const gained = new Set<string>();

@@ -22,6 +22,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import type { Difference } from '../tasks/differences.js';
 import { isIntended, listUnseenOnSide, toNameWarning } from './name-warning.js';
+import { encloses } from '../../analysis/names/enclosing-spans.js';
 
 export function listLostValues(
   sides: Both<PlaySide>,
@@ -83,9 +84,8 @@ function toWarning(sides: Both<PlaySide>, name: string, { span }: Call): GateWar
   const unseen = listUnseenOnSide(sides.new, name, span);
   if (unseen.some(({ isLikely }) => isLikely)) return undefined;
   const { project, sources } = toNameScope(sides.new.plays());
-  const read = findReads(project, name, sources).find(
-    ({ span: { source, start } }) =>
-      source.path === span.source.path && start >= span.start && start < span.end,
+  const read = findReads(project, name, sources).find((candidate) =>
+    encloses(span, candidate.span),
   );
   return toNameWarning(name, read?.span ?? span, unseen, true);
 }

@@ -83,7 +83,9 @@ export const findRespelled = oncePerObject((compared: CatalogDiff): ReadonlySet<
   );
 });
 
-/** Equal for tasks that differ only in names and tags, in the spelling of the module, or in `key=value` against YAML. */
+/**
+ * Equal for tasks that differ only in names and tags, in the spelling of the module, or in `key=value` against YAML.
+ */
 export function keyOfTask({ task }: Step): string {
   if (task === undefined) return '';
   const { module, entries, freeForm } = callOf(task);

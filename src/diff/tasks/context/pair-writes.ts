@@ -144,9 +144,7 @@ function createPlaybookTest(
 ): (name: string) => boolean {
   const changed = new Set(
     sideKeys.flatMap((key) =>
-      [...new Set(writing.flatMap(({ calls }) => calls[key]?.step.run.playbook ?? []))].map(
-        sides[key].identify,
-      ),
+      writing.flatMap(({ calls }) => calls[key]?.step.run.playbook ?? []).map(sides[key].identify),
     ),
   );
   const all = mapBoth(

@@ -34,6 +34,7 @@ export function followCauses(
   changes: readonly Change[],
 ): Pick<Evidence, 'variables' | 'files' | 'renderings'> {
   const { origins } = edits;
+  // A cause that the comparison has not followed to its end counts as one that makes a difference.
   const differing =
     findUnfollowed(compared, origins) | unionOf(compared.differences.map(({ causes }) => causes));
   const visitsOf = (causes: Causes): Both<readonly Visit[]> =>
@@ -51,7 +52,8 @@ export function followCauses(
     origins.select((origin) => kinds.includes(origin.kind) && origin.name === name);
   const editedPaths = new Set(edits.files.flatMap(({ paths }) => [paths.old, paths.new]));
   const hasHosts = areHostsKnown(sides.new);
-  // A made-up host gets each changed value of its group, even if it runs none of the roles that read it, so that shows nothing.
+  // A made-up host gets each changed value of its group, even if it runs none of the roles that read it, so that shows
+  // nothing.
   const unproven = new Set(hasHosts ? [] : edits.changedVariables);
   const shown = [
     ...changes.flatMap(listVariableNames).filter((name) => !unproven.has(name)),
@@ -76,7 +78,7 @@ export function followCauses(
     const isShown =
       (causes & differing) !== 0n ||
       paths.some((path) => shownPaths.has(path)) ||
-      setsAny(sides, file, variables);
+      setsDifferingVariable(sides, file, variables);
     // Without hosts, the ledger also looks for the edited lines that a shown template did not render.
     const isFollowed = !isShown || (!hasHosts && file.kind === 'content');
     const followed = isFollowed
@@ -106,15 +108,15 @@ function followVariable(
     );
     return visits[key].filter(isRunAt).some(({ step, host }, index) => {
       const values = index < maxAskedReaders ? listPossibleValues({ step, host }, name) : undefined;
-      // A task that has only the name, as in `vars`, cannot tell.
+      // A value that is not known may be the edited one.
       return values?.some((node) => node === undefined || isEdited(node)) ?? true;
     });
   });
   return finding.stage === 'equal' && !mayWin ? { ...finding, stage: 'overridden' } : finding;
 }
 
-/** Whether a file of variables has one that is the cause of a difference. The ledger cannot look into an encrypted one. */
-function setsAny(
+/** Whether a file sets a variable that causes a difference. The ledger cannot find that out for an encrypted file. */
+function setsDifferingVariable(
   sides: Both<PlaySide>,
   { hasVariables, paths }: EditedFile,
   variables: Evidence['variables'],

@@ -13,13 +13,12 @@ import { listNamedFiles } from '../../../analysis/playbooks/loaded-files.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import { inheritedKeywords } from '../../../analysis/playbooks/written-call.js';
 import { findExtraValue } from '../../../ansible/vars-files/extra-vars.js';
-import { memo, once, oncePerObject } from '../../../base/data/memo.js';
+import { once, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
-import type { Source, Span } from '../../../base/source/source.js';
-import type { Node } from '../../../formats/yaml/node.js';
+import { type Source, type Span, textAt } from '../../../base/source/source.js';
 import { mapBoth, otherOf, sideKeys, type Both, listPresent } from '../../model/both.js';
 import type { Comparison } from '../../model/comparison.js';
-import { joinFindings, keyOfPlace, type Evidence, type Finding } from '../../model/evidence.js';
+import { keyOfPlace, type Evidence, type Finding } from '../../model/evidence.js';
 import type { SideKey } from '../../model/model.js';
 import type { OwnerFiles } from '../../plays/changed-folders.js';
 import type { ChangedFile } from '../../plays/changed-files.js';
@@ -28,11 +27,12 @@ import { isOnlyOfPlays } from '../../plays/created-owners.js';
 import { type PlaySide, areHostsKnown, realPathOn } from '../../plays/play-side.js';
 import type { CatalogDiff } from '../differences.js';
 import type { EditedFile, Edits } from '../reach/edits.js';
-import { findingOf, judgeVisits, listVisits } from './visits.js';
+import { findingOf } from './visits.js';
 import { followCauses } from './follow-causes.js';
 import type { FileUse } from '../../../analysis/file-users/loaded-places.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
-import { isPaired } from '../../plays/pair-plays.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
+import { judgeNodes } from './judge-nodes.js';
 
 interface EvidenceRequest {
   readonly edits: Edits;
@@ -56,25 +56,27 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
         [...new Set(listPaths(key))].map((path) => realPathOn(sides[key], path)),
       ),
     );
-  // The `group_vars` and `host_vars` that only a play gives to a host count as loaded by it, and the others as the inventory's.
+  // The `group_vars` and `host_vars` that only a play gives to a host count as loaded by it, and the others as the
+  // inventory's.
   const ofPlays = new Set(owners.filter((owner) => isOnlyOfPlays(sides.new, owner)));
   const inventoryPaths = collectRealPaths((key) =>
     owners.flatMap((owner) => (ofPlays.has(owner) ? [] : owner.paths[key])),
   );
   const kinds = findKinds(edits, inventoryPaths);
-  const traced = mapBoth(sides, (_side, key) =>
+  const allSteps = mapBoth(sides, (_side, key) =>
     compared.playbooks.flatMap(({ stops }) => stops[key].map(({ step }) => step)),
   );
   const judged = mapBoth(sides, (side, key) => {
     const realPathOf = oncePerObject(({ path }: Source) => realPathOn(side, path));
     const placeOf = ({ source, start }: Span): string => keyOfPlace(realPathOf(source), start);
     return {
-      ...judgeNodes(request, key, traced[key], (span) =>
+      ...judgeNodes(request, key, allSteps[key], (span) =>
         kinds.has(realPathOf(span.source)) ? placeOf(span) : undefined,
       ),
       lone: new Set(listLoneNodes(compared, key).map(placeOf)),
     };
   });
+  // These files need no account of each edit.
   const wholeFiles = [
     ...request.refused,
     ...edits.files.filter((file) => isOnlyEncryptedAgain(sides, file)),
@@ -91,10 +93,10 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     kinds,
     loaded: collectRealPaths((key) => [
       ...[...ofPlays].flatMap(({ paths }) => paths[key]),
-      ...traced[key].flatMap(listFilesOfStep),
+      ...allSteps[key].flatMap(listFilesOfStep),
     ]),
     listChoices: once(() => listChoices(sides.new)),
-    nested: collectRealPaths((key) => traced[key].flatMap(listNestedFiles)),
+    nested: collectRealPaths((key) => allSteps[key].flatMap(listNestedFiles)),
     renamed: sides.new.renamedPlaybooks,
     gained: findGained(sides, compared),
     steps: mapBoth(judged, ({ findings }) => findings),
@@ -134,70 +136,20 @@ function isOnlyEncryptedAgain(sides: Both<PlaySide>, { kind, paths, hidden }: Ed
   return findChangedInMaps({ old: [old], new: [current] }).length === 0;
 }
 
-/**
- * Gives each task, block, role entry and play of the changed files a finding, such as `differs` or `skipped`, and notes
- * the nodes around it. One that holds several steps gets the furthest stage among them. `findPlace` gives undefined
- * outside the changed files.
- */
-function judgeNodes(
-  { compared, doubtful }: EvidenceRequest,
-  key: SideKey,
-  steps: readonly Step[],
-  findPlace: (span: Span) => string | undefined,
-): { readonly findings: Map<string, Finding>; readonly surroundings: Map<string, Set<Node>> } {
-  const findings = new Map<string, Finding>();
-  const surroundings = new Map<string, Set<Node>>();
-  const differing = new Set(compared.differences.map(({ calls }) => calls[key]?.step));
-  for (const move of new Set(compared.differences.map(({ move }) => move)))
-    if (move && 'tasks' in move) for (const task of move.tasks) differing.add(task[key]);
-  /** The nodes whose keywords a step has, outermost first. */
-  const listNodes = ({ scope, task, node }: Step): readonly Node[] => [
-    ...new Set([...scope.keywords, ...(task?.blocks ?? []), node]),
-  ];
-  /** The places in changed files that hold a step, also through includes. */
-  const listPlaces: (step: Step) => readonly string[] = oncePerObject((step: Step) => [
-    ...new Set([
-      ...(step.parent ? listPlaces(step.parent) : []),
-      ...listNodes(step).flatMap((node) => findPlace(node) ?? []),
-    ]),
-  ]);
-  for (const step of new Set(steps)) {
-    if (listPlaces(step).length === 0) continue;
-    const finding =
-      differing.has(step) || doubtful.has(step)
-        ? findingOf('differs')
-        : judgeVisits(listVisits(compared, key, step));
-    for (const place of listPlaces(step))
-      findings.set(place, joinFindings(findings.get(place), finding));
-    const nodes = listNodes(step);
-    for (const [depth, node] of nodes.entries()) {
-      const place = findPlace(node);
-      if (place)
-        for (const outer of nodes.slice(0, depth))
-          memo(surroundings, place, () => new Set()).add(outer);
-    }
-  }
-  // The entry of a role that is not installed has no steps.
-  for (const { calls } of compared.differences) {
-    const call = calls[key];
-    const entry = call?.gap && entryOf(call.gap, call.step);
-    const place = entry && findPlace(entry);
-    if (place) findings.set(place, findingOf('differs'));
-  }
-  return { findings, surroundings };
-}
-
 /** The tasks and plays whose calls only this side makes, and the variables that imports give those plays. */
 function listLoneNodes({ differences }: CatalogDiff, key: SideKey): readonly Span[] {
   const steps = new Set(
-    differences.flatMap(({ calls }) => (isPaired(calls) ? [] : (calls[key]?.step ?? []))),
+    differences.flatMap(({ calls }) => (isOnBothSides(calls) ? [] : (calls[key]?.step ?? []))),
   );
   return [...steps].flatMap(({ node, task, play }): readonly Span[] =>
     task ? [node] : [node, ...play.importVars.flatMap(entriesOf)],
   );
 }
 
-/** A role that is not installed may read all that its entry gives it. */
+/**
+ * The variables in the entries of the missing roles that differ. A role that is not installed may read all that it is
+ * given.
+ */
 function findMissingRoleInputs({ differences }: CatalogDiff): readonly [string, Finding][] {
   const calls = new Set(differences.flatMap((difference) => listPresent(difference.calls)));
   return [...calls]
@@ -246,9 +198,9 @@ function findGained(sides: Both<PlaySide>, { playbooks }: CatalogDiff): Evidence
 }
 
 /**
- * Finds the roles with a changed file for which a host skips an include only because a name is taken for undefined.
- * Undefined stands for the files outside roles. Only the includes that can lead to a changed file are looked at: those
- * in its role or playbook, and those that name its role.
+ * Finds the roles with a changed file in which a host skips an include only because a name seems undefined, as with
+ * `when: backup_key is defined`. An unread vault may set it. `undefined` stands for the files outside roles. Only the
+ * includes that can lead to a changed file are looked at: those in its role or playbook, and those that name its role.
  */
 function findAssumingRoles(
   { playbooks, catalogs }: CatalogDiff,
@@ -263,7 +215,7 @@ function findAssumingRoles(
       const { task, use, play, node } = step;
       const loadsFile = task !== undefined && (isInclude(task) || task.action === 'include_vars');
       if (!loadsFile || !plays.has(play)) continue;
-      const text = node.source.text.slice(node.start, node.end);
+      const text = textAt(node);
       const targets = task.action.endsWith('_role')
         ? [...roles].filter((role) => role !== undefined && text.includes(basename(role)))
         : [use?.role.path].filter((role) => roles.has(role));

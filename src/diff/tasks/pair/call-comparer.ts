@@ -21,7 +21,7 @@ import {
 import type { SideKey } from '../../model/model.js';
 import type { Alignment } from '../reach/align-stops.js';
 import { mayRenameFile } from './renamed-sources.js';
-import { isPaired } from '../../plays/pair-plays.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 export interface CallComparer {
   readonly digests: Digests;
@@ -78,7 +78,7 @@ export function createComparer(
     digestOf,
     handlersOf,
     isEdited,
-    isSame: (calls) => isPaired(calls) && answers(calls.old)(calls.new),
+    isSame: (calls) => isOnBothSides(calls) && answers(calls.old)(calls.new),
   };
 }
 

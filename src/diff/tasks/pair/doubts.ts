@@ -33,7 +33,9 @@ import { isGuest } from '../../../analysis/traces/steps.js';
 import { leaveOut } from '../differences.js';
 import { pushAll } from '../../../base/data/arrays.js';
 
-/** The most variables that are evaluated in the search for one that differs. Beyond them, the edited ones are suspects. */
+/**
+ * The search for a variable that differs evaluates at most this many. Beyond that, the edited ones count as suspects.
+ */
 const maxEvaluated = 300;
 /** So many edited variables are evaluated even if one is known to differ, in order to name them. */
 const maxNamed = 4;
@@ -66,7 +68,8 @@ function listSuspects(
   const files = origins
     .list(causes)
     .flatMap((origin) => (isSuspectFile(playbook, calls, host, origin) ? origin.name : []));
-  // The unevaluated parts read any variable, or those whose names some expressions pick, as `vars[name ~ '_port']` does.
+  // The unevaluated parts read any variable, or those whose names some expressions pick, as `vars[name ~ '_port']`
+  // does.
   const reads = findVariableReads(calls.new);
   const ofReads =
     reads === 'any'
@@ -84,7 +87,10 @@ function listSuspects(
 
 const pickedCauses = oncePerObject((_spread: Spread) => new Map<string, Causes | undefined>());
 
-/** The causes that reach the variables whose names an expression may pick, on any host. Undefined if it may pick any name. */
+/**
+ * The causes that reach the variables whose names an expression may pick, on any host. Undefined if it may pick any
+ * name.
+ */
 function findPickedCauses({ edits, spread }: PlaybookComparison, code: string): Causes | undefined {
   return memo(pickedCauses(spread), code, () => {
     const patterns = listOpenReads(parseText(code, 'expression').statements).map(
@@ -116,14 +122,18 @@ function isSuspectFile(
   if (calls.new.gap)
     return isHandedFile(playbook, calls, host, { file, isByName: kind === 'file' });
   if (kind === 'file' && isOnlyLoaded(playbook, file)) return false;
-  // A file that only fits a computed name counts if a run chooses the source, but not if a template is merely unreadable.
+  // A file that only fits a computed name counts if a run chooses the source, but not if a template is merely
+  // unreadable.
   if (kind !== 'file' && calls.new.files.every(({ source }) => source !== undefined)) return false;
   return (
     mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old)
   );
 }
 
-/** Whether a file of tasks or variables is named only to be loaded. What it holds is then compared, and no lookup reads its text. */
+/**
+ * Whether a file of tasks or variables is named only to be loaded. What it holds is then compared, and no lookup reads
+ * its text.
+ */
 function isOnlyLoaded(
   { spread, rows }: PlaybookComparison,
   { kind, paths, hidden }: EditedFile,
@@ -137,16 +147,17 @@ function isOnlyLoaded(
 }
 
 /** What the tasks of a playbook name, apart from the files that they load. */
-const listWordsOfTasks = oncePerObject((rows: readonly Row[]): ReadonlySet<string> => {
-  return new Set(
-    rows.flatMap(listPresent).flatMap(({ step: { task, node, run } }) => {
-      if (task === undefined) return [];
-      const loads = isInclude(task) || task.action === 'include_vars';
-      const read = loads ? task.vars : [node, ...task.vars];
-      return read.flatMap((node) => wordsIn(run.interpreter.project).ofValue(node));
-    }),
-  );
-});
+const listWordsOfTasks = oncePerObject(
+  (rows: readonly Row[]): ReadonlySet<string> =>
+    new Set(
+      rows.flatMap(listPresent).flatMap(({ step: { task, node, run } }) => {
+        if (task === undefined) return [];
+        const loads = isInclude(task) || task.action === 'include_vars';
+        const read = loads ? task.vars : [node, ...task.vars];
+        return read.flatMap((node) => wordsIn(run.interpreter.project).ofValue(node));
+      }),
+    ),
+);
 
 /**
  * Whether the project hands a file to a role or include that was not read: the entry of that, or a variable of the
@@ -199,6 +210,7 @@ function listSuspectVariables(
   causes: Causes,
 ): readonly string[] {
   const all = origins.list(causes);
+  // A `near file` or `far file` only fits a computed name.
   const definite =
     causes & ~origins.select(({ kind }) => kind === 'near file' || kind === 'far file');
   const isReached = (name: string): boolean => (spread.causesOf([name]) & definite) !== 0n;
@@ -230,7 +242,10 @@ function listSuspectVariables(
   return rest.length > maxEvaluated ? first : [];
 }
 
-/** The variables that are edited or set by a task, and those that read a file, a group or another host. Any other differs only if one of these does. */
+/**
+ * The variables that are edited or set by a task, and those that read a file, a group or another host. Any other
+ * differs only if one of these does.
+ */
 const listRoots = oncePerObject(({ words, variables, entrances, readersOf }: Spread) => {
   const outer = [...words].filter(
     (word) => word.startsWith(ofOtherHost('')) || (entrances.has(word) && !variables.has(word)),

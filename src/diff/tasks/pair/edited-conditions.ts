@@ -10,13 +10,14 @@ import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import { mapBoth, otherOf, type Both } from '../../model/both.js';
-import { pairBy, isPaired } from '../../plays/pair-plays.js';
+import { pairBy } from '../../plays/pair-plays.js';
 import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import type { Row } from '../reach/align-stops.js';
 import type { EditedCondition } from '../differences.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
 import type { PlaybookComparison } from '../playbook-comparison.js';
 import type { SideKey } from '../../model/model.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 /** `called` is a task that the host runs only on the side `key`. */
 export function findEditedCondition(
@@ -59,7 +60,7 @@ const pairEditedTasks = oncePerObject((rows: readonly Row[]): ReadonlyMap<Step, 
     (step, key) => (writtenName(step) ? `${placeOf(step)} ${writtenName(step)}` : key),
   ]);
   const byStep = new Map<Step, Both<Step>>();
-  for (const pair of pairs.filter(isPaired)) byStep.set(pair.old, pair).set(pair.new, pair);
+  for (const pair of pairs.filter(isOnBothSides)) byStep.set(pair.old, pair).set(pair.new, pair);
   return byStep;
 });
 

@@ -12,8 +12,9 @@ import type { CallPair } from './call-comparer.js';
 import type { Difference } from '../differences.js';
 import type { PlaybookComparison } from '../playbook-comparison.js';
 import { isIdleHandler } from './idle-handlers.js';
-import { isPaired, latestOf } from '../../plays/pair-plays.js';
+import { latestOf } from '../../plays/pair-plays.js';
 import { itemAt } from '../../../base/data/arrays.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 /**
  * Adds the new call of a pair to `faulty`, unless the change leaves the call and its fault as they are. A handler that
@@ -56,7 +57,7 @@ const indexEditedStops = oncePerObject(({ rows, displaced }: PlaybookComparison)
   const byName = groupedBy(rows.keys(), (index) => {
     const row = itemAt(rows, index);
     const { step } = latestOf(row);
-    const name = !isPaired(row) && step.task && writtenName(step);
+    const name = !isOnBothSides(row) && step.task && writtenName(step);
     return name ? `${step.use?.role.name ?? ''} : ${name}` : undefined;
   });
   const stops = new Map<number, Stop | undefined>();

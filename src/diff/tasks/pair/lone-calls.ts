@@ -15,7 +15,8 @@ import type { Call } from '../../../analysis/catalog/model.js';
 import type { PlaybookComparison } from '../playbook-comparison.js';
 import type { Stop } from '../../../analysis/catalog/stops.js';
 import { findEditedCondition } from './edited-conditions.js';
-import { isPaired, latestOf } from '../../plays/pair-plays.js';
+import { latestOf } from '../../plays/pair-plays.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 type Explanation = Pick<
   Difference,
@@ -29,7 +30,7 @@ export function openLoneCalls(
   pairs: readonly CallPair[],
 ): (calls: Difference['calls']) => Explanation {
   const bySide = mapBoth(playbook.catalogs, (catalog, key) => {
-    const lone = pairs.flatMap((pair) => (isPaired(pair) ? [] : (pair[key]?.call ?? [])));
+    const lone = pairs.flatMap((pair) => (isOnBothSides(pair) ? [] : (pair[key]?.call ?? [])));
     const isRoleOfHost = ({ step }: Stop): boolean =>
       step.kind === 'role' && catalog.hasHost(host) && getsTo(step, host) !== 'no';
     return {
@@ -40,7 +41,7 @@ export function openLoneCalls(
       /** The tasks that both sides call, and that this side runs only if their role has not run yet. */
       repeatedTasks: new Set(
         pairs
-          .filter(isPaired)
+          .filter(isOnBothSides)
           .map((pair) => pair[key].call)
           .flatMap((call) =>
             call.conditions.some(({ kind }) => kind === 'repeat') ? call.step.node : [],
@@ -55,7 +56,7 @@ export function openLoneCalls(
   });
   const fellows = once(() => indexFellows(pairs));
   return (calls) => {
-    if (isPaired(calls)) return {};
+    if (isOnBothSides(calls)) return {};
     const key = calls.new ? 'new' : 'old';
     const call = latestOf(calls);
     const { step } = call;

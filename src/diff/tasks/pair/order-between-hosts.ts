@@ -35,10 +35,9 @@ export function listMovesBetweenHosts(
   playbook: PlaybookComparison,
   differences: readonly Difference[],
 ): readonly Difference[] {
-  const { comparer, standIn, displaced } = playbook;
-  // If no call has changed its row, no task has moved, and only the batches of plays can differ.
-  const items = listPairedSteps(playbook, displaced.length === 0 ? isPlay : () => true);
-  const plays = items.filter(({ steps }) => isPlay(steps.new));
+  const { comparer, standIn } = playbook;
+  const items = listPairedSteps(playbook);
+  const plays = items.filter(({ steps }) => steps.new.kind === 'play');
   const tasks = items.filter(({ steps }) => hasFixedPlace(steps.old) && hasFixedPlace(steps.new));
   const shown = new Set(
     differences.flatMap(({ hasMoved, calls }) =>
@@ -69,10 +68,6 @@ export function listMovesBetweenHosts(
   });
 }
 
-function isPlay({ kind }: Step): boolean {
-  return kind === 'play';
-}
-
 /** Handlers run only if they are notified, and the files that a computed name gives have no order of their own. */
 function hasFixedPlace(step: Step): boolean {
   const { task, isHandler, scope } = step;
@@ -83,13 +78,17 @@ function hasFixedPlace(step: Step): boolean {
 /**
  * The steps that both sides have, in their new order. A host that only changes from one play to another moves no task.
  */
-function listPairedSteps(
-  { rows, displaced, hosts, catalogs, mayEvaluate }: PlaybookComparison,
-  isWanted: (step: Step) => boolean,
-): readonly PairedStep[] {
+function listPairedSteps({
+  rows,
+  displaced,
+  hosts,
+  catalogs,
+  mayEvaluate,
+}: PlaybookComparison): readonly PairedStep[] {
   const inPlace = rows.flatMap((stops, row): PairedStep | [] => {
     const steps = stepsOfRow(stops);
-    if (steps === undefined || !isWanted(steps.new)) return [];
+    // If no call has changed its row, no task has moved, and only the batches of plays can differ.
+    if (steps === undefined || (displaced.length === 0 && steps.new.kind !== 'play')) return [];
     const callsByHost = once(() => indexFirstCalls(catalogs, steps, hosts, mayEvaluate));
     return { rows: { old: row, new: row }, steps, callsByHost };
   });

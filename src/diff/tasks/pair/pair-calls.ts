@@ -10,7 +10,7 @@ import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
-import { pairBy, isPaired } from '../../plays/pair-plays.js';
+import { pairBy } from '../../plays/pair-plays.js';
 import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import { moduleOf, subjectOf, digestArgument, hasNeverTag } from '../../files/call-parts.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
@@ -18,6 +18,7 @@ import { patternOf } from '../../../analysis/playbooks/model.js';
 import { verdictOf, type Verdict } from '../../../analysis/playbooks/value.js';
 import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
 import { isInLoop, pairItems } from './pair-items.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 /**
  * Pairs the old calls with the new ones, by the keys below in turn, from the strictest to the loosest. Calls of tasks
@@ -99,7 +100,9 @@ export function findMoves(
   listUnchanged: (row: number) => readonly Call[],
 ): (pair: CallPair) => Verdict {
   const oldIndexes = new Map(old.map((placed, index) => [placed, index]));
-  /** The pairs that pass an unchanged call which `counts`, and the fewest of the others that explain their new order. */
+  /**
+   * The pairs that pass an unchanged call which `counts`, and the fewest of the others that explain their new order.
+   */
   const findMoved = (
     candidates: readonly Both<PlacedCall>[],
     counts: (call: Call) => boolean,
@@ -122,7 +125,7 @@ export function findMoves(
   // Passing `flush_handlers` matters only if a handler is notified.
   const alwaysRuns = (call: Call): boolean =>
     call.conditions.length === 0 && call.module !== 'meta';
-  const paired = pairs.filter(isPaired);
+  const paired = pairs.filter(isOnBothSides);
   const certain = findMoved(
     paired.filter((pair) => alwaysRuns(pair.old.call) && alwaysRuns(pair.new.call)),
     alwaysRuns,

@@ -20,7 +20,7 @@ import { digestArgument, partsOfCall, subjectOf } from '../../files/call-parts.j
 import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import { segmentsOf } from '../../../analysis/host-files/arguments.js';
-import { isPaired } from '../../plays/pair-plays.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 type Items = Both<readonly PlacedCall[]>;
 
@@ -30,7 +30,7 @@ export function pairItems(
   calls: Items,
   pairs: readonly CallPair[],
 ): readonly CallPair[] {
-  const paired = pairs.filter(isPaired);
+  const paired = pairs.filter(isOnBothSides);
   const edited = paired.filter(
     ({ old, new: current }) =>
       isInLoop(old.call.step) &&
@@ -50,11 +50,13 @@ export function pairItems(
     if (ofTask.some(({ old }) => taskOf(old) !== taskOf(first.old))) continue;
     const all: Items = mapBoth(first, (placed, key) => byTask[key].get(taskOf(placed)) ?? []);
     for (const placed of ofTask.flatMap(listPresent)) partners.delete(placed);
+    // The pairs of this task are made anew: by the subject, such as `dest`; by the item; and by the other arguments.
     const listFree = (): Items =>
       mapBoth(all, (items) => items.filter((placed) => !partners.has(placed)));
     for (const nameOf of [subjectOf, ({ item }: Call) => item])
       pairByName(comparer.digests, listFree(), nameOf).forEach(join);
-    // Items that differ only in what a run decides keep all their arguments. The first turn pairs these, and the second the edited ones.
+    // Items that differ only in what a run decides keep all their arguments. The first turn pairs these, and the second
+    // the edited ones.
     for (let turn = 0; turn < 2; turn++)
       pairByArguments(comparer.digests, listFree(), all).forEach(join);
     const free = listFree();

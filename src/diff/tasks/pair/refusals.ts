@@ -5,8 +5,8 @@
 import type { Call } from '../../../analysis/catalog/model.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { CallPair } from './call-comparer.js';
-import { isPaired } from '../../plays/pair-plays.js';
 import { mapBoth } from '../../model/both.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 /**
  * Rewrites the pairs in which both sides have a refused condition, so that they compare as in a version that accepts
@@ -18,7 +18,7 @@ export function withoutIdleRefusals(pairs: readonly CallPair[]): readonly CallPa
     const running = mapBoth(pair, (placed) =>
       placed && !placed.call.isIdle ? { ...placed, call: withoutRefusal(placed.call) } : undefined,
     );
-    if (isPaired(running)) return pair;
+    if (isOnBothSides(running)) return pair;
     return running.old || running.new ? running : [];
   });
 }

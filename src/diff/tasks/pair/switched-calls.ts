@@ -13,9 +13,13 @@ import { type CallComparer, type CallPair, type PlacedCall, callsOfPair } from '
 import type { Difference } from '../differences.js';
 import { type PlaybookComparison, toDifference } from '../playbook-comparison.js';
 import { areHostsKnown } from '../../plays/play-side.js';
-import { isPaired, latestOf } from '../../plays/pair-plays.js';
+import { latestOf } from '../../plays/pair-plays.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
 
-/** `indexes` are the rows of the playbook that the change reaches on the host, and `pairs` the calls that differ in them. */
+/**
+ * `indexes` are the rows of the playbook that the change reaches on the host, and `pairs` the calls that differ in
+ * them.
+ */
 export function compareSwitchedCalls(
   playbook: PlaybookComparison,
   host: string,
@@ -42,7 +46,7 @@ export function compareSwitchedCalls(
   // A task that gains or loses its switch is already listed as one that stops or starts running.
   const all = mapBoth(switched, (calls, key) => [
     ...calls,
-    ...pairs.flatMap((pair) => (isPaired(pair) ? [] : (pair[key] ?? []))),
+    ...pairs.flatMap((pair) => (isOnBothSides(pair) ? [] : (pair[key] ?? []))),
   ]);
   return pairCalls(comparer, all).flatMap((pair) => {
     const names = listPresent(pair).map(({ call }) => switches.get(call));
@@ -52,9 +56,12 @@ export function compareSwitchedCalls(
   });
 }
 
-/** Whether the calls differ through an edit of the task, of a block, entry or include around it, or of a file that it uses. */
+/**
+ * Whether the calls differ through an edit of the task, of a block, entry or include around it, or of a file that it
+ * uses.
+ */
 function isEdit({ isEdited, isSame }: CallComparer, pair: CallPair): boolean {
-  if (!isPaired(pair)) return isEdited(latestOf(pair).call.step, pair.new ? 'new' : 'old');
+  if (!isOnBothSides(pair)) return isEdited(latestOf(pair).call.step, pair.new ? 'new' : 'old');
   const isWithinEdit = (key: SideKey): boolean => {
     const { step } = pair[key].call;
     return listChain(step)

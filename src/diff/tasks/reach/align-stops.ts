@@ -24,15 +24,19 @@ import {
   writtenName,
 } from '../../../analysis/catalog/picked-handlers.js';
 import { mapBoth, type Both } from '../../model/both.js';
-import { pairBy, isPaired } from '../../plays/pair-plays.js';
+import { pairBy } from '../../plays/pair-plays.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
 import { createStepKeys, type StepKey } from './step-keys.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 /** A stop on both sides, or on one. */
 export type Row = Both<Stop | undefined>;
 
-/** The steps of a row that both sides have. Undefined for any other row, and for one that is no step, such as a missing role. */
+/**
+ * The steps of a row that both sides have. Undefined for any other row, and for one that is no step, such as a missing
+ * role.
+ */
 export function stepsOfRow({ old, new: current }: Row): Both<Step> | undefined {
   return old?.kind === 'step' && current?.kind === 'step'
     ? { old: old.step, new: current.step }
@@ -86,28 +90,28 @@ export const titleOfPlay = oncePerObject((play: Play) => `${play.name ?? ''} ${p
  * a row of its own.
  */
 function toRows(stops: Both<readonly Stop[]>, pairs: readonly Row[]): readonly Row[] {
-  const indexes = new Map(stops.old.map((stop, index) => [stop, index]));
+  const oldIndexes = new Map(stops.old.map((stop, index) => [stop, index]));
   const oldRuns = new Map<PlayRun, PlayRun>();
-  const candidates = pairs.filter(isPaired).flatMap(({ old, new: current }) => {
+  const candidates = pairs.filter(isOnBothSides).flatMap(({ old, new: current }) => {
     const startsPlay =
       current.kind === 'components' || (current.kind === 'step' && current.step.kind === 'play');
     if (startsPlay) oldRuns.set(current.step.run, old.step.run);
     return oldRuns.get(current.step.run) === old.step.run
-      ? { current, index: indexes.get(old) ?? 0 }
+      ? { current, index: oldIndexes.get(old) ?? 0 }
       : [];
   });
   const inOrder = longestIncreasingSubsequence(candidates.map(({ index }) => index));
-  const kept = new Map(
+  const oldIndexOf = new Map(
     candidates.filter((_pair, at) => inOrder.has(at)).map(({ current, index }) => [current, index]),
   );
   const rows: Row[] = [];
-  let next = 0;
+  let nextOld = 0;
   const addOldUntil = (end: number): void => {
-    for (; next < end; next++) rows.push({ old: stops.old[next], new: undefined });
+    for (; nextOld < end; nextOld++) rows.push({ old: stops.old[nextOld], new: undefined });
   };
   for (const stop of stops.new) {
-    addOldUntil(kept.get(stop) ?? 0);
-    rows.push({ old: kept.has(stop) ? stops.old[next++] : undefined, new: stop });
+    addOldUntil(oldIndexOf.get(stop) ?? 0);
+    rows.push({ old: oldIndexOf.has(stop) ? stops.old[nextOld++] : undefined, new: stop });
   }
   addOldUntil(stops.old.length);
   return rows;
@@ -133,6 +137,9 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
   const renamed = new Map(pairs.map(({ old, new: current }) => [old, current]));
   const byRun = groupedBy([...handlers.old, ...handlers.new], ({ run }) => run);
   const answers = oncePerObject((_run: PlayRun) => new Map<string, readonly string[]>());
+  /**
+   * The handlers that a name notifies. If none has it, or one has a template as its name, the name itself counts too.
+   */
   const resolveOne = (run: PlayRun, name: string): readonly string[] => {
     const names = (byRun.get(run) ?? [])
       .filter((handler) => isNamed(handler, resolveHandlerName(handler), [name]))

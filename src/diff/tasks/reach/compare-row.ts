@@ -21,7 +21,8 @@ import { patternOf } from '../../../analysis/playbooks/model.js';
 import { liesIn } from '../../../ansible/files/path-kind.js';
 import type { PlayCauses } from './play-causes.js';
 import { hostsOfRuns } from './play-runs.js';
-import { isPaired, latestOf } from '../../plays/pair-plays.js';
+import { latestOf } from '../../plays/pair-plays.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 /** What the search for the reached rows of one playbook has found so far. */
 export interface ReachSearch {
@@ -37,7 +38,7 @@ export const hostPatterns = 'host patterns';
 /** True if the row itself is edited. The variables and hosts in which it differs are added to the spread. */
 export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row): boolean {
   const { edits, spread } = search;
-  if (!isPaired(row)) {
+  if (!isOnBothSides(row)) {
     const { step } = latestOf(row);
     if (step.kind === 'play')
       addChanged(

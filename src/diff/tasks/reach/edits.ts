@@ -16,7 +16,6 @@ import { displayName } from '../../../base/source/display-name.js';
 import type { MapNode, Entry, Node } from '../../../formats/yaml/node.js';
 import { listLoadedParents, type Play } from '../../../analysis/playbooks/model.js';
 import { otherHost } from '../../../analysis/traces/steps.js';
-import { join } from 'node:path';
 import type { ChangedFile } from '../../plays/changed-files.js';
 import { readVariables } from '../../plays/read-variables.js';
 import { listReachedHosts, findReaches } from '../../plays/side-users.js';
@@ -40,6 +39,7 @@ import { readInventory, type PlaySide, existsOn, realPathOn } from '../../plays/
 import { listEditedGroups } from '../../plays/inline-variables.js';
 import { addFile } from './file-causes.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
+import { varsFoldersIn } from '../../../analysis/vars-use/vars-paths.js';
 
 export interface EditRequest {
   /** What the comparison of the inventories has found. */
@@ -212,7 +212,9 @@ function listEditedFiles(
   });
 }
 
-/** The variable that a change of the inventory is about, with its old name if it is renamed. Empty for any other change. */
+/**
+ * The variable that a change of the inventory is about, with its old name if it is renamed. Empty for any other change.
+ */
 export function listVariableNames({ subject, keys, old }: Change): readonly string[] {
   return subject === 'variable' ? [keys[0], old?.name].filter((name) => name !== undefined) : [];
 }
@@ -293,9 +295,9 @@ function findChangedGroups(sides: Both<PlaySide>, moved: Set<string>): readonly 
 function indexInventory(side: PlaySide, namesFiles: boolean): Readers {
   const { project } = side.plays();
   const { files } = project;
-  const paths = listLoadedParents(project).flatMap((folder) =>
-    ['group_vars', 'host_vars'].flatMap((kind) => files.listFiles(join(folder, kind))),
-  );
+  const paths = listLoadedParents(project)
+    .flatMap(varsFoldersIn)
+    .flatMap((folder) => files.listFiles(folder));
   const ofFiles = paths
     .filter((path) =>
       files.readIf(path, (text) => !isVaultText(text) && (namesFiles || isTemplated(text))),

@@ -50,7 +50,8 @@ export interface PlaybookPair {
   readonly standIn?: string;
 }
 
-const question = { isCompared: true };
+/** The catalogs prepare their calls to be compared. */
+const forComparison = { isCompared: true };
 
 /**
  * A catalog says what each task does on each host. If a play names `localhost`, the catalogs have that host even if the
@@ -62,13 +63,13 @@ export function openCatalogs(sides: Both<PlaySide>): Both<Catalog> {
 }
 
 function openPlainCatalog(side: PlaySide): Catalog {
-  return openCatalog(side.plays(), question);
+  return openCatalog(side.plays(), forComparison);
 }
 
 const openWithLocalhost = oncePerObject(({ plays, inventory, side }: PlaySide) =>
   openCatalog(
     openPlays(plays().project, addIfImplicit(inventory, 'localhost'), side.resolved),
-    question,
+    forComparison,
   ),
 );
 
@@ -216,6 +217,7 @@ function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) 
         ...(text.includes('inventory_hostnames') ? [anyGroup] : []),
       ]) || sharedNames.some((name) => hasWord(text, name)),
   );
+  // Without such a change, the files of the plays need not be searched.
   const changesOthers =
     changedVariables.length > 0 || sharedNames.length > 0 || spread.words.has('hostvars');
   return (planned) => {
@@ -229,7 +231,10 @@ function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) 
   };
 }
 
-/** Returns a function that says whether any file of a play or its roles passes the test, or a file that one of them includes. */
+/**
+ * Returns a function that says whether any file of a play or its roles passes the test, or a file that one of them
+ * includes.
+ */
 export function createTextTest(
   project: Project,
   test: (text: string) => boolean,

@@ -22,7 +22,7 @@ import type { Edits } from './edits.js';
 import { openHiddenFiles } from './hidden-rows.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 import type { WorkCounter } from './work-limit.js';
-import { isPaired } from '../../plays/pair-plays.js';
+import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 /** Takes the causes that reach a step, and gives those that may also change its outcome. */
 export type CauseFilter = (step: Step, causes: Causes) => Causes;
@@ -40,12 +40,14 @@ export function createCauseFilter(
   { digests, work }: { readonly digests: Digests; readonly work: WorkCounter },
 ): CauseFilter {
   const { origins, files } = edits;
+  /** Maps each task that both sides have to its two steps. */
   const partners = new Map<Step, Both<Step>>();
   for (const steps of rows.map(stepsOfRow))
     if (steps?.new.task) partners.set(steps.old, steps).set(steps.new, steps);
   const taskFiles = new Set(files.flatMap(({ kind, name }) => (kind === 'tasks' ? name : [])));
   const { ofEdit } = origins;
   let wasted = 0;
+  /** Traces the task for each host, and keeps the causes of the hosts on which its outcome differs. */
   const selectByTrace = (steps: Both<Step>, causes: Causes): Causes => {
     // The tasks that an unreadable file reaches are never evaluated, so a trace would save nothing.
     const isWorthless =
@@ -69,7 +71,7 @@ export function createCauseFilter(
       const outcomes = mapBoth(steps, (step, key) => traceOutcome(catalogs[key], step, host));
       if (outcomes.old === undefined && outcomes.new === undefined) continue;
       isReached = true;
-      const isKnown = isPaired(outcomes) && !readsAnything(outcomes.new);
+      const isKnown = isOnBothSides(outcomes) && !readsAnything(outcomes.new);
       if (isKnown && digests.ofInputs(outcomes.old) === digests.ofInputs(outcomes.new)) continue;
       passed |= widenIfShared(steps.new, ofHost);
       differs = true;
@@ -78,7 +80,7 @@ export function createCauseFilter(
     // The tasks of an include that no host gets to are still compared, as if they ran.
     return !isReached && steps.new.task && isInclude(steps.new.task) ? causes : passed;
   };
-  /** What a task such as one with `run_once` sets, all hosts get. */
+  /** If all hosts get what a task sets, as with `run_once`, its causes count for all hosts. */
   const widenIfShared = (step: Step, causes: Causes): Causes =>
     listWrites(step).isShared ? origins.widen(causes & ~ofEdit) | causes : causes;
   const answers = oncePerObject((_steps: Both<Step>) => new Map<Causes, Causes>());
@@ -88,7 +90,8 @@ export function createCauseFilter(
     if (steps === undefined || (causes & ofEdit) !== noCauses || delegatesFacts(step))
       return widenIfShared(step, causes);
     return memo(answers(steps), causes, () => {
-      // A changed file always passes, since an equal value may be its name. One that is only loaded as tasks or variables does not.
+      // A changed file always passes, since an equal value may be its name. A file that is only loaded as tasks or
+      // variables is compared as such, and need not.
       const ofFiles =
         step.task?.action === 'include_vars'
           ? noCauses

@@ -64,7 +64,9 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
   };
 }
 
-/** What a task sets lasts beyond its play. The variables of a public role last beyond a private one that includes it. */
+/**
+ * What a task sets lasts beyond its play. The variables of a public role last beyond a private one that includes it.
+ */
 function outlastsScope(step: Step): boolean {
   return step.kind === 'task' || (!isPrivateRole(step) && listChain(step).some(isPrivateRole));
 }

@@ -26,10 +26,15 @@ const maxCalls = { asked: 200_000, unasked: 15_000 };
 /** Each guest joins every play that reads its variables, so that their work grows with guests times plays. */
 const maxOfGuests = 10_000;
 
-/** The inventories of a review share the limit on calls, but each gets at least this part, so that it shows something. */
+/**
+ * The inventories of a review share the limit on calls, but each gets at least this part, so that it shows something.
+ */
 const shareOfInventory = 1 / 10;
 
-/** The *reserve*, as a part of the limit on calls. Each stage may take that much beyond the limit, to finish what the earlier ones have found. */
+/**
+ * The *reserve*, as a part of the limit on calls. Each stage may take that much beyond the limit, to finish what the
+ * earlier ones have found.
+ */
 const shareOfReserve = 1 / 4;
 
 /**
@@ -75,7 +80,10 @@ export interface WorkCounter extends Pick<ReviewWork, 'limit'> {
   readonly findExceeded: (step: Step, host: string) => WorkLimit | undefined;
   /** Whether even a gate must stop. */
   readonly isPastGate: () => boolean;
-  /** Starts a stage, such as the search for the other writers of a file. The result says whether that has spent its reserve. */
+  /**
+   * Starts a stage, such as the search for the other writers of a file. The result says whether that has spent its
+   * reserve.
+   */
   readonly startStage: () => () => boolean;
   /** Runs a search for the doubts about equal calls. Undefined if such searches have spent their share. */
   readonly searchDoubts: <T>(search: () => T) => T | undefined;
