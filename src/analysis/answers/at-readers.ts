@@ -3,7 +3,7 @@
  * host. The result is a list of *looks*, each of which is what the host sees at one step. A step is a task, or the start
  * of a play or role, which stands for all its tasks.
  */
-import { itemAt } from '../../base/data/arrays.js';
+import { itemAt, pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -14,6 +14,7 @@ import { findThroughAliases } from './aliases.js';
 import { keyOfLeaves, keyOfSpan } from './join-answers.js';
 import { type Look, type Looker, toReads } from './look.js';
 import type { PossibleValue } from '../answer-model/model.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
 /** Every play reads the settings of the connection. */
 export function isReadByAnsible(name: string): boolean {
@@ -55,50 +56,48 @@ function lookInPlay(
   start: Step,
   { readers, through, showsStart }: PlayReaders,
 ): readonly Look[] {
-  const all = readers.flatMap((reader) =>
+  const readingSteps = readers.flatMap((reader) =>
     expand(lookAt(reader.step), reader.step).map((step) => ({ ...reader, step })),
   );
-  const seen = all.map(({ step }) => lookAt(step).origin.leaves);
-  const shown = new Set(
-    seen.flat().flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))),
+  const seenValues = readingSteps.map(({ step }) => lookAt(step).origin.leaves);
+  const seenPlaces = new Set(
+    seenValues.flat().flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))),
   );
   // The start of a play or role need not call a value possible that one of its readers certainly sees.
   const isUnseen = ({ span, value }: PossibleValue): boolean =>
-    ![span, ...(value?.kind === 'map' ? value.entries.map((entry) => entry.value) : [])].some(
-      (place) => shown.has(keyOfSpan(place)),
+    ![span, ...entriesOf(value).map((entry) => entry.value)].some((place) =>
+      seenPlaces.has(keyOfSpan(place)),
     );
   const lookBriefly = (step: Step): Look =>
     step.task ? lookAt(step) : keepPossible(lookAt(step), isUnseen);
+
   const atStart = lookAt(start);
-  // If a reader sees the value of the start, the play as a whole is named as its place.
-  const isStartSeen = seen.some(
-    (leaves) => keyOfLeaves(leaves) === keyOfLeaves(atStart.origin.leaves),
-  );
+  const looks: Look[] = [];
+  // If a reader sees the value that the play starts with, the play as a whole is named as a place of that value.
+  if (seenValues.map(keyOfLeaves).includes(keyOfLeaves(atStart.origin.leaves)))
+    looks.push(keepPossible(atStart, () => false));
   // What `get` answers and warns of is shown where it holds, although no task visibly reads it there.
-  const isReadOutside = all.some(({ step }) => step.use === undefined && !step.isLoading);
-  const isStartListed = showsStart && (!isReadOutside || atStart.uncertainty.values.length > 0);
-  return [
-    ...(isStartSeen ? [keepPossible(atStart, () => false)] : []),
-    ...(isStartListed ? expand(atStart, start).map(lookBriefly) : []),
-    ...all.map(({ step, spans, isAssumed }) => ({
-      ...lookBriefly(step),
-      reads: toReads(spans, through, isAssumed),
-    })),
-  ];
+  const isReadOutsideRoles = readingSteps.some(
+    ({ step }) => step.use === undefined && !step.isLoading,
+  );
+  if (showsStart && (!isReadOutsideRoles || atStart.uncertainty.values.length > 0))
+    pushAll(looks, expand(atStart, start).map(lookBriefly));
+  for (const { step, spans, isAssumed } of readingSteps)
+    looks.push({ ...lookBriefly(step), reads: toReads(spans, through, isAssumed) });
+  return looks;
 }
 
 /** The start of a play or role stands for many tasks. If these may see different values, it is replaced by them. */
-function expand({ host: { host }, uncertainty }: Look, step: Step): readonly Step[] {
-  const values = step.task || step.isLoading ? [] : uncertainty.values;
-  const home = step.use?.role.path;
-  if (home === undefined)
-    return values.length > 0 && listWorkOutside(step.run, host.name).length > 0
+function expand({ host: { host }, uncertainty: { values } }: Look, step: Step): readonly Step[] {
+  if (step.task || step.isLoading || values.length === 0) return [step];
+  const role = step.use?.role.path;
+  if (role === undefined)
+    return listWorkOutside(step.run, host.name).length > 0
       ? listOutside(step.run, host.name)
       : [step];
-  const steps = values.some(({ span }) => isWithin(home, span.source.path))
-    ? listInRole(step, host.name)
-    : [];
-  return steps.length > 0 ? steps : [step];
+  const isSetInRole = values.some(({ span }) => isWithin(role, span.source.path));
+  const tasks = isSetInRole ? listInRole(step, host.name) : [];
+  return tasks.length > 0 ? tasks : [step];
 }
 
 /** The look with only some of the values that a run may put in the place of the certain one. */

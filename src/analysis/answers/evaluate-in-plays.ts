@@ -1,5 +1,5 @@
 /**
- * Evaluates values and conditions for many hosts, as `hosts --where` needs. Each is evaluated once in every play of a
+ * Evaluates values and conditions for many hosts, as `hosts --evaluate` and `report` need. Each is evaluated once in every play of a
  * host, and the result is what the plays agree on. Without named playbooks, it uses the values of the inventory.
  * Loads late: only templates need it.
  */

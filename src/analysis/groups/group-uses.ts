@@ -50,7 +50,7 @@ export function findGroupUses(
   return distinct(project, [
     ...listInInventory(inventory, resolved, names),
     ...listVarsFiles(project, inventory, groupNames),
-    ...listInPlays(project).flatMap(({ kind, name }) => follow(trace, kind, name, name)),
+    ...listInPlays(project, trace),
     ...listInCode(project, inventory.sourceFiles, names, trace),
   ]);
 }
@@ -79,7 +79,7 @@ function follow(
 const mayHavePlays = (text: string): boolean => mayCreate(text) || looksLikePlaybook(text);
 
 /** The values of `hosts`, and the groups of `group_by` and `add_host`. The playbooks of tests count too. */
-function listInPlays(project: Project): readonly { kind: GroupUseKind; name: Node }[] {
+function listInPlays(project: Project, trace: Tracer): readonly GroupUse[] {
   const { files } = project;
   const paths = new Set([
     ...project.plays.map(({ node }) => node.source.path),
@@ -93,10 +93,10 @@ function listInPlays(project: Project): readonly { kind: GroupUseKind; name: Nod
     return [
       ...lists
         .flatMap(({ play }) => nodeAt(play, 'hosts') ?? [])
-        .map((name) => ({ kind: 'play' as const, name })),
+        .flatMap((name) => follow(trace, 'play', name, name)),
       ...creating.flatMap((task) => {
         const kind: GroupUseKind = task.action === 'group_by' ? 'group_by' : 'add_host';
-        return listCreatedNames(task, 'group').map((name) => ({ kind, name }));
+        return listCreatedNames(task, 'group').flatMap((name) => follow(trace, kind, name, name));
       }),
     ];
   });
@@ -129,7 +129,9 @@ function classify(project: Project, span: Span): GroupUseKind {
   const fileKind = findKind(span.source);
   if (fileKind === 'other' && isTemplateFile(project, span.source.path)) return 'template';
   const keys = listStepsTo(project, span).map(({ key }) => key);
-  if (fileKind === 'typed' ? keys[0] === 'ansible' : fileKind === 'dynamic') return 'constructed';
+  if (fileKind === 'dynamic' || (fileKind === 'typed' && keys[0] === 'ansible'))
+    return 'constructed';
+  // Plays and tasks are in a list, and the dependencies of a role are like them.
   if (typeof keys[0] !== 'number' && keys[0] !== 'dependencies') return 'value';
   if (keys[1] === 'hosts') return 'play';
   for (const key of keys.map((step) => shortPluginName(String(step)))) {

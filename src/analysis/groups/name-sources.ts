@@ -21,18 +21,19 @@ type NameSource =
 
 const unknown: NameSource = { kind: 'computed', pattern: anyName };
 
-/** The filters whose results are made of their input alone, and those that add their arguments. */
+/** The filters whose results are made of their input alone. */
 const keepsInput =
   /^(?:list|sort|unique|reverse|flatten|first|last|random|select|reject|selectattr|rejectattr|difference|intersect|dict2items|join|split|trim|string|mandatory)$/;
+/** The filters whose results may also have their first argument. */
 const addsArguments = /^(?:default|d|union|combine)$/;
 
-/** The steps before the variable in `vars.name` and `hostvars[host].name`. */
+/** How many parts come before the name of the variable in `vars.name` and `hostvars[host].name`. */
 const ownerLengths: ReadonlyMap<string, number> = new Map([
   ['vars', 1],
   ['hostvars', 2],
 ]);
 
-/** `keys` lead from the result of the expression to the part that is wanted. */
+/** `keys` lead from the result of the expression to the part that is wanted. `null` stands for any key or index. */
 export function listNameSources(expression: JinjaNode, keys: ValueKeys): readonly NameSource[] {
   return listBranches(expression).flatMap((node): readonly NameSource[] => {
     const inKey = (object: JinjaNode, key: string | undefined): readonly NameSource[] =>

@@ -101,12 +101,13 @@ function traceParts(search: NameTrace, value: Node, keys: ValueKeys): readonly F
   if (value.kind === 'list')
     return value.items.flatMap((item) => traceValue(search, item, key === null ? rest : keys));
   if (value.kind !== 'map') return traceText(search, value, keys);
-  const named = value.entries.filter((entry) => entry.key === key);
-  if (named.length === 0 && (key === undefined || key === 'key'))
+  const withKey = value.entries.filter((entry) => entry.key === key);
+  if (withKey.length === 0 && (key === undefined || key === 'key'))
     return value.entries
       .filter((entry) => search.names.includes(entry.key))
       .map((span) => ({ span, isWildcard: false }));
-  const entries = named.length === 0 && (key === null || key === 'value') ? value.entries : named;
+  const entries =
+    withKey.length === 0 && (key === null || key === 'value') ? value.entries : withKey;
   return entries.flatMap((entry) => traceValue(search, entry.value, rest));
 }
 
@@ -115,16 +116,18 @@ function traceText(search: NameTrace, node: Node, keys: ValueKeys): readonly Fin
   const value = textOf(node);
   if (value === undefined) return [];
   const code: JinjaCode = { value, span: node, form: 'value' };
-  const wantsText = keys.every((key) => key === null);
-  if (!isTemplated(value)) return wantsText ? matchTerms(code, search.names) : [];
+  // A text has no named keys, but any item of it may be a term that `split` gives.
+  const isWanted = keys.every((key) => key === null);
+  if (!isTemplated(value)) return isWanted ? matchTerms(code, search.names) : [];
   const terms = splitTerms(replaceTemplates(value, () => wildcard));
-  const partlyFixed = terms.map((term) => term.split(wildcard)).filter(hasFixedText);
-  const inText = partlyFixed.flatMap((pattern): readonly Finding[] => {
-    if (!wantsText || !search.names.some((name) => fitsPattern(pattern, name))) return [];
+  const termsWithText = terms.map((term) => term.split(wildcard)).filter(hasFixedText);
+  const inText = termsWithText.flatMap((pattern): readonly Finding[] => {
+    if (!isWanted || !search.names.some((name) => fitsPattern(pattern, name))) return [];
     return [pattern.length > 1 ? 'open' : { span: node, isWildcard: false }];
   });
-  if (partlyFixed.length === terms.length) return inText;
+  if (termsWithText.length === terms.length) return inText;
 
+  // Some term is wholly a template, so its expressions are followed.
   const outputs = parseCode(code).statements.flatMap((output) =>
     output.type === 'output' ? output.value : [],
   );
@@ -155,6 +158,7 @@ function traceExpression(
     const variable = source.name;
     // The members of a group are hosts.
     if (variable === 'groups') return source.keys.length > 0 ? [] : ['open'];
+    // A name from `{% for %}` or `{% set %}` has its values in the same text.
     const bindings = listBindings(parseCode(code).statements, source.node);
     const traceLocal = (): readonly Finding[] =>
       bindings.flatMap(({ value, part }) =>

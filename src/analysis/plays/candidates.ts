@@ -72,7 +72,10 @@ function inInventoryOrder(hosts: Hosts, names: ReadonlySet<string>): readonly st
     .sort((left, right) => (ranks.get(left) ?? 0) - (ranks.get(right) ?? 0));
 }
 
-/** Returns a function that gives the plays of which a host of the inventory may be a candidate, in their order. */
+/**
+ * Returns a function that gives the plays of which a host of the inventory may be a candidate, in their order. Plays with
+ * the same set of hosts share its entries in the index.
+ */
 export function indexByHost<Play>(
   plays: readonly Play[],
   candidatesOf: (play: Play) => Candidates,

@@ -1,7 +1,8 @@
 /**
- * Lists the files of handlers that the roles of a play have added to it by the time of a flush. Each use of a role *loads*
- * its file again, and a later handler replaces an earlier one of the same name. Ansible's order is: `roles` and their
- * dependencies, the play's own handlers, each `import_role`, and then each `include_role` that runs.
+ * Lists the files of handlers that the roles of a play have added to it by the time of a *flush*, at which the notified
+ * handlers run. Each use of a role *loads* its file again, and a later handler replaces an earlier one of the same name.
+ * Ansible's order is: `roles` and their dependencies, the play's own handlers, each `import_role`, and then each
+ * `include_role` that runs.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -69,7 +70,7 @@ export function readHandlerFile({ run }: Step, path: string): readonly Task[] {
   return root ? readTasks(root) : [];
 }
 
-/** Whether the handlers of a role come before those of its play. */
+/** Whether the handlers of a role come before those of its play, which holds unless an include or import leads to it. */
 export function isBeforePlay(role: Step): boolean {
   return listUses(role).every(({ args }) => args === undefined);
 }
@@ -104,6 +105,7 @@ function dropReplaced(
   });
   // The oldest versions run a handler with `listen` for each use that they do not take for the same.
   const listens = tasks.some(({ node }) => nodeAt(node, 'listen'));
+  // The loads that ansible-core 2.14 takes for one role. Of those that equal the last entry, it keeps the first.
   const alike = groupedBy(loads, ({ role }) => keyInOldCore(role) ?? role);
   const lastKey = keyInOldCore((loads.findLast(({ role }) => !isIncluded(role)) ?? loads[0]).role);
   // The time from which a later load certainly replaces the current one.
@@ -139,6 +141,7 @@ function findLoadingTime(role: Step): number {
   return (listChain(role).findLast(({ task }) => task?.action.startsWith('include')) ?? role).time;
 }
 
+/** The position of each role that a play or role names, by the node that names it. */
 const indexUses = oncePerObject(
   ({ entries, calls }: Links) =>
     new Map([...entries, ...calls.map(({ use }) => use)].map(({ node }, index) => [node, index])),

@@ -242,6 +242,7 @@ function layerMaker(inventory: OpenInventory, takesVisible: boolean): LayerMaker
       ? keyOfValue(node)
       : node;
   return (name, value, joinable, contenders) => {
+    // A map that is merged can be changed by lower groups too.
     const isMerged = mergesMaps && value?.kind === 'map';
     const rivals = joinable
       ? [...contenders, ...listJoinable(joinable, isMerged ? undefined : spell(name))]
@@ -253,13 +254,11 @@ function layerMaker(inventory: OpenInventory, takesVisible: boolean): LayerMaker
     });
     if (value === undefined && possible.length === 0) return noLayers;
 
+    const keyOfRivals = possible.flatMap(({ group, node }) => [group, numberOf(node)]);
     const key =
-      value !== undefined && possible.length === 0
+      value && possible.length === 0
         ? identify(value)
-        : [
-            value && numberOf(value),
-            ...possible.flatMap(({ group, node }) => [group, numberOf(node)]),
-          ].join();
+        : [value && numberOf(value), ...keyOfRivals].join();
     const toLayer = (node: Node, group?: string, condition?: string): PlayLayer => {
       const vars = mapAt(node, [[name, node]]);
       return { kind: 'host', name: group, order: undefined, combines, vars, condition };
@@ -275,7 +274,10 @@ function layerMaker(inventory: OpenInventory, takesVisible: boolean): LayerMaker
   };
 }
 
-/** Returns a function that gives `group_names`. Equal lists are one value. */
+/**
+ * Returns a function that gives `group_names`, with one option for each way in which the possible joins of the host can
+ * turn out. Equal lists are one value.
+ */
 function groupNameLister(
   inventory: OpenInventory,
   listGroups: Hosts['listGroups'],

@@ -29,6 +29,11 @@ import { readAnsibleValue } from './situation.js';
 import type { PlayRun, Step, Viewpoint } from './trace.js';
 import { type Names, type PlayLayer, type Stack, listVarsOf } from './written-layers.js';
 
+/** A question about some variables of a host at a step. */
+interface NamesAt extends Viewpoint {
+  readonly names: Names;
+}
+
 export function listPlayVars({ play, interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
   return interpreter.keep(play, listPlayVars, () =>
     interpreter.layers.stack([
@@ -52,7 +57,8 @@ export function listLoadedRoleVars(
   return stacks[part](names);
 }
 
-export function listPrompts({ play, interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
+export function listPrompts({ step, names }: NamesAt): readonly PlayLayer[] {
+  const { play, interpreter } = step.run;
   const toSource = (prompt: Node): VarsSource => ({
     kind: 'vars_prompt',
     from: mapAt(prompt, [[textOf(nodeAt(prompt, 'name')) ?? '', undecidedAt(prompt)]]),
@@ -65,8 +71,9 @@ export function listPrompts({ play, interpreter }: PlayRun, names: Names): reado
   return interpreter.layers.load(sources, names);
 }
 
-export function listGivenVars({ interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
-  const { project, layers, keep } = interpreter;
+/** The variables of `-e`. */
+export function listGivenVars({ step, names }: NamesAt): readonly PlayLayer[] {
+  const { project, layers, keep } = step.run.interpreter;
 
   return keep(project, listGivenVars, () =>
     layers.stack(listExtraVars(project.files.all).map((from) => ({ kind: 'extra_vars', from }))),
@@ -118,16 +125,16 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
   const { run, play } = step;
   const { project, templates, layers } = run.interpreter;
   const sources: VarsSource[] = [];
-  const ranks: readonly Rank<string>[] = [
-    (name) => listLoadedRoleVars(run, 'defaults', [name]),
-    (name) => (host === noHost ? [] : askView(viewpoint, (view) => view.listLayers(name))),
-    (name) => listPlayVars(run, [name]),
-    (name) => listPrompts(run, [name]),
-    (name) => layers.load(sources, [name]).filter(({ isUnread }) => isUnread !== true),
-    (name) => listGivenVars(run, [name]),
+  const ranks: readonly Rank<NamesAt & { readonly name: string }>[] = [
+    ({ names }) => listLoadedRoleVars(run, 'defaults', names),
+    ({ name }) => (host === noHost ? [] : askView(viewpoint, (view) => view.listLayers(name))),
+    ({ names }) => listPlayVars(run, names),
+    listPrompts,
+    ({ names }) => layers.load(sources, names).filter(({ isUnread }) => isUnread !== true),
+    listGivenVars,
   ];
   const variables = templates.open({
-    read: (name) => chooseValue(ranks, name, name),
+    read: (name) => chooseValue(ranks, { step, host, name, names: [name] }, name),
     readMagic: (name) =>
       isReplaceable(name) && findExtraValue(project.files.all, name)
         ? undefined

@@ -56,17 +56,21 @@ const ofTasks: readonly Rank<Question>[] = [
 const ofLoadedFacts: Rank<Question> = (question) =>
   listLoaded(findLoads(question, 'facts'), question);
 
-/** Lowest first. */
+/**
+ * The ranks that lose to the inventory, lowest first: the defaults of all visible roles, and then those of the role that
+ * the step is in.
+ */
 export const belowInventory: readonly Rank<Question>[] = [
   (question) => listExposed(question, 'defaults'),
   ({ step, names }) => step.scope.role().defaults(names),
 ];
 
+/** The ranks that beat the inventory, lowest first. */
 export const aboveInventory: readonly Rank<Question>[] = [
   listAdded,
   ofLoadedFacts,
   ({ step, names }) => replacing(listPlayVars(step.run, names)),
-  ({ step, names }) => listPrompts(step.run, names),
+  listPrompts,
   (question) => listVarsFiles(question, question.names),
   (question) => listExposed(question, 'vars'),
   ({ step, names }) => step.scope.role().vars(names),
@@ -75,7 +79,7 @@ export const aboveInventory: readonly Rank<Question>[] = [
   ...ofTasks,
   ({ step, names }) => step.scope.role().params(names),
   (question) => replacing(listParams(question)),
-  ({ step, names }) => listGivenVars(step.run, names),
+  listGivenVars,
 ];
 
 /** The ranks that `hostvars` has above the inventory. It has nothing of a play or a role. */
@@ -83,7 +87,7 @@ export const aboveInHostvars: readonly Rank<Question>[] = [
   listAdded,
   ofLoadedFacts,
   ...ofTasks,
-  ({ step, names }) => listGivenVars(step.run, names),
+  listGivenVars,
 ];
 
 export const inHostvars: readonly Rank<Question>[] = [listUnread, askInventory, ...aboveInHostvars];
@@ -113,7 +117,10 @@ export function readRanks(
 
 const ofUnseenInventory = unknownValue('input', nowhere);
 
-/** One of Ansible's own variables. Undefined if the host's own value, or a layer of the ranks `above` it, may replace it. */
+/**
+ * One of Ansible's own variables, such as `inventory_dir`. Undefined for other names, and if the inventory or one of the
+ * ranks `above` it may replace the value.
+ */
 export function readMagic(
   viewpoint: Viewpoint,
   name: string,
@@ -173,25 +180,23 @@ function listExposed(question: Question, part: keyof RoleSources): readonly Play
   const { run } = question.step;
   const loaded = listLoadedRoleVars(run, part, question.names);
   if (run.exposures.length === 0 || question.host === noHost) return loaded;
-  const load = (sources: readonly VarsSource[]): readonly PlayLayer[] =>
+  const loadHighestFirst = (sources: readonly VarsSource[]): readonly PlayLayer[] =>
     run.interpreter.layers.load(sources, question.names).toReversed();
   const added: PlayLayer[] = [];
   const repeated = new Set<PlayLayer>();
-  const later = new Set<RoleUse>();
+  const exposedLater = new Set<RoleUse>();
   visitChanges(findExposures(run, question.names), question, (exposure, isCertain) => {
     // Of the repeats of one import, only the last counts.
-    if (exposure.isRepeated === true && later.has(exposure.use)) return false;
-    if (isCertain) later.add(exposure.use);
+    if (exposure.isRepeated === true && exposedLater.has(exposure.use)) return false;
+    if (isCertain) exposedLater.add(exposure.use);
     const sources = isCertain ? exposure[part] : asUnexposed(exposure)[part];
     const isRepeated = isCertain && exposure.isRepeated === true;
-    if (isRepeated) for (const layer of load(sources)) repeated.add(layer);
-    const layers = load(isRepeated ? maySkipInOldest(sources) : sources);
+    if (isRepeated) for (const layer of loadHighestFirst(sources)) repeated.add(layer);
+    const layers = loadHighestFirst(isRepeated ? maySkipInOldest(sources) : sources);
     pushAll(added, layers);
     return question.wants === 'value' && layers.some(isWinner);
   });
-  if (added.length === 0) return loaded;
   const layers = [...loaded, ...added.reverse()];
-  if (repeated.size === 0) return layers;
   for (const layer of layers) repeated.delete(layer);
   return [...[...repeated].reverse(), ...layers];
 }
@@ -230,9 +235,10 @@ function listAdded(question: Question): readonly PlayLayer[] {
   );
 }
 
-/** An answer lists no more of the writes of one variable. */
+/** An answer lists at most so many of the tasks that set one variable. */
 const maxWrites = 32;
 
+/** The layer of a task that only may have run. */
 const asPossible = oncePerObject((layer: PlayLayer): PlayLayer => ({
   ...layer,
   condition: layer.condition ?? '',
@@ -255,6 +261,7 @@ function findLoads({ step, names }: Question, as: 'variables' | 'facts'): readon
 function listLoaded(writes: readonly Write<Stack>[], question: Question): readonly PlayLayer[] {
   const { names, host, wants, step } = question;
   if (writes.length === 0 || host === noHost || wants === 'written') return [];
+  // One file that cannot be read is enough to know that there is one.
   const isUnread = writes === step.run.state.unread;
   const layers = new Set<PlayLayer>();
   const seen = new Set<Stack>();
@@ -281,26 +288,26 @@ function listWritten(log: Log, question: Question): readonly PlayLayer[] {
   const writes = host === noHost || wants === 'written' ? [] : log.find(names);
   if (writes.length === 0) return [];
   const layers = new Set<PlayLayer>();
+  // An answer about many variables does without the values that they replace, so it skips the earlier writes of these.
   const settled = new Set<string>();
-  const isAboutOneName = names?.length === 1;
-  const visit = (layer: PlayLayer, isCertain: boolean): boolean => {
-    if (!maySet(layer, names)) return false;
-    const seen = isCertain ? layer : asPossible(layer);
-    layers.add(seen);
-    if (!isAboutOneName) {
-      if ((isWinner(seen) && seen.condition === undefined) || seen.kind === 'register')
-        for (const { key } of seen.vars.entries) settled.add(key);
-      return false;
-    }
-    if (wants === 'value') return isWinner(seen) || seen.result?.kind === 'unknown';
-    return wants === 'options' ? isWinner(seen) : layers.size >= maxWrites;
-  };
-  // An answer about many variables does without the values that they replace.
   const isSettled = (write: Write<PlayLayer>): boolean => {
     const written = log.namesOf(write);
     return typeof written === 'object' && written.every((name) => settled.has(name));
   };
-  visitChanges(writes, question, visit, isAboutOneName ? undefined : isSettled);
+  // Returns true once no earlier write is needed.
+  const visit = (change: PlayLayer, isCertain: boolean): boolean => {
+    if (!maySet(change, names)) return false;
+    const layer = isCertain ? change : asPossible(change);
+    layers.add(layer);
+    if (names?.length === 1) {
+      if (wants === 'layers') return layers.size >= maxWrites;
+      return isWinner(layer) || (wants === 'value' && layer.result?.kind === 'unknown');
+    }
+    if ((isWinner(layer) && layer.condition === undefined) || layer.kind === 'register')
+      for (const { key } of layer.vars.entries) settled.add(key);
+    return false;
+  };
+  visitChanges(writes, question, visit, names?.length === 1 ? undefined : isSettled);
   return [...layers].reverse();
 }
 

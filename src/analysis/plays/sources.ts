@@ -251,6 +251,10 @@ function isReadable({ files, isIgnored }: Access, path: string, home: string | u
   );
 }
 
+/**
+ * Reads a file as a lookup gets it. An encrypted one has a text only if secrets are revealed. A `decisive` input says that
+ * the result changes whenever this text does.
+ */
 function readContent({ files, root, decrypt, reveals }: Access, path: string): FileContent {
   const name = relativePath(root, path);
   const read = files.all.read(path, maxLength);

@@ -106,6 +106,7 @@ function spellFiltered(
   return results.every((result) => result !== undefined) ? results : undefined;
 }
 
+/** The texts of one value of a variable. Its templates see the variables of the step that has set it. A secret has none. */
 function spellValue(outer: Template, { node, step }: PossibleValue): Spellings {
   const text = isSensitive(node) ? undefined : textOf(node);
   const variables = step === outer.step ? outer.variables : variablesAt({ step, host: outer.host });

@@ -60,7 +60,8 @@ export function runPlay(loading: Step): void {
   };
   const isUnordered = isOutOfStep(start) && run.listHosts().size > 1;
   runStretch(run, walk.now, isUnordered ? 'unordered' : 'linear', (stretch) => {
-    Object.assign(start.scope.conditions[0] ?? {}, { stretch });
+    // The first condition says that a host is in the play.
+    Object.assign(itemAt(start.scope.conditions, 0), { stretch });
     if (runSection('pre_tasks')) walk.flushHandlers();
     enterRoles(walk, start, entries, missing);
     runSection('tasks');
@@ -198,7 +199,7 @@ function mayEnter(parent: Step, path: string): boolean {
   const [lastVisit, earlierVisit] = openFiles.filter(
     (step) => system.realPath(step.path ?? '') === system.realPath(path),
   );
-  // Only includes start a stretch, so without a new one the file has come back to itself through imports alone.
+  // The condition of each include has a `stretch`. Without a new one, the file has come back to itself through imports alone.
   const isImportCycle =
     lastVisit !== undefined &&
     !parent.scope.conditions
@@ -229,6 +230,7 @@ function enterRoles(
   uses: readonly RoleUse[],
   gaps: readonly GapWrite[],
 ): void {
+  // The last round has no role, and takes the missing ones at the end of the list.
   const waiting = gaps.filter(({ gap }) => gap.isRole).reverse();
   for (const use of [...uses, undefined]) {
     while ((waiting.at(-1)?.gap.span.start ?? Infinity) < (use?.node.start ?? Infinity))

@@ -61,6 +61,7 @@ export function findReaders(
   const candidates = keep(run, `readers ${name} ${only?.path ?? ''}`, () =>
     listCandidates(run, name, only),
   ).filter(({ step }) => mayReach(step, host));
+  // The reads in the file that each `template` task renders for this host.
   const inTemplates = candidates.map(({ step, inFiles }) =>
     step.task?.action === 'template' && inFiles.length > 0
       ? listNamedFiles(step, host).paths.flatMap((path) => readsInFile(project, path, name))
@@ -79,7 +80,10 @@ export function findReaders(
   });
 }
 
-/** False if the host certainly skips a reader. A `when` is read even if it is false, unless an inherited one is false first. */
+/**
+ * False if the host certainly skips a reader. A read in a `when` happens even if that is false, unless an inherited `when`
+ * is false first.
+ */
 export function maySee({ step, spans }: Reader, host: string): boolean {
   if (step.isLoading || step.kind === 'play') return true;
   const isRead = (when: Node | undefined): boolean =>
@@ -96,6 +100,10 @@ function isInside({ source, start }: Span, outer: Span): boolean {
   return outer.source === source && outer.start <= start && start < outer.end;
 }
 
+/**
+ * The steps of a run that may read the variable for some host. A file of tasks is parsed only if it has the name, or may
+ * render a template that has it.
+ */
 function listCandidates(
   run: PlayRun,
   name: string,
@@ -113,15 +121,15 @@ function listCandidates(
     (source, step) =>
       mayRead(source) || (listInFiles(step).length > 0 && source.text.includes('template')),
   );
-  let last: Step | undefined;
+  let lastReader: Step | undefined;
   return steps.flatMap((step): readonly Candidate[] => {
     const { kind, task, node } = step;
     if (kind === 'file' || kind === 'end') return [];
-    if (only === undefined && last !== undefined && seesTheSame(step, last)) return [];
+    if (only === undefined && lastReader !== undefined && seesTheSame(step, lastReader)) return [];
     const inFiles = task === undefined || task.action === 'template' ? listInFiles(step) : [];
     const isRead = kind === 'play' || (task !== undefined && mayRead(node.source));
     const spans = isRead ? listReadsInText(step, name) : [];
-    if (spans.length > 0) last = step;
+    if (spans.length > 0) lastReader = step;
     const hasComputedRead = isRead && task !== undefined && listUnnamedReads(node).length > 0;
     return spans.length + inFiles.length > 0 || hasComputedRead
       ? splitLoading({ step, spans, inFiles })

@@ -1,4 +1,7 @@
-/** The plays and roles that a host runs, as far as the readable files of the project say. */
+/**
+ * Lists the plays and roles that a host runs, as far as the readable files of the project say, and whether it certainly
+ * runs each. `explain --against` compares these lists for two hosts.
+ */
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Verdict } from '../playbooks/value.js';

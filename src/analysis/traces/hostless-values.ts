@@ -8,6 +8,7 @@ import { textAt } from '../playbooks/nodes.js';
 import { listDistinctScopes, listTasks, listVarsFiles } from '../playbooks/scope-files.js';
 import { listLoaded } from './find-readers.js';
 
+/** Whether a file may have an `import_tasks` or `import_role` with a template. Others are not parsed. */
 const importsByTemplate = (text: string): boolean =>
   /import_(?:tasks|role)\b[^]{0,200}?\{\{/.test(text);
 

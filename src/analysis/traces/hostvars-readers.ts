@@ -59,6 +59,7 @@ export function findHostvarsReaders(
 
 const maxAliases = 20;
 
+/** The variables of the inventory, `group_vars` and `host_vars` whose values read the name through `hostvars`. */
 function listAliases({ project, inventory }: Plays, name: string): ReadonlySet<string> {
   const { files } = project;
   const folders = listLoadedParents(project);
@@ -92,7 +93,10 @@ function listSources(
   );
 }
 
-/** Tries the host in question first, and the other hosts of the play until one certainly reads it. */
+/**
+ * Each read in one run of a play, with a host that runs it. It tries the host in question first, and then the other hosts
+ * of the play until every read is certain.
+ */
 function findInRun(
   search: ReaderSearch,
   run: PlayRun,
@@ -146,6 +150,7 @@ function createJudge(
       sharing.share((runner): Verdict => {
         const read = readAt(span);
         if (read?.hostCode === undefined) return read ? 'may' : 'no';
+        // The template prints `yes` if the expression for the host gives the one in question.
         const test = templateAt(span, toHostTest(read.hostCode, read.loops, host));
         const verdicts = listRounds(step, runner).map(({ evaluate }) =>
           verdictOf(textOf(nodeOf(evaluate(test)))?.includes('yes')),

@@ -3,14 +3,9 @@
  * values that a task outside any role sees in the plays that apply to a host. A play that lacks a variable does not count
  * for it. If the other plays disagree, the variable is left out, with a warning.
  */
-import { memo } from '../../base/data/memo.js';
-import { byCodePoint } from '../../base/data/order.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { someNames } from '../../base/text/some-names.js';
-import type { Layer } from '../../inventory/resolve/layer.js';
-import { receivedValues } from '../../inventory/resolve/received-values.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../../ansible/layers/play-view.js';
 import type { Project } from '../playbooks/model.js';
@@ -20,10 +15,8 @@ import { asAgreeing } from './agreeing-plays.js';
 import { warnOfUncertainty, type PlayView } from './play-warnings.js';
 import { startOf } from './steps.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import type { Variable } from '../../inventory/resolve/variables.js';
 import { type UsedVariables, explainHelp, warnOfUncertainValue } from '../answer-model/warnings.js';
-import { agree, isDisagreement } from '../answer-model/agree.js';
-import { filterLayer } from '../plays/written-layers.js';
+import { combineViews } from './combine-views.js';
 
 export interface PlaybookOptions extends PlayOptions {
   /** The values of `--playbook`. */
@@ -69,6 +62,7 @@ export function openNamedPlays(
   return openPlays(openExplainedProject(inventory, options), inventory, resolved);
 }
 
+/** One view for each play, or several if its hosts start to work at different tasks. */
 function viewEachPlay(plays: Plays, hosts: readonly ResolvedHost[]): readonly PlayView[] {
   return plays.listPlanned().flatMap((planned) => {
     const reached = hosts.filter(({ host }) => appliesTo(planned, host.name) !== 'no');
@@ -83,8 +77,9 @@ function viewEachPlay(plays: Plays, hosts: readonly ResolvedHost[]): readonly Pl
 }
 
 /**
- * Like `viewAsPlayDecrypted`, but with the variables of the named playbooks, if there are any. The
- * warnings name the variables that are used, and are disputed or may be overridden.
+ * The hosts with their variables files, and with the variables of the named playbooks if there are any. A host to which no
+ * play applies keeps the values of the inventory. The warnings name those of the `used` variables that are disputed or may
+ * be overridden.
  */
 export async function viewAsNamed(
   inventory: OpenInventory,
@@ -133,71 +128,4 @@ export async function viewAsNamed(
     );
   }
   return { value, disputed, diagnostics };
-}
-
-/** Gives each host the variables on which all its views agree. */
-function combineViews(
-  resolved: ResolvedInventory,
-  views: readonly ResolvedInventory[],
-): { readonly value: ResolvedInventory; readonly disputed: ReadonlySet<string> } {
-  const names = [...new Set(views.flatMap((view) => view.names))].sort(byCodePoint);
-  const ranks = new Map(names.map((name, rank) => [name, rank]));
-  const byHost = new Map<string, (readonly [ResolvedHost, ResolvedInventory])[]>();
-  for (const view of views)
-    for (const host of view.hosts) memo(byHost, host.host.name, () => []).push([host, view]);
-  const allDisputed = new Set<string>();
-  const hosts = resolved.hosts.map((listed): ResolvedHost => {
-    const seen = byHost.get(listed.host.name) ?? [];
-    const { owners, disputed } = compareViews(seen.map(([host]) => host));
-    for (const name of disputed) allDisputed.add(name);
-    // Each variable comes from the first view that has it.
-    const isOwner = (index: number, name: string): boolean =>
-      !disputed.has(name) && (owners.get(name) ?? 0) === index;
-    const first = seen[0]?.[0] ?? listed;
-    const variables = (): readonly Variable[] =>
-      seen
-        .flatMap(([host, view], index) =>
-          host
-            .variables()
-            .filter(({ name }) => isOwner(index, name))
-            .map((variable) => ({
-              ...variable,
-              rank: ranks.get(view.names[variable.rank] ?? '') ?? -1,
-              id: -1,
-            })),
-        )
-        .sort((a, b) => a.rank - b.rank);
-    const listLayers = (): readonly Layer[] =>
-      seen.flatMap(([host, view], index) =>
-        layersOf(host, view.inventory)
-          .map((layer) => filterLayer(layer, (name) => isOwner(index, name)))
-          .filter(({ vars }) => index === 0 || vars.entries.length > 0),
-      );
-    const allFiles = seen.flatMap(([{ files }]) => files ?? []);
-    const combined = { ...first, isAlone: true, variables };
-    if (seen.length === 1 || allFiles[0] === undefined) return combined;
-    const fileNames = new Map(allFiles.flatMap((files) => [...files.names]));
-    return { ...combined, files: { ...allFiles[0], names: fileNames, listLayers } };
-  });
-  return {
-    value: { ...resolved, hosts, names, listed: resolved.listed ?? resolved },
-    disputed: allDisputed,
-  };
-}
-
-/** `owners` has the index of the first view with each variable, unless there is only one view. */
-function compareViews(hosts: readonly ResolvedHost[]): {
-  readonly owners: ReadonlyMap<string, number>;
-  readonly disputed: ReadonlySet<string>;
-} {
-  const values = (hosts.length > 1 ? hosts.map(receivedValues) : []).flatMap((received, index) =>
-    Array.from(received, ([name, written]) => ({ name, written, index })),
-  );
-  const owners = new Map<string, number>();
-  const disputed = new Set<string>();
-  for (const [name, alike] of groupedBy(values, (value) => value.name)) {
-    owners.set(name, alike[0].index);
-    if (isDisagreement(agree(alike))) disputed.add(name);
-  }
-  return { owners, disputed };
 }

@@ -55,10 +55,12 @@ function layerLister(
   );
   return (name) => {
     const names = [name];
-    const outside = sharing.classify(
+    // What the play itself sets, once for each kind of host.
+    const ofPlay = sharing.classify(
       (host) => listWrittenLayers(endOf(run), host, names),
       () => hosts,
     );
+    // What its tasks may write. Only a write that reaches other hosts can differ between hosts before it is evaluated.
     const listWritten = <T>(log: Log<T>): readonly T[] =>
       log
         .find(names)
@@ -66,16 +68,16 @@ function layerLister(
         .flatMap(({ guesses, isShared }) =>
           hosts.slice(0, isShared ? undefined : 1).flatMap(guesses),
         );
-    const ofTasks = listSteps(run.steps, ({ text }) => hasWord(text, name))
+    const varsOfTasks = listSteps(run.steps, ({ text }) => hasWord(text, name))
       .filter(({ task, node }) => task !== undefined && node.source.text.includes(name))
       .flatMap((step) => [...listTaskVars(step), ...listOwnItems(step)]);
     return [
-      ...[...outside.keys()].flatMap(({ possible }) => [...possible.below, ...possible.above]),
+      ...[...ofPlay.keys()].flatMap(({ possible }) => [...possible.below, ...possible.above]),
       ...[...roles].flatMap((stacks) => Object.values(stacks).flatMap((stack) => stack(names))),
       ...listWritten(added),
       ...listWritten(loaded).flatMap((stack) => stack(names)),
       ...listWritten(facts),
-      ...layers.load(ofTasks, names),
+      ...layers.load(varsOfTasks, names),
     ];
   };
 }

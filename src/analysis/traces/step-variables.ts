@@ -141,7 +141,10 @@ function noteSetter(step: Step, host: string, name: string): readonly ResultNote
   return isOpen ? [{ kind: 'setter', subject: name, text: `a play may set \`${name}\`` }] : [];
 }
 
-/** Ansible's own variables. Until a task has certainly changed `group_names`, it is that of the inventory, with a note. */
+/**
+ * Ansible's own variables, from `read`. Until a task has certainly changed `group_names`, it is left to the inventory, and
+ * gets a note.
+ */
 function toMagic(
   step: Step,
   host: string,
@@ -158,7 +161,10 @@ function toMagic(
   };
 }
 
-/** `hostvars` at a step. A value that only a run decides stays that of the inventory, with its note. */
+/**
+ * `hostvars` at a step, with what tasks have set before it. A value that only a run decides stays that of the inventory,
+ * with its note.
+ */
 export function withWrites(inventory: TemplateInventory, step: Step): OtherVariables {
   const openFinder = finderAt(outsideRoles(step));
   const members = membersAt(step);

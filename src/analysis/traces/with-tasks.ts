@@ -51,7 +51,7 @@ export interface TaskOpener {
 }
 
 interface TaskOptions extends Pick<EvaluatorOptions, 'reveals'> {
-  /** True if `attempt` needs only steps, and the values of the inventory. */
+  /** True if `attempt` opens its tasks at given steps or in the inventory, so that `listTasks` need not look at plays. */
   readonly skipsPlays?: boolean;
   /** True to leave out the notes on what plays may do to the values of the inventory. */
   readonly skipsNotes?: boolean;
@@ -85,6 +85,7 @@ export async function withTasks<T>(
       const interpreter = createFileInterpreter();
       const evaluators = new Map<string | undefined, Evaluator>();
       const hostvars = new Map<Step, OtherVariables>();
+      // The tasks of one playbook folder share an evaluator, and those of one step share their `hostvars`.
       const open = (play: Step | undefined, host: ResolvedHost, variables: HostVariables): Task => {
         const evaluator = memo(evaluators, play?.play.folder.path, (folder) => {
           const whole = toTemplateInventory(others.describe(folder), notes.inHostvars);
@@ -118,6 +119,7 @@ export async function withTasks<T>(
     });
   const runDecrypted = (): Promise<T> =>
     isNamed ? named().withDecrypted(openKeyring, run) : run();
+  // If a template has met variables files of other hosts that can still be read, it is evaluated again.
   const result = await runDecrypted();
   return (await others.complete()) ? await runDecrypted() : result;
 }

@@ -59,6 +59,7 @@ export function include(step: TaskStep, walker: Walker): void {
       enter(step, walker, withKeywords(step.scope, step.node), { target: first.target, items: [] });
       continue;
     }
+    // Hosts in different branches run them in no known order.
     const isSplit = branches.some(({ hosts }) => hosts !== undefined) && branches.length > 1;
     const order = isSplit ? 'unordered' : 'linear';
     runStretch(step.run, walker.now, first?.repeats === true ? 'repeats' : order, (stretch) => {
@@ -118,6 +119,7 @@ const listBranches = oncePerObject(
     const iterations = new Map<number, Map<string, Branch>>();
     for (const list of classes.keys())
       for (const choice of list) {
+        // The iteration that stands for a whole unknown loop comes first.
         const repeats = choice.iteration.anyItem !== undefined;
         const branches = memo(
           iterations,
@@ -148,6 +150,7 @@ const listBranches = oncePerObject(
   },
 );
 
+/** Whether the choice is a guess: its name is not known, or its item only may be in the loop. */
 function isCandidate({ isKnown, iteration }: Choice): boolean {
   return !isKnown || (iteration.isGuess && iteration.anyItem === undefined);
 }
@@ -287,8 +290,9 @@ function toItemSource(
   const source = { kind: 'loop_var', from: mapAt(vars, [[name, node]]) } as const;
   const key = `item ${name} ${keyOfValue(node)} ${keyOfOrigin(node)}`;
   const isUnknown = node.kind === 'unknown' || containsTemplate(node);
-  if (!isUnknown && !(takesVisible && hasUnknownPart(node)))
-    return keep(step.node, key, () => source);
+  const isKnown = !isUnknown && !(takesVisible && hasUnknownPart(node));
+  if (isKnown) return keep(step.node, key, () => source);
+  // With `takesVisible`, the renderer evaluates the item again, and needs the step and the index for that.
   const unknown = { ...unknownValue('input', vars), parts: isUnknown ? undefined : node };
   return keep(takesVisible ? step : step.node, `${key} ${takesVisible && index}`, () => ({
     ...source,

@@ -1,4 +1,7 @@
-/** The actions that change what later tasks see. Any other task is a step without an effect. */
+/**
+ * The functions that the interpreter of plays calls for the tasks which change what later tasks see, by the name of their
+ * module. Any other task only becomes a step.
+ */
 import type { Action } from '../trace.js';
 import { addHost, groupBy } from './groups.js';
 import { includeVars } from './include-vars.js';

@@ -42,7 +42,7 @@ export function setFact(step: TaskStep): void {
 }
 
 /** Sets each key to the result of its value. The keys and the values may be templates. */
-function setFacts(step: TaskStep, entries: readonly Entry[]): void {
+export function setFacts(step: TaskStep, entries: readonly Entry[]): void {
   const { keep } = step.run.interpreter;
   const guesses = keep(step.node, setFacts, () =>
     entries.map((entry) => guessLayer(step, 'set_fact', entry)),
@@ -149,16 +149,17 @@ function replace(earlier: Fact | undefined, next: Assignment, doubts: readonly C
     : { ...earlier, value: oneOf([next.value, earlier.value], next.entry) };
 }
 
+/** Evaluates the name and the value of one argument. */
 export function assign(step: TaskStep, variables: Variables, entry: Entry): Assignment {
   const { text: name, reach } = resolveOne(variables, entry.key, entry);
   if (reach !== 'known') return { entry, name, value: unknownValue('input', entry) };
   const value = hideUnlogged(step, variables.compute(entry.value));
   const node = nodeOf(value);
-  const word = /^(?:(true|yes)|false|no)$/i.exec(textOf(node) ?? '');
-  if (node === undefined || word === null) return { entry, name, value };
   // Up to 2.18, Ansible turns these words into booleans.
+  const word = /^(?:(true|yes)|false|no)$/i.exec(textOf(node) ?? '');
   const { controller } = step.run.interpreter;
-  if (controller !== undefined && controller.oldCore === undefined) return { entry, name, value };
+  const isNewCore = controller !== undefined && controller.oldCore === undefined;
+  if (node === undefined || word === null || isNewCore) return { entry, name, value };
   const flag = { ...node, kind: 'bool', value: word[1] !== undefined } as Node;
   return { entry, name, value: oneOf([value, knownValue(flag)], entry) };
 }
