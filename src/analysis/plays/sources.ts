@@ -253,7 +253,7 @@ function isReadable({ files, isIgnored }: Access, path: string, home: string | u
 
 /**
  * Reads a file as a lookup gets it. An encrypted one has a text only if secrets are revealed. A `decisive` input says that
- * the result changes whenever this text does.
+ * an unknown result stays the same as long as the file does.
  */
 function readContent({ files, root, decrypt, reveals }: Access, path: string): FileContent {
   const name = relativePath(root, path);
