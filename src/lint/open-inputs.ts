@@ -31,8 +31,8 @@ import {
   type LintedFile,
 } from './written/scanned-file.js';
 import { addIfNew } from '../base/data/arrays.js';
-import { firstOfEach } from './first-of-each.js';
 import type { Code } from '../base/diagnostics/codes.js';
+import { firstOfEach } from '../base/data/distinct.js';
 
 /** The project around an inventory. */
 export interface LintedProject {

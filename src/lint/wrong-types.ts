@@ -4,7 +4,7 @@ import { identify } from '../base/diagnostics/folding.js';
 import type { RuleFinding } from './finding.js';
 import type { LintedFiles, LintedHosts } from './inputs.js';
 import type { Linted } from './linted.js';
-import { firstOfEach } from './first-of-each.js';
+import { firstOfEach } from '../base/data/distinct.js';
 
 /** Each finding is an error, as it would be for a file beside the inventory. */
 export function findWrongTypesInFiles(

@@ -14,7 +14,7 @@ import { viewVariable, type VariableViewer } from '../traces/view-variable.js';
 import type { Origin, PlayPlace, Read } from '../answer-model/model.js';
 import { createOriginFinder, type Keys } from './origins.js';
 import type { Span } from '../../base/source/source.js';
-import { firstOfEach } from '../playbooks/project-files.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** Hosts that see the same share the objects in their looks. */
 export interface Look {

@@ -15,7 +15,7 @@ import { findHandler, isNamed, writtenName } from './picked-handlers.js';
 import { listWhens } from './refused-conditions.js';
 import { listNotified, type Stop } from './stops.js';
 import { askShared } from '../host-files/ask-shared.js';
-import { firstOfEach } from '../playbooks/project-files.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 interface SwitchedOff {
   /** The names that decide whether the task runs, and that nothing in the project sets. */

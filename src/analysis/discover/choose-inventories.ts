@@ -7,6 +7,7 @@ import type { FileStore } from '../../inventory/load/file-store.js';
 import { affectedEnvironments, type AffectingFile } from './affected-environments.js';
 import { expandOperands, type Operands } from './expand-operands.js';
 import { narrowEnvironment, type Member } from './member.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export interface Inventories {
   /** In the order of the operands. Those below one folder are sorted by code point. */
@@ -75,7 +76,7 @@ function findCauses(
   return new Map(
     [...environmentsOf].flatMap(([member, environments]) => {
       const causes = environments.flatMap((environment) => affected.get(environment) ?? []);
-      const distinct = [...groupedBy(causes, ({ file }) => file).values()].map(([first]) => first);
+      const distinct = firstOfEach(causes, ({ file }) => file);
       return distinct.length === 0 ? [] : [[member, distinct] as const];
     }),
   );

@@ -7,7 +7,7 @@
  *     motd_file: motd.txt         a *mere word*: any other value, which a variable may pass on to a task
  */
 import { basename, dirname, join, sep } from 'node:path';
-import { memo, oncePerObject, once } from '../../base/data/memo.js';
+import { memo, oncePerObject, once, oncePerKey } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
@@ -77,13 +77,11 @@ export function openNamers(
   const byFolder = new Map<string, NamerSearch>();
   const searchNear = (folder: string): NamerSearch =>
     indexNamers(all, root, listTemplatesAround(all, root, folder));
-  const byPath = new Map<string, readonly Namer[]>();
-  return (path) =>
-    memo(byPath, path, () =>
-      [...searches(), memo(byFolder, dirname(path), searchNear)].flatMap((search) =>
-        search(path, originsOf),
-      ),
-    );
+  return oncePerKey((path) =>
+    [...searches(), memo(byFolder, dirname(path), searchNear)].flatMap((search) =>
+      search(path, originsOf),
+    ),
+  );
 }
 
 /** Whether a file is one in which names are searched. */

@@ -8,7 +8,7 @@
  *     site.yml  ->  roles/web/defaults/main.yml (`banner: motd.txt`)  ->  motd.txt
  */
 import { basename, join } from 'node:path';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { memo, once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { type Play, type Project, listLoadedParents } from '../playbooks/model.js';
 import { isUnreadCode, listFilesOfScope } from '../playbooks/reads.js';
@@ -43,13 +43,11 @@ export function openFileUses(
     path,
     ...listLinkedPaths(files.all, root, path),
   ];
-  const uses = new Map<string, FileUse | undefined>();
-  const findDirect = (path: string): FileUse | undefined =>
-    memo(uses, path, () =>
-      inventoryFiles.has(path)
-        ? { users: ['all'], kind: 'variables', role: undefined }
-        : joinUses(listPaths(path).flatMap((alias) => findDirectUse(project, alias) ?? [])),
-    );
+  const findDirect = oncePerKey((path): FileUse | undefined =>
+    inventoryFiles.has(path)
+      ? { users: ['all'], kind: 'variables', role: undefined }
+      : joinUses(listPaths(path).flatMap((alias) => findDirectUse(project, alias) ?? [])),
+  );
   const listLoaded = (): readonly string[] => [
     ...inventoryFiles,
     ...listLoadedPaths(project).filter(files.isOwn),
@@ -85,8 +83,7 @@ export function openFileUses(
     for (const play of listRivalReaders(project, namers)) users.add(play);
     return { users: [...users], kind, role: undefined, namedIn, computedNamers: listComputed() };
   };
-  const answers = new Map<string, FileUse | undefined>();
-  return (path) => memo(answers, path, find);
+  return oncePerKey(find);
 }
 
 interface UserSearch {

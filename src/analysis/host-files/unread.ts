@@ -15,13 +15,14 @@ import type { PlayRun, Step, Viewpoint } from '../plays/trace.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import type { Project } from '../playbooks/model.js';
-import { type Gap, firstOfEach } from '../playbooks/project-files.js';
+import type { Gap } from '../playbooks/project-files.js';
 import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
 import { listAssigned } from '../playbooks/tasks.js';
 import { askView } from '../plays/membership.js';
 import { listLayers } from '../plays/read.js';
 import type { Inputs } from './model.js';
 import { askShared } from './ask-shared.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** Stands for a possible setter whose text we do not have. */
 const unseen: Input = { kind: 'unread', name: '', text: '' };

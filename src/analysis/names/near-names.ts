@@ -3,7 +3,7 @@
  * one of the words between its underscores. Each rule then chooses which differences it trusts for a suggestion.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once } from '../../base/data/memo.js';
+import { once, oncePerKey } from '../../base/data/memo.js';
 import { textAt } from '../../base/source/source.js';
 import { differInLetters, findTwins } from '../../base/text/twins.js';
 import { hasWord } from '../playbooks/word-search.js';
@@ -78,8 +78,7 @@ export function openNearNames(
       })),
     ...listOmissions(name).flatMap(listReplaced),
   ];
-  const answers = new Map<string, readonly NearName[]>();
-  return (name) => memo(answers, name, list);
+  return oncePerKey(list);
 }
 
 /**

@@ -27,7 +27,8 @@ import { isTestedAround } from './read-surroundings.js';
 import { listReadsOfText } from '../jinja/read-text.js';
 import { listReadsOfCondition, listReadsOfValue, readTaskFile } from '../playbooks/task-reads.js';
 import { isLoadedAsYaml } from './scope.js';
-import { firstOfEach, isPlainText } from '../playbooks/project-files.js';
+import { isPlainText } from '../playbooks/project-files.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export { expectsUnset };
 export type { Guard, KeyRead, NameRead } from '../jinja/read-model.js';

@@ -17,8 +17,8 @@ import { isGitCryptText, isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Decrypter, Files } from '../../ansible/files/files.js';
 import { isVisible } from '../../ansible/files/hidden-entries.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { addIfNew } from '../../base/data/arrays.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** Something that a play needs, and that could not be read. */
 export interface Gap {
@@ -237,11 +237,6 @@ export function distinctGaps<T extends Pick<Gap, 'kind' | 'name'>>(
   gaps: Iterable<T>,
 ): readonly T[] {
   return firstOfEach(gaps, ({ kind, name }) => `${kind} ${name}`);
-}
-
-/** Keeps the first item for each key. */
-export function firstOfEach<T>(items: Iterable<T>, keyOfItem: (item: T) => unknown): readonly T[] {
-  return Array.from(groupedBy(items, keyOfItem).values(), ([first]) => first);
 }
 
 function describeError({ span, code }: Diagnostic): string {

@@ -17,6 +17,7 @@ import type { Play, Playbook, PlaybookFolder, RunCollections } from './model.js'
 import { isTemplated } from '../jinja/name-pattern.js';
 import { noteWrongKind, type ProjectFiles, noteUnfound } from './project-files.js';
 import { taskSections } from './tasks.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** How deeply playbooks, task files and roles may include each other. */
 export const maxDepth = 64;
@@ -167,7 +168,7 @@ function limitRepeats(
   files: ProjectFiles,
   plays: readonly ImportedPlay[],
 ): readonly ImportedPlay[] {
-  const distinct = [...new Map(plays.map((imported) => [imported.play, imported])).values()];
+  const distinct = lastOfEach(plays, (imported) => imported.play);
   const [first] = distinct;
   if (first === undefined || plays.length - distinct.length <= maxImports) return plays;
   files.note('limit', 'imports', first.play.node, 'there are too many imports to follow each run');

@@ -18,9 +18,10 @@ import {
   toPattern,
   wildcard,
 } from '../jinja/name-pattern.js';
-import { type ProjectFiles, firstOfEach } from './project-files.js';
+import type { ProjectFiles } from './project-files.js';
 import type { Task } from './tasks.js';
 import { guessRole } from './tracked-roles.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** For a name without fixed text, the result is empty unless every role in the task's loop or `vars` is found. */
 export function listPossibleRoles(

@@ -7,10 +7,11 @@ import { textOf, stringsAt } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate, locateForTask, type SearchStart, startOfPlay } from './locate-files.js';
 import type { Play, Project, TaskScope } from './model.js';
-import { type TextTest, firstOfEach } from './project-files.js';
+import type { TextTest } from './project-files.js';
 import { listPart } from './roles.js';
 import { contentsOf } from './scopes.js';
 import { readTasks, tasksOfPlay, type Task } from './tasks.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** A task, with what is needed to find the files that it names. */
 export interface PlacedTask extends Task {

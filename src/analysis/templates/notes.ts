@@ -2,6 +2,7 @@
  * A result of a template is computed without running the plays, so a real run may get another. A *note* is a sentence
  * that tells the user why, such as "the result assumes that `port` is not defined".
  */
+import { lastOfEach } from '../../base/data/distinct.js';
 
 export type ResultNote = { readonly text: string } & (
   | {
@@ -47,5 +48,5 @@ export function includesNote(notes: readonly ResultNote[], { text }: ResultNote)
 
 /** Each text once, in the order of first appearance. */
 export function distinctNotes<Note extends ResultNote>(notes: readonly Note[]): readonly Note[] {
-  return notes.length < 2 ? notes : [...new Map(notes.map((note) => [note.text, note])).values()];
+  return notes.length < 2 ? notes : lastOfEach(notes, (note) => note.text);
 }

@@ -3,7 +3,7 @@
  * that the user has given, and Ansible's magic variables, such as `groups`. Each lookup is recorded in the frame of the
  * template that makes it (`frames.ts`).
  */
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { lazyDict, list, stopAt, type Raw, type Value } from '../../formats/jinja/expressions.js';
 import { anything, decisive } from '../../formats/jinja/template-files.js';
@@ -112,9 +112,7 @@ export function createScopes(inventory: TemplateInventory, hooks: EvaluatorHooks
     return scope;
   };
   const openHostvars = oncePerObject(({ variablesOf, members }: OtherVariables) => {
-    const scopes = new Map<string, TemplateScope>();
-    const scopeOf = (host: string): TemplateScope =>
-      memo(scopes, host, () => open(host, variablesOf(host), false));
+    const scopeOf = oncePerKey((host): TemplateScope => open(host, variablesOf(host), false));
     const entryOf = (host: string): Raw => allVariables(context, scopeOf(host));
     return { scopeOf, dict: createHostvars(members, hooks, entryOf) };
   });

@@ -5,7 +5,7 @@
  * A path with a template counts if `group_vars/` or `host_vars/` is written out in it. Each template can stand for text
  * within one name, but not for a `/`.
  */
-import { memo, once } from '../../base/data/memo.js';
+import { memo, once, oncePerKey } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { listLoadedFiles } from '../playbooks/loaded-files.js';
@@ -36,31 +36,27 @@ export function findFileReaders(
     return byPath;
   });
   const mentions = once(() => text.findLines(varsFolder).flatMap(listMentionedPaths));
-  const readers = new Map<string, FileReader | undefined>();
-  return (path) =>
-    memo(readers, path, () => {
-      const place = withRealFolder(system, path);
-      const target = system.realPath(path);
-      // The end of the path, from `group_vars` or `host_vars` on.
-      const segments = path.split('/');
-      const inFolder = segments.slice(
-        segments.findLastIndex((name) => varsFolder.test(`${name}/`)),
-      );
-      // The other links that lead to the file, or to one of its folders below the variables folder.
-      const linked = pathAndParents(target)
-        .slice(0, inFolder.length - 1)
-        .flatMap((part) => text.listLinks().get(part) ?? [])
-        .filter((link) => link !== place && !path.startsWith(`${link}/`));
-      const candidates: readonly FileReader[] = [
-        ...(loads().get(target) ?? []),
-        // If the file is a link itself, it is uncertain whether another link to its target leads through it.
-        ...linked.map(() => ({ isCertain: place === target, span: undefined })),
-        ...mentions().filter(({ parts }) =>
-          parts.every((part, index) => fitsPattern(part, inFolder[index] ?? '')),
-        ),
-      ];
-      return candidates.find(({ isCertain }) => isCertain) ?? candidates[0];
-    });
+  return oncePerKey((path) => {
+    const place = withRealFolder(system, path);
+    const target = system.realPath(path);
+    // The end of the path, from `group_vars` or `host_vars` on.
+    const segments = path.split('/');
+    const inFolder = segments.slice(segments.findLastIndex((name) => varsFolder.test(`${name}/`)));
+    // The other links that lead to the file, or to one of its folders below the variables folder.
+    const linked = pathAndParents(target)
+      .slice(0, inFolder.length - 1)
+      .flatMap((part) => text.listLinks().get(part) ?? [])
+      .filter((link) => link !== place && !path.startsWith(`${link}/`));
+    const candidates: readonly FileReader[] = [
+      ...(loads().get(target) ?? []),
+      // If the file is a link itself, it is uncertain whether another link to its target leads through it.
+      ...linked.map(() => ({ isCertain: place === target, span: undefined })),
+      ...mentions().filter(({ parts }) =>
+        parts.every((part, index) => fitsPattern(part, inFolder[index] ?? '')),
+      ),
+    ];
+    return candidates.find(({ isCertain }) => isCertain) ?? candidates[0];
+  });
 }
 
 const varsFolder = /(?<![\w-])(?:group|host)_vars\//;

@@ -2,7 +2,7 @@
  * Helps to decide whether the values of a variables file matter to more hosts than the inventory lists for it: a task may
  * add hosts to its group, or it may be a link to the file of another group.
  */
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerKey } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
@@ -22,9 +22,9 @@ export function relateGroups(groups: readonly GroupLinks[], use: VarsUse): Group
   // The group of a tag can have several names.
   const mainNames = new Map(groups.map(({ name, sameAs = name }) => [name, sameAs]));
   const toMain = (group: string): string => mainNames.get(group) ?? group;
-  const descendants = new Map<string, ReadonlySet<string>>();
-  const listDescendants = (group: string): ReadonlySet<string> =>
-    memo(descendants, group, () => reachableFrom([group], (name) => children.get(name)));
+  const listDescendants = oncePerKey((group): ReadonlySet<string> =>
+    reachableFrom([group], (name) => children.get(name)),
+  );
   const growing = new Map<string, boolean>();
   const mayGrow = (group: string): boolean =>
     group === 'all' || group === 'ungrouped'

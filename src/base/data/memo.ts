@@ -33,3 +33,9 @@ export function once<T>(compute: () => T): () => T {
   let result: { readonly value: T } | undefined;
   return () => (result ??= { value: compute() }).value;
 }
+
+/** Keeps the result for each key, such as the name of a variable, as long as the returned function lives. */
+export function oncePerKey<Value>(compute: (key: string) => Value): (key: string) => Value {
+  const cache = new Map<string, Value>();
+  return (key) => memo(cache, key, compute);
+}

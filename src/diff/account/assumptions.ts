@@ -23,6 +23,7 @@ import type { CatalogDiff } from '../tasks/differences.js';
 import { findRespelled, identifyTask } from '../tasks/context/edited-tasks.js';
 import type { Edits } from '../tasks/reach/edits.js';
 import { doubtVault } from './locked-files.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** The missing code and the encrypted files, which are taken to change nothing. */
 export function listAssumptions(side: PlaySide, compared: CatalogDiff): readonly Doubt[] {
@@ -98,9 +99,9 @@ function listAssumedVaults(
   const steps = [...reached.new].flatMap(([step, byHost]) =>
     [...byHost.keys()].map((host) => ({ step, host })),
   );
-  const lastSteps = [...groupedBy(steps, ({ step }) => step.run).values()].flatMap((ofRun) => [
-    ...new Map(ofRun.map((visit) => [visit.host, visit])).values(),
-  ]);
+  const lastSteps = [...groupedBy(steps, ({ step }) => step.run).values()].flatMap((ofRun) =>
+    lastOfEach(ofRun, (visit) => visit.host),
+  );
   const paths = lastSteps.filter(({ host }) => catalogs.new.hasHost(host)).flatMap(listVaultsAt);
   return [...new Set(paths)]
     .sort(byCodePoint)

@@ -8,6 +8,7 @@ import { matchHosts } from '../inventory/match-hosts.js';
 import type { Change } from '../model/model.js';
 import { pairPlays } from '../plays/pair-plays.js';
 import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 const ranks: Readonly<Record<Verdict, number>> = { no: 0, may: 1, yes: 2 };
 
@@ -52,7 +53,7 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
   // A play that is imported with different `vars` is there several times.
   const keyOf = ({ name, action, isUncertain, hosts: names }: Change): string =>
     JSON.stringify([name, action, isUncertain, names]);
-  return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
+  return lastOfEach(changes, keyOf);
 }
 
 /** Returns a function that gives those of the `hosts` to which a play may apply on either side, in their order. */

@@ -34,6 +34,7 @@ import { explainUnnamedRole } from '../account/unnamed-role.js';
 import { explainUnreadProject } from '../account/unread-projects.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { FileReason } from '../model/reasons.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** What one inventory has made of the changed files. */
 export interface FileCoverage<Result = Comparison> {
@@ -149,7 +150,7 @@ function withoutNoticed(
 }
 
 function distinct(files: readonly ChangedFile[]): readonly ChangedFile[] {
-  return [...new Map(files.map((file) => [file.new, file])).values()];
+  return lastOfEach(files, (file) => file.new);
 }
 
 /** The changed files that a review names as a whole, because they are not compared or cannot be read. */

@@ -10,7 +10,7 @@ import type { PlayRun, Step } from '../../analysis/traces/steps.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, type Both, keepUnshared } from '../model/both.js';
 import { type PlaySide, realPathOn } from '../plays/play-side.js';
@@ -51,14 +51,12 @@ function identifyFile(side: PlaySide, path: string): string {
 
 /** Gives the definitions of a name, grouped by their files. */
 const indexDefinitions = oncePerObject((side: PlaySide) => {
-  const byName = new Map<string, ReadonlyMap<string, readonly Definition[]>>();
-  return (name: string) =>
-    memo(byName, name, () =>
-      groupedBy(
-        findDefinitions(side.plays().project, name, side.inventory.sourceFiles).definitions,
-        ({ span }) => identifyFile(side, span.source.path),
-      ),
-    );
+  return oncePerKey((name) =>
+    groupedBy(
+      findDefinitions(side.plays().project, name, side.inventory.sourceFiles).definitions,
+      ({ span }) => identifyFile(side, span.source.path),
+    ),
+  );
 });
 
 function explainLoss(

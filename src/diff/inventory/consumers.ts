@@ -14,6 +14,7 @@ import { formatLocation } from '../../base/source/position.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Files } from '../../ansible/files/files.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** The folders to search for consumers, either in a revision or on disk. */
 interface ConsumerScope {
@@ -37,7 +38,7 @@ export function findUses(
     .paths.filter((inventory) => inventory !== path)
     .flatMap((inventory) => usesIn(files.system, inventory, path, machine.texts.parseTyped));
   // Remove duplicates: several inventories can include the same file.
-  return ok([...new Map(uses.map((use) => [formatLocation(use.span), use])).values()]);
+  return ok(lastOfEach(uses, (use) => formatLocation(use.span)));
 }
 
 /** The references in the inventory `consumer` to the upstream whose file is at `path`. */

@@ -23,7 +23,7 @@ import { compareTemplates, findUnitEffects } from './templates.js';
 import { compareRoleVars } from './role-vars.js';
 import { compareServiceTasks } from './service-tasks.js';
 import { mapBoth, type Both } from '../model/both.js';
-import { createChange, createCause } from './create-change.js';
+import { createChange, createCause, compareLabels } from './create-change.js';
 import { pairByName, isOnBothSides } from './pair-lists.js';
 
 export function compareServices(
@@ -74,12 +74,11 @@ function listHosts(
 }
 
 function compareOrder(services: Both<Service>): Change[] {
-  if (services.old.order === services.new.order) return [];
-  const aspects = mapBoth(services, (service) => ({
-    value: jsonValue(service.order ?? 0),
-    span: service.orderSpan ?? service,
-  }));
-  return [createChange('service', services.new.name, ['order'], aspects)];
+  return compareLabels(
+    { subject: 'service', name: services.new.name, keys: ['order'] },
+    mapBoth(services, ({ order = 0 }) => jsonValue(order)),
+    (side) => services[side].orderSpan ?? services[side],
+  );
 }
 
 /** Compares the components field by field. `role-vars.ts` compares the variables of roles. */

@@ -40,6 +40,7 @@ import {
   withoutHosts,
 } from './without-hosts.js';
 import { haveSameSettings } from '../model/settings-text.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 interface LedgerRequest {
   readonly files: Both<Files>;
@@ -291,7 +292,7 @@ function listEdits(
   return [...byKey.values()]
     .flatMap((same) => {
       const ofSide = same.filter(({ span }) => span.source === same[0].span.source);
-      return [...new Map(ofSide.map((edit) => [edit.span.start, edit])).values()];
+      return lastOfEach(ofSide, (edit) => edit.span.start);
     })
     .sort(
       (left, right) =>

@@ -47,7 +47,7 @@ import { readConfiguredLevels, readSettings, type LintSettings } from '../../lin
 import { sharedRules } from '../../lint/share-rules.js';
 import { withDisabledHosts } from '../../lint/with-disabled.js';
 import { mergeOtherSources } from '../../lint/other-sources.js';
-import { firstOfEach } from '../../analysis/playbooks/project-files.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** What the rules get for a side. */
 interface OpenedSide {

@@ -4,6 +4,7 @@
  */
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 export interface ChangeLine {
   /** `+` added, `-` removed, `~` changed, `?` uncertain, `x` failing, `@` a title, and a space for none. */
@@ -39,7 +40,7 @@ export function line(sign: ChangeLine['sign'], parts: readonly string[]): Change
 }
 
 export function distinctLines(lines: readonly ChangeLine[]): readonly ChangeLine[] {
-  return [...new Map(lines.map((entry) => [entry.sign + entry.text, entry])).values()];
+  return lastOfEach(lines, (entry) => entry.sign + entry.text);
 }
 
 export const maxValueLength = 120;

@@ -5,7 +5,7 @@
  */
 import { isAbsolute, join } from 'node:path';
 import { listExtraFiles } from '../../ansible/vars-files/extra-vars.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { readFilters } from '../../base/git/filters.js';
 import { listNamesNow } from '../../base/git/run-git.js';
 import type { System } from '../../base/platform/system.js';
@@ -83,8 +83,7 @@ function createFileTest(
     const isInProject = !isWithin(repository.root, file) && isForeign?.(file) === false;
     return !isInProject && !isInstalled(file);
   };
-  const answers = new Map<string, boolean>();
-  return (file) => memo(answers, file, test);
+  return oncePerKey(test);
 }
 
 /** An inventory may lie outside the project, so a foreign file counts only if the plays may load it. */

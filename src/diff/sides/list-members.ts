@@ -17,7 +17,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import { describeAmbiguity } from './side-environments.js';
 import type { Machine, Snapshot } from './snapshots.js';
 import { splitFolder } from './split-folders.js';
-import { firstOfEach } from '../../analysis/playbooks/project-files.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export interface MemberSearch extends Omit<Operands, 'locate'> {
   /** Gives the environments of a folder in which the search finds none. */

@@ -45,7 +45,7 @@ import {
 import { chooseRepository, type Purpose } from './choose-repository.js';
 import { mainSourceOf, nameSide } from './side.js';
 import { movePath } from './move-path.js';
-import { firstOfEach } from '../../analysis/playbooks/project-files.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export interface InventoryPair extends Origins {
   /** The display name of the inventory. */

@@ -19,7 +19,7 @@ import { readEditedText } from './edited-text.js';
 import { inviteGuests } from './guests.js';
 import { listOwners, type Owner } from './owners.js';
 import { findSwitches } from './switches.js';
-import { firstOfEach } from '../../analysis/playbooks/project-files.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 interface StandInPlan extends UnknownHosts {
   /** The groups and hosts that would be guests, if there were not too many. */

@@ -6,7 +6,7 @@ import { stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';
 import { listFilesOfScope } from '../../analysis/playbooks/reads.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { listReachedHosts, sortHosts } from '../plays/side-users.js';
 import type { VersionChange } from '../model/version-changes.js';
@@ -59,9 +59,9 @@ const indexRoles = oncePerObject((project: Project) =>
 /** The keys are all words that may name a collection, as in a module, a filter or the keyword `collections`. */
 const indexMentions = oncePerObject((project: Project) => {
   const listWords = (text: string): readonly string[] => [...new Set(text.match(/\b\w+\.\w+/g))];
-  const byFile = new Map<string, readonly string[]>();
-  const listInFile = (path: string): readonly string[] =>
-    memo(byFile, path, () => listWords(project.files.readIf(path, () => true)?.text ?? ''));
+  const listInFile = oncePerKey((path): readonly string[] =>
+    listWords(project.files.readIf(path, () => true)?.text ?? ''),
+  );
   return indexPlays(project, (play) => {
     const { scopes } = contentsOf(project, play);
     const paths = new Set(scopes.flatMap((scope) => listFilesOfScope(project, scope)));

@@ -9,7 +9,7 @@ import { listPlaybooks } from '../../analysis/file-users/loaded-places.js';
 import { classifyPath, findVarsParent, type ProjectPlace } from '../../ansible/files/path-kind.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { spanOf, type Source } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -18,7 +18,7 @@ import type { LintedHosts, LintedFiles } from '../inputs.js';
 import { maxPossibles } from './possible-types.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { definitionsOf } from '../plays/ask-project.js';
-import { oncePerRun, oncePerKey } from '../plays/caches.js';
+import { oncePerRun } from '../plays/caches.js';
 import { findLoadedUse } from '../../analysis/names/scope.js';
 
 /** A place that reads a variable. */

@@ -9,7 +9,7 @@ import { itemsOf, mapsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Gap, TextTest } from '../../analysis/playbooks/project-files.js';
 import { readTasks, listTaskLists, type WrittenTasks } from '../../analysis/playbooks/tasks.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
 import { findHome } from '../../formats/ansible-config/read-config.js';
@@ -18,7 +18,6 @@ import type { Node } from '../../formats/yaml/node.js';
 import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
 import { resultKeywords } from '../../analysis/catalog/keywords.js';
 import { findLoadedUse } from '../../analysis/names/scope.js';
-import { oncePerKey } from '../plays/caches.js';
 
 /** The conditions of one keyword. Ansible stops at the first that is false. */
 export interface Conditions {

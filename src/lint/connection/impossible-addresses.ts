@@ -11,7 +11,7 @@ import { publicText } from '../../inventory/resolve/connection-settings.js';
 import type { LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { readConnection } from './host-connections.js';
-import { firstOfEach } from '../first-of-each.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 interface Fault {
   readonly reason: string;

@@ -12,7 +12,7 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import type { LintedHosts } from '../inputs.js';
-import { firstOfEach } from '../first-of-each.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export function findIgnoredJumpSettings({
   inventory,

@@ -27,8 +27,8 @@ import { isOwnLayer } from '../precedence/typed-layers.js';
 import { listTemplated } from '../templates/templated-values.js';
 import { readConnection } from './host-connections.js';
 import type { Entry } from '../../formats/yaml/node.js';
-import { firstOfEach } from '../first-of-each.js';
 import { varsFoldersIn } from '../../analysis/vars-use/vars-paths.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** Where ssh connects for a host, with the layers of that host. */
 type Sharer = Endpoint & { readonly layers: HostLayers };

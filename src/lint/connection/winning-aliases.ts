@@ -13,7 +13,7 @@
 import { isUsed } from '../../analysis/search/uses.js';
 import { isSameData } from '../../ansible/ordinary/host-layers.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo } from '../../base/data/memo.js';
+import { oncePerKey } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { spanOf, textAt } from '../../base/source/source.js';
@@ -26,7 +26,7 @@ import type { HostLayers } from '../play-views.js';
 import { identifyEntry } from '../plays/inventory-variables.js';
 import { asHint } from '../seriousness.js';
 import { readConnection, type ConnectionValue } from './host-connections.js';
-import { firstOfEach } from '../first-of-each.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** Two names of one setting with different values on a host. */
 interface Clash {
@@ -40,9 +40,7 @@ interface Clash {
 }
 
 export function findWinningAliases(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
-  const readNames = new Map<string, boolean>();
-  const isRead = (name: string): boolean =>
-    memo(readNames, name, () => isUsed(files.use.project, name, files.sources));
+  const isRead = oncePerKey((name): boolean => isUsed(files.use.project, name, files.sources));
   const clashes = hosts.views
     .listHosts()
     .flatMap(listClashes)

@@ -1,12 +1,6 @@
 /** Wraps a costly function, so that the rules compute each of its results only once. */
 import { memo } from '../../base/data/memo.js';
 
-/** Keeps the result for each key, such as the name of a variable, as long as the returned function lives. */
-export function oncePerKey<Value>(compute: (key: string) => Value): (key: string) => Value {
-  const cache = new Map<string, Value>();
-  return (key) => memo(cache, key, compute);
-}
-
 /**
  * Keeps the result for each run of the rules. A rule gets `files` and `hosts` as its inputs, and the `files` identify
  * the run, since they always come with the same `hosts`.

@@ -13,8 +13,8 @@ import type { Host } from '../../inventory/model/inventory.js';
 import { publicText } from '../../inventory/resolve/connection-settings.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listVariables } from './inventory-variables.js';
-import { oncePerKey } from './caches.js';
 import { foldRepeats } from './shape-findings.js';
+import { oncePerKey } from '../../base/data/memo.js';
 
 /** `delegate_to: db1`, or `delegate_to: "{{ primary }}"` with the name of a variable. */
 const delegation =

@@ -11,16 +11,15 @@ import type { Definition } from '../../analysis/search/definitions.js';
 import { isPassed } from '../../analysis/names/unseen-setters.js';
 import { listHostless } from '../../analysis/traces/hostless-values.js';
 import { readsIn } from '../../analysis/playbooks/file-reads.js';
-import { once } from '../../base/data/memo.js';
+import { once, oncePerKey } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listVariables } from './inventory-variables.js';
 import { isThirdParty } from './third-party.js';
 import { definitionsOf } from './ask-project.js';
-import { oncePerKey } from './caches.js';
 import { foldRepeats } from './shape-findings.js';
-import { firstOfEach } from '../../analysis/playbooks/project-files.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export function findHostlessReads(
   files: LintedFiles,

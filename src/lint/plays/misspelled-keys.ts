@@ -23,7 +23,7 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { identifyEntry, listVariables } from './inventory-variables.js';
 import { hideSecret, listOfPlays } from './misspelled-variables.js';
 import { isThirdParty } from './third-party.js';
-import { firstOfEach } from '../../analysis/playbooks/project-files.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** Shorter keys are twins by chance. */
 const minLength = 4;

@@ -11,7 +11,7 @@ import { isOfMissingRole } from '../../analysis/names/unseen-setters.js';
 import { indexNames } from '../../analysis/search/name-index.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { listNeeded } from '../../analysis/names/needed-variables.js';
-import { once } from '../../base/data/memo.js';
+import { once, oncePerKey } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';
 import type { Span } from '../../base/source/source.js';
@@ -26,8 +26,7 @@ import { isThirdParty } from './third-party.js';
 import { unreadTester, missingReaderTester } from './possible-readers.js';
 import { openUnsetReads } from './unset-reads.js';
 import { definitionsOf, readsOf, listVarsOfPlays } from './ask-project.js';
-import { oncePerKey } from './caches.js';
-import { firstOfEach } from '../../analysis/playbooks/project-files.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** Shorter names, such as `ip` and `id`, are twins by chance. */
 const minLength = 5;

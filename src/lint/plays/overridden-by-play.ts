@@ -17,7 +17,7 @@ import { stringsAt } from '../../analysis/playbooks/fields.js';
 import { describePlay, type Play, type Project } from '../../analysis/playbooks/model.js';
 import { findFirstRead } from '../../analysis/playbooks/reads.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
-import { oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { spanOf, textAt } from '../../base/source/source.js';
@@ -30,7 +30,6 @@ import { unlessRefuted } from '../seriousness.js';
 import { listVariables, type Variable } from './inventory-variables.js';
 import { findLosses, type Loss } from './play-losses.js';
 import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
-import { oncePerKey } from './caches.js';
 import { hintIf } from './shape-findings.js';
 
 export function findOverriddenByPlay(

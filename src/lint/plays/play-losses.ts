@@ -11,7 +11,7 @@ import type { Play, Project, TaskScope } from '../../analysis/playbooks/model.js
 import { findFirstRead } from '../../analysis/playbooks/reads.js';
 import { keyOfFiles } from '../../analysis/playbooks/scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject, once } from '../../base/data/memo.js';
+import { memo, oncePerObject, once, oncePerKey } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import type { LintedHosts } from '../inputs.js';
@@ -22,7 +22,6 @@ import { askWinnersInPlay } from '../../analysis/answers/confirm-reads.js';
 import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 import { findRival, type Rival } from './rival-value.js';
 import { playsOf } from './ask-project.js';
-import { oncePerKey } from './caches.js';
 
 /** The first play that reads a variable and certainly gets another value. */
 export interface Loss extends Rival {

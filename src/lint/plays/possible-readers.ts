@@ -7,13 +7,12 @@ import { listMissing } from '../../analysis/search/project-gaps.js';
 import { isUsed } from '../../analysis/search/uses.js';
 import { listLoadedFiles } from '../../analysis/playbooks/loaded-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { holdsAnchor } from '../removal-edits.js';
 import { type Variable, isOfInventory } from './inventory-variables.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import { playsOf } from './ask-project.js';
-import { oncePerKey } from './caches.js';
 
 type VariableTest = (variable: Pick<Variable, 'name' | 'entry'>) => boolean;
 

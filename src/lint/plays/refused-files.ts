@@ -26,9 +26,9 @@ import { listLoadedForms } from './loaded-forms.js';
 import { isThirdParty } from './third-party.js';
 import { isLoadedByPlay, mayBeNeverLoaded } from './unloadable-files.js';
 import { keyOfRealSpan } from './places.js';
-import { lastOfEach } from './distinct.js';
 import { hintIf } from './shape-findings.js';
 import { listInvalidPlaybooks } from './play-gaps.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 export function findRefusedFiles(
   { use }: LintedFiles,

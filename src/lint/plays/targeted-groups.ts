@@ -17,7 +17,7 @@ import { textAt, type Span } from '../../base/source/source.js';
 import { regexMatcher } from '../../formats/jinja/expressions.js';
 import type { Resolution } from '../../inventory/pipeline.js';
 import type { ProjectRules } from '../linted.js';
-import { firstOfEach } from '../../analysis/playbooks/project-files.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** Returns a function that finds a play that targets a group, or a task that fills or reads it. */
 export function findTargets({ project, text }: VarsUse): (group: string) => Span | undefined {

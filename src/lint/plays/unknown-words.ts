@@ -25,8 +25,8 @@ import { listCheckedTasks, type TaskList } from './checked-tasks.js';
 import { failsPlay, hasStep, isLoaded } from './reached-tasks.js';
 import { listSearched } from './searched-collections.js';
 import { listArguments } from './written-arguments.js';
-import { lastOfEach } from './distinct.js';
 import { keyOfSpan } from '../../analysis/answers/join-answers.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 export function findUnknownWords(
   { use: { project } }: LintedFiles,

@@ -27,8 +27,8 @@ import { findPatternRanges } from './pattern-ranges.js';
 import { findTargets } from './targeted-groups.js';
 import { oncePerRun } from './caches.js';
 import { keyOfSpan } from '../../analysis/answers/join-answers.js';
-import { firstOfEach } from '../../analysis/playbooks/project-files.js';
 import { hintIf } from './shape-findings.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 type Kind = VarsFolder['kind'];
 /** The names of the groups and of the hosts of the inventory, under the folder that has their variables files. */

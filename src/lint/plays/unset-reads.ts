@@ -8,14 +8,13 @@ import { indexNames } from '../../analysis/search/name-index.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
 import type { Role } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Span } from '../../base/source/source.js';
 import { nearest } from '../../base/text/suggest.js';
 import { differInLetters } from '../../base/text/twins.js';
 import type { LintedFiles } from '../inputs.js';
 import { isSetAnywhere, readsOf } from './ask-project.js';
-import { oncePerKey } from './caches.js';
 
 export interface UnsetRead {
   readonly name: string;

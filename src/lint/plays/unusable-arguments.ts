@@ -28,7 +28,7 @@ import { listCheckedTasks } from './checked-tasks.js';
 import { failsPlay, hasStep, listDefaultWords } from './reached-tasks.js';
 import { findShellOperator } from './shell-operators.js';
 import { listArguments } from './written-arguments.js';
-import { lastOfEach } from './distinct.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 type Arguments = ReadonlyMap<string, Entry>;
 

@@ -8,7 +8,7 @@ import type { GroupRelations } from '../../analysis/vars-use/other-uses.js';
 import { listAllGroupLayers } from '../../ansible/layers/open-inventory.js';
 import { findParents } from '../../inventory/vars-files/group-ranks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { memo, once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
 import type { UnreadSource } from '../../analysis/names/unseen-setters.js';
@@ -36,9 +36,9 @@ export function openDoubts(files: LintedFiles, { inventory, gaps }: LintedHosts)
     () => new Map(inventory.listGroups().map((group) => [group.name, group.children])),
   );
   const parents = once(() => findParents(inventory.listGroups()));
-  const above = new Map<string, ReadonlySet<string>>();
-  const listAbove = (group: string): ReadonlySet<string> =>
-    memo(above, group, () => reachableFrom([group], (name) => parents().get(name)));
+  const listAbove = oncePerKey((group): ReadonlySet<string> =>
+    reachableFrom([group], (name) => parents().get(name)),
+  );
   // Maps each variable to the groups that set it.
   const setters = once(() =>
     groupedBy(

@@ -8,7 +8,7 @@ import { refusedInput } from './refused-input.js';
 import { ofTypedInventory } from './typed-inventory.js';
 import { unranked } from './unranked.js';
 import { wrongValues } from './wrong-values.js';
-import { firstOfEach } from '../first-of-each.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** The order of these entries is the rank of the codes, by which findings of one severity are printed. */
 const ranked = { ...refusedInput, ...lostHosts, ...wrongValues, ...lostValues };

@@ -8,7 +8,7 @@ import {
   keyOfFact,
   writeFactPath,
 } from '../../analysis/templates/fact-keys.js';
-import { oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { Source } from '../../base/source/source.js';
@@ -22,7 +22,6 @@ import { listAnsibleReads, type AnsibleRead } from '../syntax/ansible-reads.js';
 import { countedHint } from './counted-hint.js';
 import { retired } from './retired-table.js';
 import { isSetAnywhere } from '../plays/ask-project.js';
-import { oncePerKey } from '../plays/caches.js';
 
 export function findRetiredVariables(
   files: LintedFiles,

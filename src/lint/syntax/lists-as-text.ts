@@ -10,7 +10,7 @@
 import { spanOfNode, parseText } from '../../analysis/jinja/parse-code.js';
 import { findWrittenUses, isCertain } from '../../analysis/search/uses.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
-import { oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf, type Source, type Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -25,7 +25,6 @@ import { listListReads, listSummands, type ListRead } from './list-readers.js';
 import { findListShape } from './list-shape.js';
 import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
 import { keyOfRealSpan } from '../plays/places.js';
-import { oncePerKey } from '../plays/caches.js';
 import { findOnlyOutput } from '../conditions/only-output.js';
 import { listCarriers, listWords, loops, mayBuildList, nestedLoops } from './list-carriers.js';
 

@@ -9,7 +9,7 @@ import {
   writeFactPath,
   type WrongKey,
 } from '../../analysis/templates/fact-keys.js';
-import { once } from '../../base/data/memo.js';
+import { once, oncePerKey } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { textAt } from '../../base/source/source.js';
@@ -18,7 +18,6 @@ import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listWrittenTasks } from '../plays/written-tasks.js';
 import { listAnsibleReads } from './ansible-reads.js';
 import { definitionsOf } from '../plays/ask-project.js';
-import { oncePerKey } from '../plays/caches.js';
 import { foldRepeats } from '../plays/shape-findings.js';
 
 export function findWrongFactKeys(

@@ -27,7 +27,7 @@ import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
 import { listVariables } from '../plays/inventory-variables.js';
 import { isUnusedThirdParty } from '../plays/unused-installed.js';
 import { holdsAnchor } from '../removal-edits.js';
-import { firstOfEach } from '../first-of-each.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 const dottedName = /^[A-Za-z_]\w*(?:\.[\w-]+)+$/;
 

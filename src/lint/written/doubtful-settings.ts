@@ -6,7 +6,7 @@ import { checkEntries } from '../doubtful-values.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles } from '../inputs.js';
 import { asWarning } from '../seriousness.js';
-import { firstOfEach } from '../first-of-each.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** What follows the name in an INI line such as `password=!vault …`. */
 const vaultStart = /^\s*=\s*["']*(?:!vault\b|\$ANSIBLE_VAULT;)/;

@@ -20,7 +20,7 @@ import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { listRoleVarsFiles } from '../../analysis/playbooks/all-files.js';
 import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
-import { firstOfEach } from '../first-of-each.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export interface LintedFile extends ScannedFile {
   /** An inventory in one of two formats, a variables file, or a file with plays or tasks. */

@@ -6,7 +6,7 @@ import { someNames } from '../../base/text/some-names.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import { firstOfEach } from '../first-of-each.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** An encrypted file, or a plugin that was not run, gets only a hint, because that is no fault of the project. */
 export function findUnreadFiles({ use, listUnread }: LintedFiles): readonly RuleFinding[] {

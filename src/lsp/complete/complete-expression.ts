@@ -17,6 +17,7 @@ import { pluginDescriptions } from '../language/descriptions.js';
 import { findCursor, followsOperand, placeholder, type JinjaCode } from './jinja-cursor.js';
 import { assignedStrings } from './variable-names.js';
 import type { CompletionTarget } from './completion-target.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** Returns undefined unless the cursor is in an expression or in the code part of a template. */
 export function completeExpression(
@@ -92,7 +93,7 @@ function readableKeys(context: CompletionContext, keys: ValueKeys): readonly Key
       label: variableName(offer.label, ansible),
     })),
   ];
-  return [...new Map(offers.map((offer) => [offer.label, offer])).values()];
+  return lastOfEach(offers, (offer) => offer.label);
 }
 
 function stringCandidates(

@@ -19,6 +19,7 @@ import { completeDefinition, fieldSnippet } from './snippets.js';
 import { typeFieldsAt } from './type-fields.js';
 import { completionTargetAt, type CompletionTarget } from './completion-target.js';
 import { completeYamlTag } from './yaml-tags.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 export function complete(
   context: CompletionContext,
@@ -55,7 +56,7 @@ function candidatesAt(
     ...completeFitting(context, target, text),
     ...completeDefinition(draft.kind, target),
   ];
-  return [...new Map(offers.map((offer) => [`${offer.label} ${offer.kind}`, offer])).values()];
+  return lastOfEach(offers, (offer) => `${offer.label} ${offer.kind}`);
 }
 
 function completeFields(

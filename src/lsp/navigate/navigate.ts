@@ -17,6 +17,7 @@ import { isKeyMention, spanKey, type KeyMention, type Mention } from './mentions
 import { referencePartAt } from './reference-part.js';
 import { keyAt, mentionsOfKey } from './same-key.js';
 import type { LocatedDocument } from '../session/session.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** The name or key at an offset of a file, or undefined. */
 export function mentionAt(located: LocatedDocument, offset: number): Mention | undefined {
@@ -50,7 +51,7 @@ export function mentionsOf(
 }
 
 function distinct(mentions: readonly Mention[]): readonly Mention[] {
-  return [...new Map(mentions.map((mention) => [spanKey(mention.span), mention])).values()];
+  return lastOfEach(mentions, (mention) => spanKey(mention.span));
 }
 
 /** Returns the mentions of a name in any scope. A host range matches each of its hosts, and each range that overlaps it. */

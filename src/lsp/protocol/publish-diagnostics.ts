@@ -10,6 +10,7 @@ import { changesOf, keyOf } from '../session/published.js';
 import { shiftDiagnostics } from '../session/shift-diagnostics.js';
 import { toDiagnostic } from './convert.js';
 import type { RequestContext } from './request-context.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 type Publishing = Pick<RequestContext, 'session' | 'projects' | 'paths' | 'client'> & {
   readonly connection: Connection;
@@ -47,9 +48,7 @@ export function diagnosticsPublisher({
     const listIn = (path: string): readonly Diagnostic[] => {
       const own = ofSession.get(path)?.filter((diagnostic) => !isReplaced(projects, diagnostic));
       const all = [...(ofProjects.get(path) ?? []), ...(own ?? [])];
-      return inFileOrder([
-        ...new Map(all.map((diagnostic) => [keyOf(diagnostic), diagnostic])).values(),
-      ]);
+      return inFileOrder(lastOfEach(all, (diagnostic) => keyOf(diagnostic)));
     };
     const files = new Map(
       [...ofSession.keys(), ...ofProjects.keys()].map((path) => [path, listIn(path)]),

@@ -13,6 +13,7 @@ import { fail, ok, type Result } from '../../base/data/result.js';
 import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { reachableFrom } from '../../base/data/reachable.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** A target of `--focus`. The group of a tag or service resolves to that tag or service. */
 export interface Focus {
@@ -56,9 +57,7 @@ export function findFocus(
     .map(([kind]): Focus =>
       kind === 'group' ? (owners.get(name) ?? { kind, name }) : { kind, name },
     );
-  const distinct = [
-    ...new Map(matches.map((match) => [`${match.kind}:${match.name}`, match])).values(),
-  ];
+  const distinct = lastOfEach(matches, (match) => `${match.kind}:${match.name}`);
   if (distinct.length > 0) return ok(distinct);
   const noun = requestedKind ?? 'host, tag, service, upstream or group';
   return fail({

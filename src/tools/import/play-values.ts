@@ -11,7 +11,7 @@ import type { Project } from '../../analysis/playbooks/model.js';
 import { canCreate, listCreated, type Created } from '../../analysis/playbooks/run-time.js';
 import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
 import { rankGroups } from '../../inventory/vars-files/group-ranks.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
@@ -116,12 +116,10 @@ function listChanges(
 
 function indexValues({ hosts, inventory }: ResolvedInventory): Values {
   const byName = new Map(hosts.map((host) => [host.host.name, host]));
-  const values = new Map<string, ReadonlyMap<string, Node>>();
-  return (name) =>
-    memo(values, name, () => {
-      const host = byName.get(name);
-      return host === undefined ? new Map() : valuesByAnsibleName(host, inventory.ansible);
-    });
+  return oncePerKey((name) => {
+    const host = byName.get(name);
+    return host === undefined ? new Map() : valuesByAnsibleName(host, inventory.ansible);
+  });
 }
 
 function isSame(a: Node | undefined, b: Node | undefined): boolean {
@@ -135,9 +133,9 @@ function mayBeSeen(
   imported: Values,
 ): (change: ValueChange) => boolean {
   const readsOtherHosts = once(() => isUsed(project, 'hostvars'));
-  const targets = new Map<string, boolean>();
-  const isTarget = (host: string): boolean =>
-    memo(targets, host, () => plays.some((play) => matches().appliesTo(play, host) !== 'no'));
+  const isTarget = oncePerKey((host): boolean =>
+    plays.some((play) => matches().appliesTo(play, host) !== 'no'),
+  );
   // The implicit `localhost` gets the values of `all` too.
   const isNewForAll = ({ host, name }: ValueChange): boolean =>
     /[\\/]group_vars[\\/]all\b/.test(imported(host).get(name)?.source.path ?? '');

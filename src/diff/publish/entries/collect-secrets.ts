@@ -21,6 +21,7 @@ import { createFileTest } from './changed-writes.js';
 import type { FileWrite } from '../../../analysis/host-files/model.js';
 import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { listRenderedSecrets, listSecretsOfSecretFile } from '../rendered-secrets.js';
+import { firstOfEach } from '../../../base/data/distinct.js';
 
 /** What must be hidden in the whole review. */
 export type Hidden = Pick<Comparison, 'isSecret' | 'replacedTexts'>;
@@ -61,7 +62,7 @@ function joinArguments(call: Call | undefined): readonly Segment[] {
 /** Lists each pair of objects once, since many hosts have the same calls and contents. */
 function keepDistinctPairs<T>(pairs: readonly Both<T>[]): readonly Both<T>[] {
   return [...groupedBy(pairs, ({ old }) => old ?? null).values()].flatMap((sameOld) =>
-    Array.from(groupedBy(sameOld, (pair) => pair.new ?? null).values(), ([first]) => first),
+    firstOfEach(sameOld, (pair) => pair.new ?? null),
   );
 }
 
