@@ -28,7 +28,8 @@ export function applyLevels<T extends Explainable & Pick<RuleFinding, 'isCertain
     const id = identify(printed);
     mostSevere.set(id, Math.min(severityRanks[printed.severity], mostSevere.get(id) ?? Infinity));
   }
-  // A lower rank is more severe. A cause that a comment has silenced is intended, so it still explains a hint.
+  // A lower rank is more severe. A cause in `explainedBy` that is not printed was silenced by a comment, unless its code
+  // is off. It is then intended, so it still explains a hint. A cause in `yieldsTo` counts only if it is printed.
   const rankOf = (cause: Diagnostic): number =>
     mostSevere.get(identify(cause)) ??
     (settings.levelOf(cause.code) === 'off' ? Infinity : severityRanks.hint);

@@ -36,6 +36,7 @@ export function nameFinding(finding: RuleFinding, isSecret: (span: Span) => bool
   const { diagnostic, fold } = finding;
   const { code, span, forGate } = diagnostic;
   const { subject: kind } = recordOf(code);
+  // The subject that the rule itself has given. Without one, the text at the place of the finding is tried.
   const stated = forGate?.subject ?? (kind === 'fold' ? fold?.name : undefined);
   const text = stated ?? unquote(textAt(span)).replaceAll(/\s+/g, ' ');
   const shape = kind === 'handler' ? handlerShape : nameShape;

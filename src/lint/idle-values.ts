@@ -2,6 +2,8 @@
  * Finds the *idle* values of a typed inventory, which have no effect: those that are overridden on every host, and those
  * that every host would also get from a lower layer, such as a tag of a lower order. If this applies to a whole map, it
  * is reported once. `trace-values.ts` works out which values the hosts need.
+ *
+ * Its *neighbours* are the other inventories that read the same files. A value that a neighbour needs is not idle.
  */
 import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { groupedBy } from '../base/data/grouped-by.js';
@@ -39,25 +41,28 @@ export function* findIdleValues(linted: Linted): Generator<RuleFinding | undefin
   };
   const idleValues: IdleValue[] = [];
   for (const { vars, ...layer } of layersOf(linted)) {
+    // The values are not judged if no host gets this map, or if a future row of a host source may get it.
     if (!trace.reached.has(vars) || isReachedByData(linted, vars)) continue;
     for (const idleEntry of idleIn(vars, [], effectOf))
       if (!linted.mayBeUsedElsewhere(idleEntry.entry)) idleValues.push({ ...idleEntry, ...layer });
   }
-  const ordering = yield* findOrderingEntries(resolved, idleValues);
+  const neededForKeyOrder = yield* findOrderingEntries(resolved, idleValues);
   const isInTag = tagTester(linted);
   for (const idle of idleValues) {
     const warning = diagnosticOf(idle, trace, isInTag);
+    // The warning on the whole map replaces these findings, unless its code is off or has a lower level.
     for (const lost of listLostParts(idle, effectOf))
       yield {
         diagnostic: diagnosticOf({ ...idle, ...lost }, trace, isInTag),
         explainedBy: [warning],
       };
+    // Under `group_variables`, hosts that the inventory does not list get the shared values too, so there is no fix.
     if (resolved.inventory.ansible.groupVariables !== undefined && !idle.isHostValue)
       yield plain({
         ...warning,
         help: 'remove it, unless `localhost` or a host that a play adds needs it',
       });
-    else if (ordering.has(idle.entry))
+    else if (neededForKeyOrder.has(idle.entry))
       yield plain({
         ...warning,
         help: 'you can remove it by hand; that changes the order of keys, which matters only if plays loop over them',
@@ -130,16 +135,18 @@ function* findOrderingEntries(
     keys.length > 1 || entry.value.kind === 'map';
   const variableOf = ({ keys }: IdleValue): string => keys[0] ?? '';
   const ofMaps = idleValues.filter(isOfMap);
-  const ordering = new Set(ofMaps.map(({ entry }) => entry));
-  if (ofMaps.length === 0) return ordering;
+  const neededForKeyOrder = new Set(ofMaps.map(({ entry }) => entry));
+  if (ofMaps.length === 0) return neededForKeyOrder;
   const sequences = yield* sequencesNamed(resolved, new Set(ofMaps.map(variableOf)));
+  // The other idle values count as removed already. Each value of a map is then removed on trial, and stays in
+  // `neededForKeyOrder` if that would change what a host gets.
   const removed = idleValues.flatMap((value) => (isOfMap(value) ? [] : value.entry));
-  const remove = yield* removerFrom(sequences, new Set(ordering), new Set(removed));
+  const remove = yield* removerFrom(sequences, new Set(neededForKeyOrder), new Set(removed));
   for (const value of ofMaps) {
-    if (remove(value.entry, variableOf(value))) ordering.delete(value.entry);
+    if (remove(value.entry, variableOf(value))) neededForKeyOrder.delete(value.entry);
     yield undefined;
   }
-  return ordering;
+  return neededForKeyOrder;
 }
 
 function diagnosticOf(
@@ -182,11 +189,12 @@ interface NamedLayer {
   readonly isHostValue?: true;
 }
 
+/** The maps of variables that are written in the inventory, each with the words for its owner. */
 function* layersOf(linted: Linted): Generator<NamedLayer> {
   const { vars, tags, hosts, ansible } = inventoryOf(linted);
   for (const layer of vars) yield { vars: layer, owner: 'the inventory' };
   for (const tag of [...tags.values()].flatMap(listTagEntries)) {
-    // A host that joins the group of the tag may lack the values that override those of the tag.
+    // A host that a play adds to the group of the tag may lack the values that override those of the tag.
     if (ansible.groupVariables && mayBeJoined(linted, tag)) continue;
     const owner = `${tag.amendment ? 'the amendment of ' : ''}tag \`${tag.name}\` (order ${tag.order})`;
     if (tag.vars !== undefined) yield { vars: tag.vars, owner };
@@ -199,6 +207,7 @@ function* layersOf(linted: Linted): Generator<NamedLayer> {
     yield { vars: hostVars, owner: `host \`${definition.name.name}\``, isHostValue: true };
 }
 
+/** The effect of a map, from those of its entries. */
 function combineEffects(effects: readonly ValueEffect[]): ValueEffect {
   if (effects.includes('used')) return 'used';
   return effects.includes('repeats') ? 'repeats' : 'loses';

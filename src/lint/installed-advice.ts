@@ -32,7 +32,8 @@ interface Owner {
 export function adviseOnInstalled(project: Project, finding: RuleFinding): RuleFinding {
   const { suggestions: _edits, ...diagnostic } = finding.diagnostic;
   const { code, span } = diagnostic;
-  // If `lint/not-checked` points at text, it is about a missing role that this text names, and not about the file.
+  // A finding about a whole file has an empty span. If `lint/not-checked` points at text instead, it is about a missing
+  // role that this text names, and not about the installed file.
   if (code === 'lint/not-checked' && span.end > 0) return finding;
   const owner = isNowhere(span) ? undefined : findOwner(project, span.source.path);
   if (owner === undefined) return adviseOnInstalledWinner(project, finding);

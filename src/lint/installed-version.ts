@@ -8,6 +8,7 @@ export function findInstalledVersion(
   project: Project,
   hosts: LintedHosts | undefined,
 ): string | undefined {
+  // The version does not depend on the folder of a playbook, so none is given.
   return (
     hosts?.inventory.readSettings(undefined).coreVersion ??
     findCoreVersion(project.files.all.machine)

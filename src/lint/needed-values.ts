@@ -11,6 +11,9 @@
  * A value is needed if removing it would change what the host gets: it is part of the result, or hides another value that
  * would otherwise appear. It is also needed if it is not known yet, or if a YAML alias copies it to a place where it wins.
  * Of several equal values, one that is needed for another reason is kept, or else the lowest.
+ *
+ * `traceEntries` gives the history of the merge: for each path of the variable, a list of *steps*. `fold` goes through
+ * these steps, and calls the handler for each kind of step to update the `Survivors`.
  */
 import {
   fold,
@@ -58,7 +61,8 @@ interface Survivors {
    */
   choice: Choice | undefined;
   /**
-   * Whether removing these entries would expose a lower value that a higher one could merge with.
+   * True if these entries hide a lower map or list. They are then needed even below a higher value that can merge:
+   * without them, that value would merge with the hidden one.
    */
   blocksLowerMerge: boolean;
   /** False before the first value, and after `!unset`. */
@@ -72,12 +76,14 @@ type MarkValues = (orders: readonly (readonly Entry[])[], host: string) => void;
 
 /** Returns a `MarkValues` function that records its results in `marks`. */
 export function valueMarker(marks: Marks): MarkValues {
+  // The host that is being traced, for `overriddenBy`.
   let host = '';
   const markOverridden = (losers: Survivors, span: Span): void => {
     for (const entry of listSurvivors(losers))
       if (!marks.overriddenBy.has(entry)) marks.overriddenBy.set(entry, { span, host });
   };
-  // `write` applies a value at this path. `cover` applies a value at a parent path that hides this one.
+  // `write` applies a value at this path. `cover` applies a value at a parent path that hides this one. `drop` is for a
+  // value that the merge ignores. The type argument `undefined` says that the steps carry no data about their layers.
   const algebra: Algebra<undefined, Survivors> = {
     initial: noSurvivors,
     drop: (lower) => lower,
@@ -87,10 +93,13 @@ export function valueMarker(marks: Marks): MarkValues {
         return lower;
       }
       if (step.keepsLower) return extended(lower, step);
+      // `lowerKind` is the kind of the value that was there before, if there was one.
       if (step.lowerKind !== undefined) markOverridden(lower, step.writers[0].entry);
       return replaced(lower, step);
     },
     cover(lower, { writer, isCertain }) {
+      // An uncertain cover is a value that is not known yet. It may be a map that merges, so the lower values are
+      // needed.
       if (isCertain) markOverridden(lower, writer.entry);
       else markNeeded(listSurvivors(lower), marks);
       return { ...noSurvivors(), blocksLowerMerge: !isCertain };
@@ -133,6 +142,7 @@ function extended(lower: Survivors, step: Write<undefined>): Survivors {
     pushAll(lower.redundant, entries);
     return lower;
   }
+  // The lower value becomes a part of the result, so its choice is settled: the lowest of the equal values is needed.
   pushAll(lower.needed, lower.choice?.writers ?? []);
   pushAll(lower.needed, entries);
   pushAll(lower.redundant, lower.choice?.repeaters ?? []);
@@ -149,6 +159,7 @@ function replaced(lower: Survivors, step: Write<undefined>): Survivors {
   const { node, effect, lowerKind, duplicates } = step;
   const entries = listWritten(step);
   const hasLower = lowerKind !== undefined || lower.blocksLowerMerge;
+  // Whether this value would merge with a lower map or list, if it met one.
   const couldMerge =
     node.kind === 'unknown' ? node.mayBeMap : effect !== 'replace' && effect !== 'unset';
   const survivors: Survivors = {
@@ -185,6 +196,7 @@ function markPath(
   for (const child of path.children.values())
     if (markPath(child, marks, algebra)) hasContent = true;
   markNeeded(needed, marks);
+  // An entry that adds nothing, such as `{}`, is still needed if nothing else gives the path a value.
   if (hasContent) for (const entry of redundant) marks.repeats.add(entry);
   else markNeeded(redundant, marks);
   if (choice === undefined) return isSet;

@@ -51,22 +51,25 @@ function* findNeighbours(
   const { loaded } = linted;
   const realPath = (path: string): string => system.realPath(path);
   const ownPaths = new Set(listRealPaths(linted, realPath));
-  const entry = realPath(loaded.inventory.path);
-  const inventoryFolder = dirname(entry);
-  const included = new Set([...ownPaths].filter((path) => path !== entry));
-  const hasParts = loaded.workspace.documents.length > 1;
+  const mainFile = realPath(loaded.inventory.path);
+  const inventoryFolder = dirname(mainFile);
+  const included = new Set([...ownPaths].filter((path) => path !== mainFile));
+  const hasOtherFiles = loaded.workspace.documents.length > 1;
   const search = searchFolders(
     openFiles(system, createParsedTexts(parse)),
-    hasParts ? [inventoryFolder, ...consumers] : consumers,
+    hasOtherFiles ? [inventoryFolder, ...consumers] : consumers,
     { followsLinks: true, maxEntries: maxSearchedEntries },
   );
   const localFiles = new Set([...included].filter((path) => isWithin(inventoryFolder, path)));
+  // The peers are the other inventories of this run. They may lie outside the searched folders.
   const paths = new Set([...search.paths, ...peersReading(localFiles, peers)]);
   const resolutions: Resolution[] = [];
   const broken: string[] = [];
+  // The included files that an unknown or broken inventory may read. Nothing in them is called unused.
   const shared = new Set(search.isComplete ? [] : included);
   for (const path of paths) {
     if (ownPaths.has(realPath(path)) || !mayNameFiles(system, path)) continue;
+    // The cache of the peers is valid only for their own `system`, and not for one with the edits of `--fix`.
     const resolution =
       peers?.system === system
         ? peers.resolve(path)

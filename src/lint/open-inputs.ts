@@ -1,6 +1,9 @@
 /**
  * Builds the inputs of the lint rules (`inputs.ts`) from an inventory and the project around it: the variables files, the
  * hosts with their layers, and the playbooks. It works for typed inventories and for those in Ansible's formats.
+ *
+ * A *layer* is one map of variables that a host gets. A *view* lists the layers of all hosts for one folder of
+ * playbooks, since that folder may have its own `group_vars` and `host_vars`.
  */
 import type { VarsUse } from '../analysis/vars-use/vars-use.js';
 import { isNotForAnsible } from '../analysis/vars-use/project-text.js';
@@ -56,25 +59,28 @@ export function openInputs(
   const { files } = inventory;
   const isTyped = inventory.format === 'typed';
   const views = openPlayViews(inventory, resolved, use.project.plays, playbookDir);
+  // `undefined` asks for the settings that hold if no folder of a playbook is given.
   const playFolders = [undefined, ...views.all.map(({ folder }) => folder)];
   const settings = playFolders.map((folder) => inventory.readSettings(folder));
   const folders = listVarsFolders(files, settings);
   // A typed inventory without variables files or other sources has nothing for these rules, and its hosts cost time.
   const checkedViews = isTyped && folders.length === 0 && !inventory.merged ? [] : views.all;
   const listHosts = once(() => checkedViews.flatMap((view) => view.listHosts()));
-  const ofHosts = new Set(listHosts().flatMap(({ layers }) => layers));
-  const layers = [...ofHosts].filter((layer) => !isTyped || !isOwnLayer(layer));
-  const paths = new Set(layers.map(({ vars }) => vars.source.path));
+  const layersOfHosts = new Set(listHosts().flatMap(({ layers }) => layers));
+  // The maps of a typed inventory itself are left out, since the rules for typed inventories check them.
+  const layers = [...layersOfHosts].filter((layer) => !isTyped || !isOwnLayer(layer));
+  const loadedPaths = new Set(layers.map(({ vars }) => vars.source.path));
   const unreadSources = describeUnread(inventory);
   // An unread source may add hosts that get the variables files which no known host gets.
   const listUnloadedFiles = once(() =>
-    unreadSources.unread === undefined ? [] : readVarsFiles(files, folders, paths),
+    unreadSources.unread === undefined ? [] : readVarsFiles(files, folders, loadedPaths),
   );
   const isReadByExpression = createReadTest(resolved.inventory);
-  // An export may read any variable.
+  // Whether the inventory itself may read a variable, so that its value is needed even if a file overrides it. An export
+  // may read any variable.
   const isReadInside = (name: string): boolean =>
     inventory.loaded?.exports.length !== 0 || isReadByExpression(name);
-  const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, paths)];
+  const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, loadedPaths)];
   return {
     files: {
       ...project,

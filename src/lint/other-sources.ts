@@ -43,6 +43,7 @@ export async function mergeOtherSources(
     const alone = { value: openTyped(files, loaded, { whole: resolved }), diagnostics: [] };
     return loadMixed(alone, request, new Map());
   };
+  // The rules see the disabled hosts too. A second merge without them shows which ones another source still lists.
   const others = describeOtherSources(await merge(withDisabledHosts(resolution)), environment);
   const disabled = listLeftOut(resolution.loaded.inventory);
   if (others.merged === undefined || disabled.length === 0 || enablesPlugin(files.config()))

@@ -57,22 +57,24 @@ function rangesIn(
   removals: readonly Removal[],
 ): RangeEdit[] | undefined {
   const ranges: RangeEdit[] = [];
-  const keys = new Set<number>();
+  const keyOffsets = new Set<number>();
   for (const removal of removals) {
-    if (removal.kind === 'key') keys.add(removal.key.start);
+    if (removal.kind === 'key') keyOffsets.add(removal.key.start);
     else ranges.push(textRange(source, removal.span));
   }
+  // For each map, the entries to remove from it, and the `owner`, which is the entry whose value the map is.
   const maps = new Map<
     MapNode,
     { readonly owner: Entry | undefined; readonly removed: Set<Entry> }
   >();
-  for (const start of keys) {
+  for (const start of keyOffsets) {
+    // The nodes on the way from the root to the key, each with the entry that holds it.
     const steps = pathAt(root, start);
     const entry = steps.at(-1)?.entry;
     if (entry?.start !== start || holdsAnchor(entry)) return undefined;
     const isInRemovedKey = steps
       .slice(0, -1)
-      .some((step) => step.entry && keys.has(step.entry.start));
+      .some((step) => step.entry && keyOffsets.has(step.entry.start));
     if (isInRemovedKey) continue;
     const parent = steps.at(-2);
     const map = parent?.node ?? root;
@@ -177,6 +179,7 @@ function emptied(
   ranges: readonly RangeEdit[],
 ): RangeEdit[] | undefined {
   const offset = endOfHead(owner);
+  // `{}` can be inserted only if the key has its colon on the same line, and the map starts on a later line.
   return offset === owner.end || !text.slice(offset, map.start).includes('\n')
     ? undefined
     : [{ start: offset, end: offset, text: ' {}' }, ...ranges];
@@ -192,7 +195,7 @@ function blockRanges(
   removed: readonly number[],
 ): RangeEdit[] | undefined {
   const ranges: (RangeEdit & { readonly isFirst: boolean })[] = [];
-  // The last position that was removed together with all keys directly below it.
+  // The position of the key that was handled last, provided that no remaining line follows it directly.
   let removedFrom: number | undefined;
   for (const position of removed.toReversed()) {
     const key = entries[position];
@@ -206,11 +209,14 @@ function blockRanges(
     if (range === undefined) return undefined;
     removedFrom = range.isFollowed ? undefined : position;
     const lowerRange = ranges.at(-1);
+    // True if the range starts the map, so that the blank lines below it go too.
     const isFirst = position === 0 && ![...linesBefore(text, range.start, 1)].some(isCommentLine);
+    // Ranges that touch are joined, so that the blank lines around them are judged once.
     if (lowerRange?.start === range.end)
       ranges[ranges.length - 1] = { ...range, end: lowerRange.end, isFirst };
     else ranges.push({ ...range, isFirst });
   }
+  // Only a range of whole lines can leave stray blank lines. One that starts after the dash of a list item cannot.
   return ranges
     .reverse()
     .map((range) =>
@@ -259,7 +265,7 @@ function endOfHead({ source, end }: Entry): number {
   return headEnd;
 }
 
-/** Sorts ranges and merges those that touch or overlap. */
+/** Sorts ranges and merges those that touch or overlap. An insertion at the end of a range stays separate. */
 function merged(ranges: readonly RangeEdit[]): RangeEdit[] {
   const sorted = ranges.toSorted((a, b) => a.start - b.start || a.end - b.end);
   const mergedRanges: RangeEdit[] = [];

@@ -8,6 +8,10 @@
  * Each path of a merged variable, such as `limits.cpu`, is a *merge point*. It records its *parts*, which are the values
  * that the layers set there, so the cost of a removal does not depend on the number of layers. Only the paths with
  * markers such as `!replace`, or with unknown values, are merged again.
+ *
+ * A *rank* is the values that layers of one order set for the variable. `removerFrom` builds a tree of merge points for
+ * each list of ranks. A removal then marks the parts of the entry as removed, and `keepsValue` checks their merge
+ * points.
  */
 import { effectOf } from '../inventory/resolve/overlay.js';
 import type { Entry, Node } from '../formats/yaml/node.js';
@@ -22,17 +26,18 @@ import { withInnerEntries } from '../inventory/resolve/overlapping-entries.js';
 /** Removes a value of the variable `name`, or returns false if that would affect a host. */
 type Remover = (entry: Entry, name: string) => boolean;
 
-/** A part: the value that one layer sets at a merge point. */
-interface RankedEntry {
+/** The value that one layer sets at a merge point. */
+interface Part {
   readonly entry: Entry;
   /** Values of the same rank are unified; higher ranks override lower ones. */
   readonly rank: number;
   /** Increases from the lowest layer to the highest, and in key order within a map. */
   readonly position: number;
   /** The entries of its value, if the merge point is merged key by key. */
-  readonly children: RankedEntry[];
+  readonly children: Part[];
   /** Whether it, or a map that contains it, is a candidate for removal. */
   readonly isRemovable: boolean;
+  /** The merge point that has this part. `createMergePoint` sets it. */
   point: MergePoint | undefined;
   isRemoved: boolean;
 }
@@ -40,16 +45,16 @@ interface RankedEntry {
 /** One path of a merged variable. */
 interface MergePoint {
   /** Lowest first. */
-  readonly parts: RankedEntry[];
+  readonly parts: Part[];
   /** All parts before this index have been removed. */
   first: number;
-  /** Parts below this position are replaced by a value that cannot be removed. */
-  readonly base: number;
+  /** The position of the lowest part that can reach a host. A value that cannot be removed replaces all lower ones. */
+  readonly visibleFrom: number;
   /** `map`: merged key by key; `leaf`: the highest value wins; `mixed`: `inventory/resolve/` decides. */
   readonly kind: 'map' | 'leaf' | 'mixed';
   /** The merged value; undefined for the kind `map`. */
   readonly value: Node | undefined;
-  /** The next key of the merged map. */
+  /** The merge point of the key that follows this one in the merged map. */
   next: MergePoint | undefined;
 }
 
@@ -62,14 +67,14 @@ interface RankSequence {
 /** An occurrence of an entry, either as a part or nested in the value of a part. */
 interface Occurrence {
   readonly sequence: RankSequence;
-  readonly part: RankedEntry;
+  readonly part: Part;
 }
 
 interface RemovalSearch {
   readonly candidates: ReadonlySet<Entry>;
   readonly removed: ReadonlySet<Entry>;
   /** Called for each candidate, with the part that is or contains it. */
-  readonly onEntry: (entry: Entry, part: RankedEntry) => void;
+  readonly onEntry: (entry: Entry, part: Part) => void;
 }
 
 /**
@@ -83,7 +88,10 @@ export function* removerFrom(
   removed: Set<Entry>,
 ): Generator<undefined, Remover> {
   const occurrences = new Map<Entry, Occurrence[]>();
-  /** Sequences that changed when another variable's value was removed. Aliases can cause this. */
+  /**
+   * For each variable, the sequences whose result already differs from the original one. That happens if an alias shares
+   * a removed entry with another variable. Their merge points cannot be trusted, so they are merged again in full.
+   */
   const changed = new Map<string, Set<readonly Rank[]>>();
   const setChanged = ({ name, ranks }: RankSequence): void => {
     memo(changed, name, () => new Set()).add(ranks);
@@ -92,7 +100,7 @@ export function* removerFrom(
   for (const [name, rankLists] of sequences) {
     for (const ranks of rankLists) {
       const sequence = { name, ranks };
-      const onEntry = (entry: Entry, part: RankedEntry): void => {
+      const onEntry = (entry: Entry, part: Part): void => {
         memo(occurrences, entry, () => []).push({ sequence, part });
       };
       if (!isSameWithout(ranks, removed)) setChanged(sequence);
@@ -103,7 +111,7 @@ export function* removerFrom(
   }
   // Removes the entry on trial, and undoes that if a merged value or the order of keys changes.
   return (entry, name) => {
-    const removedParts: RankedEntry[] = [];
+    const removedParts: Part[] = [];
     const entryOccurrences = occurrences.get(entry) ?? [];
     removed.add(entry);
     for (const { part } of entryOccurrences) if (part.entry === entry) remove(part, removedParts);
@@ -113,6 +121,7 @@ export function* removerFrom(
       sameVariable.every(isUnchanged) &&
       [...(changed.get(name) ?? [])].every((ranks) => isSameWithout(ranks, removed))
     ) {
+      // The removal stands. Through an alias, it may have changed the sequences of other variables too.
       for (const occurrence of entryOccurrences)
         if (occurrence.sequence.name !== name && !isUnchanged(occurrence))
           setChanged(occurrence.sequence);
@@ -125,11 +134,12 @@ export function* removerFrom(
   };
 }
 
+/** The parts at the top of a variable, lowest first. */
 function partsOf(
   ranks: readonly Rank[],
   candidates: ReadonlySet<Entry>,
   removed: ReadonlySet<Entry>,
-): RankedEntry[] {
+): Part[] {
   let position = 0;
   return ranks.flatMap((rank, index) =>
     rank
@@ -138,17 +148,17 @@ function partsOf(
   );
 }
 
-function partOf(entry: Entry, rank: number, position: number, isRemovable: boolean): RankedEntry {
+function partOf(entry: Entry, rank: number, position: number, isRemovable: boolean): Part {
   return { entry, rank, position, isRemovable, children: [], point: undefined, isRemoved: false };
 }
 
-function createMergePoint(parts: readonly RankedEntry[], search: RemovalSearch): MergePoint {
+function createMergePoint(parts: readonly Part[], search: RemovalSearch): MergePoint {
   const visible = listVisible(parts);
   const kind = kindOf(visible);
   const point: MergePoint = {
     parts: [...parts],
     first: 0,
-    base: visible[0]?.position ?? 0,
+    visibleFrom: visible[0]?.position ?? 0,
     kind,
     value: kind === 'map' ? undefined : mergedValue(kind, visible, search.removed),
     next: undefined,
@@ -158,7 +168,7 @@ function createMergePoint(parts: readonly RankedEntry[], search: RemovalSearch):
     if (search.candidates.has(part.entry)) search.onEntry(part.entry, part);
   }
   if (kind === 'map') addChildren(visible, search);
-  // Such a value is merged as a whole, so the candidates inside it have no parts of their own.
+  // A `mixed` value is merged as a whole, so the candidates inside it have no parts of their own.
   if (kind === 'mixed')
     for (const part of visible)
       for (const entry of withInnerEntries(part.entry).slice(1))
@@ -167,7 +177,7 @@ function createMergePoint(parts: readonly RankedEntry[], search: RemovalSearch):
 }
 
 /** Creates a merge point for each key of the merged maps. */
-function addChildren(parts: readonly RankedEntry[], search: RemovalSearch): void {
+function addChildren(parts: readonly Part[], search: RemovalSearch): void {
   let position = 0;
   for (const { entry, rank, children, isRemovable } of parts) {
     for (const child of entriesOf(entry.value))
@@ -188,13 +198,13 @@ function addChildren(parts: readonly RankedEntry[], search: RemovalSearch): void
 }
 
 /** Drops the parts below the highest rank that both replaces everything below it and cannot be removed entirely. */
-function listVisible(parts: readonly RankedEntry[]): readonly RankedEntry[] {
-  const base = [...groupedBy(parts, ({ rank }) => rank).values()].findLast(
+function listVisible(parts: readonly Part[]): readonly Part[] {
+  const lowestVisible = [...groupedBy(parts, ({ rank }) => rank).values()].findLast(
     (sameRank) =>
       sameRank.every(({ entry }) => replaces(entry.value)) &&
       sameRank.some(({ isRemovable }) => !isRemovable),
   );
-  return base ? parts.slice(parts.indexOf(base[0])) : parts;
+  return lowestVisible ? parts.slice(parts.indexOf(lowestVisible[0])) : parts;
 }
 
 function replaces(value: Node): boolean {
@@ -206,18 +216,19 @@ function isLeaf(value: Node): boolean {
   return value.kind !== 'map' && value.kind !== 'unknown' && effectOf(value) === 'replace';
 }
 
-function kindOf(parts: readonly RankedEntry[]): MergePoint['kind'] {
+function kindOf(parts: readonly Part[]): MergePoint['kind'] {
   if (parts.every(({ entry }) => isLeaf(entry.value))) return 'leaf';
   // The lowest map may have a marker, if it is alone in its rank: there is nothing for it to replace.
-  const isMap = ({ entry: { value }, rank }: RankedEntry, index: number): boolean =>
+  const isMap = ({ entry: { value }, rank }: Part, index: number): boolean =>
     value.kind === 'map' &&
     (effectOf(value) === 'merge' || (index === 0 && parts[1]?.rank !== rank));
   return parts.every(isMap) ? 'map' : 'mixed';
 }
 
+/** The value of a `leaf` or `mixed` merge point, without what has been removed. */
 function mergedValue(
   kind: MergePoint['kind'],
-  parts: readonly RankedEntry[],
+  parts: readonly Part[],
   removed: ReadonlySet<Entry>,
 ): Node | undefined {
   if (kind === 'leaf') return highest(parts)?.entry.value;
@@ -228,7 +239,7 @@ function mergedValue(
   );
 }
 
-function highest(parts: readonly RankedEntry[]): RankedEntry | undefined {
+function highest(parts: readonly Part[]): Part | undefined {
   return parts.findLast(({ isRemoved }) => !isRemoved);
 }
 
@@ -238,7 +249,7 @@ function hasValue({ kind, value }: MergePoint): boolean {
 }
 
 /** Marks a part and all below it as removed, and lists them in `removedParts`, so that this can be undone. */
-function remove(part: RankedEntry, removedParts: RankedEntry[]): void {
+function remove(part: Part, removedParts: Part[]): void {
   if (part.isRemoved) return;
   part.isRemoved = true;
   removedParts.push(part);
@@ -247,17 +258,20 @@ function remove(part: RankedEntry, removedParts: RankedEntry[]): void {
 
 /** Whether a part's merge point is unchanged after the part, or an entry in it, was removed. */
 function keepsValue(
-  { point, position, children, isRemoved }: RankedEntry,
+  { point, position, children, isRemoved }: Part,
   removed: ReadonlySet<Entry>,
 ): boolean {
   if (point === undefined) return true;
-  const { parts, base, kind, value } = point;
-  if (position >= base) {
+  const { parts, visibleFrom, kind, value } = point;
+  // A lower part is replaced anyway, so it can affect only the order of keys.
+  if (position >= visibleFrom) {
     if (kind === 'map') {
+      // The map must still exist, and each key that went with this part must still get its value from another part.
       if (highest(parts) === undefined) return false;
       if (isRemoved && !children.every((child) => keepsValue(child, removed))) return false;
     } else {
-      const visible = kind === 'leaf' ? parts : parts.filter((part) => part.position >= base);
+      const visible =
+        kind === 'leaf' ? parts : parts.filter((part) => part.position >= visibleFrom);
       if (!isSameInOrder(value, mergedValue(kind, visible, removed))) return false;
     }
   }

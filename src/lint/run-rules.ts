@@ -62,6 +62,7 @@ export function* collectFindings(
   { settings, realPath, earlier = [], printed = [] }: RunOptions,
   rules: readonly LintRule[],
 ): Steps<Unfolded> {
+  // The findings of the rules for typed inventories are kept apart, since only the others are revised below.
   const ofTyped: RuleFinding[] = [];
   const ofProject: RuleFinding[] = earlier.map(plain);
   for (const { needs, find } of rules) {
@@ -76,15 +77,20 @@ export function* collectFindings(
   const { files } = inputs;
   const commented = files === undefined ? [] : [...files.scanned, ...files.scanTasks()];
   const silencer = createSilencer(realPath, commented, silencing);
-  // Loading a typed inventory has checked the variables files beside it. Filtering its findings marks their ignore
-  // comments as used, and no rule may repeat one of them.
+  // `validate` has already checked a typed inventory and the variables files beside it. Its warnings pass through the
+  // silencer only to mark their ignore comments as used.
   const ofInventory = silencing.unfiltered ?? [];
   silencer.filter(ofInventory.map(plain));
-  const judged = new Set(ofInventory.filter(({ code }) => mistakeCodes.has(code)).map(identify));
-  const isNew = ({ diagnostic }: RuleFinding): boolean => !judged.has(identify(diagnostic));
+  // No rule may repeat a likely mistake that `validate` has reported, or that a comment has accepted there.
+  const alreadyReported = new Set(
+    ofInventory.filter(({ code }) => mistakeCodes.has(code)).map(identify),
+  );
+  const isNew = ({ diagnostic }: RuleFinding): boolean =>
+    !alreadyReported.has(identify(diagnostic));
   const adviseIfInstalled = (finding: RuleFinding): RuleFinding =>
     files ? adviseOnInstalled(files.use.project, finding) : finding;
-  // The second filter lets a comment silence the findings that replace one of Ansible's warnings.
+  // Ansible's own warnings are reworded, or replaced with findings at better places. The silencer runs before and after
+  // that, so that a comment works at either place.
   const revised = reviseAnsibleWarnings(silencer.filter(ofProject.filter(isNew)), inputs);
   const reported = [
     ...silencer.filter([...ofTyped, ...revised]),

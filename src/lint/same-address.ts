@@ -23,6 +23,7 @@ export function findSameAddresses({ resolution }: Linted): Finding[] {
   // A replacement may take the address of a disabled host.
   const enabled = resolution.resolved.hosts.filter(({ host }) => !isDisabled(host));
   const candidates = groupedBy(enabled, ownAddress);
+  // Gives what the `defaults`, and the variables files beside the inventory, set for a host.
   const viewOf = once(() => resolution.loaded.openBeside()?.view(resolution.resolved));
   return [...candidates]
     .filter(([, hosts]) => hosts.length > 1)
@@ -61,6 +62,7 @@ function ownAddress(resolvedHost: ResolvedHost): string | undefined {
   const { name, definition } = resolvedHost.host;
   const address = connectionIn(receivedValues(resolvedHost)).get('address');
   if (address === undefined) return comparable(name);
+  // The address must be written for the host itself, and not come from a tag or from the inventory's `vars`.
   const isOwn =
     [...ownValues(resolvedHost).values()].some(
       ({ start, source }) => start === address.start && source === address.source,

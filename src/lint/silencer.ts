@@ -53,6 +53,7 @@ export function createSilencer(
     for (const match of matches) used.add(match);
     return matches.length > 0;
   };
+  // Moves a finding to the copy of its file that has the comments, in case it came there through a link.
   const relocate = ({ span, ...finding }: Diagnostic): Diagnostic => ({
     ...finding,
     span: { ...span, source: sources.get(realPath(span.source)) ?? span.source },
@@ -76,6 +77,7 @@ export function createSilencer(
   };
 }
 
+/** A finding about a whole file or folder has an empty span at its start. */
 function isAboutFile(code: Diagnostic['code'], span: Span): boolean {
   return span.end === 0 || code === 'lint/broken-file';
 }

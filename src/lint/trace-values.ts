@@ -3,6 +3,9 @@
  * overridden everywhere. For each variable, it collects the *sequence* of values that a host merges, from the inventory's
  * `vars` through its tags to its own, and passes that to `needed-values.ts`. Hosts with equal sequences are checked
  * once. Values that are not known yet count as needed.
+ *
+ * A tag can be *amended*: a second definition adds to its `vars`. A *transport* says how Ansible connects to a host, and
+ * overrides variables such as `ansible_user`.
  */
 import type { Inventory, HostDefinition, Tag } from '../inventory/model/inventory.js';
 import { isWrittenBy } from '../inventory/model/host-owner.js';
@@ -51,29 +54,29 @@ export function* traceValues({
     reached: new Set(),
   };
   const markValues = valueMarker(marks);
-  const keep = (entries: readonly Entry[]): void => {
+  const markAsNeeded = (entries: readonly Entry[]): void => {
     for (const entry of entries) marks.wins.add(entry);
   };
-  for (const tag of inventory.tags.values()) keep(listAmendedDefaults(tag));
+  for (const tag of inventory.tags.values()) markAsNeeded(listAmendedDefaults(tag));
   const isOverridden = overrideTester(inventory);
-  // The keys of the sequences that have been marked.
-  const done = new Set<string>();
-  const ids = new Map<MapNode, number>();
+  const seenSequences = new Set<string>();
+  const layerIds = new Map<MapNode, number>();
   // Hosts with equal tags share one array of them.
   for (const [tags, members] of groupedBy(hosts, (host) => host.tags)) {
     const layers = listSharedLayers(inventory, tags);
     for (const { vars } of layers) marks.reached.add(vars);
-    const sequences = sequencesOf(layers, ids);
-    for (const { merged } of sequences.values()) keep(merged.flatMap(withInnerEntries));
+    const sequences = sequencesOf(layers, layerIds);
+    for (const { merged } of sequences.values()) markAsNeeded(merged.flatMap(withInnerEntries));
+    // First come the sequences without a value of the host itself, and then those that end with the `vars` of a host.
     for (const [name, { ranks, key }] of sequences) {
-      if (done.has(key)) continue;
+      if (seenSequences.has(key)) continue;
       // A host that gets the value from its tags as it is.
       const receiver = members.find(
         (host) => !isOverridden(host, name) && !setsVariable(host.host.definition, name),
       );
       if (receiver === undefined) recordOverride(members[0], name, ranks, marks);
       else {
-        done.add(key);
+        seenSequences.add(key);
         markValues(ranks, receiver.host.name);
       }
     }
@@ -89,6 +92,7 @@ export function* traceValues({
     }
     yield undefined;
   }
+  // Of several equal values only one is needed, and it can be chosen only when all hosts are known.
   choose(marks);
   return marks;
 }
@@ -99,14 +103,17 @@ export function* sequencesNamed(
   names: ReadonlySet<string>,
 ): Generator<undefined, ReadonlyMap<string, readonly (readonly Rank[])[]>> {
   const ranksByName = new Map<string, (readonly Rank[])[]>([...names].map((name) => [name, []]));
-  const done = new Set<string>();
-  const ids = new Map<MapNode, number>();
+  const seenSequences = new Set<string>();
+  const layerIds = new Map<MapNode, number>();
   for (const [tags, members] of groupedBy(hosts, (host) => host.tags)) {
-    const sequences = sequencesOf(listSharedLayers(inventory, tags), ids, names);
+    const sequences = sequencesOf(listSharedLayers(inventory, tags), layerIds, names);
     for (const [name, { ranks, key }] of sequences) {
-      if (done.has(key) || members.every(({ host }) => setsVariable(host.definition, name)))
+      if (
+        seenSequences.has(key) ||
+        members.every(({ host }) => setsVariable(host.definition, name))
+      )
         continue;
-      done.add(key);
+      seenSequences.add(key);
       ranksByName.get(name)?.push(ranks);
     }
     for (const { vars } of byDefinition(members).keys()) {
@@ -143,10 +150,13 @@ interface Sequence {
   readonly merged: readonly Entry[];
 }
 
-/** Collects the values that the layers set for each variable, lowest first. `ids` numbers the layers for `key`. */
+/**
+ * Collects the values that the layers set for each variable, lowest first, or for the names in `only`. `layerIds`
+ * numbers the layers for `key`.
+ */
 function sequencesOf(
   layers: readonly Layer[],
-  ids: Map<MapNode, number>,
+  layerIds: Map<MapNode, number>,
   only?: ReadonlySet<string>,
 ): ReadonlyMap<string, Sequence> {
   const sequences = new Map<string, Sequence>();
@@ -154,12 +164,16 @@ function sequencesOf(
     if (only?.has(name) === false) continue;
     const ranked = orders.flatMap(rankAmended);
     const written = orders.flat();
+    // An entry has `parts` if it was merged from those of a tag and its amendments.
     const mergedTags = new Set(
       ranked.flat().flatMap(({ layer, parts }) => (parts ? [layer.name] : [])),
     );
     sequences.set(name, {
       ranks: ranked.map((writers) => writers.map(({ entry }) => entry)),
-      key: [...written.map(({ layer }) => memo(ids, layer.vars, () => ids.size)), name].join(' '),
+      key: [
+        ...written.map(({ layer }) => memo(layerIds, layer.vars, () => layerIds.size)),
+        name,
+      ].join(' '),
       merged: written.flatMap(({ layer, entry }) => (mergedTags.has(layer.name) ? entry : [])),
     });
   }
@@ -171,13 +185,14 @@ function setsVariable({ vars }: HostDefinition | Tag, name: string): boolean {
 }
 
 /**
- * Returns a predicate that is true for a variable if a host's transport or an expression overrides
- * it and nothing else reads it.
+ * Returns a test for whether the written values of a variable are of no use to a host. That is so if its transport
+ * overrides them on purpose, or if an expression overrides them and no expression reads them.
  */
 function overrideTester(inventory: Inventory): (host: ResolvedHost, name: string) => boolean {
   const isRead = createReadTest(inventory);
   return (host, name) => {
     if (name.startsWith('ansible_') && isMeantToLose(host, name)) return true;
+    // `composed` has the variables that the expressions in `ansible.compose` set.
     return host.composed.some((variable) => variable.name === name) && !isRead(name);
   };
 }

@@ -21,11 +21,13 @@ export function createElsewhereTest(inputs: LintInputs): (word: Span) => boolean
   return (word) => {
     const code = findCode(textAt(word));
     if (code !== undefined && !canFindAll(inputs, code)) return true;
-    // Every inventory has the group `all`, so `findInOthers` finds any other inventory that reads the folder.
+    // A comment in a playbook or role may be needed by any other inventory of the project. Every inventory has the group
+    // `all`, so asking `findInOthers` for that group finds any other one that reads the folder.
     if (files !== undefined && taskSources().has(word.source))
       return (
         files.use.findInOthers(join(files.use.project.root, 'group_vars'), 'all') !== undefined
       );
+    // The comment is in a `group_vars` or `host_vars` folder, or else in the inventory itself.
     const folder = files?.folders.find(({ path }) => isWithin(path, word.source.path));
     return folder === undefined
       ? isShared?.(word) === true

@@ -1,6 +1,9 @@
 /**
  * Finds tags that no host has, directly or through other tags, and services that no host gets.
  * A service that is assigned with `state: absent` counts as used.
+ *
+ * `ansible.group_variables` is the setting under which the `vars` of a tag are variables of its group too, so that a
+ * host which a play adds to that group gets them.
  */
 import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Tag } from '../inventory/model/inventory.js';
@@ -32,6 +35,7 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
   if (!hasHosts(linted)) return [];
   const { tags, ansible } = inventoryOf(linted);
   const { groups } = linted.resolution.resolved;
+  // These tests also ask the neighbours, which are the other inventories that read the same files.
   const isUnused = createUnusedTest(linted, listTagsOfHosts);
   const isInPattern = inAnyInventory(linted, listTagsInPatterns);
   const unused = [...tags.values()].filter(
@@ -39,7 +43,7 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
       isUnused(tag) &&
       !isInPattern(tag) &&
       !groups.has(tagGroup(tag.name, ansible)) &&
-      !isUsedByJoins(linted, tag),
+      !mattersToAddedHosts(linted, tag),
   );
   const isAmended = inAnyInventory(linted, listAmendedTags);
   const includersOf = includersByName(unused);
@@ -51,10 +55,10 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
     if (isAmended(tag)) return 'add it to a host, or remove it together with its amendments';
     // A host that a play adds to the group gets the `defaults`, and under `group_variables` the `vars` too.
     const mayPassVars = tag.vars !== undefined || tag.includes.length + includers.length > 0;
-    const mattersToAddedHosts =
+    const wouldPassValues =
       (ansible.groupVariables !== undefined && mayPassVars) ||
       [tag, ...includers].some((related) => passesDefaults(linted, related));
-    return mattersToAddedHosts ? 'remove it, unless a play adds hosts to its group' : undefined;
+    return wouldPassValues ? 'remove it, unless a play adds hosts to its group' : undefined;
   };
   return unused.map((tag) => {
     const target = findTagTarget(linted, tag);
@@ -97,7 +101,7 @@ function listTagsOfHosts({ resolved }: Resolution): readonly Tag[] {
  * Whether the tag matters to a host that `group_by` or `add_host` puts into its group. Such a host gets the `defaults`
  * of the tag. Under `group_variables`, it also gets the `vars` and the variables files.
  */
-function isUsedByJoins(linted: Linted, tag: Tag): boolean {
+function mattersToAddedHosts(linted: Linted, tag: Tag): boolean {
   const inventory = inventoryOf(linted);
   if (passesDefaults(linted, tag)) return mayBeJoined(linted, tag);
   if (inventory.ansible.groupVariables === undefined || !mayBeJoined(linted, tag)) return false;
@@ -124,13 +128,15 @@ function reportTargeted(
       help,
     });
   if (isCertain) {
+    // A play may add hosts to the group, but they do not get the `vars` of the tag.
     const isJoinedInVain = tag.vars !== undefined && mayBeJoined(linted, tag);
     const help = isJoinedInVain
       ? 'set `ansible: {group_variables: true}`, so that the hosts which a play puts into its group get its values'
       : 'add it to a host, or remove it together with that use';
     return plain(report('its group is used here', help));
   }
-  // A converted project may have many empty groups, which one computed name may read, or which have only a file.
+  // These findings are joined (`fold`), because an imported project may have many empty groups: one finding for all
+  // groups that have only a file, and one for each computed name that may read groups.
   const describe = (names: readonly string[]): string => `no host has the tags ${someNames(names)}`;
   return {
     diagnostic: isFile
@@ -184,7 +190,10 @@ function includersByName(tags: readonly Tag[]): ReadonlyMap<string, ReadonlySet<
   return includers;
 }
 
-/** Returns a test for a tag or service. Besides those of `listUsed`, one is in use if an alias refers to a value inside it. */
+/**
+ * Returns a test for whether a tag or service is unused. It is used if `listUsed` gives it, if a future row of a host
+ * source may get it, if an unknown inventory may read its file, or if an alias refers to a value inside it.
+ */
 function createUnusedTest(
   linted: Linted,
   listUsed: (resolution: Resolution) => readonly Span[],

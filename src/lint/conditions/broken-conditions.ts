@@ -77,12 +77,15 @@ function check(conditions: Conditions, lookUp: LookUp): readonly RuleFinding[] {
       ? inferOperand(expression, { lookUp, guards })
       : inferOther(node, keyword === 'that' && node === value, lookUp);
     guards = [...guards, expression ?? []].flat().slice(-maxGuards);
-    // An assertion of an empty value fails in every version, which is what it is for.
+    // A type is broken if it is certainly no boolean. In `assert`, an empty value does not count: the assertion fails on
+    // it in every version, which is what it is for.
     const broken = possibles.filter(
       (possible) =>
         isBroken(possible) &&
         !(keyword === 'that' && (possible.type === 'none' || possible.onlyIf === 'empty')),
     );
+    // Whether the condition can also give a boolean. `mayLose` marks a value that another definition may always
+    // override.
     const mayWork = possibles.some(
       ({ type, mayLose }) => mayLose !== true && (type === 'boolean' || type === 'unknown'),
     );
@@ -106,6 +109,7 @@ function hasInnerTemplate(node: Node): boolean {
   const text = node.kind === 'string' ? node.value.trim() : '';
   const code = text.replace(/'[^']*'|"[^"]*"/g, '');
   if (!code.includes('{{')) return false;
+  // The `{{ }}` is only a part if the text does not both start and end with a tag, or if it has several outputs.
   if (!/^\{[{%#]/.test(text) || !/[}%#]\}$/.test(text)) return true;
   return parseValue(text).filter(({ type }) => type === 'output').length > 1;
 }

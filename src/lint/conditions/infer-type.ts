@@ -81,7 +81,7 @@ function infer(node: ExpressionNode, context: InferContext): readonly PossibleTy
       return [{ type: 'boolean' }];
     case 'logic': {
       const after = { ...context, guards: [...context.guards, node.left] };
-      const left = stopAt(inferOperand(node.left, context), node.operator === 'or');
+      const left = keepIfResult(inferOperand(node.left, context), node.operator === 'or');
       return limited([...left, ...inferOperand(node.right, after)]);
     }
     case 'conditional': {
@@ -122,14 +122,20 @@ export function ofConstant(
   return [{ type: value === null ? 'none' : 'number', isTrue: Boolean(value) }];
 }
 
-/** The types of a left side that can be the result: `or` gives its left side if that is true, and `and` if it is false. */
-function stopAt(left: readonly PossibleType[], isOr: boolean): readonly PossibleType[] {
+/**
+ * The types of a left side that can be the result: `or` gives its left side if that is true, and `and` if it is false. A
+ * type is *broken* if a condition may not give it, as a list is. Any other type is kept as it is.
+ */
+function keepIfResult(left: readonly PossibleType[], isOr: boolean): readonly PossibleType[] {
   return left.flatMap((possible): PossibleType | [] => {
     if (!isBroken(possible)) return possible;
     const { type, isTrue, from, onlyIf } = possible;
     // Users are meant to replace an empty default of a role.
     const mayBeFilled = isOr && from?.isDefault === true && !onlyIf;
-    if ((isTrue === !isOr && !mayBeFilled) || (isOr && type === 'none')) return [];
+    // A value that is certainly false before `or`, or certainly true before `and`, leaves the result to the right side.
+    const leavesToRight = isTrue === !isOr;
+    if ((leavesToRight && !mayBeFilled) || (isOr && type === 'none')) return [];
+    // The type is doubtful if it needs a value that the project does not show: a filled default, or an empty value.
     const isDoubtful = possible.isDoubtful === true || (isOr ? isTrue === false : isTrue !== false);
     return { ...possible, isTrue: isOr, onlyIf: isOr ? 'filled' : 'empty', isDoubtful };
   });
@@ -168,6 +174,7 @@ function narrow(
   if (['boolean', 'string', 'sameas', 'type_debug', 'true', 'false'].some((use) => uses.has(use)))
     return unknown;
   if ([...uses].every((use) => use.endsWith('defined'))) return possibles;
+  // Any other use counts as a check that the value is not empty. `| bool` also catches a word such as `no`.
   return possibles.flatMap((possible) =>
     possible.type === 'none' || (possible.mistake === 'false-word' && uses.has('bool'))
       ? []
@@ -192,6 +199,7 @@ function inferFilter(
   const filter = shortName(name);
   const [first, second] = args.positional;
   if (filter === 'mandatory') return infer(value, context);
+  // Under any key, a list gives the types of all its items. A map lacks the empty key, so nothing is reported for it.
   if (filter === 'first' || filter === 'last') return lookInto(infer(value, context), '');
   if (filter === 'ternary') return args.positional.flatMap((branch) => infer(branch, context));
   if (/^ip(?:addr|v4|v6)$/.test(filter))
@@ -201,7 +209,8 @@ function inferFilter(
     const fallback = first === undefined ? [ofText('')] : infer(first, context);
     const given = infer(value, context);
     if (second === undefined && args.named.length === 0) return withFallback(given, fallback);
-    // `default(…, true)` also replaces an empty value. One that may be empty, such as an environment variable, usually is.
+    // `default(…, true)` also replaces an empty value. A value that may be empty, such as an environment variable,
+    // usually is empty, so its type is kept only as doubtful.
     const filled = given.flatMap((possible): PossibleType | [] =>
       possible.isTrue === false || possible.type === 'none'
         ? []
@@ -214,6 +223,7 @@ function inferFilter(
     return limited([...fallback, ...filled]);
   }
   if (filter === 'length' || filter === 'count') {
+    // A length is true if the value is. `mayLose` marks a value that another definition may always override.
     const sizes = infer(value, context).filter(({ mayLose }) => mayLose !== true);
     const truths = new Set(sizes.length === 0 ? [undefined] : sizes.map(({ isTrue }) => isTrue));
     return [...truths].map((isTrue) => ({ type: 'number', isTrue }));
@@ -258,6 +268,7 @@ function inferCall(
   if (callee.type !== 'attribute') return unknown;
   if (callee.name !== 'get') return ofMethod(callee.name) ?? unknown;
   if (first === undefined) return unknown;
+  // `map.get(key, fallback)` gives the same as `map[key] | default(fallback)`.
   const given = infer({ ...callee, type: 'item', key: first }, context);
   return withFallback(given, second === undefined ? ofConstant(null) : infer(second, context));
 }

@@ -6,6 +6,9 @@
  *     - {command: make, when: not (probe or fetched.changed)}  # `probe` is a map, and always true
  *
  * `is changed` after `changed_when: false` is the same mistake as the first. All reads after one such keyword are one finding.
+ *
+ * A read `asks` for an outcome (`failed` or `changed`), or for the `whole` result. A `Registration` is a task that
+ * registers the name. A read is reported only if it is wrong for every task that may have registered it.
  */
 import { parseText } from '../../analysis/jinja/parse-code.js';
 import { listReadsOfCondition } from '../../analysis/playbooks/task-reads.js';
@@ -78,7 +81,8 @@ function listReads({ value }: Conditions): readonly (readonly [StringNode, Resul
 
 /**
  * Whether another part of the conditions does the work of a misread one. In `probe is failed or probe.rc != 0`, the
- * first part is only needless.
+ * first part is only needless: it is *neutral*, which means that it leaves the decision to the rest, and the rest reads
+ * another key of the same result.
  */
 function isHarmless(read: ResultRead, condition: StringNode, { value }: Conditions): boolean {
   if (read.asks === 'whole' || !isNeutral(read, parseString(condition))) return false;
@@ -114,10 +118,11 @@ function isRuledOut(
   { task }: Registration,
   { keyword, owners }: Conditions,
 ): boolean {
-  // A task evaluates `changed_when`, then `failed_when`, and then `until`.
-  const comesFirst = keyword === 'changed_when' || keyword === `${outcome}_when`;
+  // A task evaluates `changed_when`, then `failed_when`, and then `until`. So its own `changed_when` still sees both
+  // real outcomes, and its own `failed_when` still sees the real `failed`.
+  const seesRealOutcome = keyword === 'changed_when' || keyword === `${outcome}_when`;
   const isOwnCondition = owners.at(-1) === task.node;
-  if (comesFirst && isOwnCondition) return false;
+  if (seesRealOutcome && isOwnCondition) return false;
   if (!itemsOf(nodeAt(task.node, `${outcome}_when`)).some(isFalse)) return false;
   return outcome === 'changed' || isOwnCondition || !mayFailAnyway(project, task);
 }

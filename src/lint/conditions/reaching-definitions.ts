@@ -35,12 +35,13 @@ export interface Reader {
  * are too many. Several rules share it, so each name is searched once.
  */
 export const indexDefinitions = oncePerRun((files: LintedFiles, hosts: LintedHosts | undefined) => {
-  const inline = once(() => groupedBy(listInline(hosts), ({ name }) => name));
+  const inlineByName = once(() => groupedBy(listInline(hosts), ({ name }) => name));
   const listAll = oncePerKey((name): readonly Definition[] => {
     const definitions = definitionsOf(files, name);
     if (!definitions.some(({ kind }) => kind === 'inventory')) return definitions;
-    // The search finds the definitions in an inventory without their values, so those of its hosts replace them.
-    const withValues = inline().get(name) ?? [];
+    // `definitionsOf` gives no values for an inventory file. So the definitions in such a file are replaced with the
+    // variables that its hosts get from it, which have values.
+    const withValues = inlineByName().get(name) ?? [];
     const paths = new Set(withValues.map(({ span }) => span.source.path));
     return [...definitions.filter(({ span }) => !paths.has(span.source.path)), ...withValues];
   });
@@ -65,14 +66,16 @@ export function findItemName(task: Node | undefined): string {
  * `host_vars` or `group_vars`.
  */
 function listInline(hosts: LintedHosts | undefined): readonly Definition[] {
+  // There is a view of the hosts for each folder of playbooks. They differ only in variables files, so the first will
+  // do.
   const layers = hosts?.views.all[0]?.listHosts().flatMap((host) => host.layers);
-  const rank = ({ kind, name = 'all' }: Layer): Pick<Definition, 'kind' | 'owner'> =>
+  const kindAndOwner = ({ kind, name = 'all' }: Layer): Pick<Definition, 'kind' | 'owner'> =>
     kind === 'host' ? { kind: 'host_vars' } : { kind: 'group_vars', owner: name };
   return [...new Set(layers)]
     .filter(({ kind }) => !kind.endsWith('_vars'))
     .flatMap((layer) =>
       layer.vars.entries.map((entry) => ({
-        ...rank(layer),
+        ...kindAndOwner(layer),
         name: entry.key,
         span: spanOf(entry),
         value: entry.value,
@@ -102,7 +105,7 @@ export function runsWithTester(
     const ofSetter = useOf(definition.span.source);
     const ofReader = useOf(reader);
     if (ofSetter.mayRunWithAny || ofReader.mayRunWithAny) return true;
-    // A role that no play uses may use other roles.
+    // No playbook loads the reader, which may be a role that no play uses. That may use other roles, but no playbook.
     if (ofReader.playbooks.size === 0) return !ofSetter.isPlaybook;
     return [...ofSetter.playbooks].some((playbook) => ofReader.playbooks.has(playbook));
   };
@@ -126,6 +129,7 @@ export function chooseDefinitions(
   // Tests do not reach other code. If the reader's role sets the name, other roles count only with `set_fact`, and
   // with the parameters and `vars` of a role's entry.
   const relevant = definitions.filter(({ kind, span }) => {
+    // A definition without a role, such as one in `group_vars`, counts like one of the reader's own role.
     const { role = ofReader.role, isTest } = placeOf(project, span.source);
     const isNear = ofReader.role === undefined || !isSetByRole || role === ofReader.role;
     return (
@@ -136,8 +140,8 @@ export function chooseDefinitions(
   const earlier = relevant.findLast((definition) => isSetEarlier(definition, reader));
   if (earlier !== undefined)
     return [[earlier], relevant.filter((definition) => definition !== earlier)];
-  const written = owners.map((owner) => nodeAt(owner, 'vars', name));
-  const innermost = relevant.findLast(({ value }) => value && written.includes(value));
+  const enclosingVars = owners.map((owner) => nodeAt(owner, 'vars', name));
+  const innermost = relevant.findLast(({ value }) => value && enclosingVars.includes(value));
   // The `vars` around the reader hide all definitions but those that may rank higher.
   if (innermost !== undefined)
     return [
@@ -149,6 +153,7 @@ export function chooseDefinitions(
   return [relevant.filter((definition) => !isOfOtherTaskOrPlay(definition)), []];
 }
 
+/** The kinds of definitions that may beat the `vars` of a play, block or task. */
 const aboveVars = /^(?:set_fact|register|include_vars|vars_files)$/;
 
 /** Whether a definition is a `set_fact` or `register` before the reader, in the same play or file of tasks. */

@@ -69,6 +69,8 @@ export function openRegistrations(
       byPlace(all).get(keyOfRealSpan(project, span));
     const reader = { source, owners, seesOwnResult: keyword !== 'when' && keyword !== 'that' };
     const definitions = listDefinitions(name, source.path) ?? [];
+    // If an earlier task of the same file sets the name, it alone is `nearest`, and `earlier` has the definitions it
+    // replaces.
     const [nearest, earlier] = chooseDefinitions(project, definitions, reader, name);
     // The earlier definitions count too, unless the nearest one certainly runs last.
     const [last] = nearest.map(findRegistration);
@@ -95,8 +97,10 @@ function isLastBefore(
   const isHandler =
     classifyPath(project, list.path).kind === 'handlers' ||
     containsOwner(nodeAt(list.play, 'handlers'));
+  // `task.parts` has, for each block around the task, the section that it is in: `block`, `rescue` or `always`.
   const mayBePassedOver = task.blocks.some(
     (block, index) => nodeAt(block, 'rescue') !== undefined && !containsOwner(task.parts[index]),
   );
+  // An include between the two may register the name again.
   return !isHandler && !mayBePassedOver && owner.start <= nextInclude;
 }

@@ -37,6 +37,8 @@ export function reportWrongType(
   broken: readonly PossibleType[],
   mayWork: boolean,
 ): RuleFinding | undefined {
+  // A type does not count if another definition may always override its value (`mayLose`). It is not certain if it needs
+  // a value that the project does not have (`isDoubtful`). Without a certain type, the finding is a hint.
   const counting = broken.filter(({ mayLose }) => mayLose !== true);
   const certain = counting.filter(({ isDoubtful }) => isDoubtful !== true);
   // The message is about one type: a mistake if there is one, else a type that the project's values lead to.
@@ -61,6 +63,7 @@ export function reportWrongType(
   if (certain.length > 0 && broken.every(({ isResult }) => isResult))
     return { diagnostic: reportResult(node, keyword, origin) };
   const what = `${typeNames[type] ?? ''}${origin === undefined ? '' : ` from ${origin}`}`;
+  // `onlyIf` is set for the left side of `and` or `or`, which is the result only if it is empty, or only if it is not.
   const when = onlyIf && ` ${onlyIf === 'empty' ? 'if' : 'unless'} that is empty or 0`;
   const verb = type === 'none' || (mayWork && when === undefined) ? 'can give' : 'gives';
   const message = `this condition ${verb} ${what}${when ?? ''}, but ansible-core 2.19 and later require a boolean`;
@@ -116,6 +119,7 @@ function advise(node: Node, broken: readonly PossibleType[]): Advice | string {
   const text = textOf(node) ?? textAt(node);
   if (text === '') return 'remove the empty condition';
   if (isTemplated(text)) return 'remove the `{{ }}`, and compare the value, as in `X | length > 0`';
+  // `is truthy` would keep a mistake, or change the meaning of a value that older versions converted to another type.
   if (broken.some(({ mistake, wasConverted }) => mistake !== undefined || wasConverted === true))
     return 'compare the value, as in `X | int > 0` or `X | length > 0`, or use `| bool` for a word such as `true`';
   const written = textAt(node).trimEnd();

@@ -5,6 +5,8 @@
  *     mode: "{{ item.mode | default(file_mode) }}"    # each `mode` in the loop, and each value of `file_mode`
  *
  * It may find too few. What a filter computes has no origin, and neither has a file that nothing loads.
+ *
+ * A `Reader` is the place that evaluates the template. Its `owners` are the play, the blocks and the task around it.
  */
 import { parseText } from '../../analysis/jinja/parse-code.js';
 import { listTaskLists } from '../../analysis/playbooks/tasks.js';
@@ -46,7 +48,9 @@ interface OriginSearch {
   readonly depth: number;
   /** How many more values the whole search may read. */
   readonly budget: { left: number };
+  /** Lists the definitions of a name. Gives undefined if there are too many. */
   readonly index: ReturnType<typeof indexDefinitions>;
+  /** Whether one playbook may load both a definition and the file that reads it. */
   readonly runsWith: ReturnType<typeof runsWithTester>;
   readonly project: Project;
 }
@@ -78,6 +82,7 @@ export function openOrigins(files: LintedFiles, hosts: LintedHosts | undefined):
 export function findReader({ files }: Project, { source, start }: Span): Reader {
   const root = /\.ya?ml$/.test(source.path) ? files.parseIf(source.path).root : undefined;
   const all = root?.kind === 'list' ? listOwners(root) : [];
+  // The last play or task that starts before the place has it, unless it also ends before the place.
   const before = countBefore(all, (owners) => (owners.at(-1)?.start ?? 0) <= start);
   const owners = (all[before - 1] ?? []).filter(({ end }) => start < end);
   return { source, owners, seesOwnResult: false };
@@ -111,9 +116,9 @@ function follow(
   text: Spanned<string>,
   search: OriginSearch,
 ): readonly Node[] {
-  const inner = (part: JinjaNode | undefined): readonly Node[] => follow(part, text, search);
+  const followPart = (part: JinjaNode | undefined): readonly Node[] => follow(part, text, search);
   const lookInto = (object: JinjaNode, key: string | undefined): readonly Node[] =>
-    inner(object)
+    followPart(object)
       .flatMap((outer) => pick(outer, key))
       .flatMap((part) => followValue(part, search));
   switch (node?.type) {
@@ -128,20 +133,20 @@ function follow(
     case 'item':
       return lookInto(node.object, keyOf(node.key));
     case 'conditional':
-      return [node.then, node.otherwise].flatMap(inner);
+      return [node.then, node.otherwise].flatMap(followPart);
     case 'binary':
       // A sum of lists has the items of both. A sum of numbers is another number.
       return node.operator === '+'
-        ? [node.left, node.right].flatMap(inner).filter(({ kind }) => kind === 'list')
+        ? [node.left, node.right].flatMap(followPart).filter(({ kind }) => kind === 'list')
         : [];
     case 'filter': {
       const filter = shortName(node.name);
       if (filter === 'default' || filter === 'd')
-        return [node.value, node.args.positional[0]].flatMap(inner);
-      if (filter === 'ternary') return node.args.positional.flatMap(inner);
-      if (filter === 'dict2items') return inner(node.value).map(toPairs);
+        return [node.value, node.args.positional[0]].flatMap(followPart);
+      if (filter === 'ternary') return node.args.positional.flatMap(followPart);
+      if (filter === 'dict2items') return followPart(node.value).map(toPairs);
       if (!keepingFilters.test(filter)) return [];
-      return inner(node.value).filter(({ kind }) => filter === 'mandatory' || kind === 'list');
+      return followPart(node.value).filter(({ kind }) => filter === 'mandatory' || kind === 'list');
     }
     default:
       return [];
@@ -162,6 +167,7 @@ function followName(name: string, search: OriginSearch): readonly Node[] {
   if (name === findItemName(task)) return followItems(task, search);
   const definitions = index(name, reader.source.path) ?? [];
   budget.left -= definitions.length;
+  // `nearest` are the definitions that can reach the reader. The kind `file` is a map that nothing is known to load.
   const [nearest] = chooseDefinitions(project, definitions, reader, name);
   return nearest
     .filter((definition) => definition.kind !== 'file' && runsWith(definition, reader.source))
@@ -177,15 +183,15 @@ function followName(name: string, search: OriginSearch): readonly Node[] {
 /** The origins of the items of a task's loop. */
 function followItems(task: Node | undefined, search: OriginSearch): readonly Node[] {
   const loop = entriesOf(task).find(({ key }) => /^(?:loop|with_(?:items|list|dict))$/.test(key));
-  const open = (list: Node): readonly Node[] =>
+  const followEachItem = (list: Node): readonly Node[] =>
     itemsOf(list)
       .slice(0, maxReads)
       .flatMap((item) => followValue(item, search));
   const lists = followValue(loop?.value, search);
-  const items = (loop?.key === 'with_dict' ? lists.map(toPairs) : lists).flatMap(open);
+  const items = (loop?.key === 'with_dict' ? lists.map(toPairs) : lists).flatMap(followEachItem);
   // `with_items` flattens a list of lists.
   return loop?.key === 'with_items'
-    ? items.flatMap((item) => (item.kind === 'list' ? open(item) : item))
+    ? items.flatMap((item) => (item.kind === 'list' ? followEachItem(item) : item))
     : items;
 }
 

@@ -68,23 +68,27 @@ export function openVariableTypes(
         memo(byPath, JSON.stringify([depth, path]), () => {
           const [name, ...keys] = withoutHostvars(path);
           if (depth > maxDepth || ++reads > maxReads) return unknown;
+          // `lookInto` takes one key, and gives the types under it. The variable is one that Ansible sets, the item of
+          // the loop, or one that the project defines.
           const ofAnsible = findOwnType(name);
           if (ofAnsible !== undefined) return keys.reduce(lookInto, ofAnsible);
-          const inner = lookUpAt(depth + 1);
+          const lookUpDeeper = lookUpAt(depth + 1);
           if (name === findItemName(task))
-            return unlessMixed(keys.reduce(lookInto, ofItems(task, inner)));
+            return unlessMixed(keys.reduce(lookInto, ofItems(task, lookUpDeeper)));
           const definitions = listDefinitions(name, source.path);
           if (definitions === undefined) return unknown;
           const read = (definition: Definition): readonly PossibleType[] =>
             ++reads > maxReads
               ? unknown
-              : keys.reduce(lookInto, ofDefinition(name, definition, inner));
-          // A value in `hostvars`, or one that another value needs, may have been set for another host or task.
+              : keys.reduce(lookInto, ofDefinition(name, definition, lookUpDeeper));
+          // True if the condition itself reads the variable of its own host. A value in `hostvars`, or one that another
+          // value needs, may have been set for another host or task, so it need not reach this task.
           const isDirect = depth === 0 && path[0] === name;
           return weighValues(chooseDefinitions(project, definitions, reader, name), read, {
             listCandidates: () =>
               listCandidates(project, hosts && playsOf(project, hosts), task ?? value, name),
             runsWith: (definition) => runsWith(definition, source),
+            // A play, role or task sets it, and the text alone does not show that this task gets it.
             needsRun: (definition) =>
               isDirect && isOfPlays(definition) && !isAtHand(project, definition, reader),
           });
@@ -108,7 +112,10 @@ function ofItems(task: Node | undefined, lookUp: LookUp): readonly PossibleType[
   return items.some(({ type }) => type === 'list') ? unknown : items;
 }
 
-/** Gives `unknown` for items of which some may be booleans, since another condition may select just those. */
+/**
+ * Keeps the types of items only if none of them may be a boolean (`isBroken`). Otherwise it gives `unknown`, since
+ * another condition may select just the booleans.
+ */
 function unlessMixed(items: readonly PossibleType[]): readonly PossibleType[] {
   return items.every((item) => isBroken(item) || item.type === 'undefined') ? items : unknown;
 }
@@ -143,6 +150,7 @@ const ofEncrypted = {
 /** The types of a written value. A secret is not looked at. */
 export function ofValue(node: Node | undefined, lookUp: LookUp): readonly PossibleType[] {
   if (node === undefined || isSensitive(node)) return unknown;
+  // The types under a key of a map. For a list, or without a key, those of all items.
   const at = (key?: string): readonly PossibleType[] => {
     if (node.kind !== 'map' || key === undefined)
       return listParts(node).length > maxPossibles

@@ -5,6 +5,9 @@
  *     use_tls: true    # group_vars/all.yml
  *
  * Here `when: use_tls` is fine, since no host gets the empty string. Its type is then marked with `mayLose`.
+ *
+ * A value is *sound* if it cannot break a condition. A *ranking* lists the values that one host may have at the task,
+ * highest first.
  */
 import type { Definition } from '../../analysis/search/definitions.js';
 import type { Candidates } from '../../analysis/traces/task-values.js';
@@ -43,12 +46,14 @@ export function weighValues(
   // Running the plays is costly, so it is done only if a value is suspect and the files leave a doubt.
   const candidates =
     !areAllSound && (values.length > 1 || definitions.some(needsRun)) ? listCandidates() : [];
-  const mayReach = ({ definition }: TypedValue): boolean =>
+  // Asked only if no run gives the task a value. If a play does run the task, a value that needs a run has not reached
+  // it.
+  const mayReachTask = ({ definition }: TypedValue): boolean =>
     areAllSound || (runsWith(definition) && !(candidates.length > 0 && needsRun(definition)));
-  // Without a run in which the task has a value, all count that may reach it.
+  // If no run gives the task a value, one ranking has all values that may reach it.
   const rankings = candidates.some((ranked) => ranked.length > 0)
     ? candidates.flatMap((ranked) => findValues(ranked, values))
-    : [values.filter(isLoaded).filter(mayReach)];
+    : [values.filter(isLoaded).filter(mayReachTask)];
   const counted = new Set(rankings.flatMap(listCounted));
   const lose = (possible: PossibleType): PossibleType => ({ ...possible, mayLose: true });
   // The defaults of roles come last, since a message names the first value that counts.
@@ -56,7 +61,8 @@ export function weighValues(
     .toSorted((a, b) => Number(isDefault(a)) - Number(isDefault(b)))
     .flatMap((value) => {
       if (!counted.has(value)) return value.possibles.map(lose);
-      // If some host has a higher value, an empty one may be filled wherever it matters, so it is not certainly false.
+      // If some host has a higher kind of definition, an empty value may be filled wherever it matters. It then loses
+      // its `isTrue: false`, since it is not certainly false.
       const isStrongest = rankings.every(
         ([first = value]) => first.definition.kind === value.definition.kind,
       );
@@ -68,8 +74,10 @@ export function weighValues(
 }
 
 /**
- * Turns the candidates of one host into rankings of values, highest first. If the inventory does not know the host, each
- * value of the inventory gives a ranking of its own, and only one for the group `all` hides the defaults of roles.
+ * Turns the candidates of one host into rankings of values. A candidate is the place of a value, or one of two words.
+ * `tasks` stands for any task that may have run before. `inventory` stands for what the inventory may give a host that
+ * it does not list. Each value of the inventory then gives a ranking of its own, and only a value for the group `all`
+ * hides the defaults of roles.
  */
 function findValues(
   candidates: Candidates,
@@ -79,18 +87,18 @@ function findValues(
     places.flatMap((place) =>
       values.filter((typed) => {
         const { kind, span, value = span } = typed.definition;
-        // `tasks` stands for any task that may have run before.
+        // Of the tasks that may have run before, only a sound `set_fact` counts.
         if (typeof place === 'string')
           return place === 'tasks' && kind === 'set_fact' && isSound(typed);
         return value.start === place.start && value.source.text === place.source.text;
       }),
     );
-  const at = candidates.indexOf('inventory');
-  if (at < 0) return [toRanking(candidates)];
+  const inventoryIndex = candidates.indexOf('inventory');
+  if (inventoryIndex < 0) return [toRanking(candidates)];
   const ofInventory = values.filter((typed) => isLoaded(typed) && !isOfPlays(typed.definition));
   const isForAll = ofInventory.some(({ definition }) => definition.owner === 'all');
   return [
-    ...ofInventory.map((value) => [...toRanking(candidates.slice(0, at)), value]),
+    ...ofInventory.map((value) => [...toRanking(candidates.slice(0, inventoryIndex)), value]),
     ...(isForAll ? [] : [toRanking(candidates)]),
   ];
 }
@@ -117,6 +125,7 @@ function isSound({ possibles }: TypedValue): boolean {
   return !possibles.some((possible) => isBroken(possible) || possible.type === 'undefined');
 }
 
+/** False for the kind `file`, which is a map of variables that nothing is known to load. */
 function isLoaded({ definition }: TypedValue): boolean {
   return definition.kind !== 'file';
 }

@@ -37,8 +37,8 @@ export function findSharedSockets(
   linted: LintedHosts,
   { folders }: LintedFiles,
 ): readonly Foldable[] {
-  const { files, loaded, path } = linted.inventory;
-  if (loaded !== undefined && folders.length === 0) return [];
+  const { files, loaded: typed, path } = linted.inventory;
+  if (typed !== undefined && folders.length === 0) return [];
   const settings = readSshSettings(files.system, files.config());
   const readEndpoint = (layers: HostLayers): Sharer | [] => {
     const { values } = readConnection(layers);
@@ -51,13 +51,14 @@ export function findSharedSockets(
   };
   const isBesideInventory = ({ source }: Span): boolean =>
     varsFoldersIn(dirname(path)).some((folder) => isWithin(folder, source.path));
+  // Whether a host gets ssh arguments from a place that `--list` does not read, so that only this rule can report it.
   const isUnseenByList = ({ layers }: Sharer): boolean =>
     argumentSettings
       .flatMap((setting) => readConnection(layers).get(setting) ?? [])
       .some(({ entry, layer }) => !isOwnLayer(layer) && !isBesideInventory(entry));
   const findings = linted.views.all
     .flatMap((view) => listSharedSockets(view.listHosts().flatMap(readEndpoint)))
-    .filter(({ sharers }) => loaded === undefined || sharers.some(isUnseenByList))
+    .filter(({ sharers }) => typed === undefined || sharers.some(isUnseenByList))
     .map(report);
   // Each folder of playbooks has the hosts again.
   return firstOfEach(findings, (finding) => finding.diagnostic.message);

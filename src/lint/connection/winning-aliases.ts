@@ -55,6 +55,7 @@ export function findWinningAliases(files: LintedFiles, hosts: LintedHosts): read
 }
 
 function listClashes(host: HostLayers): readonly Clash[] {
+  // `variables` has the names of each setting of the plugin, and `chosenBy` is the `ansible_connection` that selects it.
   const { variables, values, chosenBy } = readConnection(host);
   const isPluginKnown = chosenBy === undefined || fixedText(chosenBy.entry.value) !== undefined;
   if (values.size < 2 || !isPluginKnown) return [];

@@ -29,7 +29,7 @@ import { isSamePath } from './places.js';
 /** A file that a task, a lookup or an import names. */
 export interface NamedFile {
   readonly name: string;
-  /** The folder that Ansible tries first. */
+  /** The folder that Ansible tries first. It is empty for an imported playbook. */
   readonly subfolder: 'tasks' | 'vars' | 'templates' | 'files' | '';
   /** The value that has the name. */
   readonly span: Span;
@@ -64,7 +64,10 @@ export function spanOfName(span: Span, name: string): Span {
   return index < 0 ? span : { source: span.source, start, end: start + name.length };
 }
 
-/** Makes the hint on a missing file or role needless if `lint/misspelled-path` is printed for it. */
+/**
+ * Makes the hint on a missing file or role needless if `lint/misspelled-path` is printed for it. Findings are matched by
+ * code and place, so the message is empty.
+ */
 export function yieldToSlip(span: Span, name: string): Pick<Explainable, 'yieldsTo'> {
   return { yieldsTo: [diagnostic('lint/misspelled-path', spanOfName(span, name), '')] };
 }
@@ -82,6 +85,7 @@ export function listCandidates(
   otherFolders: readonly string[] = [],
 ): readonly string[] {
   const folder = dirname(span.source.path);
+  // `home` is the folder above `tasks/`, `vars/` and the like: a role, or the folder of a playbook.
   const { kind, home = folder } = classifyPath(project, span.source.path);
   const first = kind === 'tasks' || kind === 'handlers' ? home : folder;
   return [first, folder, ...otherFolders].flatMap((base) => [
@@ -113,10 +117,13 @@ export function isMissing(use: VarsUse, named: NamedFile): boolean {
   const exists = (path: string): boolean => project.files.system.kindOf(path) !== undefined;
   if (uncheckableName.test(name) || listCandidates(project, named).some(exists)) return false;
   if (classifyPath(project, source.path).isTest || isThirdParty(project, source.path)) return false;
+  // The task's own `dest` often has the same name as its `src`, but does not create that file.
   const isOfOtherTask = (line: Span): boolean =>
     line.source.path !== source.path || line.end < start || line.start > end;
   const candidates = listCandidates(project, named, listFolders(project));
   const misplaced = listMisplaced(project, named);
+  // The file counts as present if it or a sample of it is in a searched folder, if a path elsewhere ends in its name, if
+  // the name leads into a missing role, if this checkout may lack it on purpose, or if another task may write it.
   const mayBePresent =
     candidates.some((path) => endings.some((ending) => exists(path + ending))) ||
     listNamesakes(project, name).some(
@@ -139,6 +146,7 @@ function isOfUnrelatedRole(project: Project, path: string, file: string): boolea
   const isPlaybook = project.plays.some(({ node }) => isFile(node.source.path));
   // Nothing is known to load the file, so any role may.
   if (ownRole === undefined && including.length === 0 && !isPlaybook) return false;
+  // Ansible searches the roles that have or include the file, and all roles that lead to those.
   const searched = [ownRole ?? [], including.flatMap(({ use }) => use?.role.path ?? [])]
     .flat()
     .flatMap((inner) => [...listOuterRoles(project, inner), ...listNamingRoles(project, inner)]);

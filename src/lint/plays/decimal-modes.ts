@@ -50,6 +50,7 @@ export function findDecimalModes(
     const values = (listDefinitions(name, value.source.path) ?? []).flatMap(
       (definition) => definition.value ?? [],
     );
+    // A name without written values is taken for the item of a loop.
     return values.length === 0 || values.includes(origin);
   };
   // An origin is a written value that the argument may get, directly or through variables.

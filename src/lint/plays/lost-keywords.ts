@@ -36,6 +36,7 @@ export function findLostKeywords(
 }
 
 function findFirstLost(project: Project, hosts: LintedHosts, variable: string): Foldable | [] {
+  // A view has the hosts as the plays in one folder see them. They are grouped by the value of the variable.
   const groupByValue = oncePerObject((view: FolderView) => {
     const settings = view.listHosts().flatMap((host) => {
       const entry = listTemplated(hosts).findWinner(host, variable);

@@ -53,6 +53,7 @@ const namesFile = (text: string): boolean => /src["']? *[:=]|include|import_task
 export function findMissingFiles(files: LintedFiles): readonly RuleFinding[] {
   const { use } = files;
   const { project } = use;
+  // A gap is something that a play needs and that could not be read. The `subfolder` of a playbook is empty.
   const playbooks = project.gaps
     .filter(({ kind, name }) => kind === 'missing-playbook' && /\.ya?ml$/.test(name))
     .map(({ name, span }): NamedFile => ({ name, subfolder: '', span, owner: span }));
@@ -69,6 +70,7 @@ function isNeeded(use: LintedFiles['use'], { subfolder, owner }: NamedFile): boo
   if (subfolder === '') return !mayBeNeverLoaded(use, owner.source.path);
   // Ansible loads an import with its playbook, whatever its conditions are.
   const isImport = ({ task }: Step): boolean => task !== undefined && importsTasks(task);
+  // A step is the task as a play comes to it. A play with a `service` is made up, for a service or for an unused role.
   const needsFile = (step: Step): boolean =>
     step.play.service === undefined &&
     isLoaded(step) &&
@@ -93,7 +95,7 @@ function findNamedFile(task: Task): NamedFile | readonly NamedFile[] {
 }
 
 /** Keeps the names in each folder, because `nearestName` builds its index once for each list that it gets. */
-const neighbours = oncePerObject(
+const namesByFolder = oncePerObject(
   (_files: Project['files']) => new Map<string, readonly string[]>(),
 );
 
@@ -104,7 +106,7 @@ function report(project: Project, named: NamedFile): RuleFinding {
   const misplaced = reportMisplaced(project, named, place);
   if (misplaced !== undefined) return misplaced;
   const folder = dirname(listCandidates(project, named)[0] ?? '');
-  const beside = memo(neighbours(files), `${folder}\n${dirname(name)}`, () =>
+  const beside = memo(namesByFolder(files), `${folder}\n${dirname(name)}`, () =>
     files.listNames(folder).map((entry) => join(dirname(name), entry)),
   );
   const finding = diagnostic(

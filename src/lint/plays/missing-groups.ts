@@ -21,6 +21,8 @@ export function findMissingGroups(files: LintedFiles, hosts: LintedHosts): reado
   const reads = readsOf(files, 'groups')
     .flatMap(({ keys }) => keys.slice(0, 1))
     .filter(({ guard }) => !expectsUnset(guard));
+  // Given the place of a read and its group, the search evaluates the plays, and finds a task and a host on which it
+  // fails.
   const openSearch = once(() =>
     openFailingReads(openCatalog(playsOf(project, hosts), {}), files.sources),
   );

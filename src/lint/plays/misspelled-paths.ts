@@ -37,7 +37,8 @@ export function findMisspelledPaths(
 
 /** Reports each misspelled role at the first use of its name, where the hint on a missing role would be. */
 function findMisspelledRoles(project: Project): readonly RuleFinding[] {
-  // A gap is a role or file that could not be read. This list has only the first gap for each name.
+  // A gap is a role or file that could not be read. The set has only the first gap for each name, and a gap is deleted
+  // when it is checked, so each role is checked once.
   const unchecked = new Set(listGaps(project).filter(({ kind }) => kind === 'missing-role'));
   return project.plays.flatMap((play) =>
     contentsOf(project, play).gaps.flatMap((gap) => {
@@ -63,6 +64,7 @@ function findMeantRole(project: Project, play: Play, gap: Gap): string | undefin
   const bases = installed
     ? [join(installed, 'roles')]
     : [...listRoleFolders(files.system, folder), ...(caller ? [dirname(caller)] : []), folder.path];
+  // The folders of roles are searched for a name that is one slip away.
   const near = findNearPath(files, bases, installed ? shortName : gap.name, (candidate) =>
     hasRoleFiles(files.system, candidate),
   );

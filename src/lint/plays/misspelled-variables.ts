@@ -46,29 +46,34 @@ export function findMisspelled(
   const twins = findTwins(new Set(all.map(({ name }) => name)), words);
   const findTwinRead = oncePerKey((twin) => findRead(files, twin));
   const isUnread = unreadTester(files);
-  const reachesMissing = missingReaderTester(project, hosts);
+  const meetsMissingRole = missingReaderTester(project, hosts);
   const hasKnownWords = wordTester(project);
   const check = (variable: Variable, twin: string): UnreadFinding | [] => {
     const { name, layer, entry } = variable;
+    // Both names are meant if one is the private form of the other, or if the value reads the twin.
     const isPrivate = twin === `_${name}` || name === `_${twin}`;
     if (isPrivate || listNeeded(entry.value).some((need) => need.name === twin)) return [];
     const span = findTwinRead(twin);
     if (span === undefined) return [];
-    const pair = { unread: name, meant: twin, mayBeRead: reachesMissing(variable) };
+    const pair = { unread: name, meant: twin, mayBeRead: meetsMissingRole(variable) };
     const isNamedAfterMissing = isOfMissingRole(project, name);
+    // A missing role is no excuse if an installed role reads the twin and nothing sets it, unless the variable is named
+    // after the missing role.
     const missingRoleMayRead =
       pair.mayBeRead && (isNamedAfterMissing || openUnsetReads(files).find(twin) === undefined);
-    // A role that is missing may read any name, but hardly one with a word that the project has nowhere else.
+    // The name is plausible as one that the missing role reads, unless it has a word that the project has nowhere else.
     const isPlausible = missingRoleMayRead && hasKnownWords(name, twin);
     if (isPlausible && isNamedAfterMissing) return [];
     // Whoever sets both names in one place has not confused them.
     const mayBeMeant = isPlausible || findEntry(layer.vars, twin) !== undefined;
+    // A name that may be meant gets a hint in the inventory, and nothing in a play or role.
     if (mayBeMeant && !isOfInventory(layer)) return [];
+    // Even an implausible name leaves a doubt, unless it stands among the variables of a role.
     const isDoubtful = isPlausible || (missingRoleMayRead && !layer.kind.startsWith('role_'));
     const message = `nothing reads \`${name}\`${isDoubtful ? ', unless a role that is not installed does' : ''}`;
     const finding = reportUnread(entry, message, twin, span);
     if (mayBeMeant || isDoubtful) return { diagnostic: asHint(finding), pair };
-    // A value that needs the twin has a finding of its own, which names this variable.
+    // If a value needs the twin, `lint/undefined-variable` at that read names this variable too, and replaces this finding.
     return {
       diagnostic: finding,
       pair,

@@ -2,6 +2,9 @@
  * Joins the findings on a pair of names: one that nothing reads, and the similar one that is read. If three files set
  * `max_clients` and one template reads `max_client`, the read is more likely to be the mistake. So the one finding for
  * the pair stands at the name that fewer places have.
+ *
+ * `never-set.ts` may report the same mistake at the read, and only one of the two findings should be printed. A finding
+ * is dropped if one in its `yieldsTo` or `explainedBy` is printed, and is as severe.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -57,7 +60,7 @@ function yieldToRead(files: LintedFiles, { unread, meant }: Pair, finding: Folda
 
 /** Makes the findings at several places that set the name print as one. */
 function fold({ unread, meant }: Pair, atSetters: Findings): readonly Foldable[] {
-  // The finding that remains shows the lines of the others.
+  // The finding that remains shows the lines of the others, so it must hide their secrets too.
   const secrets = atSetters.flatMap((finding) => finding.diagnostic.secrets ?? []);
   return atSetters.map((finding) => ({
     ...finding,

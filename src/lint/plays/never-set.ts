@@ -54,6 +54,7 @@ export const listNeverSet = oncePerObject(
     ),
 );
 
+/** A `Suspect` is a name that no file has as a key. It has `similar` names that are set, or is read like a result. */
 function check(files: LintedFiles, { name, similar, isResult }: Suspect): NeverSet | undefined {
   const {
     use: { project },
@@ -62,7 +63,8 @@ function check(files: LintedFiles, { name, similar, isResult }: Suspect): NeverS
   const { reads, misplaced } = findOnlyReads(files, name) ?? { reads: [] };
   const hasDefaults = reads.some(hasDefault);
   // A `default` at only some of the reads shows that the author knows when the name is set.
-  if (reads.length === 0 || hasDefaults !== reads.every(hasDefault)) return undefined;
+  const isPartlyDefaulted = hasDefaults !== reads.every(hasDefault);
+  if (reads.length === 0 || isPartlyDefaulted) return undefined;
   const spans = reads.map(({ span }) => span);
   const listSetters = (candidate: string): readonly Definition[] =>
     definitionsOf(files, candidate).filter((definition) =>
@@ -70,27 +72,33 @@ function check(files: LintedFiles, { name, similar, isResult }: Suspect): NeverS
     );
   const meant = similar.find((candidate) => listSetters(candidate).length > 0);
   const setters = meant === undefined ? [] : listSetters(meant);
+  // A plain variable needs a similar name. If that is set from this one, as in `email: "{{ mail }}"`, both are meant.
   if (!isResult && (meant === undefined || setters.some((setter) => passesOn(setter, name))))
     return undefined;
   const read = spans.find(({ source }) => listCheckedPlays(project, source).length > 0);
   if (read === undefined) return undefined;
   const places = setters.map(({ key, span }) => key ?? span);
+  // Which of the two names is misspelled: the one that is `read`, the one that is `set`, or `either`.
   const slip =
     meant === undefined || isResult ? 'read' : findRarerSlip({ project, sources }, name, meant);
   const message = `nothing ${isResult ? 'registers' : 'sets'} \`${name}\``;
   const advice = advise(name, { meant, set: places[0], misplaced, slip });
   const finding = diagnostic('lint/never-set', read, message, advice);
   const isFullyRead = (play: Play): boolean => contentsOf(project, play).gaps.length === 0;
+  // A result is certainly missing if there is a likely cause, or if its plays have no unread role or file (a gap) that
+  // may register it. A variable is certainly misspelled if the similar name is one edit away.
   const isCertain = isResult
     ? (meant ?? misplaced) !== undefined ||
       listCheckedPlays(project, read.source).every(isFullyRead)
     : areTwins(name, meant ?? '');
-  // `unread-variables.ts` may report the same mistake from its other end.
+  // `unread-variables.ts` may report the same mistake where the similar name is set. This makes a stand-in for that
+  // finding, which is matched by code and place.
   const asUnread = (span: Span): Diagnostic => diagnostic('lint/unread-variable', span, '');
   const suggested = slip === 'set' ? undefined : meant;
   if (isCertain && !hasDefaults)
     return { diagnostic: finding, meant: suggested, explainedBy: places.map(asUnread) };
-  // Where several places set the other name, `name-pairs.ts` chooses one of the two findings.
+  // The hint gives way to a finding of that rule at any of these places. If more places set the other name than read
+  // this one, only a finding at the read counts, which is where `name-pairs.ts` then puts it.
   const rivals = places.length > reads.length ? [read] : [read, ...places];
   return { diagnostic: asHint(finding), meant: suggested, yieldsTo: rivals.map(asUnread) };
 }
@@ -129,11 +137,13 @@ function findOnlyReads(
   const mentions = listMentions(project, name);
   if (mentions.some(isInProse)) return undefined;
   const reads = readsOf(files, name).filter(({ through }) => through === 'name');
-  const isExpected = (read: NameRead): boolean =>
+  // A test such as `is defined` shows that the name may be unset on purpose. `check` deals with `default`.
+  const expectsNoValue = (read: NameRead): boolean =>
     expectsUnset(read.guard) && !hasDefault(read) && !isAssumedByAssertion(project, read);
-  if (reads.some(isExpected)) return undefined;
+  if (reads.some(expectsNoValue)) return undefined;
   const misplaced = mentions.filter((span) => /\bregister(?:: +|=)["']?$/.test(textBefore(span)));
   const identify = (span: Span): string => keyOfRealSpan(project, span);
+  // Any mention besides the reads and the misplaced `register` may set the name in a way that is not understood.
   const explained = new Set([...reads.map(({ span }) => span), ...misplaced].map(identify));
   const isMeant =
     mentions.some((span) => !explained.has(identify(span))) ||

@@ -38,6 +38,7 @@ export function findOverriddenByPlay(
   project: Project,
 ): readonly Foldable[] {
   const { use, sources } = files;
+  // The maps of plays and roles that rank above the inventory. Only the names in them can be lost.
   const maps = new Set(listPossibleVars(project).above.map(({ vars }) => vars));
   const names = new Set([...maps].flatMap(({ entries }) => entries).map(({ key }) => key));
   // Values for all hosts are left out, since a play may well mean to replace them.
@@ -76,6 +77,7 @@ function doubtFinder(
 ): (variable: Variable, loss: Loss) => string | undefined {
   if (linted.inventory.unreadSources.length === 0) return () => undefined;
   const doubts = openDoubts(files, linted);
+  // An unread source that may add hosts to a group in the `hosts` of a play. For a wildcard or the like, any source may.
   const findDoubtOfPlay = oncePerObject(({ node }: Play) =>
     stringsAt(node, 'hosts')
       .flatMap((pattern) => pattern.split(/[\s,:&!]+/))
@@ -85,6 +87,7 @@ function doubtFinder(
       )
       .find(Boolean),
   );
+  // The same for the first such play that reads the variable.
   const findDoubtOfReader = oncePerKey((name) => {
     const reader = project.plays.find(
       (play) =>
@@ -93,6 +96,7 @@ function doubtFinder(
     );
     return reader && findDoubtOfPlay(reader);
   });
+  // A layer without a `name` has the variables of one host, and any other those of a group.
   return ({ name, layer }, { hosts: [host = ''] }) =>
     doubts.ofMembers(layer.name === undefined ? 'host_vars' : 'group_vars', layer.name ?? host) ??
     findDoubtOfReader(name);

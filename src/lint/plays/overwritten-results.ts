@@ -49,6 +49,7 @@ function checkTaskList(tasks: readonly Task[]): readonly Foldable[] {
   );
   // Only a name that several tasks with a condition register can be lost.
   const byName = groupedBy(conditional, ({ node }) => textOf(nodeAt(node, 'register')));
+  // The latest result under each name, until a task reads it.
   const unread = new Map<string, Registration>();
   // The position of the last task that leads to another file. That file may read any earlier result.
   let mayBeReadUpTo = -1;
@@ -56,6 +57,8 @@ function checkTaskList(tasks: readonly Task[]): readonly Foldable[] {
     const name = nodeAt(task.node, 'register');
     const key = textOf(name) ?? '';
     const earlier = unread.get(key);
+    // The earlier result is lost if nothing may have read it, and each of the two tasks may run while the other is
+    // skipped.
     const isLost = earlier && earlier.index >= mayBeReadUpTo && areAlternatives(earlier.task, task);
     if (name !== undefined && (byName.get(key)?.length ?? 0) > 1)
       unread.set(key, { task, index, name, lost: isLost ? earlier.name : undefined });

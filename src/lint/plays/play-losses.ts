@@ -44,16 +44,18 @@ export function findLosses(
   const findRead = readFinder(project);
   const groupByValue = valueGrouper(byName);
   const confirmerIn = lossConfirmer(project, linted);
-  // Only the names of `variables` are listed.
+  // The names that a map sets, as far as they are among those of `variables`.
   const listNames = oncePerObject(({ entries }: MapNode) => {
     const names = entries.map(({ key }) => nameInAnsible(key));
     return new Set(names.filter((name) => byName.has(name)));
   });
+  // The names among those of `variables` that the inventory sets for any of the hosts.
   const listSetByInventory = oncePerObject((hosts: readonly HostLayers[]) => {
     const maps = new Set(hosts.flatMap(({ layers }) => layers.map(({ vars }) => vars)));
     return [...new Set([...maps].flatMap((vars) => [...listNames(vars)]))];
   });
   const losses = new Map<Variable, Loss>();
+  // `above` are the maps with which the scope overrides the inventory. `certain` are the hosts that its play certainly has.
   for (const { scope, above, certain } of listViews()) {
     // A name is contested if both the inventory and the scope set it.
     const contested = listSetByInventory(certain).filter((name) =>
@@ -66,17 +68,18 @@ export function findLosses(
         // Only the first play that loses a value is reported.
         if ((losses.get(variable)?.play ?? play) !== play) continue;
         const read = findRead(scope, name);
+        // The rival is the value of the play or role that certainly replaces this one.
         const rival = read && findRival(above, variable, combines);
         if (read === undefined || rival === undefined) continue;
         const losing = confirmLoss(variable, hosts);
-        const start = (): Loss => ({
+        const createLoss = (): Loss => ({
           ...rival,
           play,
           read,
           hosts: new Set(),
           isUsedByAPlay: false,
         });
-        for (const host of losing) memo(losses, variable, start).hosts.add(host);
+        for (const host of losing) memo(losses, variable, createLoss).hosts.add(host);
       }
   }
   // A second pass looks for a scope that does see a lost value.
@@ -85,6 +88,7 @@ export function findLosses(
     for (const name of listSetByInventory(hosts).filter((candidate) => lostNames.has(candidate)))
       for (const variable of groupByValue(hosts)(name).keys()) {
         const loss = losses.get(variable);
+        // Only a value that is lost, and that no scope has been found to see yet, is of interest.
         if (loss?.isUsedByAPlay !== false || findRead(scope, name) === undefined) continue;
         loss.isUsedByAPlay = findRival(above, variable, combines) === undefined;
       }
@@ -107,6 +111,8 @@ function lossConfirmer(
     const asker = once(() => askWinnersInPlay(playsOf(project, linted), play, contested));
     return ({ entry }, candidates) => {
       const hosts = candidates.flatMap(({ name }) => byName().get(name) ?? []);
+      // Each answer has some hosts, the `places` where they read the variable, and the values that win there. The value
+      // is lost if a place is in this scope, and the value is not among the winners.
       const lost = asker()(entry.key, hosts).filter(
         ({ places, winners }) =>
           places.some(({ role }) => role?.path === use?.role.path) &&

@@ -45,7 +45,8 @@ export function missingReaderTester(
   hosts: LintedHosts | undefined,
 ): (variable: Pick<Variable, 'layer'>) => boolean {
   const isAnyMissing = (): boolean => listMissing(project).length > 0;
-  // If the hosts of a variable are not all known, any missing role of the project counts.
+  // If the hosts of a variable are not all known, any missing role of the project counts. `any host` is a made-up name,
+  // so only an unread source that may add arbitrary hosts can provide it.
   if (hosts === undefined || hosts.findUnread('host_vars', 'any host') !== undefined)
     return isAnyMissing;
   const isOnIncompleteHost = oncePerObject((vars: MapNode) =>

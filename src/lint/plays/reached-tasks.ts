@@ -17,7 +17,7 @@ import type { Node } from '../../formats/yaml/node.js';
 /** Whether a play may come to the task at a place in a way that passes the test. */
 export function hasStep(project: Project, task: Span, test: (step: Step) => boolean): boolean {
   const path = project.files.system.realPath(task.source.path);
-  // Through a link, a play has other nodes for the same file.
+  // Tasks are compared by their offset, since a play that reaches the file through a link has other nodes for it.
   return listLoadingPlays(project, path).some((play) =>
     [...indexPossibleSteps(project, play, path)].some(
       ([{ start }, steps]) => start === task.start && steps.some(test),

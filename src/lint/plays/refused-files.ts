@@ -53,6 +53,7 @@ function holdsForAllCores({ cores = allCores }: Refusal): boolean {
 function isLoaded(use: LintedFiles['use'], file: string): boolean {
   const { files, playbooks, gaps } = use.project;
   const path = files.system.realPath(file);
+  // `gaps` has the playbooks that could not be read.
   const ofPlaybooks = [
     ...playbooks.flatMap(({ paths }) => paths),
     ...gaps.map(({ span }) => span.source.path),

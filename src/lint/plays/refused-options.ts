@@ -41,17 +41,21 @@ export function findRefusedOptions(
   const plays = new Set(specs.flatMap((path) => listLoadingPlays(project, path)));
   if (plays.size === 0 || hosts.unread !== undefined) return [];
   const { planned, callsOf } = openCatalog(playsOf(project, hosts), {});
-  // The catalog evaluates each task for each host. A call that would fail has a fault, here the check of a role's arguments.
+  // The catalog evaluates each step of a play for each host, which gives its calls. A call that would fail has a fault.
+  // Only the steps that start a role with a specification are evaluated (`findSpec`), so each fault is about its
+  // arguments.
   const faults = planned
     .filter(({ play }) => plays.has(play))
     .flatMap((plannedPlay) => {
       const run = plannedPlay.run();
+      // `otherHost` stands for the hosts that the inventory lacks, whose variables are unknown.
       const members = [...run.listHosts()].filter((host) => host !== otherHost);
       const steps = members.length === 0 ? [] : listSteps(run.steps, () => true).filter(findSpec);
       return steps
         .flatMap((step) => [...new Set(members.flatMap((host) => callsOf(step)(host)))])
         .flatMap((call) => (call.kind === 'call' ? (call.fault ?? []) : []));
     });
+  // A fault with `missingNames` comes from an undefined variable.
   const refused = faults.filter(({ missingNames }) => missingNames.length === 0);
   return Array.from(groupedBy(refused, ({ span }) => keyOfSpan(span)).values(), (atPlace) => {
     const [fault] = atPlace;

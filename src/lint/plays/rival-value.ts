@@ -32,6 +32,8 @@ export function findRival(
   { name, layer, entry }: Variable,
   combines: NonNullable<Layer['combines']>,
 ): Rival | undefined {
+  // The value of the inventory becomes a layer of its own, below the maps that certainly set the name. `combines` is the
+  // `hash_behaviour`: under `merge`, that value may be among the winners too.
   const vars = { ...layer.vars, entries: [{ ...entry, key: name }] };
   const ofInventory: Layer = { ...layer, vars, combines };
   const setters = above.flatMap((source) => {
@@ -44,7 +46,7 @@ export function findRival(
   const top = setters[index];
   const rule = top && winningKinds[top.kind];
   if (top === undefined || rule === undefined || winners.includes(ofInventory)) return undefined;
-  // A conditional map above the winner may apply too.
+  // Nothing is lost if the winner, or a conditional map above it, reads the variable or may have the same value.
   const keepsValue = ({ written: { value } }: typeof top): boolean =>
     textAt(value).split(/\W+/).includes(name) || mayBeEqual(value, entry.value);
   return setters.slice(index).some(keepsValue) ? undefined : { winner: top.written, rule };

@@ -31,6 +31,7 @@ export function scopeViewer(project: Project, linted: LintedHosts): () => Genera
     const findPlanned = ({ name }: HostLayers) =>
       plays.listPlanned(play).find((planned) => appliesTo(planned, name) !== 'no');
     return [...groupedBy(all, findPlanned)].flatMap(([planned, reached]) => {
+      // Hosts are alike if the play starts with the same maps of variables for them. They then share one cached object.
       const alike = groupedBy(reached, ({ name }) => listWrittenLayers(openingOf(planned), name));
       return [...alike.values()].map((hosts) => ({
         scopes: listScopes(planned),

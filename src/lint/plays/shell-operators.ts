@@ -44,12 +44,13 @@ export function findShellOperator(command: string): OffsetRange | undefined {
   // A program such as `{{ ssh_command }}` may include the host, and then hands the rest to a remote shell.
   if (isTemplated(words[0] ?? '') && /ssh(?![\w-]*(?:key|dir|path))/.test(words[0] ?? ''))
     return undefined;
+  // The operators that the programs so far take themselves.
   const taken = new Set<RegExp>();
   for (const [index, { start }] of ranges.entries()) {
     const word = words[index] ?? '';
     const previous = words[index - 1] ?? '';
-    // The program is looked for two words back, since none takes an operator directly after its name. In
-    // `systemctl restart ssh && …`, `ssh` is an argument.
+    // A program counts only from the second word after its name, since none takes an operator directly. So the `&&` in
+    // `systemctl restart ssh && …` is still reported.
     const name = posix.basename(words[index - 2] ?? '');
     const pattern =
       takenAfterWord.get(name) ?? (index === 2 ? takenByProgram.get(name) : undefined);

@@ -38,6 +38,7 @@ export function listSuspects({ use: { project }, sources }: LintedFiles): readon
   const results = new Set<string>();
   for (const statements of listStatements(project))
     walkExpressions(statements, (node) => {
+      // In `probe.rc`, the steps are the variable `probe` and the key `rc`. A read through `hostvars` does not count.
       const { through, steps: [first, key] = [] } =
         readAccess(node.type === 'test' ? node.value : node) ?? {};
       if (through !== 'name' || first?.word === undefined || setNames.has(first.word)) return;
@@ -62,6 +63,7 @@ function listSimilar(
   near: readonly NearName[],
   isResult: boolean,
 ): readonly string[] {
+  // A forgotten word is likely only in a result, or in a name of several words that is not that of a secret.
   const mayLackWord = isResult || (name.includes('_') && classifySpelledName(name) === undefined);
   const longer = near.filter(
     ({ difference }) => difference === 'last word' || difference === 'added word',

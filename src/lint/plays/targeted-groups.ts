@@ -68,6 +68,7 @@ export function findPossibleTargets(use: VarsUse): ProjectRules['findTarget'] {
     const span = findNamed(group);
     if (span !== undefined) return { span, isCertain: true };
     const read = listReads(resolution).find(({ pattern }) => fitsPattern(pattern, group));
+    // A pattern lists the fixed parts of a name, so one with a single part has nothing computed.
     if (read !== undefined) return { span: read.span, isCertain: read.pattern.length === 1 };
     const [path] = listFolders(resolution).flatMap((folder) => folder.findFiles(group));
     return path === undefined

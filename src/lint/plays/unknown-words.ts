@@ -51,6 +51,8 @@ function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly
   if (secondModule !== undefined || call.module === 'include' || !/^[\w.]+$/.test(call.module))
     return [];
   const entries = listArguments(task, call);
+  // The vocabulary has the modules, arguments and choices of the installed Ansible, and gives the words that it lacks. A
+  // word is spared if a `when` on the version keeps the task from the versions that lack it.
   const words = checkCall(vocabulary, {
     module: call.writtenModule,
     args: { keys: [...entries.keys()], listValues: (key) => listLiterals(entries.get(key)?.value) },

@@ -36,6 +36,8 @@ export function findUnlistedHosts(
     definitionsOf(files, name).some(({ kind }) => !/^(?:inventory|role_defaults)$/.test(kind)) ||
     isPassed(project, name);
   const findings = new Map<string, Foldable>();
+  // Each unlisted host has a `label` for the message, and the `tag` into whose group `add_host` puts it. A difference is
+  // a variable that it gets with another value than a listed host would, or not at all.
   for (const { label, tag, plays } of listUnlisted(project, inventory, resolved))
     for (const difference of listDifferences(inventory, resolved, tag)) {
       const { name } = difference;

@@ -2,6 +2,8 @@
  * Lists the project's own files of tasks, handlers and variables that are not valid YAML. A file counts if a play loads
  * it, or if it lies where Ansible looks for such files. In the second case, tests, samples, skeletons for new roles and
  * the files that a task copies or renders are spared. Broken playbooks are left to `unread-parts.ts`.
+ *
+ * A *scope* is one use of a role, or the tasks of a play outside its roles.
  */
 import { basename, dirname, extname, join, normalize, resolve } from 'node:path';
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
@@ -32,8 +34,8 @@ export const listUnloadableFiles = oncePerObject((use: VarsUse): ReadonlyMap<str
   const loaded = new Set(listLoadedPaths(project));
   const playbooks = new Set([...listInvalidPlaybooks(project)].map(realPath));
   const faults = new Map<string, YamlFault>();
-  const placed = listProjectFiles(project).filter((path) => liesWhereLoaded(project, path));
-  for (const path of new Set([...loaded, ...placed])) {
+  const inKnownFolders = listProjectFiles(project).filter((path) => liesWhereLoaded(project, path));
+  for (const path of new Set([...loaded, ...inKnownFolders])) {
     const fault = files.admits(path) ? findYamlFault(files.all, path) : undefined;
     if (fault === undefined || isThirdParty(project, path) || playbooks.has(realPath(path)))
       continue;
@@ -43,15 +45,17 @@ export const listUnloadableFiles = oncePerObject((use: VarsUse): ReadonlyMap<str
 });
 
 /**
- * Whether a play loads the file at a real path. One that only fits a name with a template counts unless it looks like
- * a test, a sample or a skeleton.
+ * Whether a play loads the file at a real path: as a variables file, as a part of a role, or as a file of tasks. If the
+ * play names it with a template, such as `{{ os }}.yml`, the file counts only if it lies where Ansible looks, and is not
+ * like a test, a sample or a skeleton.
  */
 export function isLoadedByPlay(use: VarsUse, path: string): boolean {
   const { project } = use;
   const isThisFile = (other: string): boolean => project.files.system.realPath(other) === path;
   const isMeant = (isTemplated: boolean): boolean =>
     !isTemplated || (liesWhereLoaded(project, path) && !mayBeNeverLoaded(use, path));
-  // Ansible loads an import with its playbook, and an include only when the task runs.
+  // Ansible loads an import with its playbook. It loads an include only when the task runs, so an include counts only if
+  // a play comes to it and stops on its failure.
   const loads = (task: Task): boolean =>
     importsTasks(task) ? hasStep(project, task.node, isLoaded) : failsPlay(project, task.node);
   return (
@@ -59,6 +63,7 @@ export function isLoadedByPlay(use: VarsUse, path: string): boolean {
       ({ paths, isTemplated }) => paths.some(isThisFile) && isMeant(isTemplated),
     ) ||
     listDistinctScopes(project).some(
+      // A guessed role is not on Ansible's search path.
       (scope) => !isGuessed(scope) && listRoleFiles(project, scope).some(isThisFile),
     ) ||
     (indexIncludes(project).get(path) ?? []).some(

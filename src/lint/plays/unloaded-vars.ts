@@ -35,9 +35,11 @@ export function findUnloadedVars(
 ): readonly Foldable[] {
   const { project } = use;
   const { system, all } = project.files;
+  // These settings do not depend on the folder of a playbook, so none is given.
   const { inventoryFolders, varsRoot, readsVarsFiles } = inventory.readSettings(undefined);
   const playFolders = [...listPlaybookFolders(project)];
   const isSearchCut = project.gaps.some(({ kind }) => kind === 'limit');
+  // The rule needs all plays, and Ansible's default way of finding these folders (`playbook_vars_root = top`).
   if (playFolders.length === 0 || isSearchCut || varsRoot !== 'top' || !readsVarsFiles) return [];
   const config = all.config();
   // The folders whose `group_vars` and `host_vars` some run of Ansible loads.

@@ -42,7 +42,9 @@ const listOwners = oncePerObject(({ inventory }: LintedHosts): Owners => ({
 /** The names that the inventory lacks, and the findings for those that have a twin. Several rules share them. */
 const analyseNames = oncePerRun((files: LintedFiles, hosts: LintedHosts) => {
   const unmatched = listUnmatched(files, hosts);
-  // Usually, a play that names a group shows that the group may exist. That must not excuse the names in question.
+  // `VarsUse` looks for reasons why a variables file may be needed, and usually accepts a play that names its group. For
+  // an unmatched name that play may have the mistake, so only a tool such as Vagrant, or a task that creates the name in
+  // time for the plays, counts as a reason.
   const use: VarsUse = {
     ...files.use,
     findExpectation: (name) =>
@@ -80,9 +82,10 @@ export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): read
   const { unmatched, use, misspelled } = analyseNames(files, hosts);
   const isTyped = hosts.inventory.format === 'typed';
   const owners = { ...listOwners(hosts), findUnread: hosts.findUnread, isTyped };
-  const unused = findUnusedVarsFiles(use, files.folders, owners);
-  const byOwner = groupedBy(unused, ({ owner }) => owner);
-  const ofFiles = unused.map(({ owner = '', ...finding }): Foldable => {
+  // The `owner` of such a finding is the group or host after which the file is named.
+  const unusedFiles = findUnusedVarsFiles(use, files.folders, owners);
+  const byOwner = groupedBy(unusedFiles, ({ owner }) => owner);
+  const fileFindings = unusedFiles.map(({ owner = '', ...finding }): Foldable => {
     const targets = unmatched.get(owner);
     const slip = misspelled.get(owner);
     if (targets === undefined) return { diagnostic: finding };
@@ -103,14 +106,14 @@ export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): read
     findPatternRanges(files, hosts).map((range) => range.diagnostic),
     ({ span }) => keyOfSpan(span),
   );
-  const ofNames = [...misspelled].map(([name, finding]) => ({
+  const nameFindings = [...misspelled].map(([name, finding]) => ({
     diagnostic: finding,
     explainedBy: [...(byOwner.get(name) ?? []), ...(ranges.get(keyOfSpan(finding.span)) ?? [])],
   }));
-  return [...ofNames, ...ofFiles];
+  return [...nameFindings, ...fileFindings];
 }
 
-/** The plays whose `hosts` have a name. Undefined if anything else names it too. */
+/** The plays whose `hosts` have a name. Undefined if another place, such as `groups.web`, has the name too. */
 function listPlays(targets: readonly NamedTarget[] | undefined): readonly Play[] | undefined {
   const plays = targets?.flatMap(({ play }) => play ?? []);
   return plays?.length === targets?.length ? plays : undefined;
@@ -160,12 +163,14 @@ function findMisspelled(
     );
     if (candidates.length === 0) continue;
     const supply = findSupply(files.use, hosts, name, kinds);
-    // A twin that nothing uses is the strongest sign, so only an unread source then leaves a doubt.
-    const unused = candidates.find((twin) => !isInUse(twin));
+    // A twin that nothing uses is the strongest sign of a mistake. With such a twin, the name is reported even if it may
+    // be meant, and only an unread source can lower the finding to a hint.
+    const unusedTwin = candidates.find((twin) => !isInUse(twin));
     const mayBeMeant = supply.isElsewhere || name.length < minLength;
-    const twin = unused ?? (mayBeMeant ? undefined : candidates[0]);
+    const twin = unusedTwin ?? (mayBeMeant ? undefined : candidates[0]);
     if (twin === undefined || supply.isCreated) continue;
-    const doubt = supply.unread ?? (unused === undefined ? supply.doubt : undefined);
+    const doubt = supply.unread ?? (unusedTwin === undefined ? supply.doubt : undefined);
+    // In a typed inventory, the play may have used the name of a tag, whose group is spelled differently.
     const isRenamed = hosts.inventory.loaded?.inventory.tags.has(name) === true;
     const help = isRenamed ? `the tag \`${name}\` becomes the group \`${twin}\`` : didYouMean(twin);
     findings.set(name, report(targets, help, doubt));

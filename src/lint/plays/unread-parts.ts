@@ -44,12 +44,14 @@ export function findUnreadPlayFiles({ use }: LintedFiles): readonly RuleFinding[
 function reportGuesses(project: Project): readonly RuleFinding[] {
   const hints = new Map<string, RuleFinding>();
   const uses = listRoleUses(project);
+  // These hints name the guesses, so the general notices about them are withdrawn.
   dismissGuesses(
     project.files.system,
     uses.map(({ role }) => role),
   );
   for (const { role, node } of uses) {
     const { name, path, needs } = role;
+    // `needs` is set only for a guessed role. It is the entry that the search path in `ansible.cfg` lacks.
     if (needs === undefined) continue;
     const help = adviseOnSettings([needs]);
     const place = displayName(project.files.system, path);
@@ -64,6 +66,7 @@ function reportGuesses(project: Project): readonly RuleFinding[] {
   return [...hints.values()];
 }
 
+/** A gap is a playbook, role or file that a play needs, and that could not be read. */
 function reportGaps(use: LintedFiles['use']): readonly RuleFinding[] {
   const { project } = use;
   return listGaps(project).flatMap((gap) => {
@@ -95,6 +98,7 @@ function reportGaps(use: LintedFiles['use']): readonly RuleFinding[] {
     return {
       diagnostic: diagnostic('lint/not-checked', span, message, { help }),
       fold: { key: plural, name, describe, isBrief: true },
+      // A finding that calls the name of the role misspelled replaces this hint.
       ...(kind === 'missing-role' && yieldToSlip(span, name)),
     };
   });

@@ -58,27 +58,30 @@ export function findUnreadVariables(
     })),
     ({ defaults }) => findPrefix(defaults),
   );
-  const reachesMissing = missingReaderTester(project, hosts);
+  // Whether a host with the variable may run a role that is not installed.
+  const missingRoleMayRead = missingReaderTester(project, hosts);
   const mayHavePrefix = (name: string): boolean =>
     name.includes('_') && !isOfMissingRole(project, name) && !startsWithGroup(name, groupNames);
   const findRoles = ({ name }: Variable): RolesOfPrefix | undefined =>
     mayHavePrefix(name) ? byPrefix.get(firstWord(name)) : undefined;
-  // The variables that have the prefix of a role's defaults.
+  // There are three searches. The first is for the variables that have the prefix of the defaults of a role.
   const withPrefix = variables.flatMap((variable) => {
     const roles = findRoles(variable);
     if (roles === undefined || !isUnread(variable)) return [];
+    // A similar name that an installed role reads, and that nothing sets.
     const meant = openUnsetReads(files).findSimilar(variable.name);
-    const mayBeRead = meant === undefined && reachesMissing(variable);
+    const mayBeRead = meant === undefined && missingRoleMayRead(variable);
     const finding = meant
-      ? reportMeant(variable, meant, reachesMissing(variable))
+      ? reportMeant(variable, meant, missingRoleMayRead(variable))
       : report(variable, roles, mayBeRead);
     // Without an inventory, any name may start with that of a group.
     return { ...finding, diagnostic: hintIf(hosts === undefined || mayBeRead, finding.diagnostic) };
   });
+  // The second is for the other variables, if a name that is one edit away is read.
   const lacksPrefix = (variable: Variable): boolean => findRoles(variable) === undefined;
   const misspelled = findMisspelled(files, hosts, variables, lacksPrefix);
   const reported = new Set(misspelled.map((finding) => keyOfSpan(finding.diagnostic.span)));
-  // A role with few defaults has no known prefix, but its name is likely to be one.
+  // The third is for a role with too few defaults to show a prefix. The first word of its name is likely to be one.
   const roleWords = new Set(listRoles(project).installed.map(({ name }) => firstWord(name)));
   const namedAfterRole = variables.flatMap((variable) => {
     const { name, entry } = variable;
@@ -86,8 +89,9 @@ export function findUnreadVariables(
     if (!roleWords.has(word) || byPrefix.has(word) || !mayHavePrefix(name)) return [];
     if (hosts === undefined || reported.has(keyOfSpan(entry))) return [];
     const meant = isUnread(variable) && openUnsetReads(files).findSimilar(name);
-    return meant ? reportMeant(variable, meant, reachesMissing(variable)) : [];
+    return meant ? reportMeant(variable, meant, missingRoleMayRead(variable)) : [];
   });
+  // The findings about the same two names become one.
   return joinPairs(files, [...withPrefix, ...misspelled, ...namedAfterRole]);
 }
 

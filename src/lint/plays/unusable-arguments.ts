@@ -150,6 +150,7 @@ function checkOperator(subject: string, { value }: Entry, help: string): readonl
 function checkPaths(module: string, args: Arguments): readonly RuleFinding[] {
   return (neededPaths.get(module) ?? []).flatMap((names) => {
     const given = names.flatMap((name) => args.get(name) ?? []);
+    // A path is reported only if all the arguments that can stand for it are null or absent.
     const path = given.find(({ key }) => !replacingPath.has(key));
     if (path === undefined || given.some(({ value }) => value.kind !== 'null')) return [];
     const help =

@@ -31,7 +31,10 @@ export interface OverrideContext {
   readonly isTyped: boolean;
 }
 
-export function openDoubts(files: LintedFiles, { inventory, gaps }: LintedHosts): Doubts {
+export function openDoubts(
+  files: LintedFiles,
+  { inventory, gaps: unreadSources }: LintedHosts,
+): Doubts {
   const children = once(
     () => new Map(inventory.listGroups().map((group) => [group.name, group.children])),
   );
@@ -48,17 +51,17 @@ export function openDoubts(files: LintedFiles, { inventory, gaps }: LintedHosts)
       ({ key }) => key,
     ),
   );
+  const answersOf = oncePerObject((_source: UnreadSource) => new Map<string, boolean>());
   // Whether a source may add hosts to a group, or to one below it.
-  const growing = oncePerObject((_source: UnreadSource) => new Map<string, boolean>());
   const mayFill = (source: UnreadSource, group: string): boolean =>
-    memo(growing(source), group, () =>
+    memo(answersOf(source), group, () =>
       [...reachableFrom([group], (name) => children().get(name))].some((name) =>
         source.mayProvide('group_vars', name),
       ),
     );
   return {
     ofMembers: (kind, name) =>
-      gaps.find((source) =>
+      unreadSources.find((source) =>
         kind === 'group_vars' ? mayFill(source, name) : source.mayProvide(kind, name),
       )?.label,
     ofWinner({ high, low, hosts }) {
@@ -79,7 +82,7 @@ export function openDoubts(files: LintedFiles, { inventory, gaps }: LintedHosts)
         hosts.some((host) => source.mayProvide('host_vars', host)) ||
         mayChangeDepths(source) ||
         mayAddToThirdGroup(source);
-      return gaps.find((source) => source.mayChangeKnownHosts && mayRefute(source))?.label;
+      return unreadSources.find((source) => source.mayChangeKnownHosts && mayRefute(source))?.label;
     },
   };
 }

@@ -70,6 +70,7 @@ function reachFinder(
   { inventory, resolved }: LintedHosts,
 ): (place: Span, hosts: readonly string[]) => readonly string[] {
   const plays = once(() => openPlays(project, inventory, resolved));
+  // The user of a file is a play, the group or host whose variables it has, or `all` for every host.
   const reaches = (user: FileUser, host: string): boolean => {
     if (user === 'all') return true;
     if (isPlay(user)) return plays().appliesTo(user, host) !== 'no';

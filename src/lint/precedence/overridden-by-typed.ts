@@ -32,6 +32,8 @@ export function typedOverrideChecker(
   return (value) => {
     const { layer, entry, replacements } = value;
     if (!context.isTyped || !isFileLayer(layer)) return undefined;
+    // `replacements` has the higher values for each combination of layers that hosts have. Each of these lists must have
+    // a value of the typed inventory.
     const winners = replacements.flatMap(
       (list) => list.findLast((high) => isTypedLayer(high.layer)) ?? [],
     );

@@ -45,11 +45,14 @@ export function collectOverrides(
 ): Overrides {
   const overrides = new Map<string, Override>();
   const unused = new Map<string, UnusedValue>();
+  // Decides the contest between the layers that set one variable. It records each override, and enters each value that
+  // loses as a whole in `unused`. That is provisional, since the value may still win on another host.
   const decide = (layers: readonly Layer[], variable: string): Contest => {
     const contest: Contest = { overrides: [], lostWhole: [] };
     for (const lost of findLostValues(layers, variable)) {
       const high = settingOf(lost, 'winner');
       const low = settingOf(lost, 'loser');
+      // An `unattributed` layer has no written place to report, and `priorities.ts` checks the priorities.
       if (high.layer.kind === 'unattributed' || variable === 'ansible_group_priority') continue;
       const id = [identify(high), identify(low), ...lost.keys].join('\n');
       contest.overrides.push(memo(overrides, id, () => ({ ...lost, high, low, hosts: [] })));
@@ -58,6 +61,7 @@ export function collectOverrides(
       const isDefault = low.layer.kind !== 'host' && high.layer.kind === 'host_vars';
       const isStillNeeded = (): boolean =>
         isTypedLayer(low.layer) && (isDefault || isReadInside(variable));
+      // With several `keys`, only a part of a merged map is lost.
       if (lost.keys.length > 1 || isStillNeeded()) continue;
       contest.lostWhole.push(low.entry);
       const { replacements } = memo(unused, identify(low), () => ({ ...low, replacements: [] }));
@@ -66,8 +70,9 @@ export function collectOverrides(
     return contest;
   };
   const listContests = contestLister(decide);
+  // The values that some host ends up with, wholly or in part.
   const effective = new Set<string>();
-  // The entries of each layer that have lost on all hosts so far.
+  // The entries of each layer that have lost on all hosts so far. Only these need a look on the next host.
   const unproven = new Map<Layer, readonly Entry[]>();
   for (const { name, layers } of hosts) {
     const lostWhole = new Set<Entry>();

@@ -71,11 +71,13 @@ export function findOutrankedPriorities(
     hosts.listOverrides().overrides,
     ({ high, low }) => findAnsibleRule(high.layer, low.layer).rule,
   );
+  // The groups that win some value by their priority.
   const deciding = new Set(byRule.get('priority')?.map(({ high }) => high.layer.name));
   // The values that are lost by depth, grouped by the losing group, if that has the higher priority.
   const outranked = groupedBy(byRule.get('depth') ?? [], ({ high, low, winner, loser }) => {
     const deep = high.layer.rank?.group;
     const shallow = low.layer.rank?.group;
+    // The default priority is 1, so a raised one is above that, and above that of the winner.
     const isOutranked = (shallow?.priority ?? 0) > Math.max(deep?.priority ?? 1, 1);
     return isOutranked && !isSameData(winner.node, loser.node) ? shallow?.name : undefined;
   });

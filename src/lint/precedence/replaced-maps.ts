@@ -38,6 +38,7 @@ export function findReplacedMaps(
 ): readonly Foldable[] {
   const findRead = keyReadFinder(files, linted);
   const replacements = linted.listOverrides().overrides.flatMap((override): Replacement | [] => {
+    // `high` and `low` are the two variables with their layers. `winner.node` and `loser.node` are their values.
     const { winner, loser, high } = override;
     if (high.layer.combines === 'merge' || isSensitive(winner.node) || isSensitive(loser.node))
       return [];
@@ -50,13 +51,14 @@ export function findReplacedMaps(
     const paths = (read ? [read.keys] : lost).map((keys) => keys.join('.'));
     return { override, lost: paths, hosts: read?.hosts ?? override.hosts, read };
   });
-  const kinds = groupedBy(
+  // The replacements of one variable are joined, but those with a read stay apart from those without.
+  const byVariable = groupedBy(
     replacements,
     ({ override, read }) => `${read === undefined} ${override.high.entry.key}`,
   );
-  return [...kinds].flatMap(([key, kind]) => {
-    const allLost = [...new Set(kind.flatMap(({ lost }) => lost))];
-    return kind.map((replacement) => report(replacement, key, allLost, context));
+  return [...byVariable].flatMap(([key, alike]) => {
+    const allLost = [...new Set(alike.flatMap(({ lost }) => lost))];
+    return alike.map((replacement) => report(replacement, key, allLost, context));
   });
 }
 
@@ -89,7 +91,8 @@ function report(
       ),
   };
   if (read === undefined) return { diagnostic: asHint(finding), fold };
-  // No source can change the order of two groups if one contains the other.
+  // A source of the inventory that was not read may change which group wins, and the warning then becomes a hint. It
+  // cannot if one group contains the other, or if a value belongs to a host.
   const inner = high.layer.rank?.group?.name;
   const outer = low.layer.rank?.group?.name;
   const isOrderFixed = inner === undefined || outer === undefined || groups.contains(outer, inner);

@@ -2,6 +2,9 @@
  * Presents the layers of a typed inventory as Ansible sees them, so that the rules about precedence need not know the kind
  * of inventory. Ansible gets one merged value for each variable, and not the values of the single tags. So only the
  * overrides between the inventory and the variables files remain. `trace-values.ts` judges those within the inventory.
+ *
+ * The `rank` of a layer is its place among the groups, as Ansible orders them. The layers of the typed inventory have
+ * none.
  */
 import { isFileLayer } from '../../analysis/vars-use/other-uses.js';
 import { foldValue } from '../../ansible/layers/fold.js';
@@ -35,7 +38,8 @@ export function rankTypedLayers(
   return hosts.map((host) => {
     const typedLayers = host.layers.filter(isOwnLayer);
     const namesInFiles = host.host.files?.names;
-    const rankOwn = (layer: Layer, index: number): Layer | [] => {
+    // Keeps the variables of a typed layer that a file sets too, and that no higher typed layer sets.
+    const reduceOwn = (layer: Layer, index: number): Layer | [] => {
       const entries = layer.vars.entries.flatMap((entry) => {
         const isTop =
           namesInFiles?.has(entry.key) === true &&
@@ -51,7 +55,7 @@ export function rankTypedLayers(
       return { ...layer, name, combines, vars: { ...layer.vars, entries } };
     };
     const layers = host.layers.flatMap((layer) => {
-      if (isOwnLayer(layer)) return rankOwn(layer, typedLayers.indexOf(layer));
+      if (isOwnLayer(layer)) return reduceOwn(layer, typedLayers.indexOf(layer));
       return isFileLayer(layer) ? rankFile(layer) : layer;
     });
     return { ...host, layers };

@@ -2,6 +2,9 @@
  * Reports the values of an inventory or a variables file that no host ends up with. It is a warning if a new member of the
  * group would lose the value too, or if a variables file silently wins over the inventory file. It is a hint if each
  * current host merely overrides a default, or if the winner has the same value.
+ *
+ * A *layer* is one map of variables. Its `name` is that of its group, and is undefined for the variables of a host.
+ * `replacements` has a list of the higher values for each combination of layers that hosts have.
  */
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { findAnsibleRule } from '../../ansible/layers/loss-rules.js';
@@ -29,22 +32,25 @@ export function checkUnusedValue(
   const file = isFileLayer(layer) ? layer : undefined;
   if (isAliased(value) || (file && isReadByPath(file, use))) return [];
   const isShared = file !== undefined && isReadByOthers(file, use);
-  /** A winner for each list of replacements; undefined unless every list has one that passes the test. */
+  /** The highest replacement whose layer passes the test, for each combination of layers. Undefined if one has none. */
   const findOnAllHosts = (test: (high: Layer) => boolean): readonly Setting[] | undefined => {
     const winners = replacements.map((list) => list.findLast((high) => test(high.layer)));
     return winners.every((high) => high !== undefined) ? winners : undefined;
   };
+  // Names a source of the inventory that was not read, and that may add hosts which get the value.
   const findUnreadSource = (): string | undefined =>
     file
       ? doubts.ofMembers(file.kind, file.owner)
       : layer.name && doubts.ofMembers('group_vars', layer.name);
-  // The implicit `localhost` gets the variables of `all`.
+  // Whether hosts besides the known ones may get the value. For `all`, the implicit `localhost` is such a host.
   const mayReachOtherHosts = (): boolean =>
     isShared ||
     layer.name === 'all' ||
     groups.mayGrow(layer.name ?? '') ||
     findUnreadSource() !== undefined;
+  // Whether every host that gets the losing layer must get the layer `high` too.
   const winsOnNewHostsToo = (high: Layer): boolean => {
+    // Another inventory has other groups, so only a file for the same group in the same folder is certain to apply.
     if (isShared) return varsFolderOf(high) === varsFolderOf(layer) && high.name === layer.name;
     // A typed inventory gives its values only to its own hosts.
     if (isTypedLayer(high) && mayReachOtherHosts()) return false;
@@ -53,20 +59,22 @@ export function checkUnusedValue(
       (high.name !== undefined && groups.contains(high.name, layer.name))
     );
   };
+  // Whether `group_vars` beat the variables of a group in the inventory file, although their group is not within that
+  // one.
   const isFileOverInventory = (high: Layer): boolean =>
     layer.kind === 'group' &&
     high.kind === 'group_vars' &&
     !groups.contains(layer.name ?? '', high.name ?? '');
 
-  const permanent = findOnAllHosts(winsOnNewHostsToo);
-  if (permanent === undefined && mayReachOtherHosts()) return [];
-  const surprising = permanent ?? findOnAllHosts(isFileOverInventory);
-  const winners = surprising ?? findOnAllHosts(() => true) ?? [];
-  const different = winners.find((high) => !isSameData(high.entry.value, entry.value));
-  const winner = different ?? winners[0];
+  const permanentWinners = findOnAllHosts(winsOnNewHostsToo);
+  if (permanentWinners === undefined && mayReachOtherHosts()) return [];
+  const surprisingWinners = permanentWinners ?? findOnAllHosts(isFileOverInventory);
+  const winners = surprisingWinners ?? findOnAllHosts(() => true) ?? [];
+  const differentWinner = winners.find((high) => !isSameData(high.entry.value, entry.value));
+  const winner = differentWinner ?? winners[0];
   if (winner === undefined) return [];
-  const outcome = surprising ? 'lost' : 'default';
-  return [reportUnused(value, winner, judge(value, different ? outcome : 'repeated'))];
+  const outcome = surprisingWinners ? 'lost' : 'default';
+  return [reportUnused(value, winner, judge(value, differentWinner ? outcome : 'repeated'))];
 }
 
 /** Whether a play loads the file by its path, or a link makes it the file of another group or host too. */
@@ -88,6 +96,7 @@ const hasAliases = oncePerObject(({ text }: Source) => /[\s[,]\*\w/.test(text));
 /** Whether an alias or a merge key may copy the value to another place. */
 export function isAliased({ layer, entry }: Setting): boolean {
   if (!hasAliases(entry.source)) return false;
+  // An entry that is written inside the value of another entry has come to this map through a merge key.
   const isInherited = layer.vars.entries.some(
     ({ value }) =>
       value.source === entry.source && value.start < entry.start && entry.start < value.end,

@@ -70,7 +70,8 @@ const listAccesses = oncePerObject(
       const access = node.type === 'compare' ? undefined : readAccess(node);
       const { steps = [], through, root = '' } = access ?? {};
       const [variable = '', key, more] = steps.map(({ word }) => word ?? '');
-      // `ansible_facts.lsb.id` has a node for each key, of which `ansible_facts.lsb` is the one that is listed.
+      // Each prefix of `ansible_facts.lsb.id` is a node of its own. So that a place is listed once, only the bare
+      // variable and, for `ansible_facts`, the node with one key count. A computed key is empty here.
       const endsAtFact =
         key === undefined || (variable === 'ansible_facts' && key !== '' && more === undefined);
       // The keys of the filter `extract` have no node of their own, so it is listed however many it has.

@@ -42,6 +42,7 @@ export function findDamagedTemplates(
     if (form !== 'file' || !mayBeDamaged.test(value)) return [];
     const place = keyOfRealSpan(project, span);
     if (checked.has(place)) return [];
+    // `listDefinitions` gives undefined for a name with too many definitions, which counts as defined too.
     const isDefined = (name: string): boolean =>
       listDefinitions(name, span.source.path)?.length !== 0;
     const findings = [
@@ -61,7 +62,8 @@ export function findDamagedTemplates(
 export function checkMerge({ text, statements }: ParsedJinja): readonly Diagnostic[] {
   const [first] = text.form === 'file' ? listOuterMarkers(text.value) : [];
   if (first === undefined) return [];
-  // A text that cannot be parsed has no statements.
+  // Whether a marker stands in the text that reaches the host. A text that cannot be parsed has no statements, and
+  // counts.
   let isWritten = statements.length === 0;
   walkStatements(statements, (statement) => {
     isWritten ||= statement.type === 'text' && listOuterMarkers(statement.text).length > 0;
@@ -86,6 +88,7 @@ function checkBraces(
     magicVariables.has(name) ||
     looksLikeFact(name) ||
     isDefined(name);
+  // A split `{ % … % }` captures no expression, and is always suspect.
   const suspects = [...text.value.matchAll(splitTag)].filter(
     ([, expression]) => expression === undefined || isJinja(expression, isVariable),
   );
@@ -134,6 +137,7 @@ function keepEvaluated(
   const { statements, headerLength } = parseText(joined, 'file', text.options);
   const evaluated = new Set<number>();
   walkStatements(statements, (statement) => {
+    // The offset of the tag in the file. The parser counts from the end of a `#jinja2:` header, if there is one.
     if (statement.type === 'output')
       evaluated.add(statement.value.start + headerLength - '{{'.length);
   });

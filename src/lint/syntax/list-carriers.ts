@@ -62,6 +62,7 @@ export function listCarriers(
  */
 function listHolders(project: Project, { keys = [], span, value }: JinjaText): readonly string[] {
   const [first = '', ...inner] = keys;
+  // If the task or play around the text lacks its first key, the text is the value of a variable.
   if (nodeAt(findReader(project, span).owners.at(-1), first) === undefined) return keys;
   if (loops.has(first)) return ['item'];
   if (shortPluginName(first) !== 'set_fact') return [];

@@ -42,6 +42,7 @@ export function findListsAsText(
 ): readonly RuleFinding[] {
   const { project } = files.use;
   const texts = listParsedJinja(files, hosts);
+  // The texts that may build a list.
   const built = new Set(texts.filter(mayBuildList));
   if (built.size === 0) return [];
   const allCarriers = listCarriers(project, built, texts);
@@ -55,8 +56,8 @@ export function findListsAsText(
       ({ kind, value }) => kind === 'set_fact' && parsesText(value),
     );
   const findings = new Map<string, RuleFinding>();
-  // Asking whether a play gets to a text would run all plays. So a text counts unless it is the value of a variable
-  // that nothing reads.
+  // A read counts wherever it stands, since asking whether a play gets to it would run all plays. The exception is the
+  // value of a variable that nothing reads: a text with no play or task around it (`owners`), under the key `name`.
   const isUnreadVariable = ({ keys: [name] = [] }: JinjaText, { owners }: Reader): boolean =>
     name !== undefined &&
     owners.length === 0 &&
@@ -122,10 +123,12 @@ function listNeeds(
   const needs = listListReads(statements).flatMap(toNeed);
   const [keyword = ''] = text.keys ?? [];
   const loop = loops.has(keyword) ? nodeAt(place.owners.at(-1), keyword) : undefined;
+  // A keyword such as `with_items` also opens the lists in its list, so each of its items may have to be a list.
   const lists = loop?.kind === 'list' && nestedLoops.includes(keyword) ? loop.items : [loop];
   const list = lists.find((node) => node === text.span);
   if (list === undefined) return needs;
   const expression = findOnlyOutput(statements);
+  // A loop that is one expression is followed to its values. Any other text may itself be the list in brackets.
   const ofLoop = expression
     ? listSummands(expression).flatMap((operand) => toNeed({ operand, reader: keyword }))
     : [{ span: list, reader: keyword, values: [list] }];
@@ -136,7 +139,8 @@ function listNeeds(
 function staysText(value: Node, reader: string): boolean {
   if (value.kind !== 'string' || !isTemplated(value.value)) return false;
   const shape = findListShape(parseText(value.value, 'value').statements);
-  // The `with_` keywords accept a text as one item, so it may be meant.
+  // `bare` is one expression in brackets, as in `[{{ address }}]`. The `with_` keywords accept a text as one item, so
+  // there it may be meant as text.
   return shape === 'list' || (shape === 'bare' && !reader.startsWith('with_'));
 }
 

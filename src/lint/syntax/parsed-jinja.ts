@@ -52,6 +52,7 @@ function parseAll(project: Project, texts: JinjaText[]): readonly ParsedJinja[] 
   // A template is read once for each set of options. It is reached if any text that names it is.
   const usagesByTemplate = new Map<string, Usage[]>();
   const follow = (path: string, options: TemplateOptions, usage: Usage): void => {
+    // The first usage reads the template. `testAny` keeps the list, and so also sees the usages that are added later.
     memo(usagesByTemplate, [path, ...options].join('\n'), () => {
       const usages: Usage[] = [];
       pushAll(
@@ -81,6 +82,7 @@ function testAny(usages: readonly Usage[]): () => boolean {
   let answer: boolean | undefined;
   return () => {
     if (answer !== undefined) return answer;
+    // A template that comes back to itself gets this answer, which ends the recursion.
     answer = false;
     return (answer = usages.some(({ isReached }) => isReached()));
   };

@@ -1,6 +1,8 @@
 /**
  * Collects the Jinja of plays and tasks: their conditions, keywords and arguments, and the files that `template`
  * renders. Each text can say whether a play gets to it.
+ *
+ * A *step* is a task as the interpreter of plays comes to it. A task without steps is not reached.
  */
 import { basename } from 'node:path';
 import { parseText } from '../../analysis/jinja/parse-code.js';
@@ -58,17 +60,20 @@ const skippedKeys: ReadonlySet<string> = new Set([
 export function listTaskTexts(project: Project): TaskTexts {
   const texts: JinjaText[] = [];
   const variables: LoadedVariable[] = [];
-  // The base names of the `src` of all tasks. The set is complete before anything asks whether a text is reached.
+  // The base names of the `src` of all tasks, for `listRendered`. It reads them only when something asks whether a text
+  // is reached, and the set is complete by then.
   const fixedSources = new Set<string>();
   // A scope is a role in a play, or the play's own tasks. Scopes with the same files are read once.
   for (const alike of groupedBy(listScopes(project), keyOfFiles).values()) {
     const [{ play, use }] = alike;
     const place = { ...startOfPlay(project, play), role: use?.role };
-    const always = { listPlaces: () => [place], isReached: () => true };
-    if (use === undefined) pushAll(texts, listInOwner(play.node, always));
+    // The keywords of a play, and the `when` of a role entry, are evaluated in any run.
+    const alwaysReached = { listPlaces: () => [place], isReached: () => true };
+    // `use` is the use of a role, and is undefined for the play's own tasks.
+    if (use === undefined) pushAll(texts, listInOwner(play.node, alwaysReached));
     for (const scope of alike)
       if (scope.use?.how === 'roles' || scope.use?.how === 'dependency')
-        pushAll(texts, listInConditions(nodeAt(scope.use.node, 'when'), always));
+        pushAll(texts, listInConditions(nodeAt(scope.use.node, 'when'), alwaysReached));
     const seen = new Set<Node>();
     for (const task of listTasks(project, alike[0], () => true)) {
       const listSteps = once(() =>
@@ -144,15 +149,19 @@ function listRendered(
   const src = nodeAt(args, 'src');
   const written = textOf(src);
   if (src === undefined || written === undefined) return [];
+  // The values of `src` in all iterations. They are evaluated for `otherHost`, a host whose variables are unknown.
   const listNames = once(() =>
     listSteps()
       .flatMap((step) => listRounds(step, otherHost))
       .map((round) => textOf(nodeOf(round.evaluate(src)))),
   );
   const options = readDelimiters(args.entries);
+  // The spellings of `src` are the text itself or, for one such as `{{ item }}`, the strings of the loop and `vars`.
   return listSpellings(written, task).flatMap((spelling) => {
+    // `locate` lets a template match any text, so a wildcard is written as one.
     const pattern = spelling.replaceAll('*', '{{ _ }}');
     return locate(place, 'templates', pattern).paths.flatMap((path) => {
+      // Whether a `src` that only a run knows may mean this file.
       const mayBeChosen = (): boolean =>
         (path.endsWith('.j2') || hasFixedText(toPattern(pattern))) &&
         !fixedSources.has(basename(path));
@@ -160,7 +169,7 @@ function listRendered(
       const leadsHere = (name: string | undefined): boolean =>
         name === undefined ? mayBeChosen() : locate(place, 'templates', name).paths[0] === path;
       const isReached = (): boolean =>
-        !listSteps().some(hasDefaultDelimiters) &&
+        !listSteps().some(mayInheritDelimiters) &&
         (isTemplated(written) ? listNames().some(leadsHere) : listSteps().length > 0);
       return readTemplate(place.project, path, options, {
         listPlaces: () => [place],
@@ -172,6 +181,6 @@ function listRendered(
 }
 
 /** Whether `module_defaults` may give a task other delimiters. */
-function hasDefaultDelimiters(step: Step): boolean {
+function mayInheritDelimiters(step: Step): boolean {
   return listDefaultWords(step).some((key) => key.endsWith('_start_string'));
 }

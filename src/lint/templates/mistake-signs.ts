@@ -53,6 +53,8 @@ export function openMistakeSigns(
       new Set(listVariables(files, linted).map(({ name }) => name)),
     ),
   );
+  // Looks for a similar variable that one of the hosts has, and that nothing reads. The value that needs the missing
+  // variable does not count. Neither does a name with another word, if something unread may set the missing one.
   const findSimilar = ({ name, value, hosts }: MissingVariable): Sign | undefined => {
     const similar = nearNames()(name).filter((near) => isSimilar(name, near));
     for (const other of similar.slice(0, maxSimilar))
@@ -66,7 +68,8 @@ export function openMistakeSigns(
       }
     return undefined;
   };
-  // Another environment may just override the default of a role that is not installed.
+  // The second sign does not count if other hosts here have the variable. Nor does it for the variable of a role that is
+  // not installed, since the other environment may just override its default.
   return (missing, ofOtherEnvironments) =>
     findSimilar(missing) ??
     (missing.worksElsewhere || isOfMissingRole(files.use.project, missing.name)
@@ -113,6 +116,7 @@ const maxSimilar = 50;
  * `db_password: "{{ vault_db_password }}"`.
  */
 function isSimilar(name: string, near: NearName): boolean {
+  // A near name without `words` differs by a letter, a digit or its case. Any other differs by those words.
   if (!('words' in near)) return near.difference !== 'case' && name.length >= minLength;
   const wordCount = Math.max(wordsOf(name).length, wordsOf(near.name).length);
   return wordCount >= minWords && !near.words.includes('vault');

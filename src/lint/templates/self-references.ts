@@ -35,8 +35,10 @@ export function findSelfReferences(files: LintedFiles, hosts: LintedHosts): read
     findDefinitions(project, name).definitions.some(({ kind }) =>
       kinds.some((pattern) => pattern.test(kind)),
     );
+  // Whether `include_vars` loads a missing or encrypted file, which may replace the value.
   const mayBeIncluded = (entry: Entry): boolean =>
     includesUnreadFile({ project, sources: files.sources }, entry);
+  // `isPassed` is true for a name that the project passes with `-e`.
   const inInventory = listCycles(hosts)
     .filter(([, names]) => !names.some((name) => isPassed(project, name)))
     .map(([entry, names]) => {
@@ -57,7 +59,10 @@ const byTasks = /^(?:set_fact|register|include_vars|vars_prompt|loop_var)$/;
 /** The kinds of definitions that replace a value of the inventory. */
 const byPlays = /^(?:play_vars|import_vars|vars_files|role_(?:vars|params|entry_vars))$/;
 
-/** Whether a value reads its own variable. `db.url` may read `db.host`, so a read of another key does not count. */
+/**
+ * Whether a value reads its own variable. `db.url` may read `db.host`, so a read of another key does not count. `path`
+ * is where the template stands in the value, and `keys` are the keys that it reads.
+ */
 function refersToItself({ key, value }: Entry): boolean {
   return listNeeded(value).some(
     ({ name, keys, path }) =>
@@ -76,7 +81,8 @@ function listCycles(linted: LintedHosts): readonly (readonly [Entry, readonly st
   const reported = new Set<Entry>();
   const { values, findWinner } = listTemplated(linted);
   const byName = groupedBy(values, ({ name }) => name);
-  // The names that any value of a variable reads. Only a cycle among these is searched for on each host.
+  // The search has two stages. The first follows the names that any value of a variable reads, on whichever host. Only
+  // if that leads back does the second follow the values that win on each host.
   const listPossibleNext = oncePerKey(
     (name) => new Set(byName.get(name)?.flatMap(({ entry }) => listReadNames(entry))),
   );
@@ -90,6 +96,7 @@ function listCycles(linted: LintedHosts): readonly (readonly [Entry, readonly st
         : findWayBack(name, (next) => listReadNames(findWinner(host, next)));
       if (names === undefined) continue;
       cycles.set(entry, names);
+      // A cycle is reported once, and not again at each of its other values.
       for (const member of names) reported.add(findWinner(host, member) ?? entry);
       break;
     }
@@ -130,6 +137,8 @@ function listWinningInPlays(project: Project, linted: LintedHosts): readonly Ent
     listVarsOfPlays(project).some(({ vars }) => listSelfReading(vars).length > 0) ||
     listDistinctScopes(project).some((scope) => ofTasks(scope).length > 0);
   const winners = new Set<Entry>();
+  // A view is a scope (a role in a play, or the play's own tasks) with its `certain` hosts, and with its
+  // maps of variables, which rank `below` or `above` those of the inventory.
   for (const view of hasAny ? scopeViewer(project, linted)() : []) {
     if (view.certain.length === 0) continue;
     const sources = [...view.below, ...view.above];
@@ -141,11 +150,12 @@ function listWinningInPlays(project: Project, linted: LintedHosts): readonly Ent
           (other.vars !== asked?.vars || other.condition === undefined) &&
           (other.gap !== undefined || findEntry(other.vars, name)),
       );
-    const lacks = ({ layers }: HostLayers, name: string): boolean =>
+    const inventoryLacks = ({ layers }: HostLayers, name: string): boolean =>
       !layers.some(({ isUnread }) => isUnread) && findDecidingLayer(layers, name) === undefined;
+    // The defaults of a role win only on a host for which the inventory sets no value.
     const wins = (source: PlayLayer, name: string): boolean =>
       findTop(name, source) === source &&
-      (source.kind !== 'role_defaults' || view.certain.some((host) => lacks(host, name)));
+      (source.kind !== 'role_defaults' || view.certain.some((host) => inventoryLacks(host, name)));
     for (const source of sources.filter(({ condition }) => condition === undefined))
       for (const entry of listSelfReading(source.vars))
         if (wins(source, entry.key)) winners.add(entry);

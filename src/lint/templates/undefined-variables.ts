@@ -54,12 +54,15 @@ export function findUndefinedVariables(
         : [],
     ),
   );
+  // Whether a plugin, file or role that was not read may set any variable for a host.
   const mayBeHidden = hiddenValueTester(use, playsOf(project, linted));
   const findSign = openMistakeSigns(files, linted, mayBeHidden);
+  // The paths of this inventory and its variables folders. A definition outside them belongs to another environment.
   const homes = once(() =>
     [...folders, ...sources].map(({ path }) => project.files.system.realPath(path)),
   );
   const listViews = once(() => [...scopeViewer(project, linted)()]);
+  // Whether a play certainly runs on one of the lacking hosts, and reads the value there.
   const isRead = ({ value, hosts }: Lack): boolean => {
     const lacking = new Set(hosts);
     return listViews().some(
@@ -75,11 +78,16 @@ export function findUndefinedVariables(
       : [{ ...need, hosts, worksElsewhere: hosts.length < all.length }];
   };
   const check = (name: string, lacks: readonly Lack[]): Foldable | readonly Foldable[] => {
+    // The definitions by their origin: this `inventory`, an `other environment`, or the `run`, which may give any host a
+    // value.
     const setters = sortSetters(definitionsOf(files, name), use, homes());
+    // `gaps` are the sources of the inventory that were not read. One that has the name may set it.
     const isInSource = linted.gaps.some((gap) => gap.mayChangeKnownHosts && gap.mayName(name));
     if (isInSource || setters.has('run') || isPassed(project, name)) return [];
+    // Names an unread source that may give these hosts the variable, as by adding them to a group that sets it.
     const findSource = ({ hosts }: Lack): string | undefined =>
       findSettingSource(linted.gaps, hosts, setters.get('inventory') ?? [])?.label;
+    // The first lack with a sign of a mistake is the finding for this variable.
     for (const lack of lacks) {
       const sign = findSign(lack, setters.get('other environment') ?? []);
       if (sign === undefined) continue;
@@ -88,7 +96,8 @@ export function findUndefinedVariables(
         source ?? (lack.hosts.some(mayBeHidden) ? 'a file that was not read' : undefined);
       return { diagnostic: hintIf(source !== undefined, report(lack, lacks, sign, doubt)) };
     }
-    // A value for all hosts may need a variable that only some have. That is fine unless a play reads it on the others.
+    // Without a sign, only the hosts that certainly lack it get a hint. A shared value may need a variable that only
+    // some of its hosts have, which is fine unless a play reads the value on the others.
     const certain = lacks
       .filter((lack) => findSource(lack) === undefined)
       .map((lack) => ({ ...lack, hosts: lack.hosts.filter((host) => !mayBeHidden(host)) }))

@@ -33,6 +33,7 @@ export function reviseAnsibleWarnings(
   const isAboutGroups = ({ code, message }: Diagnostic): boolean =>
     code === 'import/ansible-warning' &&
     message.includes('Invalid characters were found in group names');
+  // Ansible may print the warning about groups several times. The first is replaced, and the others are dropped.
   const first = findings.find((finding) => isAboutGroups(finding.diagnostic));
   return findings.flatMap((finding) => {
     const { diagnostic: warning } = finding;
@@ -82,6 +83,7 @@ function nameInvalidGroups(
   const findings = [...groups].flatMap((group) => {
     if (secondNames?.has(group) === true) return [];
     const { mentions } = outline.of({ kind: 'group', name: group });
+    // The place that defines the group is better than one that only lists it as a member.
     const item = (mentions.find(({ role }) => role !== 'member') ?? mentions[0])?.item;
     const name = (item?.form === 'ini' ? item.key?.split(':')[0] : item?.key) ?? group;
     if (!/^\p{Nd}|[^\p{L}\p{N}_]/u.test(name)) return [];

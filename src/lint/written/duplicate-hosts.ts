@@ -67,13 +67,14 @@ const listFindings = oncePerObject((scanned: readonly LintedFile[]) =>
 );
 
 function checkGroup(sections: readonly Section[]): readonly (Repeat & { finding: Diagnostic })[] {
+  // Maps each host to the last line so far that names it. A line with a range names several hosts.
   const members = new Map<string, Item>();
   const repeats: Repeat[] = [];
   for (const { group, lines } of sections)
     for (const [index, line] of lines.entries()) {
       const copies = groupedBy(hostsOf(line), (host) => members.get(host));
       for (const [earlier, hosts] of copies)
-        // A second port is left to `ignored-ports.ts`.
+        // The line repeats a host only if it has no port, or the same one. Another port is left to `ignored-ports.ts`.
         if ([undefined, portOf(earlier)].includes(portOf(line)))
           repeats.push({ group, earlier, line, hosts, isAdjacent: lines[index - 1] === earlier });
       for (const host of hostsOf(line)) members.set(host, line);
@@ -98,6 +99,7 @@ function report(repeat: Repeat, members: ReadonlyMap<string, Item>): Diagnostic 
       `, and the copies differ in ${someNames(different)}`,
       'if these are two machines, give each its own name; otherwise merge the two',
     );
+  // A line that was copied from the one above was probably meant to get the next number.
   const next = isAdjacent && !isRange ? countUp(patternOf(line)) : undefined;
   return next === undefined || members.has(next)
     ? asHint(describe('', 'remove one copy, unless it adds variables'))

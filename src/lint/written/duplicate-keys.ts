@@ -86,6 +86,7 @@ const collectMeanings = oncePerObject((item: Item): ReadonlySet<string> => {
 
 function adviseInTasks({ key = '', parent }: Item): string {
   if (listKeyword.test(key)) return 'put both values into one list, or keep the one that is right';
+  // A second `name` in an item of a list usually starts the next task.
   const mayLackDash = key === 'name' && parent?.key === undefined && parent?.form === 'block';
   return mayLackDash
     ? 'keep the one that is right, or add the `-` that starts the second entry'

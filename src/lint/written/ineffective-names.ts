@@ -58,16 +58,19 @@ function checkOwnName(
   const { project } = files.use;
   const scannedPaths = new Set(files.scanned.map(({ root }) => root.source.path));
   // The sources that may have expressions: typed inventories, and the settings of plugins.
-  const expressions = new Set(
+  const expressionFiles = new Set(
     files.sources
       .filter((source) => !scannedPaths.has(source.path) || findKind(source) === 'dynamic')
       .map(({ path }) => path),
   );
+  // `isSetOnTop` says whether Ansible's value beats all others for a read in a `role`, in a `task` outside roles, or
+  // through `hostvars`. A name such as `role_name` is replaced only in roles, so it counts only if all its reads are
+  // there.
   const isOnlyInRoles = isSetOnTop(name, 'role') && !isSetOnTop(name, 'task');
   const isInRole = ({ span }: Use): boolean =>
     listRoles(project).installed.some(({ path }) => isWithin(path, span.source.path));
   const uses = findWrittenUses(project, name).filter(
-    ({ span }) => !expressions.has(span.source.path),
+    ({ span }) => !expressionFiles.has(span.source.path),
   );
   const reads = uses.filter(({ how }) => how === 'name');
   if (isOnlyInRoles && (reads.length === 0 || !reads.every(isInRole))) return [];
@@ -79,10 +82,11 @@ function checkOwnName(
   const mentionButNoKey = new RegExp(`\\b${name}\\b(?!["']?:)`);
   const mayArrive =
     arrivesInHostvars ||
-    files.sources.some(({ path, text }) => expressions.has(path) && mentionButNoKey.test(text));
+    files.sources.some(({ path, text }) => expressionFiles.has(path) && mentionButNoKey.test(text));
   const [read] = reads;
   if (mayArrive && read === undefined) return [];
   const message = `Ansible sets \`${name}\` itself, so ${isOnlyInRoles ? 'roles' : 'tasks'} never see this value`;
+  // Some of Ansible's names lose to `host_vars`, so the layer of each place decides.
   return places
     .filter(({ layer }) => isHiddenByAnsible(name, 'role', () => [layer]))
     .map(({ entry }) =>

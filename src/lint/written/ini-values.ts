@@ -30,6 +30,7 @@ import { entriesOf } from '../../formats/yaml/look-up.js';
 export function findMisreadLines(files: LintedFiles): readonly Foldable[] {
   const { scanned } = files;
   const ini = scanned.filter(({ content }) => content === 'ini');
+  // Each variable is an `Item`: a line below `[group:vars]`, or one `key=value` among the `children` of a host's line.
   const groupLines = listSections(ini, 'vars').flatMap(({ group, lines }) =>
     lines.map((item) => ({ group, item })),
   );
@@ -151,6 +152,10 @@ function isFalseString({ item: { key = '' }, text }: Flag): boolean {
   return /^(?:false|no|off)$/i.test(text) && text !== 'False' && /^(?!ansible_)\w+$/.test(key);
 }
 
+/**
+ * `correction` is what should follow the name. Nothing is reported if every use converts the string, as `| bool` does.
+ * It is a hint if the string is only used in other ways than as a condition.
+ */
 function reportFlag({ item, text, use }: JudgedFlag, correction: string): readonly Foldable[] {
   const { key = '' } = item;
   if (use.kind === 'converted') return [];

@@ -31,6 +31,9 @@ export function findLostText({ scanned }: LintedFiles): readonly Foldable[] {
   ];
 }
 
+/**
+ * The `children` of a host's line are its variables. A `#` can cut only the last of them, or else the name of the host.
+ */
 function checkHostLine(line: Item): readonly Foldable[] {
   const last = line.children.at(-1);
   const cut = findCutText(line);
@@ -68,6 +71,7 @@ function isPartOfValue(item: Item, { tail, rest }: CutText): boolean {
   const { key = '' } = item;
   const endsWithQuote = /(?<!\\)["']$/.test(writtenValue(item));
   if (endsWithQuote) return false;
+  // The name is that of a secret, which may well have a `#`. Only a lone `#` with prose after it is a comment.
   if (classifyName(key) !== undefined) return rest !== 'prose' || tail !== '#';
   if (rest === 'prose' || /^#+[a-z]\w*=/.test(tail)) return false;
   // An address or a port has no `#`, so only the variables after it can be missed.
@@ -139,6 +143,7 @@ function findLostQuotes(value: string): Loss | undefined {
   const isInBrackets = /^[[{].*[\]}]$/s.test(value);
   const hasString = /[[{(,:=~]["']/.test(value);
   if (!isInBrackets || !hasString) return undefined;
+  // Nothing is reported if a quote survives the splitting, or if the value cannot be split.
   if (/["']/.test(shellWords(value)?.[0] ?? '"')) return undefined;
   return {
     problem: `loses the quotes inside it${value.startsWith('{{') ? '' : ', which changes its type'}`,
@@ -171,7 +176,9 @@ function findEscapeInString(item: Item): Loss | undefined {
     windowsPath.test(text) ||
     classifyName(key) === 'secret' ||
     (/user|account|login|owner|admin|group/i.test(key) && /^[\w. -]+\\[\w. $-]+$/.test(text));
+  // The letters after a backslash that count as a mistake. `\a`, `\b`, `\f` and `\v` are hardly ever meant.
   const changed = isLiteral ? /[abfnrtvxuUN0-7]/ : /[abfv]/;
+  // In `\\server\share`, Python reads the first two backslashes as one.
   const isShare = windowsPath.test(text) && text.startsWith('\\');
   if (!isShare && !escapes.some((escape) => changed.test(escape))) return undefined;
   return {

@@ -79,6 +79,7 @@ function checkGroup(
   listWrittenBelow: (group: string) => ReadonlySet<string>,
 ): Foldable | [] {
   const allMembers = [...new Set(nestings.flatMap(({ members }) => members))];
+  // Whether a parent gets a member only because another parent lists it in the shared group.
   const isForeign = (member: string, { parent }: Nesting): boolean =>
     !listWrittenBelow(parent).has(member);
   const affected = nestings.filter((nesting) =>
