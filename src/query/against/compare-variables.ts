@@ -2,11 +2,7 @@
 import { descend } from '../../analysis/answers/origins.js';
 import { compareResults, visitTemplatePairs } from '../../analysis/templates/compare-results.js';
 import type { Path } from '../../analysis/templates/convert-value.js';
-import {
-  unknownAt,
-  withoutUnsafeMarks,
-  type EvaluatedValue,
-} from '../../analysis/templates/evaluate-value.js';
+import { unknownAt, withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 import { decidingIn, explainLeaves, spelledKeys } from '../../ansible/layers/fold.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -23,7 +19,8 @@ import {
   type Pair,
   type VariableDifference,
 } from './model.js';
-import { hasPublicTemplate } from '../explain/list-values.js';
+import { hasPublicTemplate, winnersOf } from '../explain/list-values.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 interface Comparison {
   readonly hosts: Pair<ComparedHost>;
@@ -101,25 +98,19 @@ function compareTemplate(
     result: { ...results[side], value },
     ...places[side],
   });
-  return compareParts(results, keys, verdict)
-    .filter((part) => overlaps(part.keys, asked))
-    .map(({ path: name, values }) => ({
-      path: name,
-      status: verdict === 'different' ? 'derived' : 'unknown',
-      sides: [describe(0, values[0]), describe(1, values[1])],
-      causes,
-    }));
-}
-
-function compareParts(
-  results: Pair<EvaluatedValue>,
-  keys: readonly string[],
-  verdict: 'different' | 'unknown',
-): readonly Omit<ValueDifference, 'isCertain'>[] {
   const values = mapPair(results, ({ value }) => value && withoutUnsafeMarks(value));
-  return verdict === 'different'
+  const isDifferent = verdict === 'different';
+  const parts = isDifferent
     ? compareValues(values, keys)
     : [{ path: pathText(keys), keys, values }];
+  return parts
+    .filter((part) => overlaps(part.keys, asked))
+    .map((part) => ({
+      path: part.path,
+      status: isDifferent ? 'derived' : 'unknown',
+      sides: [describe(0, part.values[0]), describe(1, part.values[1])],
+      causes,
+    }));
 }
 
 /** A map has one origin for each layer that contributes to it. */
@@ -135,12 +126,10 @@ function locate(
     leaves = spelledKeys(layers, [])
       .filter((key) => key !== name && safeName(key) === name)
       .flatMap(explain);
-  const winners = leaves.flatMap((leaf) => leaf.winners);
+  const winners = winnersOf(leaves);
   const deciding = winners.length > 0 ? winners : leaves.flatMap(decidingIn);
   return {
-    origins: deciding.filter(
-      ({ layer }, index) => deciding.findIndex((other) => other.layer === layer) === index,
-    ),
+    origins: firstOfEach(deciding, ({ layer }) => layer),
     isCertain:
       leaves.length === 0
         ? !layers.some(({ isUnread }) => isUnread)

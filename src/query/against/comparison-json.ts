@@ -1,6 +1,6 @@
 /** The JSON of `explain --against`. */
 import type { ComparedJson, ComparisonJson, RunJson } from '../explain/explain-json.js';
-import { dataOf, locationData, nodeText, rawJson } from '../explain/explain-text.js';
+import { dataOf, locationData, nodeJson } from '../explain/explain-text.js';
 import { resultData } from '../explain/result-text.js';
 import type { ComparedValue, HostComparison, LoneRun } from './model.js';
 
@@ -34,12 +34,11 @@ function runData({ name, span, isCertain, mayOtherRun }: LoneRun): RunJson {
 
 function valueData({ written, result, origins, isCertain }: ComparedValue): ComparedJson {
   const places = origins.map((origin) => dataOf(origin));
-  if (written === undefined)
-    return { winners: [], ...(places[0] && { remover: places[0] }), certain: isCertain };
+  if (written === undefined) return { winners: [], remover: places[0], certain: isCertain };
   return {
-    value: rawJson(nodeText(written)),
+    value: nodeJson(written),
     winners: places,
     certain: isCertain,
-    ...(result && { evaluation: resultData(result) }),
+    evaluation: result && resultData(result),
   };
 }

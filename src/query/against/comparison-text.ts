@@ -11,16 +11,14 @@
  * In a pipe, no value is cut, and each line of a variable has its name, so that `grep` works.
  */
 import { lineOf } from '../../analysis/playbooks/model.js';
-import { maxOf } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { holdsRedacted } from '../../base/secrecy/secrecy.js';
-import { textWidth } from '../../base/text/columns.js';
 import { counted } from '../../base/text/counted.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { Style } from '../../base/text/styled-terminal.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { wrap } from '../../base/text/wrap.js';
-import type { ListingLayout } from '../explain/host-listing.js';
+import { type ListingLayout, widestWithin } from '../explain/host-listing.js';
 import {
   mapPair,
   type ComparisonSide,
@@ -29,6 +27,7 @@ import {
   type VariableDifference,
 } from './model.js';
 import { signs, variableLines } from './variable-lines.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 type Section = readonly [title: string, lines: readonly string[]];
 
@@ -97,8 +96,7 @@ function describeSameness({ focus, sides }: HostComparison): string {
 function isFoldable({ status, sides, causes }: VariableDifference): boolean {
   if (status === 'derived') return causes?.areOfHosts === true;
   const [first, second] = sides.map(({ result, origins }) => {
-    if (causes === undefined)
-      return origins.map(({ span }) => `${span.source.path}:${span.start}`).join();
+    if (causes === undefined) return origins.map(({ span }) => keyOfSpan(span)).join();
     const isSecret = result?.value !== undefined && holdsRedacted(result.value);
     return [isSecret, ...(result?.obstacles ?? []).map(({ kind }) => kind)].join();
   });
@@ -146,8 +144,7 @@ function sideLines(
 }
 
 function playLines(sides: HostComparison['sides']): readonly string[] {
-  const places = sides.flatMap(({ plays }) => plays.map(({ span }) => textWidth(lineOf(span))));
-  const width = maxOf(places, 0);
+  const width = widestWithin(sides.flatMap(({ plays }) => plays.map(({ span }) => lineOf(span))));
   return sides.flatMap(({ plays }, index) =>
     plays.map((play) => {
       const cells = `${lineOf(play.span).padEnd(width)}  ${play.name ?? ''}`.trimEnd();

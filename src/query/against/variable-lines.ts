@@ -1,11 +1,10 @@
 /** Lays out the variables of `explain --against` as a table: the name, and the value of each host with its place. */
 import { lineOf } from '../../analysis/playbooks/model.js';
-import { maxOf } from '../../base/data/arrays.js';
 import { textWidth, padEnd } from '../../base/text/columns.js';
 import type { Terminal } from '../../base/text/styled-terminal.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { hasNoLine, locationText } from '../explain/explain-text.js';
-import type { ListingLayout } from '../explain/host-listing.js';
+import { type ListingLayout, widestWithin } from '../explain/host-listing.js';
 import type { ComparedValue, Pair, VariableDifference } from './model.js';
 import { valueCells } from './value-cells.js';
 
@@ -27,8 +26,10 @@ export function variableLines(
 ): readonly string[] {
   const { terminal } = layout;
   const limit = terminal ? terminal.width / 4 : maxPipeNameWidth;
-  const widths = variables.map(({ path }) => textWidth(path)).filter((width) => width <= limit);
-  const nameWidth = maxOf(widths, 0);
+  const nameWidth = widestWithin(
+    variables.map(({ path }) => path),
+    limit,
+  );
   const row = (label: string, cell: string): string => `  ${padEnd(label, nameWidth)}  ${cell}`;
   const width = (terminal?.width ?? Infinity) - textWidth(row('', ''));
   return variables.flatMap((variable) => {
@@ -50,15 +51,16 @@ function cellsOf(
 ): readonly string[] {
   const { sides, causes } = variable;
   const aside = (text: string): string => terminal?.paint('aside', text) ?? text;
-  const roomBeside = (places: readonly string[]): number => width - '<   '.length - widest(places);
+  const roomBeside = (places: readonly string[]): number =>
+    width - '<   '.length - widestWithin(places);
   const whole = sides.map((side) => placeText(side, terminal === undefined));
-  const isTight = widest(valueCells(variable, Infinity)) > roomBeside(whole);
+  const isTight = widestWithin(valueCells(variable, Infinity)) > roomBeside(whole);
   // The sign of the line says whose `host_vars` these are.
   const places = whole.map((place, index) =>
     isTight ? place.replaceAll(`host_vars/${hosts[index] ?? ''}`, 'host_vars/…') : place,
   );
   const values = valueCells(variable, Math.max(minValueWidth, roomBeside(places)));
-  const valueWidth = Math.min(widest(values), maxAlignedWidth);
+  const valueWidth = Math.min(widestWithin(values), maxAlignedWidth);
   const cells = values.map((value, index) => {
     const place = places[index] ?? '';
     const rest = place === '' ? value : `${padEnd(value, valueWidth)}  ${aside(place)}`;
@@ -75,8 +77,4 @@ function placeText({ origins, isCertain }: ComparedValue, isPipe: boolean): stri
   );
   const mark = isPipe && !isCertain ? ' (?)' : '';
   return escapeControls(places.join(' and ') + mark).trimStart();
-}
-
-function widest(texts: readonly string[]): number {
-  return maxOf(texts.map(textWidth), 0);
 }

@@ -10,7 +10,7 @@ import type { PreferredAlias } from '../../analysis/answers/preferred-aliases.js
 import { describePlay } from '../../analysis/playbooks/model.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { PlaysJson } from './explain-json.js';
-import { dataOf, nodeText, originText, rawJson, rowText } from './explain-text.js';
+import { dataOf, nodeText, originText, rowText, nodeJson } from './explain-text.js';
 import type { PlaysReport } from './plays-report.js';
 import { playData } from './result-text.js';
 import { fitRow } from './short-rows.js';
@@ -28,17 +28,15 @@ export function aliasHeadline(report: PlaysReport | undefined): string {
 /** A row for each alias. Each reason is given once. */
 export function aliasLines(report: PlaysReport | undefined): readonly string[] {
   const { aliases = [], keys: [name = ''] = [] } = report ?? {};
-  const explain = ({ plugin, variable }: PreferredAlias): string =>
-    `${plugin} prefers ${variable}, even to -e ${name}=…`;
-  const reasons = aliases.map(explain);
-  return aliases.flatMap((alias, index) => [
-    fitRow(
-      'beaten by',
-      nodeText(alias.value, true),
-      originText([alias.winner]) + describeWhere(alias, ', '),
-    ),
-    ...(reasons[index] === reasons[index - 1] ? [] : [rowText('', explain(alias))]),
-  ]);
+  const reasons = aliases.map(
+    ({ plugin, variable }) => `${plugin} prefers ${variable}, even to -e ${name}=…`,
+  );
+  return aliases.flatMap((alias, index) => {
+    const origin = originText([alias.winner]) + describeWhere(alias, ', ');
+    const row = fitRow('beaten by', nodeText(alias.value, true), origin);
+    const reason = reasons[index] ?? '';
+    return reason === reasons[index - 1] ? row : [row, rowText('', reason)];
+  });
 }
 
 function describeWhere({ play }: PreferredAlias, separator: string): string {
@@ -49,7 +47,7 @@ export function aliasData({ aliases }: PlaysReport): Pick<PlaysJson, 'preferred_
   const entries = aliases.map(({ variable, plugin, value, winner, play }) => ({
     variable,
     connection: plugin,
-    value: rawJson(nodeText(value)),
+    value: nodeJson(value),
     ...dataOf(winner),
     play: play ? playData({ play }) : null,
   }));

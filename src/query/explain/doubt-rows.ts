@@ -1,4 +1,8 @@
-/** What can make a short answer wrong, with one line for each kind of doubt. */
+/**
+ * The last rows of `explain HOST VARIABLE`, which say why a run may see another value than the answer above them:
+ * `may be` for a value that only may apply, such as that of a conditional `set_fact`; `unless` for what a play sets or
+ * an unread file may set; and `note` for the other notes on the results of templates.
+ */
 import type { Leaf } from '../../ansible/layers/fold.js';
 import {
   namesHelp,
@@ -17,7 +21,7 @@ import type { PossibleValue } from '../../analysis/answer-model/model.js';
 
 interface Doubts {
   readonly leaves: readonly Leaf[];
-  /** Those of the results of its templates. */
+  /** The notes on the results of the value's templates. */
   readonly notes: readonly ResultNote[];
   /** The variables files of the host that were not read. */
   readonly unreadFiles: readonly Unread[];
@@ -30,24 +34,17 @@ export function doubtLines(doubts: Doubts, keys: readonly string[]): readonly st
   const { notes, report } = doubts;
   const possible = (report?.results ?? []).flatMap((result) => result.possible);
   const setters = notes.flatMap((note) => (note.kind === 'setter' ? note.subject : []));
-  const isSaid = (note: ResultNote): boolean =>
+  const isInOtherRow = (note: ResultNote): boolean =>
     note.kind === 'assumption'
       ? setters.includes(note.subject)
       : /^(?:gap|setter|unread)/.test(note.kind);
-  const others = notes.flatMap((note) => (isSaid(note) ? [] : note.text));
+  const others = notes.flatMap((note) => (isInOtherRow(note) ? [] : note.text));
   const unread = listUnread(doubts);
-  const isCounted = new Set(unread.map(({ name }) => name)).size > 1;
+  const help = new Set(unread.map(({ name }) => name)).size > 1 ? `; ${namesHelp}` : '';
   return [
     ...possibleLines(possible, keys),
     ...(setters.length === 0 ? [] : [rowText('unless', `a play sets ${someNames(setters)}`)]),
-    ...(unread.length === 0
-      ? []
-      : [
-          rowText(
-            'unless',
-            `set in ${summarizeUnread(unread)}${isCounted ? `; ${namesHelp}` : ''}`,
-          ),
-        ]),
+    ...(unread.length === 0 ? [] : [rowText('unless', `set in ${summarizeUnread(unread)}${help}`)]),
     ...limit([...new Set(others)].map((text) => rowText('note', text))),
   ];
 }
@@ -69,7 +66,10 @@ function possibleLines(all: readonly PossibleValue[], keys: readonly string[]): 
   );
 }
 
-/** Once a play reads the variable, what is missing in the others cannot change what it sees. */
+/**
+ * The unread files and roles that may change the answer. If some plays read the variable, what is missing only in
+ * other plays is left out.
+ */
 function listUnread({ leaves, notes, unreadFiles, report }: Doubts): readonly Unread[] {
   const results = report?.results ?? [];
   const all = [...leaves, ...results.flatMap((result) => result.leaves)];

@@ -2,7 +2,7 @@
 import type { DroppedValue } from '../../ansible/layers/dropped-values.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { DroppedJson } from './explain-json.js';
-import { dataOf, nodeText, originText, rawJson, rowText } from './explain-text.js';
+import { dataOf, nodeText, originText, rowText, nodeJson } from './explain-text.js';
 
 export function droppedLines(dropped: readonly DroppedValue[] = []): readonly string[] {
   return dropped.flatMap(({ value, origin, cause, dropper }) => [
@@ -16,7 +16,7 @@ export function droppedData(dropped: readonly DroppedValue[]): {
 } {
   const data = dropped.map(({ value, origin, dropper }) => ({
     ...dataOf(origin),
-    value: rawJson(nodeText(value)),
+    value: nodeJson(value),
     remover: dataOf(dropper),
   }));
   return data.length === 0 ? {} : { dropped: data };

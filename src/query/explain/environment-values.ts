@@ -13,7 +13,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { holdsRedacted, holdsSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { listParts, mapParts } from '../../formats/yaml/walk.js';
+import { mapParts, listParts } from '../../formats/yaml/walk.js';
 import type { AlikeHosts } from './explain-hosts.js';
 import { explainText, nodeText } from './explain-text.js';
 import { hasValue, hasPublicTemplate } from './list-values.js';
@@ -97,9 +97,9 @@ export function listDifferingKeys(values: readonly Node[]): readonly string[] {
   const textsAt = new Map<string, string[]>();
   for (const { key, value } of maps.flatMap(({ entries }) => entries))
     memo(textsAt, key, () => []).push(sortedText(value));
-  return [...textsAt]
-    .filter(([, texts]) => texts.length < maps.length || new Set(texts).size > 1)
-    .map(([key]) => key);
+  return [...textsAt].flatMap(([key, texts]) =>
+    texts.length < maps.length || new Set(texts).size > 1 ? key : [],
+  );
 }
 
 function findWritten(

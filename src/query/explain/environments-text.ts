@@ -19,10 +19,13 @@ import {
   explanationToJson,
   locationText,
   nodeText,
-  rawJson,
   type ExplainContext,
+  nodeJson,
 } from './explain-text.js';
 import { hostsOf } from './explain-hosts.js';
+import { joinFirst } from './first-few.js';
+import { firstOfEach } from '../../base/data/distinct.js';
+import { winnersOf } from './list-values.js';
 
 export interface EnvironmentValues {
   readonly name: string;
@@ -59,17 +62,15 @@ export function environmentsText(answer: VariableInEnvironments, isVerbose: bool
     ...unread.map(({ name, partly }) => [name, partly ? 'read only in part' : 'not read']),
   ];
   const differing = listDifferingKeys([...distinct.values()].map(({ node }) => node));
-  const shownKeys = differing.slice(0, isVerbose ? undefined : maxKeys);
-  const moreKeys = differing.length - shownKeys.length;
+  const keyList = joinFirst(
+    differing.map((key) => pathText([key])),
+    isVerbose ? Infinity : maxKeys,
+  );
   const isCertain = environments.every(({ sets }) => sets.every((set) => set.isCertain));
   return joinEscaped([
     `${pathText(keys)} ${headline(answer, distinct)}${isCertain ? '' : ' (?)'}`,
     ...alignColumns(rows, undefined).map((line) => `  ${line}`),
-    ...(differing.length === 0
-      ? []
-      : [
-          `the maps differ in ${shownKeys.map((key) => pathText([key])).join(', ')}${moreKeys > 0 ? ` and ${moreKeys} more` : ''}`,
-        ]),
+    ...(differing.length === 0 ? [] : [`the maps differ in ${keyList}`]),
     ...(isCertain ? [] : ['(?) a file that was not read may set it']),
     ...definitionLines(environments.some(hasAnyValue) ? 'also set' : 'set', definitions, isVerbose),
   ]);
@@ -79,7 +80,7 @@ export function environmentsJson(answer: VariableInEnvironments): string {
   const distinct = numberValues(answer.environments);
   const setData = (set: ValueSet, context: ExplainContext): ValueSetJson => ({
     status: set.value.status,
-    ...(set.value.node && { value: rawJson(nodeText(withoutUnsafeMarks(set.value.node))) }),
+    value: set.value.node && nodeJson(withoutUnsafeMarks(set.value.node)),
     ...(set.value.status === 'known' && { value_id: distinct.get(set.value.identity)?.number }),
     certain: set.isCertain,
     ...explainData(set.hosts, set.leaves, true, context),
@@ -176,12 +177,10 @@ function describeHosts(hosts: readonly string[], total: number): string {
 
 /** A map counts as one place if a single file gives all its values. */
 function describePlaces(sets: readonly ValueSet[]): string {
-  const winners = sets.flatMap(({ leaves }) => {
-    const all = leaves.flatMap((leaf) => leaf.winners);
-    return [...groupedBy(all, ({ layer }) => layer).values()].map(([first]) => locationText(first));
-  });
-  const [first = '', ...others] = new Set(winners);
-  const place = others.length === 0 ? first : `${first} and ${others.length} more`;
+  const winners = sets.flatMap(({ leaves }) =>
+    firstOfEach(winnersOf(leaves), ({ layer }) => layer).map(locationText),
+  );
+  const place = joinFirst([...new Set(winners)], 1);
   const isResult = sets.every(
     ({ isEvaluated, value }) => isEvaluated && value.status !== 'unknown',
   );

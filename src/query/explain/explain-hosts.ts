@@ -20,7 +20,7 @@ import { explainLeaves, type Leaf } from '../../ansible/layers/fold.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import { escapeControls, joinEscaped } from '../../base/text/terminal.js';
 import type { ProjectJson } from './explain-json.js';
-import { describeValue, findSingle, hasValue } from './list-values.js';
+import { describeValue, findSingle, hasValue, winnersOf } from './list-values.js';
 
 export interface AlikeHosts {
   /** In file order. */
@@ -72,49 +72,51 @@ export function alikeHostsText(
   return [...paragraphs, ...(lines.length === 0 ? [] : [lines.join('')])].join('\n');
 }
 
-/** The first line says how many values there are. Each of the most common then gets a line, or each place of the only one. */
+/**
+ * The short form of `alikeHostsText`. If the hosts have several values, it counts them and gives the most common a line each.
+ * If they have one value, it shows that value, and then the places that set it.
+ */
 export function alikeHostsBrief(
   sets: readonly AlikeHosts[],
   keys: readonly string[],
   context: ExplainContext,
 ): string {
-  const set = sets.filter(({ leaves }) => hasValue(leaves));
-  const values = groupedBy(set, ({ leaves }) =>
+  const having = sets.filter(({ leaves }) => hasValue(leaves));
+  const byValue = groupedBy(having, ({ leaves }) =>
     leaves
       .flatMap((leaf) => (leaf.outcome === 'nothing' ? [] : pathText(leaf.keys) + valueText(leaf)))
       .join(),
   );
-  const [count, total] = [hostsOf(set).length, hostsOf(sets).length];
+  const [count, total] = [hostsOf(having).length, hostsOf(sets).length];
   const where = `on ${count === total ? '' : `${count} of `}${counted(total, 'host')}`;
-  const leaves = set[0]?.leaves ?? [];
-  const answer =
-    values.size === 1
-      ? `= ${describeValue({ leaves }, keys)} `
-      : `has ${counted(values.size, 'value')}`;
-  const explain = ({ leaves: own }: AlikeHosts): readonly string[] => {
-    const single = findSingle(own, keys);
-    return single ? rowLines(listRows(single, context)) : mapLines(own, keys, context);
-  };
-  const [lines = [], ...others] = values.size === 1 ? set.map(explain) : [];
-  const isAlike = values.size === 1 && others.every((other) => other.join() === lines.join());
-  const rows = values.size === 1 ? groupedBy(set, (one) => isOfHost(one) || originOf(one)) : values;
+  const [first] = having;
+  if (first === undefined || byValue.size > 1)
+    return joinEscaped([
+      `${pathText(keys)} has ${counted(byValue.size, 'value')} ${where}`,
+      ...briefRows(byValue, keys),
+    ]);
+  const [lines = [], ...others] = having.map(({ leaves }) => {
+    const single = findSingle(leaves, keys);
+    return single ? rowLines(listRows(single, context)) : mapLines(leaves, keys, context);
+  });
+  const byPlace = groupedBy(having, (set) => isOfHost(set) || originOf(set));
   return joinEscaped([
-    `${pathText(keys)} ${answer} ${where}`,
-    ...(isAlike ? lines : briefRows(rows, keys)),
+    `${pathText(keys)} = ${describeValue(first, keys)}  ${where}`,
+    ...(others.every((other) => other.join() === lines.join()) ? lines : briefRows(byPlace, keys)),
   ]);
 }
 
 type Groups = ReadonlyMap<unknown, readonly [AlikeHosts, ...AlikeHosts[]]>;
 
 function briefRows(groups: Groups, keys: readonly string[]): readonly string[] {
-  const all = Array.from(groups.values(), (own) => ({ own, hosts: hostsOf(own) })).sort(
+  const all = Array.from(groups.values(), (sets) => ({ sets, hosts: hostsOf(sets) })).sort(
     (a, b) => b.hosts.length - a.hosts.length,
   );
-  const rows = all.slice(0, maxSets.inShort).map(({ own, hosts }) => {
-    const { size } = new Set(own.map(originOf));
-    const places = own.every(isOfHost) ? 'host_vars files' : 'places';
-    const origin = size === 1 ? originOf(own[0]) : `${size} ${places}`;
-    const start = `  ${shorten(describeValue(own[0], keys), 40)}  ${origin}  on `;
+  const rows = all.slice(0, maxSets.inShort).map(({ sets, hosts }) => {
+    const { size } = new Set(sets.map(originOf));
+    const places = sets.every(isOfHost) ? 'host_vars files' : 'places';
+    const origin = size === 1 ? originOf(sets[0]) : `${size} ${places}`;
+    const start = `  ${shorten(describeValue(sets[0], keys), 40)}  ${origin}  on `;
     return start + namesText(hosts, (start + namesText(hosts, 2)).length > lineWidth ? 1 : 2);
   });
   const rest = all.slice(maxSets.inShort).flatMap(({ hosts }) => hosts).length;
@@ -127,11 +129,11 @@ export function hostsOf(sets: readonly AlikeHosts[]): readonly string[] {
 }
 
 function originOf({ leaves }: AlikeHosts): string {
-  return originText(leaves.flatMap(({ winners }) => winners).slice(-1));
+  return originText(winnersOf(leaves).slice(-1));
 }
 
 function isOfHost({ leaves }: AlikeHosts): boolean {
-  return leaves.flatMap(({ winners }) => winners).at(-1)?.layer.kind === 'host_vars';
+  return winnersOf(leaves).at(-1)?.layer.kind === 'host_vars';
 }
 
 /** Prints `{path, sets: [{hosts, leaves}]}` and the fields of `more`; `leaves` has the same form as for a single host. */

@@ -21,7 +21,7 @@ export interface OriginJson {
     readonly order?: number | bigint | undefined;
   };
   readonly upstreams?: readonly UpstreamJson[];
-  readonly records?: readonly RecordJson[];
+  readonly records?: readonly RecordJson[] | undefined;
 }
 
 export interface UpstreamJson {
@@ -80,19 +80,19 @@ export interface LeavesJson {
 
 export interface EvaluationJson {
   readonly status: 'known' | 'unknown' | 'secret' | 'omitted';
-  readonly value?: RawJson;
+  readonly value?: RawJson | undefined;
   readonly obstacles?: readonly { readonly kind: string; readonly message: string }[];
   readonly notes: readonly string[];
-  readonly reads?: readonly TemplateReadJson[];
+  readonly reads?: readonly TemplateReadJson[] | undefined;
 }
 
 export interface TemplateReadJson {
   readonly path: string;
-  readonly host?: string;
+  readonly host?: string | undefined;
   readonly kind: string;
-  readonly value?: RawJson;
+  readonly value?: RawJson | undefined;
   readonly winners?: readonly OriginJson[];
-  readonly evaluation?: EvaluationJson;
+  readonly evaluation?: EvaluationJson | undefined;
 }
 
 export interface PlayJson {
@@ -102,7 +102,7 @@ export interface PlayJson {
 
 export interface ViewerJson extends PlayJson {
   readonly service?: string | undefined;
-  readonly role?: string;
+  readonly role?: string | undefined;
   readonly playbook?: string;
   readonly certain: boolean;
 }
@@ -110,7 +110,7 @@ export interface ViewerJson extends PlayJson {
 export interface PossibleJson {
   readonly kind: string;
   readonly place: PlaceJson;
-  readonly value?: RawJson;
+  readonly value?: RawJson | undefined;
   readonly why: string;
 }
 
@@ -151,7 +151,7 @@ export interface PlaysJson {
 /** What the whole project adds to the document of all hosts. */
 export interface ProjectJson extends Pick<PlaysJson, 'no_playbooks' | 'unread'> {
   readonly definitions?: readonly (OriginJson & {
-    readonly value?: RawJson;
+    readonly value?: RawJson | undefined;
     readonly in_sets: boolean;
     readonly certain: boolean;
   })[];
@@ -187,13 +187,13 @@ export interface RunJson extends PlayJson {
 
 export type ComparedJson = Pick<LeafJson, 'value' | 'winners' | 'remover'> & {
   readonly certain: boolean;
-  readonly evaluation?: EvaluationJson;
+  readonly evaluation?: EvaluationJson | undefined;
 };
 
 /** The hosts of one environment whose values look the same, and come from the same places. */
 export interface ValueSetJson extends LeavesJson {
   readonly status: 'known' | 'secret' | 'unknown' | 'unset';
-  readonly value?: RawJson;
+  readonly value?: RawJson | undefined;
   readonly value_id?: number | undefined;
   readonly certain: boolean;
 }

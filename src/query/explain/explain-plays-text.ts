@@ -1,5 +1,9 @@
-/** Prints all that plays add to an explanation: as text below it for `--verbose`, or as more fields of its JSON. */
-import { listSome } from './short-rows.js';
+/**
+ * Prints what the plays see of a variable, for `explain HOST VARIABLE`: as text for `--verbose`, or as fields of the JSON.
+ * The text stands below the explanation of the inventory's value (`report.head`), and has a paragraph for each answer:
+ * which plays see it, where it is set, and which tasks read it.
+ */
+import { limitLines, listSome } from './first-few.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import { describeGaps, gapsData } from '../../analysis/playbooks/gap-messages.js';
 import { describePlay, lineOf, type Play } from '../../analysis/playbooks/model.js';
@@ -8,16 +12,15 @@ import { formatLocation } from '../../base/source/position.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { joinEscaped } from '../../base/text/terminal.js';
-import type { Node } from '../../formats/yaml/node.js';
 import {
   explainData,
   explainText,
   locationData,
   nodeText,
-  rawJson,
   rowText,
   valueText,
   fullRowLines,
+  nodeJson,
 } from './explain-text.js';
 import type { Answer, PlayPlace, PossibleValue, Read } from '../../analysis/answer-model/model.js';
 import type { PlaysJson, PossibleJson, SeenJson, ViewerJson } from './explain-json.js';
@@ -34,7 +37,8 @@ export function playsText(whole: PlaysReport): string {
   const { results, elsewhere, gaps, host } = report;
   const isShown = (result: Answer): boolean =>
     keyOfWinners(result.leaves) === keyOfWinners(report.head.leaves);
-  const lines = [
+  const hasAnyValue = [report.head, ...results].some(({ leaves }) => leaves.length > 0);
+  return joinEscaped([
     ...results.filter(isShown).flatMap((result) => sameLines(report, result)),
     ...results.filter((result) => !isShown(result)).flatMap((result) => otherLines(report, result)),
     ...countLines(report),
@@ -43,15 +47,12 @@ export function playsText(whole: PlaysReport): string {
       : [`it is set in ${listSome(elsewhere.map(lineOf))}, which nothing reads for ${host}`]),
     ...(gaps.length === 0
       ? []
-      : [
-          `may be ${results.some(({ leaves }) => leaves.length > 0) || report.head.leaves.length > 0 ? 'overridden' : 'set'} in what could not be read:`,
-        ]),
+      : [`may be ${hasAnyValue ? 'overridden' : 'set'} in what could not be read:`]),
     ...describeGaps(gaps).map(({ text }) => `  ${text}`),
-  ];
-  return joinEscaped(lines);
+  ]);
 }
 
-/** Only what the explanation above lacks. */
+/** For plays that get the value from the same places as the explanation above. It adds only the rows which that lacks. */
 function sameLines(report: PlaysReport, result: Answer): readonly string[] {
   const rows = [
     ...possibleRows(report, result),
@@ -59,28 +60,33 @@ function sameLines(report: PlaysReport, result: Answer): readonly string[] {
     ...readRows(report, result),
   ];
   if (rows.length === 0) return [];
-  const { subject, condition, s } = describePlaces(report, result.places);
+  const { subject, condition, isOne } = describePlaces(report, result.places);
   return [
     result.leaves.length === 0
-      ? `${subject} ${s === '' ? 'have' : 'has'} no value for it either${condition}`
+      ? `${subject} ${isOne ? 'has' : 'have'} no value for it either${condition}`
       : `seen by ${subject}${condition}`,
     ...rows,
   ];
 }
 
+/** For plays that get the value from other places than the explanation above. */
 function otherLines(report: PlaysReport, result: Answer): readonly string[] {
   const { leaves } = result;
-  const { subject, condition, s } = describePlaces(report, result.places);
+  const { subject, condition, isOne } = describePlaces(report, result.places);
   const [only] = leaves;
   const isSingle =
     leaves.length === 1 && only?.outcome === 'value' && only.keys.length === report.keys.length;
   const lines = explainText(leaves, true).split('\n').slice(0, -1);
   const isSame = haveSameValue(result, report.head);
-  const value = isSingle
-    ? shorten(valueText(only, true), 120)
-    : `${leaves.length === 0 ? 'no' : 'another'} value`;
+  const hasHead = report.head.leaves.length > 0;
+  const describeSeen = (): string => {
+    if (isSame) return 'the same value';
+    if (isSingle) return shorten(valueText(only, true), 120);
+    if (leaves.length === 0) return 'no value';
+    return hasHead ? 'another value' : 'this value';
+  };
   return [
-    `${isSame || report.head.leaves.length === 0 ? '' : 'but '}${subject} see${s} ${isSame ? 'the same value' : value.replace(/^another/, report.head.leaves.length === 0 ? 'this' : '$&')}${condition}`,
+    `${hasHead && !isSame ? 'but ' : ''}${subject} ${isOne ? 'sees' : 'see'} ${describeSeen()}${condition}`,
     ...possibleRows(report, result),
     ...(isSingle ? lines.slice(1) : lines.map((line) => `  ${line}`)),
     ...lostRows(report, result, leaves),
@@ -102,7 +108,7 @@ function isReadElsewhere({ results }: PlaysReport, { reads, places }: Answer): b
 function describePlaces(
   report: PlaysReport,
   places: readonly PlayPlace[],
-): { subject: string; condition: string; s: string } {
+): { subject: string; condition: string; isOne: boolean } {
   const sorted = places.toSorted((a, b) => Number(b.isAlwaysRun) - Number(a.isAlwaysRun));
   const describe = (place: PlayPlace): string =>
     `${place.role ? `the role ${place.role.name} in ` : ''}${describePlay(place.play)}${describeRun(report, place)}`;
@@ -114,11 +120,11 @@ function describePlaces(
     condition: places.some(({ isAlwaysRun }) => isAlwaysRun)
       ? ''
       : `, if ${isOne ? 'it runs' : 'they run'} on ${report.host}`,
-    s: isOne ? 's' : '',
+    isOne,
   };
 }
 
-/** Empty unless another run of the play is listed too. */
+/** Such as " in a run of site.yml". It tells apart the runs of a play that is imported several times, and is otherwise empty. */
 function describeRun(
   { results, project }: PlaysReport,
   { play, playbook, index }: PlayPlace,
@@ -134,21 +140,19 @@ function describeRun(
   return isRepeated ? ` as play ${index + 1} of ${name}` : ` in a run of ${name}`;
 }
 
-function cellsOf(value: Node, keys: readonly string[]): readonly string[] {
-  const part = partAt(value, keys);
-  return [shorten(nodeText(part, true), 120), formatLocation(part)];
-}
-
 function possibleRows({ keys }: PlaysReport, { possible }: Answer): readonly string[] {
-  const rows = possible.map(({ isTask, value, span, origin }) =>
-    rowText(
+  const rows = possible.map(({ isTask, value, span, origin }) => {
+    const part = value && partAt(value, keys);
+    const text = part ? shorten(nodeText(part, true), 120) : '(not known)';
+    return rowText(
       isTask ? 'may be overridden by' : 'may apply',
-      ...(value ? cellsOf(value, keys) : ['(not known)', formatLocation(span)]),
+      text,
+      formatLocation(part ?? span),
       origin,
-    ),
-  );
+    );
+  });
   return rows.length > maxReads + 1
-    ? [...rows.slice(0, maxReads), `  and by ${rows.length - maxReads} more`]
+    ? limitLines(rows, maxReads, (rest) => `  and by ${rest} more`)
     : rows;
 }
 
@@ -161,22 +165,22 @@ function lostRows(
   return listLostInPlays(playLayers.toReversed(), listed, keys).flatMap(fullRowLines);
 }
 
-function readRows({ headResult }: PlaysReport, own: Answer): readonly string[] {
-  // Readers with a result of their own are the news.
-  const newsOf = ({ result }: Read): string[] =>
+function readRows({ headResult }: PlaysReport, answer: Answer): readonly string[] {
+  // The readers to which a template gives another result than in the explanation above come first.
+  const otherResultOf = ({ result }: Read): string[] =>
     result === undefined || describeResult(result) === headResult ? [] : [describeResult(result)];
-  const reads = listDistinctReads(own).toSorted((a, b) => newsOf(b).length - newsOf(a).length);
+  const reads = listDistinctReads(answer).toSorted(
+    (a, b) => otherResultOf(b).length - otherResultOf(a).length,
+  );
   const rows = reads.map((read) =>
     rowText(
       'read in',
       lineOf(read.span),
       ...describeRead(read),
-      ...newsOf(read).map((text) => `evaluated there: ${shorten(text, 120)}`),
+      ...otherResultOf(read).map((text) => `evaluated there: ${shorten(text, 120)}`),
     ),
   );
-  return rows.length > maxReads
-    ? [...rows.slice(0, maxReads), rowText('read in', 'more files')]
-    : rows;
+  return limitLines(rows, maxReads, () => rowText('read in', 'more files'));
 }
 
 function listPlays(answers: readonly Answer[]): readonly Play[] {
@@ -203,14 +207,14 @@ export function playsData(report: PlaysReport): PlaysJson {
   const viewerData = (place: PlayPlace): ViewerJson => ({
     ...playData(place),
     ...(place.play.service && { service: place.play.name }),
-    ...(place.role && { role: place.role.name }),
+    role: place.role?.name,
     ...(describeRun(report, place) !== '' && { playbook: place.playbook }),
     certain: place.isAlwaysRun,
   });
   const possibleData = ({ kind, span, value, origin }: PossibleValue): PossibleJson => ({
     kind,
     place: locationData(span),
-    ...(value && { value: rawJson(nodeText(partAt(value, keys))) }),
+    value: value && nodeJson(partAt(value, keys)),
     why: origin,
   });
   const plays = results.map((answer): SeenJson => {

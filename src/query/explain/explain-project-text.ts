@@ -9,7 +9,7 @@ import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { joinEscaped } from '../../base/text/terminal.js';
 import type { ProjectExplanation } from './explain-project.js';
-import { dataOf, locationData, nodeText, rawJson } from './explain-text.js';
+import { dataOf, locationData, nodeText, nodeJson } from './explain-text.js';
 import type { ProjectJson } from './explain-json.js';
 
 const maxRows = { brief: 3, verbose: 8 };
@@ -26,8 +26,8 @@ export function projectText(
 ): string {
   const { definitions, gaps } = explanation;
   const limit = maxRows[isVerbose ? 'verbose' : 'brief'];
-  const certain = definitions.filter(({ isComputed }) => isComputed !== true);
-  const possible = definitions.filter(({ isComputed }) => isComputed === true);
+  const certain = definitions.filter(({ isComputed }) => !isComputed);
+  const possible = definitions.filter(({ isComputed }) => isComputed);
   const winning = new Set(gaps.map(({ name }) => name).filter((name) => rivals.has(name))).size;
   const share = winning === 0 ? '' : `, ${gaps.length > 1 ? `${winning} of ` : ''}which would win`;
   const unread = isVerbose ? 'what could not be read:' : summarizeUnread(gaps) + share;
@@ -42,14 +42,14 @@ export function projectText(
 }
 
 export function summarizeDefinitions({ definitions }: ProjectExplanation): string {
-  const certain = definitions.filter(({ isComputed }) => isComputed !== true);
+  const certain = definitions.filter(({ isComputed }) => !isComputed);
   const [first, second] = certain;
   return first?.value && second === undefined
     ? `= ${shorten(nodeText(first.value, true), maxValueLength)}  from ${describeDefinition(first)}`
     : `is set in ${counted(certain.length, 'place')}`;
 }
 
-/** If not all fit, each kind gets a row before any gets a second. */
+/** A heading and a row for each definition. If not all fit, each kind, such as role defaults, gets a row before any gets a second. */
 export function definitionLines(
   lead: string,
   all: readonly Definition[],
@@ -113,7 +113,7 @@ function describeDefinition({ kind, owner }: Definition): string {
   }
 }
 
-/** A mere word is worth showing only if nothing reads the variable by its name. */
+/** Where the variable is read. A key or string that merely equals its name is shown only if there is no certain read. */
 function useLines(
   { name, uses, gaps, hasPlays }: ProjectExplanation,
   isSet: boolean,
@@ -185,7 +185,7 @@ export function definitionData({
   return {
     place: locationData(span),
     layer: { kind: kind.replace(' ', '_'), name: owner },
-    ...(value && { value: rawJson(nodeText(value)) }),
+    value: value && nodeJson(value),
     in_sets: false,
     certain: isComputed !== true,
   };

@@ -8,16 +8,16 @@ import { distinctGaps, type Gap } from '../../analysis/playbooks/project-files.j
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { variableName } from '../../inventory/model/safe-name.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 export interface ProjectExplanation {
   /** The name of the variable in Ansible. */
   readonly name: string;
-  /** Those that are in no layer of a host, by rising precedence. Their values are those at the path. */
+  /** The definitions that the inventory gives to no host, such as role defaults, by rising precedence. Their values are narrowed to the path. */
   readonly definitions: readonly Definition[];
   /** The definitions that are in the layers of some host. */
   readonly ofHosts: readonly { readonly layer: Layer; readonly span: Span }[];
@@ -95,24 +95,29 @@ function listLayerValues(
   for (const host of hosts)
     for (const layer of layersOf(host, inventory))
       for (const key of new Set(spellings)) {
-        const span = findEntry(layer.vars, key)?.value;
-        if (span !== undefined) values.set(`${span.source.path}:${span.start}`, { layer, span });
+        const span = nodeAt(layer.vars, key);
+        if (span !== undefined) values.set(keyOfSpan(span), { layer, span });
       }
   return [...values.values()];
 }
 
-/** Undefined if the value lacks the path. One that is a template or not known only may have it. */
-function atPath(definition: Definition, keys: readonly string[]): Definition | undefined {
-  let part: Node | undefined = definition.value;
-  for (const key of keys) {
-    if (
-      part === undefined ||
-      isRedacted(part) ||
-      (part.kind === 'string' && isTemplated(part.value))
-    )
-      return { ...definition, span: part ?? definition.span, value: part, isComputed: true };
-    part = nodeAt(part, key);
-    if (part === undefined) return undefined;
-  }
-  return { ...definition, span: part ?? definition.span, value: part };
+/**
+ * Narrows a definition to the part of its value at a path. Undefined if the value lacks the path.
+ * A template, a secret or an unknown value may have any path, so its definition is kept, as an uncertain one.
+ */
+function atPath(
+  definition: Definition,
+  [key, ...below]: readonly string[],
+): Definition | undefined {
+  const { value } = definition;
+  const narrowed = { ...definition, span: value ?? definition.span };
+  if (key === undefined) return narrowed;
+  if (
+    value === undefined ||
+    isRedacted(value) ||
+    (value.kind === 'string' && isTemplated(value.value))
+  )
+    return { ...narrowed, isComputed: true };
+  const part = nodeAt(value, key);
+  return part && atPath({ ...definition, value: part }, below);
 }

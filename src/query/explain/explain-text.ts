@@ -2,7 +2,6 @@
  * Prints explanations as text or JSON: one line for each leaf and, if a path is given, one for each
  * overridden value.
  */
-import { nodeToJson } from '../../inventory/model/json.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { positionAt, formatLocation } from '../../base/source/position.js';
 import { shorten } from '../../base/text/shorten.js';
@@ -10,7 +9,7 @@ import type { Span } from '../../base/source/source.js';
 import type { ExportOrigin, StateOrigin } from '../../inventory/upstream/export-origins.js';
 import { pathText } from '../../base/text/path-text.js';
 import { joinEscaped } from '../../base/text/terminal.js';
-import { isConflict, type Contribution, type Leaf } from '../../ansible/layers/fold.js';
+import { isConflict, type Contribution, type Leaf, decidingIn } from '../../ansible/layers/fold.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import {
   recordOriginData,
@@ -31,6 +30,7 @@ import type {
   UpstreamJson,
 } from './explain-json.js';
 import type { PlayPlace } from '../../analysis/answer-model/model.js';
+import { oneLineJson } from './one-line-json.js';
 
 /** Returns the upstream origins of the references in a scalar. */
 export type OriginsAt = (scalar: Span) => readonly ExportOrigin[];
@@ -111,7 +111,7 @@ export function explainData(
   const { originsAt, recordsAt, additions } = context;
   const contributionData = (contribution: Contribution): OriginJson => ({
     ...dataOf(contribution, originsAt?.(contribution.span)),
-    ...recordOriginData(recordsAt?.(contribution.span) ?? []),
+    records: recordOriginData(recordsAt?.(contribution.span) ?? []),
   });
   const listedLeaves = withLosers ? leaves : leaves.filter(isListedByDefault);
   const data = listedLeaves.map((leaf): LeafJson => ({
@@ -125,7 +125,7 @@ export function explainData(
       withLosers || isConflict(leaf)
         ? leaf.losers.map((loser) => ({
             ...contributionData(loser),
-            value: loser.node.kind === 'unset' ? undefined : rawJson(nodeText(loser.node)),
+            value: loser.node.kind === 'unset' ? undefined : nodeJson(loser.node),
             reason: loser.reason,
             ...explainLoss(leaf, loser),
           }))
@@ -159,7 +159,7 @@ export function isListedByDefault(leaf: Leaf): boolean {
 function leafLine(leaf: Leaf, context: ExplainContext): string {
   return [
     headText(leaf),
-    originText(leaf.remover === undefined ? leaf.winners : [leaf.remover]),
+    originText(decidingIn(leaf)),
     ...recordTexts(leaf, context),
     ...(leaf.rivals === undefined ? [] : [rivalsText(leaf)]),
     ...conflictTexts(leaf),
@@ -192,24 +192,22 @@ export function listRows(leaf: Leaf, { originsAt, recordsAt }: ExplainContext): 
   const addition = ({ node }: Contribution): string =>
     node.kind === 'list' ? 'appended' : 'merged';
   const first = leaf.winners.length > 1 ? 'base' : 'wins';
-  const rows: (readonly [string, Contribution])[] = [
-    ...leaf.winners.map(
-      (winner, index) => [index === 0 ? first : addition(winner), winner] as const,
-    ),
-    ...leaf.losers
-      .toReversed()
-      .map((loser) => [loser.reason === 'conflict' ? 'CONFLICT' : loser.reason, loser] as const),
-  ];
-  if (leaf.remover !== undefined) rows.unshift(['wins', leaf.remover]);
-  return rows.map(([label, writer]) => ({
-    label,
-    writer,
-    remarks: [
-      ...lossLines(leaf, writer),
+  const toRow = (label: string, writer: Contribution): Row => {
+    const loss = 'reason' in writer ? explainLoss(leaf, writer) : undefined;
+    const remarks = [
+      ...(loss === undefined ? [] : [`lost: ${loss.why}`]),
       ...(originsAt?.(writer.span) ?? []).map(exportOriginText),
       ...(recordsAt?.(writer.span) ?? []).map(recordOriginText),
-    ],
-  }));
+    ];
+    return { label, writer, remarks };
+  };
+  return [
+    ...(leaf.remover === undefined ? [] : [toRow('wins', leaf.remover)]),
+    ...leaf.winners.map((winner, index) => toRow(index === 0 ? first : addition(winner), winner)),
+    ...leaf.losers
+      .toReversed()
+      .map((loser) => toRow(loser.reason === 'conflict' ? 'CONFLICT' : loser.reason, loser)),
+  ];
 }
 
 export function rowText(label: string, ...cells: readonly string[]): string {
@@ -234,14 +232,15 @@ export function fullRowLines({ label, writer, remarks }: Row): readonly string[]
   ];
 }
 
-function lossLines(leaf: Leaf, writer: Contribution): readonly string[] {
-  const loss = 'reason' in writer ? explainLoss(leaf, writer) : undefined;
-  return loss === undefined ? [] : [`lost: ${loss.why}`];
+/** Such as `port = 80` or `port is not set`. */
+export function headText(leaf: Leaf): string {
+  return `${pathText(leaf.keys)} ${leaf.outcome === 'nothing' ? '' : '= '}${outcomeText(leaf)}`;
 }
 
-export function headText(leaf: Leaf): string {
-  const values = { nothing: 'is not set', map: '= a map', value: `= ${valueText(leaf, true)}` };
-  return `${pathText(leaf.keys)} ${values[leaf.outcome]}`;
+/** The value of a leaf, or else the words "is not set" or "a map". */
+export function outcomeText(leaf: Leaf): string {
+  if (leaf.outcome === 'value') return valueText(leaf, true);
+  return leaf.outcome === 'map' ? 'a map' : 'is not set';
 }
 
 /**
@@ -291,11 +290,12 @@ export function valueText({ value }: Leaf, inWords = false): string {
  */
 export function nodeText(node: Node, inWords = false): string {
   if (node.kind === 'unset') return '!unset';
-  return nodeToJson(
-    withUnsetAsString(node),
-    { unit: '', redact: true, inWords, markTemplates: false },
-    '',
-  );
+  return oneLineJson(withUnsetAsString(node), inWords);
+}
+
+/** A value as a field of the JSON of `explain`, without secrets. */
+export function nodeJson(node: Node): RawJson {
+  return rawJson(nodeText(node));
 }
 
 /** A source value may contain `!unset`, which has no equivalent in JSON. */

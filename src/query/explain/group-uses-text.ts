@@ -13,6 +13,7 @@ import { counted } from '../../base/text/counted.js';
 import { namesText } from '../../base/text/fold-ranges.js';
 import type { PlaceJson } from './explain-json.js';
 import { locationData } from './explain-text.js';
+import { limitLines } from './first-few.js';
 
 /** In the order in which they are printed. */
 const labels: Readonly<Record<GroupUseKind, string>> = {
@@ -71,15 +72,16 @@ export function groupUsesLines(
   );
   const possible = inOrder(uses.filter((use) => !isCertain(use)));
   const rows = listRows(possible);
-  const shown = isVerbose ? rows : rows.slice(0, maxPossibleRows);
+  const shown = limitLines(
+    rows,
+    isVerbose ? Infinity : maxPossibleRows,
+    (rest) => `and ${rest} more; --verbose lists all`,
+  );
   const unread = isVerbose ? 'what could not be read:' : summarizeUnread(gaps);
   return [
     ...certain,
     ...(rows.length === 0 ? [] : [`may be the computed name in ${counted(rows.length, 'file')}:`]),
     ...shown.map((row) => `  ${row}`),
-    ...(shown.length < rows.length
-      ? [`  and ${rows.length - shown.length} more; --verbose lists all`]
-      : []),
     ...(gaps.length === 0 ? [] : [`may be named in ${unread}`]),
     ...describeGaps(isVerbose ? gaps : []).map(({ text }) => `  ${text}`),
   ];

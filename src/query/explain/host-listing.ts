@@ -33,9 +33,9 @@ import {
   locationText,
   recordTexts,
   rivalsText,
-  valueText,
   type BriefResult,
   type ExplainContext,
+  outcomeText,
 } from './explain-text.js';
 
 interface HostListing {
@@ -152,11 +152,7 @@ function pipeLines(rows: readonly Row[]): readonly string[] {
     const mark = leaf.rivals !== undefined || results.some(isDoubted) ? doubtMark : '';
     return escapeControls(parts.join(' ')) + mark;
   };
-  const widths = rows.map((row) => textWidth(describe(row)));
-  const column = maxOf(
-    widths.filter((width) => width <= maxPipeColumn),
-    0,
-  );
+  const column = widestWithin(rows.map(describe), maxPipeColumn);
   return rows.map((row) => {
     const origins = row.origins.map(describeOrigin).join('  and  ');
     const cells = [origins, ...row.remarks, ...conflictTexts(row.leaf)];
@@ -190,7 +186,9 @@ function terminalLines(
     (row) => headingOf(row, terminal),
   );
   const lines = [...sections].flatMap(([heading, section]) => {
-    const table = { ...terminal, fit, nameWidth: chooseNameWidth(section, terminal.width) };
+    // A name that is longer than two fifths of the terminal gets a line of its own.
+    const names = section.map(({ leaf }) => indentedKey(leaf.keys));
+    const table = { ...terminal, fit, nameWidth: widestWithin(names, terminal.width * 0.4) };
     const sorted = inFileOrder(section);
     return [
       '',
@@ -224,11 +222,10 @@ function headingOf({ leaf, origins, remarks }: Row, { paint }: Terminal): string
   ].join('  ');
 }
 
-/** A name that is longer than two fifths of the terminal gets a line of its own. */
-function chooseNameWidth(rows: readonly Row[], width: number): number {
-  const widths = rows.map(({ leaf }) => textWidth(indentedKey(leaf.keys)));
+/** The width of a column for these texts. One that is wider than `limit` sticks out, and does not widen the column. */
+export function widestWithin(texts: readonly string[], limit = Infinity): number {
   return maxOf(
-    widths.filter((nameWidth) => nameWidth <= width * 0.4),
+    texts.map(textWidth).filter((width) => width <= limit),
     0,
   );
 }
@@ -269,8 +266,7 @@ function rowLines(row: Row, { width, paint, nameWidth, fit }: Table): readonly s
       ? cell(paint('doubt', fit(text, room - doubtMark.length) + doubtMark))
       : cell(paint('result', fit(text, room)));
   };
-  const words = { nothing: 'is not set', map: 'a map', value: valueText(leaf, true) };
-  const value = fit(words[leaf.outcome], room);
+  const value = fit(outcomeText(leaf), room);
   return [
     ...(padding < 0 ? [start, cell(value)] : [cell(value, start + ' '.repeat(padding + 2))]),
     ...results.map(resultLine),

@@ -1,8 +1,11 @@
-/** Orders the values that a short answer shows for one host: that of the inventory, and those of the tasks that read it. */
+/**
+ * Lists the distinct values that `explain HOST VARIABLE` shows. The inventory gives a host one value, but the plays and
+ * roles that read the variable may see others, and one template may give each of them another result.
+ */
 import { groupByValue } from '../../analysis/answer-model/agree.js';
 import { keyOfWinners } from '../../analysis/answers/join-answers.js';
 import type { Answer, PlayPlace, Read } from '../../analysis/answer-model/model.js';
-import type { Leaf } from '../../ansible/layers/fold.js';
+import type { Leaf, Contribution } from '../../ansible/layers/fold.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted } from '../../base/text/counted.js';
 import { type BriefResult, type ExplainContext, valueText } from './explain-text.js';
@@ -34,8 +37,8 @@ export function listValues(
   report: PlaysReport | undefined,
 ): readonly EqualValues[] {
   const single = findSingle(leaves, keys);
-  const weigh = ({ leaves: own, places }: ListedValue): number =>
-    (hasValue(own) ? 2e6 : 0) +
+  const weigh = ({ leaves: seen, places }: ListedValue): number =>
+    (hasValue(seen) ? 2e6 : 0) +
     (places.some(({ isAlwaysRun }) => isAlwaysRun) ? 1e6 : 0) +
     places.length;
   const inPlays = (report?.results ?? [])
@@ -43,18 +46,18 @@ export function listValues(
     .sort((a, b) => weigh(b) - weigh(a));
   const results = (single && additions?.get(single)?.results) ?? [undefined];
   // A template that needs the variables of a play has its result only there.
-  const isCompleted = (result: BriefResult | undefined): boolean =>
+  const isKnownInPlays = (result: BriefResult | undefined): boolean =>
     result?.isKnown === false &&
     inPlays.some((one) => one.result?.isKnown && keyOfWinners(one.leaves) === keyOfWinners(leaves));
-  const own = (leaves.length === 0 ? [] : results)
-    .filter((result) => !isCompleted(result))
+  const withoutPlays = (leaves.length === 0 ? [] : results)
+    .filter((result) => !isKnownInPlays(result))
     .map((result): ListedValue => {
       const places = result?.place ? [result.place] : [];
       return { leaves, result, inPlays: undefined, places, reads: [] };
     });
-  const compared = [...own, ...inPlays].map((listed) => {
+  const compared = [...withoutPlays, ...inPlays].map((listed) => {
     const written = hasValue(listed.leaves) ? (listed.inPlays ?? report?.head)?.written : undefined;
-    // Why a result is not known makes no other value.
+    // Unknown results are compared by their templates, so two reasons for being unknown do not count as two values.
     const value = listed.result?.isKnown === true ? listed.result.value : written;
     return { listed, written, result: listed.result && { value, obstacles: [], notes: [] } };
   });
@@ -64,7 +67,7 @@ export function listValues(
   ]);
 }
 
-/** A role or a task may replace what a template reads. */
+/** Lists an answer once for each result of its template, since a role or a task may replace what the template reads. */
 function splitByResult(inPlays: Answer, keys: readonly string[]): readonly ListedValue[] {
   const { leaves, places, reads } = inPlays;
   const evaluated = (findSingle(leaves, keys) ? reads : []).flatMap((read) =>
@@ -72,18 +75,22 @@ function splitByResult(inPlays: Answer, keys: readonly string[]): readonly Liste
   );
   const byText = [...groupedBy(evaluated, ({ result }) => result.text).values()];
   if (byText.length < 2) return [{ leaves, result: evaluated[0]?.result, inPlays, places, reads }];
-  return byText.map((own) => ({
+  return byText.map((alike) => ({
     leaves,
-    result: own[0].result,
+    result: alike[0].result,
     inPlays,
-    places: own.map(({ read }) => read.place),
-    reads: own.map(({ read }) => read),
+    places: alike.map(({ read }) => read.place),
+    reads: alike.map(({ read }) => read),
   }));
 }
 
 /** Whether a value has a template whose result may be shown. */
 export function hasPublicTemplate(node: Node | undefined): boolean {
   return node !== undefined && !isSensitive(node) && containsTemplate(node);
+}
+
+export function winnersOf(leaves: readonly Leaf[]): readonly Contribution[] {
+  return leaves.flatMap(({ winners }) => winners);
 }
 
 export function hasValue(leaves: readonly Leaf[]): boolean {
@@ -96,7 +103,7 @@ export function findSingle(leaves: readonly Leaf[], keys: readonly string[]): Le
   return first && second === undefined && first.keys.length <= keys.length ? first : undefined;
 }
 
-/** The result of its templates, if that is known. */
+/** A value in a few words, such as `80` or `a map of 3 values`. A template is replaced by its result, if that is known. */
 export function describeValue(
   { leaves, result }: Pick<ListedValue, 'leaves'> & Partial<ListedValue>,
   keys: readonly string[],

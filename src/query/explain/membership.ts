@@ -9,7 +9,7 @@ import { patternText } from '../../inventory/model/tag-patterns.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { includeChains } from '../../inventory/resolve/tag-sets.js';
 import { plural } from '../../base/text/counted.js';
-import { memo } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import { joinEscaped } from '../../base/text/terminal.js';
@@ -33,7 +33,7 @@ interface ExplainedMembership {
   readonly order: number;
   readonly priority?: number | undefined;
   /** The state of a service; undefined for a tag. */
-  readonly state: string | undefined;
+  readonly state?: string;
   /** Where the host, or the last tag of `through`, refers to it. */
   readonly span: Span;
   /**
@@ -55,14 +55,16 @@ export function membershipText(
   const memberships = membershipsOf(kind, resolved, inventory);
   const isOrdinary = ordinaryGroups !== undefined;
   if (memberships.length === 0) return `no ${isOrdinary && kind === 'tags' ? 'groups' : kind}\n`;
-  return memberships
-    .map(({ name, order, priority, state, span, through, assigner, records }) => {
-      const source = isOrdinary ? describeListing(through) : describeAssigner(through, assigner);
-      const line = `${name} (${isOrdinary ? 'depth' : 'order'} ${order}${describePriority({ priority })}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
-      const lines = [line, ...records.map((origin) => `  ${recordOriginText(origin)}`)];
-      return joinEscaped(lines);
-    })
-    .join('');
+  const lines = memberships.flatMap((membership) => {
+    const { name, order, priority, state, span, through, assigner, records } = membership;
+    const source = isOrdinary ? describeListing(through) : describeAssigner(through, assigner);
+    const rank = `${isOrdinary ? 'depth' : 'order'} ${order}${describePriority({ priority })}`;
+    return [
+      `${name} (${rank}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`,
+      ...records.map((origin) => `  ${recordOriginText(origin)}`),
+    ];
+  });
+  return joinEscaped(lines);
 }
 
 const assignerNames: Readonly<Record<Extract<Assigner, string>, string>> = {
@@ -103,7 +105,7 @@ export function membershipJson(
       through,
       ...(assigner === 'host_defaults' ? { default: true } : {}),
       ...(typeof assigner === 'string' ? {} : { match: assigner.pattern }),
-      ...recordOriginData(records),
+      records: recordOriginData(records),
     }),
   );
   return `${JSON.stringify({ host: resolved.host.name, [kind]: data }, null, 2)}\n`;
@@ -117,13 +119,13 @@ export function membershipsOf(
 ): readonly ExplainedMembership[] {
   const { tags: listed, name: hostName, record } = host.definition;
   const recordsAt = recordOriginFinder(host.definition);
-  const findRecords = (tag: string | undefined): readonly RecordOrigin[] =>
-    record === undefined
-      ? []
-      : listed
-          .withSpans()
-          .filter(({ name }) => name === tag)
-          .flatMap(recordsAt);
+  /** Takes the tag of the host at which a chain of tags starts. */
+  const originOf = (tag: string): Pick<ExplainedMembership, 'assigner' | 'records'> => ({
+    assigner: findAssigner(host, inventory.tags.get(tag)),
+    records: (record === undefined ? [] : listed.withSpans())
+      .filter(({ name }) => name === tag)
+      .flatMap(recordsAt),
+  });
   const chainTo = includeChains(listed.names, inventory.tags);
   if (kind === 'services') {
     return services.map(({ service, tagService, tag }) => {
@@ -134,17 +136,14 @@ export function membershipsOf(
         state: tagService.state,
         span: tagService,
         through,
-        assigner: findAssigner(host, inventory.tags.get(through[0] ?? '')),
-        records: findRecords(through[0]),
+        ...originOf(through[0] ?? ''),
       };
     });
   }
   const listedNames = listed.withSpans();
-  const indexes = new Map<readonly Name[], ReadonlyMap<string, Name>>();
-  const findName = (names: readonly Name[], name: string): Name | undefined => {
-    const index = memo(indexes, names, () => new Map(names.map((entry) => [entry.name, entry])));
-    return index.get(name);
-  };
+  const indexOf = oncePerObject(
+    (names: readonly Name[]) => new Map(names.map((entry) => [entry.name, entry])),
+  );
   return tags.map((tag) => {
     const through = chainTo(tag).slice(0, -1);
     const names = inventory.tags.get(through.at(-1) ?? '')?.includes ?? listedNames;
@@ -152,11 +151,9 @@ export function membershipsOf(
       name: tag.name,
       order: tag.order,
       priority: tag.priority,
-      state: undefined,
-      span: findName(names, tag.name) ?? hostName,
+      span: indexOf(names).get(tag.name) ?? hostName,
       through,
-      assigner: findAssigner(host, inventory.tags.get(through[0] ?? tag.name)),
-      records: findRecords(through[0] ?? tag.name),
+      ...originOf(through[0] ?? tag.name),
     };
   });
 }

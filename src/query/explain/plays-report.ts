@@ -5,10 +5,10 @@ import type { Answer, Read, Result } from '../../analysis/answer-model/model.js'
 import type { PreferredAlias } from '../../analysis/answers/preferred-aliases.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { resultText } from './result-text.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export interface PlaysReport {
   readonly host: string;
@@ -19,6 +19,7 @@ export interface PlaysReport {
   readonly head: Pick<Answer, 'leaves' | 'written'>;
   /** What its templates give, in the words of `describeResult`. Set if a reader has a result. */
   readonly headResult: string | undefined;
+  /** True if the plays of the named playbooks start with different values. */
   readonly isDisputed: boolean;
   /** What the plays see that read the variable. Those with the same result are joined. */
   readonly results: readonly Answer[];
@@ -32,7 +33,10 @@ export interface PlaysReport {
   readonly project: Project;
 }
 
-/** If the host has no value and no play reads one, the values that plays have are all there is to show. */
+/**
+ * Divides the answers into those that are shown (`results`), because a task reads the variable, and those that are only
+ * counted (`others`). If the host has no value and no task reads one, the plays that may set it are shown instead.
+ */
 export function sortAnswers(
   answers: readonly Answer[],
   hasOwnValue: boolean,
@@ -53,7 +57,10 @@ function maySet({ leaves, possible }: Answer): boolean {
   return leaves.length + possible.length > 0;
 }
 
-/** Once a play reads the variable, those that do not are only counted. Without a value above, certain answers lead. */
+/**
+ * Shortens a report for the text forms. If some plays read the variable, the rest move to `others`.
+ * If `head` has no value, the answers with a certain value come first.
+ */
 export function focus(report: PlaysReport): PlaysReport {
   const { results, others, head, keys } = report;
   const readers = new Set(results.flatMap(({ reads }) => reads.map(({ place }) => place.play)));
@@ -74,14 +81,13 @@ export function focus(report: PlaysReport): PlaysReport {
   };
 }
 
-/** One for each file and result. A read through `hostvars` counts apart. */
+/** Keeps one read for each file and result. A read through `hostvars` counts apart. */
 export function listDistinctReads({ reads }: Answer): readonly Read[] {
-  const alike = groupedBy(
+  return firstOfEach(
     reads,
     ({ span, through, result }) =>
       `${span.source.path}\n${through === 'hostvars'}\n${result ? describeResult(result) : ''}`,
   );
-  return [...alike.values()].map(([first]) => first);
 }
 
 /** What the templates of a value give one reader. */

@@ -45,14 +45,14 @@ export function recordText({ hostSource, id, source, start }: HostRecord): strin
   return `${isRow ? '' : `record ${id}  `}${source.name}:${positionAt(source, start).line}`;
 }
 
-/** The key `records` of JSON output; nothing if there are none. */
-export function recordOriginData(origins: readonly RecordOrigin[]): Pick<OriginJson, 'records'> {
-  const records = origins.map(({ record, field }) => ({
+/** The field `records` of JSON output; undefined if there are none. */
+export function recordOriginData(origins: readonly RecordOrigin[]): OriginJson['records'] {
+  if (origins.length === 0) return undefined;
+  return origins.map(({ record, field }) => ({
     source: record.hostSource.name,
     field: field.name,
     from: field.from?.value ?? field.name,
     id: record.id,
     place: { file: record.source.path, ...positionAt(record.source, record.start) },
   }));
-  return records.length === 0 ? {} : { records };
 }

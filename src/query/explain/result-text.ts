@@ -17,6 +17,7 @@ import {
   type BriefResult,
   type LeafAddition,
   rowText,
+  nodeJson,
 } from './explain-text.js';
 import { describePlay } from '../../analysis/playbooks/model.js';
 import type { EvaluationJson, PlayJson, TemplateReadJson } from './explain-json.js';
@@ -31,22 +32,30 @@ import type { PlayPlace } from '../../analysis/answer-model/model.js';
 const maxOtherHosts = 10;
 const maxValueLength = 120;
 
-/** The note on an old core is printed once, below the first result that it is about. */
+/**
+ * Words the results of each leaf's templates. A leaf has several if the named plays disagree.
+ * The note about an old version of ansible-core is printed once, below the first result that it concerns.
+ */
 export function describeLeaves<Leaf>(
   results: ReadonlyMap<Leaf, readonly TaskResult[]>,
 ): ReadonlyMap<Leaf, LeafAddition> {
   const additions = new Map<Leaf, LeafAddition>();
   let isNoted = false;
-  for (const [leaf, own] of results) {
-    const { lines, data } = describeResults(own);
-    const note: string | undefined = isNoted
-      ? undefined
-      : own.flatMap(({ notes }) => notes).find(isOldCoreNote)?.text;
-    isNoted ||= note !== undefined;
+  for (const [leaf, ofPlays] of results) {
+    const lines = ofPlays.flatMap(resultLines);
+    const note = ofPlays.flatMap(({ notes }) => notes).find(isOldCoreNote);
+    if (note !== undefined && !isNoted) {
+      lines.push(rowText('note', note.text));
+      isNoted = true;
+    }
+    const evaluations = ofPlays.map((result) => ({
+      play: result.place ? playData(result.place) : null,
+      ...resultData(result),
+    }));
     additions.set(leaf, {
-      lines: note === undefined ? lines : [...lines, rowText('note', note)],
-      data,
-      results: own.map((result) => ({ ...toBrief(result), place: result.place })),
+      lines,
+      data: { evaluations },
+      results: ofPlays.map((result) => ({ ...toBrief(result), place: result.place })),
     });
   }
   return additions;
@@ -71,15 +80,6 @@ export function toBrief(result: ExplainedResult): BriefResult {
     notes,
     reads: reads.map(describe),
   };
-}
-
-/** There are several results if the named plays disagree. */
-function describeResults(results: readonly TaskResult[]): Omit<LeafAddition, 'results'> {
-  const data = results.map(({ place, ...result }) => ({
-    play: place ? playData(place) : null,
-    ...resultData(result),
-  }));
-  return { lines: results.flatMap(resultLines), data: { evaluations: data } };
 }
 
 export function playData({ play }: Pick<PlayPlace, 'play'>): PlayJson {
@@ -159,12 +159,12 @@ export function resultData({ value, obstacles, notes, reads }: ExplainedResult):
   const isWhole = value !== undefined && value.kind !== 'unknown';
   return {
     status: statusOf(value, obstacles.length > 0),
-    ...(isWhole && { value: rawJson(nodeText(withoutUnsafeMarks(value))) }),
+    value: isWhole ? nodeJson(withoutUnsafeMarks(value)) : undefined,
     ...(obstacles.length > 0 && {
       obstacles: obstacles.map(({ kind, message }) => ({ kind: toPublicCause(kind), message })),
     }),
     notes: notes.map(({ text }) => text),
-    ...(reads && { reads: reads.map(readData) }),
+    reads: reads?.map(readData),
   };
 }
 
@@ -180,17 +180,17 @@ function statusOf(
 function readData({ read, host, origins, result }: ExplainedRead): TemplateReadJson {
   return {
     path: pathText(read.path),
-    ...(host !== undefined && { host }),
+    host,
     ...valueData(read),
     ...(origins.length > 0 && { winners: origins.map((origin) => dataOf(origin)) }),
-    ...(result && { evaluation: resultData(result) }),
+    evaluation: result && resultData(result),
   };
 }
 
 function valueData(read: Read): Pick<TemplateReadJson, 'kind' | 'value'> {
   switch (read.kind) {
     case 'variable':
-      return { kind: 'variable', value: rawJson(nodeText(read.node)) };
+      return { kind: 'variable', value: nodeJson(read.node) };
     case 'magic':
       return { kind: 'ansible', value: rawJson(magicJson(read.value)) };
     case 'whole':

@@ -2,7 +2,7 @@
  * The text of `explain HOST VARIABLE`. Its first line is the answer. Then come the places that set the
  * value, a task that reads it, and the doubts that can affect it.
  */
-import { listSome } from './short-rows.js';
+import { andMore, listSome } from './first-few.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import type { DroppedValue } from '../../ansible/layers/dropped-values.js';
 import {
@@ -45,6 +45,7 @@ import {
   findSingle,
   hasValue,
   listValues,
+  winnersOf,
 } from './list-values.js';
 import type { PlayPlace, Read } from '../../analysis/answer-model/model.js';
 import { type PlaysReport, focus } from './plays-report.js';
@@ -94,24 +95,28 @@ export function headlineOf(whole: Explanation): string {
   return shortAnswer(whole).replace(/\n[^]*/, '\n');
 }
 
-/** A task that reads the value knows better than the inventory whether a play sets what its template needs. */
+/**
+ * The notes on the results of a value's templates. If a task reads the value, the notes that a play may set one of its
+ * inputs are taken only from the results at such tasks, which are more exact.
+ */
 function listNotes(value: EqualValues, { additions }: ExplainContext): readonly ResultNote[] {
   const ofReaders = value.flatMap(({ reads }) =>
     reads.flatMap(({ result }) => (result ? toBrief(result) : [])),
   );
   // Each value in a map has a result of its own.
-  const own = value
+  const ofValue = value
     .flatMap(
       ({ result, leaves }) =>
         result ?? leaves.flatMap((leaf) => additions?.get(leaf)?.results ?? []),
     )
     .flatMap(({ notes }) => notes);
   return [
-    ...own.filter(({ kind }) => ofReaders.length === 0 || kind !== 'setter'),
+    ...ofValue.filter(({ kind }) => ofReaders.length === 0 || kind !== 'setter'),
     ...ofReaders.flatMap(({ notes }) => notes),
   ];
 }
 
+/** Such as `port = 80  in the inventory, but 8080 in the role app`. It is worded more briefly until it fits on a line. */
 function headline(
   { keys, leaves, context, report }: Explanation,
   values: readonly EqualValues[],
@@ -153,7 +158,7 @@ function headline(
 
 /** Why the inventory lacks a value. It may well set it, for a group that the host joins in a play. */
 function describeAbsence({ leaves }: ListedValue, report: PlaysReport | undefined): string {
-  const { kind = '', name = 'all' } = leaves.flatMap(({ winners }) => winners)[0]?.layer ?? {};
+  const { kind = '', name = 'all' } = winnersOf(leaves)[0]?.layer ?? {};
   if (/^group(?:_vars)?$/.test(kind) && name !== 'all' && report?.groups.includes(name) === false)
     return `; ${report.host} joins ${name} in a play`;
   const isBeside = kind === 'group_vars' || kind === 'host_vars';
@@ -197,7 +202,7 @@ function listPlaces(value: EqualValues): readonly PlayPlace[] {
   return value.flatMap(({ places }) => places);
 }
 
-/** The short form has files in place of names. */
+/** Such as `the role app` or `the play "Deploy" and 2 more`. Unless `isLong`, plays are only located or counted. */
 function describePlaces(places: readonly PlayPlace[], isLong: boolean): string {
   const plays = [...new Set(places.map(({ play }) => play))];
   const [first] = places;
@@ -208,12 +213,10 @@ function describePlaces(places: readonly PlayPlace[], isLong: boolean): string {
   if (!isLong) return plays.length > 1 ? `${plays.length} plays` : lineOf(node);
   const play =
     name === undefined ? `the play at ${lineOf(node)}` : `the play ${JSON.stringify(name)}`;
-  return (
-    (service ? `the service ${name ?? ''}` : play) +
-    (plays.length > 1 ? ` and ${plays.length - 1} more` : '')
-  );
+  return (service ? `the service ${name ?? ''}` : play) + andMore(plays.length - 1);
 }
 
+/** The rows about the first value: the places that win and lose, and what its template reads. */
 function placeLines({ keys, context }: Explanation, value: EqualValues): readonly string[] {
   const [{ leaves, result }] = value;
   const single = findSingle(leaves, keys);
@@ -223,9 +226,7 @@ function placeLines({ keys, context }: Explanation, value: EqualValues): readonl
   const others = value.filter((listed) => !hasSameWinners(listed)).slice(0, 1);
   const rows = leaves.flatMap((leaf) => listRows(leaf, context));
   const winning = new Set(
-    others
-      .flatMap((one) => one.leaves.flatMap(({ winners }) => winners))
-      .map(({ span }) => keyOfSpan(span)),
+    others.flatMap((listed) => winnersOf(listed.leaves)).map(({ span }) => keyOfSpan(span)),
   );
   const isShown = ({ label, writer }: Row): boolean =>
     label !== 'replaced' || !winning.has(keyOfSpan(writer.span));
@@ -260,7 +261,7 @@ function otherLine(
   keys: readonly string[],
 ): string {
   const text = listed.result?.isKnown === false ? listed.result.text : describeValue(listed, keys);
-  const origin = originText(listed.leaves.flatMap(({ winners }) => winners).slice(0, 1));
+  const origin = originText(winnersOf(listed.leaves).slice(0, 1));
   const compose = (isLong: boolean): string =>
     fitRow(
       label,
@@ -289,10 +290,10 @@ function readLine(reads: readonly Read[]): readonly string[] {
   const place = [lineOf(first.span), describeRead(first).join(', ')]
     .filter(Boolean)
     .join(first.through ? ' ' : ', ');
-  return [rowText('read in', place + (rest > 0 ? ` and ${rest} more` : ''))];
+  return [rowText('read in', place + andMore(rest))];
 }
 
-/** The keywords that lose to a connection variable. */
+/** Names the keywords of plays, such as `remote_user`, that lose to a connection variable, such as `ansible_user`. */
 function keywordLines({ keys: [name = ''], report }: Explanation): readonly string[] {
   if (report === undefined || !keywordOfVariable.has(name)) return [];
   const lost = [...report.results, ...report.others].flatMap(({ leaves, places }) => {

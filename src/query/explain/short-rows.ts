@@ -7,7 +7,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { pathText } from '../../base/text/path-text.js';
 import { shorten } from '../../base/text/shorten.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import {
   headText,
@@ -19,8 +19,9 @@ import {
   type ExplainContext,
   type Row,
 } from './explain-text.js';
-import { joinWithAnd } from '../../base/text/some-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import { listSome } from './first-few.js';
+import { addIfNew } from '../../base/data/arrays.js';
 
 export const lineWidth = 120;
 
@@ -70,13 +71,15 @@ export function mapLines(
       }),
     ),
   );
-  const isOfWhole = ({ label, writer }: Row): boolean =>
+  const isInReplacedMap = ({ label, writer }: Row): boolean =>
     /^(?:replaced|identical)$/.test(label) && replaced.has(writer.layer);
-  const kept = all.filter(({ leaf, rows }) => leaf.outcome === 'value' || !rows.some(isOfWhole));
+  const kept = all.filter(
+    ({ leaf, rows }) => leaf.outcome === 'value' || !rows.some(isInReplacedMap),
+  );
   const hasOneLayer = findOnlyWinner(leaves) !== undefined;
   const shown = kept.filter(({ leaf }, index) => index < maxLeaves || isConflict(leaf));
   const lines = shown.flatMap(({ leaf, rows: every }) => {
-    const rows = every.filter((row) => !isOfWhole(row));
+    const rows = every.filter((row) => !isInReplacedMap(row));
     const [first, second] = rows;
     const [result] = context.additions?.get(leaf)?.results ?? [];
     const evaluated = result ? [`  ${fitRow('evaluated', result.text)}`] : [];
@@ -89,12 +92,12 @@ export function mapLines(
     ];
   });
   const lost = all.flatMap(({ leaf, rows }) =>
-    rows.filter(isOfWhole).map((row) => ({ leaf, row })),
+    rows.filter(isInReplacedMap).map((row) => ({ leaf, row })),
   );
-  const maps = [...groupedBy(lost, ({ row }) => row.writer.layer).values()].map((own): Row => {
-    const { writer, remarks } = own[0].row;
-    const node = partAt(findEntry(writer.layer.vars, keys[0] ?? '')?.value ?? writer.node, keys);
-    const dropped = own.flatMap(({ leaf }) =>
+  const maps = [...groupedBy(lost, ({ row }) => row.writer.layer).values()].map((ofLayer): Row => {
+    const { writer, remarks } = ofLayer[0].row;
+    const node = partAt(nodeAt(writer.layer.vars, keys[0] ?? '') ?? writer.node, keys);
+    const dropped = ofLayer.flatMap(({ leaf }) =>
       leaf.outcome === 'nothing' ? pathText(leaf.keys.slice(keys.length)) : [],
     );
     const more = dropped.length === 0 ? [] : [`no longer set: ${listSome(dropped)}`];
@@ -124,7 +127,7 @@ export function describeOnlyLayer(leaves: readonly Leaf[]): string {
   return winner ? `from ${describeLayer(winner.layer)}` : '';
 }
 
-/** The values of plays and roles that lose, such as defaults, and whose maps `listed` does not have. */
+/** Rows for the losing values in the `layers` of plays and roles, such as role defaults. Skips the layers that `listed` already shows. */
 export function listLostInPlays(
   layers: readonly Layer[],
   listed: readonly Contribution[],
@@ -132,15 +135,14 @@ export function listLostInPlays(
 ): readonly Row[] {
   const seen = new Set(listed.map(({ layer }) => keyOfSpan(layer.vars)));
   return layers.flatMap((layer) => {
-    const whole = findEntry(layer.vars, keys[0] ?? '')?.value;
-    if (whole === undefined || seen.has(keyOfSpan(layer.vars))) return [];
-    seen.add(keyOfSpan(layer.vars));
+    const whole = nodeAt(layer.vars, keys[0] ?? '');
+    if (whole === undefined || !addIfNew(seen, keyOfSpan(layer.vars))) return [];
     const node = partAt(whole, keys);
     return { label: 'replaced', writer: { layer, node, span: node, isSpelled: true }, remarks: [] };
   });
 }
 
-/** What a read needs beside its place. */
+/** The remarks that follow the place of a read, such as "through hostvars". */
 export function describeRead({
   through,
   place,
@@ -153,13 +155,6 @@ export function describeRead({
     ...(isAssumed ? ['presumably, by a role that is not installed'] : []),
     ...(mayMeanOtherHost === true ? ['if it means this host'] : []),
   ];
-}
-
-/** Such as "a, b and 3 more". */
-export function listSome(texts: readonly string[], count = 3): string {
-  return joinWithAnd(
-    texts.length > count ? [...texts.slice(0, count), `${texts.length - count} more`] : texts,
-  );
 }
 
 /** The part of a variable's value at a path, or as much as there is of it. */

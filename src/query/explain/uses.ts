@@ -21,19 +21,21 @@ import { maySet } from '../../inventory/resolve/host-files.js';
 import { memo } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 
+type VariableLayer =
+  | 'group'
+  | 'inventory'
+  | 'tag'
+  | 'host'
+  | 'host_defaults'
+  | 'tag_transport'
+  | 'transport';
+
 /** A definition at a source location that affects hosts. */
 export type UseTarget =
   | {
       readonly kind: 'variable';
-      readonly layer:
-        | 'group'
-        | 'inventory'
-        | 'tag'
-        | 'host'
-        | 'host_defaults'
-        | 'tag_transport'
-        | 'transport';
-      readonly name: string | undefined;
+      readonly layer: VariableLayer;
+      readonly name?: string;
       readonly keys: readonly string[];
       readonly node: Node;
       readonly span: Span;
@@ -53,9 +55,9 @@ export interface Use {
   readonly host: ResolvedHost;
   readonly keys: readonly string[];
   /** The leaf that contains the value; undefined if it is not a variable. */
-  readonly leaf: Leaf | undefined;
+  readonly leaf?: Leaf;
   /** The contributions that override or remove the value; undefined if the host gets it. */
-  readonly lostTo: readonly Contribution[] | undefined;
+  readonly lostTo?: readonly Contribution[];
 }
 
 /** Returns the definitions at a path in an inventory file; none if it affects no host. */
@@ -64,7 +66,7 @@ export function useTargetsAt(
   steps: readonly PathStep[],
   servicesOfFile: readonly string[] = [],
 ): UseTarget[] {
-  const [first, second, third, ...rest] = steps;
+  const [first, second, ...below] = steps;
   const last = steps.at(-1);
   if (first === undefined || last === undefined) return [];
   const span = last.entry ?? last.node;
@@ -76,71 +78,60 @@ export function useTargetsAt(
       node: last.node,
       span,
     }));
-  if (first.key === 'vars') return [variable('inventory', undefined, steps, span)];
-  if (first.key === 'defaults') return [variable('group', 'all', steps, span)];
+  if (first.key === 'vars') return [{ ...inVars(steps, span), layer: 'inventory' }];
+  if (first.key === 'defaults') return [{ ...inVars(steps, span), layer: 'group', name: 'all' }];
   if (second === undefined) return [];
   const name = String(second.key);
   switch (first.key) {
     case 'tags':
-      if (third?.key === 'transport' && rest.length > 0)
-        return [transportField('tag_transport', name, [third, ...rest], span)];
-      if (third?.key === 'defaults') return [variable('group', name, [third, ...rest], span)];
-      return third?.key === 'vars'
-        ? [variable('tag', name, [third, ...rest], span)]
-        : [{ kind: 'tag', name, span }];
+      return [targetInTag(name, below, span)];
     case 'services':
-      return [{ kind: 'service', name, keys: keysOf(steps.slice(2)), node: last.node, span }];
+      return [{ kind: 'service', name, keys: keysOf(below), node: last.node, span }];
     case 'host_defaults':
-      return definitionsInDefaults(second, [third, ...rest], span);
+      return targetsInDefaults(second, below, span);
     case 'hosts':
-      return definitionsInHost(inventory, second.node, steps.slice(2), span);
+      return targetsInHost(inventory, second.node, below, span);
     default:
       return [];
   }
 }
 
-/**
- * Returns the target for a variable or nested key. If the path ends at `vars`, covers all variables
- * in the layer.
- */
-function variable(
-  layer: 'group' | 'inventory' | 'tag' | 'host',
-  name: string | undefined,
-  steps: readonly PathStep[],
+type VariablePart = Omit<Extract<UseTarget, { kind: 'variable' }>, 'layer' | 'name'>;
+
+/** The steps start at a map of variables. If they end there too, the target covers all its variables. */
+function inVars(steps: readonly PathStep[], span: Span): VariablePart {
+  return { kind: 'variable', keys: keysOf(steps.slice(1)), node: lastOf(steps), span };
+}
+
+/** Undefined unless the steps start at `transport` and lead to a field of it. */
+function inTransport(
+  [transport, ...rest]: readonly PathStep[],
   span: Span,
-): UseTarget {
-  return {
-    kind: 'variable',
-    layer,
-    name,
-    keys: keysOf(steps.slice(1)),
-    node: lastOf(steps),
-    span,
-  };
+): VariablePart | undefined {
+  if (transport?.key !== 'transport' || rest.length === 0) return undefined;
+  // The type is not a value itself, but determines `ansible_connection`.
+  return rest[0]?.key === 'type'
+    ? { kind: 'variable', keys: ['ansible_connection'], node: transport.node, span }
+    : { kind: 'variable', keys: [], node: lastOf(rest), span };
+}
+
+function targetInTag(name: string, steps: readonly PathStep[], span: Span): UseTarget {
+  const section = steps[0]?.key;
+  if (section === 'vars' || section === 'defaults')
+    return { ...inVars(steps, span), layer: section === 'vars' ? 'tag' : 'group', name };
+  const field = inTransport(steps, span);
+  return field ? { ...field, layer: 'tag_transport', name } : { kind: 'tag', name, span };
 }
 
 /** Handles a path in `host_defaults`: a default tag, or a field of the default transport. */
-function definitionsInDefaults(
-  section: PathStep,
-  [field, ...rest]: readonly (PathStep | undefined)[],
-  span: Span,
-): UseTarget[] {
+function targetsInDefaults(section: PathStep, steps: readonly PathStep[], span: Span): UseTarget[] {
+  const [field] = steps;
   if (field === undefined) return [];
   const { node } = field;
   if (section.key === 'tags')
     return node.kind === 'string' ? [{ kind: 'tag', name: node.value, span }] : [];
-  const steps = [field, ...rest.filter((step) => step !== undefined)];
   const keys = field.key === 'type' ? ['ansible_connection'] : [];
-  return [
-    {
-      kind: 'variable',
-      layer: 'host_defaults',
-      name: undefined,
-      keys,
-      node: lastOf(steps),
-      span,
-    },
-  ];
+  return [{ kind: 'variable', layer: 'host_defaults', keys, node: lastOf(steps), span }];
 }
 
 /** The definition of a host, and its amendments. */
@@ -148,10 +139,10 @@ function listDefinitions({ definition }: Host): readonly HostDefinition[] {
   return [definition, ...(definition.amended?.by ?? [])];
 }
 
-function definitionsInHost(
+function targetsInHost(
   inventory: Inventory,
   item: Node,
-  [field, ...rest]: readonly PathStep[],
+  steps: readonly PathStep[],
   span: Span,
 ): UseTarget[] {
   const definition = withDisabled(inventory)
@@ -159,23 +150,9 @@ function definitionsInHost(
     .find(({ name }) => isInside(name, item));
   if (definition === undefined) return [];
   const name = definition.entry === undefined ? definition.name.name : textAt(definition.name);
-  if (field?.key === 'vars') return [variable('host', name, [field, ...rest], span)];
-  if (field?.key === 'transport' && rest.length > 0)
-    return [transportField('transport', name, [field, ...rest], span)];
-  return [{ kind: 'host', definition, span }];
-}
-
-/** Handles a path in the transport of a host or tag. */
-function transportField(
-  layer: 'transport' | 'tag_transport',
-  name: string,
-  [transport, ...rest]: readonly [PathStep, ...PathStep[]],
-  span: Span,
-): UseTarget {
-  // The type is not a value itself, but determines `ansible_connection`.
-  return rest[0]?.key === 'type'
-    ? { kind: 'variable', layer, name, keys: ['ansible_connection'], node: transport.node, span }
-    : { kind: 'variable', layer, name, keys: [], node: lastOf(rest), span };
+  if (steps[0]?.key === 'vars') return [{ ...inVars(steps, span), layer: 'host', name }];
+  const field = inTransport(steps, span);
+  return [field ? { ...field, layer: 'transport', name } : { kind: 'host', definition, span }];
 }
 
 /** The keys up to the first list: lists are leaves. */
@@ -199,26 +176,18 @@ function lastOf(steps: readonly PathStep[]): Node {
 /** The uses of a definition, by host in file order. */
 export function usesOf(target: UseTarget, resolved: ResolvedInventory): Use[] {
   const { hosts, inventory } = resolved;
-  const plain = (matches: readonly ResolvedHost[], keys: readonly string[]): Use[] =>
-    matches.map((host) => ({ host, keys, leaf: undefined, lostTo: undefined }));
+  const usesBy = (isUser: (host: ResolvedHost) => boolean, keys: readonly string[] = []): Use[] =>
+    hosts.filter(isUser).map((host) => ({ host, keys }));
   switch (target.kind) {
     case 'tag':
-      return plain(
-        hosts.filter(({ tags }) => tags.some((tag) => tag.name === target.name)),
-        [],
-      );
+      return usesBy(({ tags }) => tags.some((tag) => tag.name === target.name));
     case 'host':
-      return plain(
-        hosts.filter(({ host }) =>
-          listDefinitions(host).some(({ name }) => isInside(name, target.definition.name)),
-        ),
-        [],
+      return usesBy(({ host }) =>
+        listDefinitions(host).some(({ name }) => isInside(name, target.definition.name)),
       );
     case 'service':
-      return plain(
-        hosts.filter(({ services }) =>
-          services.some(({ service }) => service.name === target.name),
-        ),
+      return usesBy(
+        ({ services }) => services.some(({ service }) => service.name === target.name),
         ['services', target.name, ...target.keys],
       );
     case 'variable':
@@ -233,7 +202,7 @@ export function valuesAt(keys: readonly string[], { hosts, inventory }: Resolved
     const leaves = memo(shared, sharingKey(host, keys[0]), () =>
       explainLeaves(layersOf(host, inventory), keys),
     );
-    return leaves.map((leaf) => ({ host, keys: leaf.keys, leaf, lostTo: undefined }));
+    return leaves.map((leaf) => ({ host, keys: leaf.keys, leaf }));
   });
 }
 
@@ -267,12 +236,14 @@ function hasLayer(
   );
 }
 
-/** A key that the hosts with the same values for a variable share: their tags, unless the host itself may set it. */
+/**
+ * A cache key that is equal for hosts which get a variable from the same layers: their shared list of tags, unless the
+ * host itself may set the variable. Without a `variable`, any one counts.
+ */
 function sharingKey(resolved: ResolvedHost, variable: string | undefined): object {
   return maySetItself(resolved, variable) ? resolved : resolved.tags;
 }
 
-/** Without a `variable`, any one counts. */
 function maySetItself(
   { host, composed, files }: ResolvedHost,
   variable: string | undefined,
@@ -292,7 +263,6 @@ function usesIn(
   layers: readonly Layer[],
   { keys, node, layer }: Extract<UseTarget, { kind: 'variable' }>,
 ): Omit<Use, 'host'>[] {
-  const uses: Omit<Use, 'host'>[] = [];
   const matchingLayers = layers.filter((candidate) => candidate.kind === layer);
   const leaves =
     transportKinds.has(layer) && keys.length === 0
@@ -302,17 +272,12 @@ function usesIn(
             .flatMap((entry) => explainLeaves(layers, [entry.key])),
         )
       : explainLeaves(layers, keys);
-  for (const leaf of leaves) {
-    const wins = leaf.winners.some((winner) => isInside(winner.span, node));
-    if (wins) uses.push({ keys: leaf.keys, leaf, lostTo: undefined });
-    else if (leaf.losers.some((loser) => isInside(loser.span, node)))
-      uses.push({
-        keys: leaf.keys,
-        leaf,
-        lostTo: decidingIn(leaf),
-      });
-  }
-  return uses;
+  const isTarget = ({ span }: Contribution): boolean => isInside(span, node);
+  return leaves.flatMap((leaf) => {
+    const use = { keys: leaf.keys, leaf };
+    if (leaf.winners.some(isTarget)) return use;
+    return leaf.losers.some(isTarget) ? { ...use, lostTo: decidingIn(leaf) } : [];
+  });
 }
 
 function isInside(span: Span, outer: Span): boolean {

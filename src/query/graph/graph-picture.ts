@@ -50,16 +50,4 @@ function focusedPicture(source: DiagramSource, focus: readonly Focus[]): Picture
   };
 }
 
-export function writeMermaid(picture: Picture): string {
-  return pictureMermaid(picture);
-}
-
-export function writeDot(picture: Picture): string {
-  return pictureDot(picture);
-}
-
-export function writeSvg(svg: string, picture: Picture, name: string): string {
-  return polishSvg(svg, picture, name);
-}
-
-export { findFocus };
+export { findFocus, pictureDot as writeDot, pictureMermaid as writeMermaid, polishSvg as writeSvg };

@@ -15,7 +15,7 @@ import { redactTemplates } from '../../inventory/model/sensitive-templates.js';
 import { servicesData } from '../../inventory/resolve/service-data.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { transportVariables } from '../../inventory/resolve/transport.js';
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerKey } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { Focus } from './picture-focus.js';
@@ -24,6 +24,7 @@ import { findInlineVariables } from '../../inventory/resolve/inline-variables.js
 import { rankAllGroups, rankOfAll } from '../../inventory/vars-files/group-ranks.js';
 import { buildGroups } from '../../inventory/resolve/groups.js';
 import { reachableFrom } from '../../base/data/reachable.js';
+import type { Node } from '../../formats/yaml/node.js';
 
 /** The kinds of elements in the tree, for colouring. */
 export type TreePart = 'frame' | 'group' | 'host' | 'variable';
@@ -60,10 +61,7 @@ export function graphText(
   const lines: string[] = [];
   const variablesOf = variables === undefined ? undefined : variableLines(inventory, variables);
   const visibleGroup = visibleParts(inventory, only);
-  const isBounded = isTooLarge(start, {
-    children: (name) => visibleGroup(name)?.children ?? [],
-    linesInside: (name) => visibleGroup(name)?.hosts.length ?? 0,
-  });
+  const isBounded = isTooLarge(start, visibleGroup);
   const drawn = new Set<string>();
   const deferred = new Set<string>();
   const line = (depth: number, part: TreePart, text: string): void => {
@@ -73,10 +71,13 @@ export function graphText(
   const write = (name: string, depth: number): void => {
     const group = visibleGroup(name);
     if (group === undefined) return;
-    const reference = isBounded ? referenceTo(group, depth, drawn) : undefined;
-    line(depth, 'group', `@${name}:${reference ?? ''}`);
-    if (reference === drawnBelow) deferred.add(name);
-    if (reference !== undefined) return;
+    const mayRefer = isBounded && group.children.length + group.hosts.length > 0;
+    if (mayRefer && (drawn.has(name) || depth > maxDepth)) {
+      line(depth, 'group', `@${name}: (drawn ${drawn.has(name) ? 'above' : 'below'})`);
+      if (!drawn.has(name)) deferred.add(name);
+      return;
+    }
+    line(depth, 'group', `@${name}:`);
     drawn.add(name);
     for (const child of group.children) write(child, depth + 1);
     for (const host of group.hosts) {
@@ -91,25 +92,8 @@ export function graphText(
   return `${lines.join('\n')}\n`;
 }
 
-const drawnAbove = ' (drawn above)';
-const drawnBelow = ' (drawn below)';
-
-/**
- * Returns the cross-reference to print instead of a group's contents, or undefined if the contents
- * should be printed here.
- */
-function referenceTo(
-  { name, children, hosts }: VisibleGroup,
-  depth: number,
-  drawn: ReadonlySet<string>,
-): typeof drawnAbove | typeof drawnBelow | undefined {
-  if (children.length + hosts.length === 0) return undefined;
-  if (drawn.has(name)) return drawnAbove;
-  return depth > maxDepth ? drawnBelow : undefined;
-}
-
 /** A group with its visible children and hosts. */
-type VisibleGroup = Pick<ReadGroup, 'name' | 'children' | 'hosts'>;
+type VisibleGroup = Pick<ReadGroup, 'children' | 'hosts'>;
 
 /** Returns the visible part of a group; undefined for a hidden one. */
 function visibleParts(
@@ -118,20 +102,13 @@ function visibleParts(
 ): (name: string) => VisibleGroup | undefined {
   const isVisible = (name: string): boolean =>
     groups.has(name) && (only === undefined || only.groups.has(name));
-  const cache = new Map<string, VisibleGroup>();
-  return (name) => {
-    const group = isVisible(name) ? groups.get(name) : undefined;
-    if (group === undefined) return undefined;
-    return memo(cache, name, () => {
-      const isWhole = only === undefined || only.wholeGroups.has(name);
-      const hosts = isWhole ? group.hosts : group.hosts.filter((host) => only.hosts.has(host));
-      return {
-        name,
-        children: group.children.filter(isVisible),
-        hosts: name === 'all' ? [] : hosts,
-      };
-    });
-  };
+  return oncePerKey((name) => {
+    const group = groups.get(name);
+    if (group === undefined || !isVisible(name)) return undefined;
+    const isWhole = only === undefined || only.wholeGroups.has(name);
+    const hosts = isWhole ? group.hosts : group.hosts.filter((host) => only.hosts.has(host));
+    return { children: group.children.filter(isVisible), hosts: name === 'all' ? [] : hosts };
+  });
 }
 
 /**
@@ -184,30 +161,30 @@ function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): V
       ],
     ]),
   );
-  const inherited = new Map<string, Map<string, string>>();
-  for (const { name: group } of [rankOfAll, ...rankAllGroups(buildGroups(resolved))]) {
-    const variables = variablesByGroup.get(group) ?? [];
-    if (variables.length === 0) continue;
-    for (const host of inventory.membersOf(group)) {
-      const inheritedValues = memo(inherited, host, () => new Map<string, string>());
-      for (const [key, text] of variables) inheritedValues.set(key, text);
-    }
-  }
+  const ofGroup = (name: string): readonly (readonly [string, string])[] =>
+    variablesByGroup.get(name) ?? [];
+  /** Maps each host to its groups that have variables, by rising precedence. */
+  const groupsOfHost = new Map<string, string[]>();
+  for (const { name: group } of [rankOfAll, ...rankAllGroups(buildGroups(resolved))])
+    if (ofGroup(group).length > 0)
+      for (const host of inventory.membersOf(group)) memo(groupsOfHost, host, () => []).push(group);
+  // Of several variables with one name, the last counts.
   const linesOf = (variables: Iterable<readonly [string, string]>): readonly string[] =>
-    [...variables]
+    [...new Map(variables)]
       .filter(([key]) => !internal.has(key))
       .sort(([a], [b]) => byCodePoint(a, b))
       .map(([key, text]) => `{${key} = ${text}}`);
-  const linesByHost = new Map<string, readonly string[]>();
   return {
-    group: (name) => linesOf(new Map([...(variablesByGroup.get(name) ?? []), ...ofFiles(name)])),
-    host: (name) =>
-      memo(linesByHost, name, () => {
-        const host = hosts.get(name);
-        return host
-          ? linesOf(new Map([...(inherited.get(name) ?? []), ...ownVariables(host, resolved)]))
-          : [];
-      }),
+    group: (name) => linesOf([...ofGroup(name), ...ofFiles(name)]),
+    host: oncePerKey((name) => {
+      const host = hosts.get(name);
+      return host
+        ? linesOf([
+            ...(groupsOfHost.get(name) ?? []).flatMap(ofGroup),
+            ...ownVariables(host, resolved),
+          ])
+        : [];
+    }),
   };
 }
 
@@ -255,19 +232,27 @@ function ownVariables(
   const isOnlyInOtherSources =
     sources && !host.files?.listLayers().some(({ kind }) => kind === 'tool');
   if (ordinaryGroups !== undefined || isOnlyInOtherSources === true) return merged;
+  const printed = ({
+    name,
+    value,
+  }: {
+    readonly name: string;
+    readonly value: Node;
+  }): readonly [string, string] => [name, pythonText(value)];
+  const { secretSources } = inventory;
   return [
     ...merged,
-    ...transportVariables(host.host).map(({ name, value }) => [name, pythonText(value)] as const),
-    ...(inventory.secretSources.size === 0
+    ...transportVariables(host.host).map(printed),
+    ...(secretSources.size === 0
       ? []
       : [
           [
             'inventory_secret_sources',
-            pythonTextOfData(secretSourceData(inventory.secretSources.values())),
+            pythonTextOfData(secretSourceData(secretSources.values())),
           ] as const,
         ]),
     ['inventory_services', pythonTextOfData(servicesData(host.services, inventory))],
     ['inventory_tags', pythonTextOfData(host.tags.map((tag) => tag.name))],
-    ...host.composed.map(({ name, value }) => [name, pythonText(value)] as const),
+    ...host.composed.map(printed),
   ];
 }

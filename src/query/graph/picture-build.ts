@@ -12,9 +12,12 @@ import {
   type PictureArrow,
   type PictureNode,
   keepNodes,
+  distinctArrows,
+  countBy,
 } from './picture.js';
 import { upstreamUses, type UpstreamUses } from './upstream-uses.js';
 import { memo } from '../../base/data/memo.js';
+import { pushAll } from '../../base/data/arrays.js';
 
 export interface PictureSource {
   readonly resolved: ResolvedInventory;
@@ -40,13 +43,9 @@ export function buildPicture(source: PictureSource): Picture {
     upstreamParts(source, uses),
   ];
   const nodes = parts.flatMap((part) => part.nodes);
-  const arrows = new Map(
-    parts
-      .flatMap((part) => part.arrows)
-      .map((arrow) => [`${arrow.from}\n${arrow.kind}\n${arrow.to}`, arrow]),
-  );
+  const arrows = distinctArrows(parts.flatMap((part) => part.arrows));
   // An edge may lead to a tag or group that is not drawn.
-  return keepNodes({ nodes, arrows: [...arrows.values()], remarks: [] }, () => true);
+  return keepNodes({ nodes, arrows, remarks: [] }, () => true);
 }
 
 interface Subgraph {
@@ -63,16 +62,36 @@ function arrowsTo(
   return Array.from(names, (name) => ({ from, to: `${targetKind}:${name}`, kind }));
 }
 
-function hostParts(source: PictureSource, uses: UpstreamUses): Subgraph {
-  const sets = hostSets(source, uses);
-  return {
-    nodes: sets.map((set) => set.node),
-    arrows: sets.flatMap(({ node: { id }, tags, groups, upstreams }) => [
-      ...arrowsTo(id, 'has', 'tag', tags),
-      ...arrowsTo(id, 'has', 'group', groups),
-      ...arrowsTo(id, 'uses', 'upstream', upstreams),
-    ]),
-  };
+/** One node for all hosts that list the same tags, are in the same drawn groups and use the same upstreams. Keeps file order. */
+function hostParts({ resolved, groups, read, alone }: PictureSource, uses: UpstreamUses): Subgraph {
+  const members = groups.map((group) => [group, new Set(read.membersOf(group))] as const);
+  const sets = new Map<string, { readonly id: string; readonly hosts: ResolvedHost[] }>();
+  const arrows: PictureArrow[] = [];
+  for (const host of resolved.hosts) {
+    const { name, definition } = host.host;
+    const tags = [...new Set(definition.tags.names)].sort(byCodePoint);
+    const hostGroups = members.filter(([, names]) => names.has(name)).map(([group]) => group);
+    const upstreams = [...(uses.hosts.get(definition.name.name) ?? [])];
+    const key = alone.has(name) ? `host ${name}` : [tags, hostGroups, upstreams].join('\n');
+    const set = memo(sets, key, () => {
+      const id = `hosts:${sets.size}`;
+      pushAll(arrows, [
+        ...arrowsTo(id, 'has', 'tag', tags),
+        ...arrowsTo(id, 'has', 'group', hostGroups),
+        ...arrowsTo(id, 'uses', 'upstream', upstreams),
+      ]);
+      return { id, hosts: [] };
+    });
+    set.hosts.push(host);
+  }
+  const totals = countBy(resolved.inventory.hosts, (host) => [host.definition.name.name]);
+  const nodes = Array.from(sets.values(), ({ id, hosts }): PictureNode => ({
+    id,
+    kind: 'hosts',
+    names: displayNames(hosts, totals),
+    hosts: hosts.length,
+  }));
+  return { nodes, arrows };
 }
 
 function groupParts({ groups, read }: PictureSource): Subgraph {
@@ -176,53 +195,6 @@ function upstreamParts(
   };
 }
 
-interface HostSet {
-  readonly node: PictureNode;
-  readonly tags: readonly string[];
-  readonly groups: readonly string[];
-  readonly upstreams: readonly string[];
-}
-
-/**
- * Groups hosts that list the same tags, are in the same drawn groups and use the same upstreams.
- * Keeps file order.
- */
-function hostSets(
-  { resolved, groups, read, alone }: PictureSource,
-  uses: UpstreamUses,
-): readonly HostSet[] {
-  const members = groups.map((group) => [group, new Set(read.membersOf(group))] as const);
-  const sets = new Map<
-    string,
-    {
-      readonly hosts: ResolvedHost[];
-      readonly tags: readonly string[];
-      readonly groups: readonly string[];
-      readonly upstreams: readonly string[];
-    }
-  >();
-  for (const host of resolved.hosts) {
-    const { name, definition } = host.host;
-    const tags = [...new Set(definition.tags.names)].sort(byCodePoint);
-    const hostGroups = members.filter(([, names]) => names.has(name)).map(([group]) => group);
-    const upstreams = [...(uses.hosts.get(definition.name.name) ?? [])];
-    const key = alone.has(name)
-      ? `host ${name}`
-      : [tags, hostGroups, upstreams].map((names) => names.join(',')).join('\n');
-    memo(sets, key, () => ({ hosts: [], tags, groups: hostGroups, upstreams })).hosts.push(host);
-  }
-  const totals = countBy(resolved.inventory.hosts, (host) => [host.definition.name.name]);
-  return [...sets.values()].map(({ hosts, ...set }, index) => ({
-    ...set,
-    node: {
-      id: `hosts:${index}`,
-      kind: 'hosts',
-      names: displayNames(hosts, totals),
-      hosts: hosts.length,
-    },
-  }));
-}
-
 /** The names of hosts. A range is used if all of its hosts are included. */
 function displayNames(
   hosts: readonly ResolvedHost[],
@@ -237,14 +209,4 @@ function displayNames(
       }),
     ),
   ];
-}
-
-function countBy<T>(
-  items: Iterable<T>,
-  keysOf: (item: T) => readonly string[],
-): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const item of items)
-    for (const key of keysOf(item)) counts.set(key, (counts.get(key) ?? 0) + 1);
-  return counts;
 }

@@ -8,6 +8,7 @@ import {
   type Picture,
   type PictureNode,
   xmlText,
+  numberNodes,
 } from './picture.js';
 import {
   absentColour,
@@ -21,28 +22,20 @@ import {
 const font = 'Helvetica,Arial,Liberation Sans,DejaVu Sans,sans-serif';
 
 /** Node IDs in the text are `n1`, `n2` …, in order. */
-export function pictureDot({ nodes, arrows, remarks }: Picture): string {
-  const ids = new Map(nodes.map((node, index) => [node.id, `n${index + 1}`]));
-  const legend = [
-    legendText(
-      arrows.map((arrow) => arrow.kind),
-      nodes,
-    ),
-    ...remarks,
-  ].filter((line) => line !== '');
+export function pictureDot(picture: Picture): string {
+  const { nodes, arrows, remarks } = picture;
+  const idOf = numberNodes(nodes);
+  const legend = [legendText(picture), ...remarks].filter((line) => line !== '');
   const lines = [
     'digraph inventory {',
     `  graph [rankdir=LR, bgcolor=transparent, nodesep=0.2, ranksep=0.9, fontname="${font}", fontsize=9, fontcolor="${lineColour}"${legend.length === 0 ? '' : `, labelloc=b, label=${quoted(legend)}`}]`,
     `  node [style=filled, fontname="${font}", fontsize=12, fontcolor="${textColour}", margin="0.14,0.07", penwidth=1.2]`,
     `  edge [color="${lineColour}", arrowsize=0.7, penwidth=1.1]`,
-    ...nodes.map((node) => `  ${ids.get(node.id) ?? ''} [${nodeAttributes(node)}]`),
+    ...nodes.map((node) => `  ${idOf(node.id)} [${nodeAttributes(node)}]`),
     ...arrows.map(
-      ({ from, to, kind }) =>
-        `  ${ids.get(from) ?? ''} -> ${ids.get(to) ?? ''} [${arrowAttributes(kind)}]`,
+      ({ from, to, kind }) => `  ${idOf(from)} -> ${idOf(to)} [${arrowAttributes(kind)}]`,
     ),
-    ...invisibleEdges({ nodes, arrows, remarks }).map(
-      ([from, to]) => `  ${ids.get(from) ?? ''} -> ${ids.get(to) ?? ''} [style=invis]`,
-    ),
+    ...invisibleEdges(picture).map(([from, to]) => `  ${idOf(from)} -> ${idOf(to)} [style=invis]`),
     '}',
   ];
   return `${lines.join('\n')}\n`;
@@ -97,8 +90,8 @@ function invisibleEdges({ nodes, arrows }: Picture): readonly (readonly [string,
 }
 
 /** A legend for the kinds of edges in the diagram. */
-function legendText(kinds: readonly ArrowKind[], nodes: Picture['nodes']): string {
-  const present = new Set(kinds);
+function legendText({ nodes, arrows }: Picture): string {
+  const present = new Set<string>(arrows.map(({ kind }) => kind));
   const names: Readonly<Record<ArrowKind, string>> = {
     has: nodes.some(({ id, kind }) => kind === 'group' && id.startsWith('tag:'))
       ? 'grey: is in the group'
@@ -108,9 +101,8 @@ function legendText(kinds: readonly ArrowKind[], nodes: Picture['nodes']): strin
     removes: 'red, with a bar: makes it absent',
     uses: 'dotted: uses a value of',
   };
-  return (Object.keys(names) as ArrowKind[])
-    .filter((kind) => present.has(kind))
-    .map((kind) => names[kind])
+  return Object.entries(names)
+    .flatMap(([kind, text]) => (present.has(kind) ? text : []))
     .join('   ·   ');
 }
 

@@ -21,8 +21,6 @@ export interface Focus {
   readonly name: string;
 }
 
-const kinds = ['host', 'tag', 'service', 'upstream', 'group'] as const;
-
 /**
  * Finds everything with the given name, or returns an error. `KIND:NAME` restricts the search to
  * one kind.
@@ -48,15 +46,12 @@ export function findFocus(
     upstream: inventory.upstreams.map((upstream) => upstream.name),
     group: read.groups.keys(),
   };
-  const requestedKinds = kinds.filter(
-    (kind) => requestedKind === undefined || kind === requestedKind,
-  );
-  const names = requestedKinds.map((kind) => [kind, new Set(namesByKind[kind])] as const);
-  const matches = names
-    .filter(([, kindNames]) => kindNames.has(name))
-    .map(([kind]): Focus =>
-      kind === 'group' ? (owners.get(name) ?? { kind, name }) : { kind, name },
-    );
+  const candidates = Object.entries(namesByKind)
+    .filter(([kind]) => requestedKind === undefined || kind === requestedKind)
+    .flatMap(([kind, names]) => Array.from(names, (each) => ({ kind, name: each }) as Focus));
+  const matches = candidates
+    .filter((candidate) => candidate.name === name)
+    .map((match) => (match.kind === 'group' ? (owners.get(name) ?? match) : match));
   const distinct = lastOfEach(matches, (match) => `${match.kind}:${match.name}`);
   if (distinct.length > 0) return ok(distinct);
   const noun = requestedKind ?? 'host, tag, service, upstream or group';
@@ -64,7 +59,7 @@ export function findFocus(
     message: `unknown ${noun} \`${name}\``,
     help:
       helpForPattern(name) ??
-      suggestion(name, new Set(names.flatMap(([, kindNames]) => [...kindNames]))),
+      suggestion(name, new Set(candidates.map((candidate) => candidate.name))),
   });
 }
 

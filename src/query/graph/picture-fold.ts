@@ -12,10 +12,11 @@
 import { memo } from '../../base/data/memo.js';
 import {
   type Picture,
-  type PictureArrow,
   type PictureKind,
   type PictureNode,
   keepNodes,
+  distinctArrows,
+  countBy,
 } from './picture.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { maxOf } from '../../base/data/arrays.js';
@@ -86,14 +87,9 @@ const mergePlainTags: FoldStep = (picture, pinned) => {
   const connected = new Set(
     picture.arrows.flatMap(({ from, to, kind }) => (kind === 'has' ? [] : [from, to])),
   );
-  const keys = picture.nodes.map(
-    (node) =>
-      [
-        node.id,
-        node.kind === 'tag' && !connected.has(node.id) ? `plain ${node.order ?? ''}` : node.id,
-      ] as const,
-  );
-  return mergeAlike(merged(picture, pinned, new Map(keys)), pinned);
+  const plain = picture.nodes.filter(({ id, kind }) => kind === 'tag' && !connected.has(id));
+  const keys = new Map(plain.map(({ id, order }) => [id, `plain ${order ?? ''}`]));
+  return mergeAlike(merged(picture, pinned, keys), pinned);
 };
 
 /**
@@ -122,11 +118,7 @@ const mergeSmallSets: FoldStep = (picture, pinned) => {
   const sum = (nodes: readonly PictureNode[]): number =>
     nodes.reduce((total, node) => total + node.hosts, 0);
   if (sum(sets.slice(0, maxSets)) < minShare * sum(sets)) return dropHosts(picture, pinned);
-  return merged(
-    picture,
-    pinned,
-    new Map(sets.map((node, rank) => [node.id, rank < maxSets ? node.id : 'rest'])),
-  );
+  return mergeByKind(picture, pinned, sets.slice(maxSets));
 };
 
 /**
@@ -135,17 +127,22 @@ const mergeSmallSets: FoldStep = (picture, pinned) => {
 const mergeRest: FoldStep = (picture, pinned) => {
   const kinds = [...new Set(picture.nodes.map((node) => node.kind))];
   const room = Math.floor(maxNodes / kinds.length) - 1;
-  const keys = kinds.flatMap((kind) =>
-    ranked(picture, kind).map((node, rank) => [node.id, rank < room ? node.id : 'rest'] as const),
-  );
-  return mergeAlike(merged(picture, pinned, new Map(keys)), pinned);
+  const rest = kinds.flatMap((kind) => ranked(picture, kind).slice(room));
+  return mergeAlike(mergeByKind(picture, pinned, rest), pinned);
 };
+
+/** Merges the given nodes into one of each kind. */
+function mergeByKind(
+  picture: Picture,
+  pinned: ReadonlySet<string>,
+  nodes: readonly PictureNode[],
+): Picture {
+  return merged(picture, pinned, new Map(nodes.map(({ id }) => [id, 'rest'])));
+}
 
 /** The nodes of a kind, sorted by number of hosts, then by number of edges, in descending order. */
 function ranked({ nodes, arrows }: Picture, kind: PictureKind): readonly PictureNode[] {
-  const weights = new Map<string, number>();
-  for (const { from, to } of arrows)
-    for (const id of [from, to]) weights.set(id, (weights.get(id) ?? 0) + 1);
+  const weights = countBy(arrows, ({ from, to }) => [from, to]);
   const weightOf = ({ id }: PictureNode): number => weights.get(id) ?? 0;
   return nodes
     .filter((node) => node.kind === kind)
@@ -178,14 +175,11 @@ function signatures(
 function numbered(keys: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const numbers = new Map<string, string>();
   return new Map(
-    [...keys].map(([id, key]) => {
-      const number = memo(numbers, key, () => String(numbers.size));
-      return [id, number];
-    }),
+    Array.from(keys, ([id, key]) => [id, memo(numbers, key, () => String(numbers.size))]),
   );
 }
 
-/** Merges nodes with equal keys, at the position of the first. */
+/** Merges nodes with equal keys, at the position of the first. A node without a key stays as it is. */
 function merged(
   { nodes, arrows, remarks }: Picture,
   pinned: ReadonlySet<string>,
@@ -200,12 +194,10 @@ function merged(
     for (const { id } of group) ids.set(id, node.id);
     return node;
   });
-  const drawn = new Map<string, PictureArrow>();
-  for (const { from, to, kind } of arrows) {
-    const arrow = { from: ids.get(from) ?? from, to: ids.get(to) ?? to, kind };
-    if (arrow.from !== arrow.to) drawn.set(`${arrow.from}\n${arrow.to}\n${kind}`, arrow);
-  }
-  return { nodes: mergedNodes, arrows: [...drawn.values()], remarks };
+  const moved = arrows
+    .map(({ from, to, kind }) => ({ from: ids.get(from) ?? from, to: ids.get(to) ?? to, kind }))
+    .filter(({ from, to }) => from !== to);
+  return { nodes: mergedNodes, arrows: distinctArrows(moved), remarks };
 }
 
 function mergeNodes(group: readonly [PictureNode, ...PictureNode[]]): PictureNode {

@@ -2,21 +2,28 @@
  * Writes a diagram as a Mermaid flowchart for Markdown pages. Names are escaped, so they never
  * become syntax or markup.
  */
-import { nodeText, pictureText, type Picture, type PictureKind } from './picture.js';
+import {
+  nodeText,
+  pictureText,
+  type Picture,
+  type PictureKind,
+  numberNodes,
+  type PictureNode,
+} from './picture.js';
 import { arrowStyles, nodeStyles, textColour } from './picture-style.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 
 /** With more edges than this, labels would obscure the diagram. */
 const maxLabelledEdges = 40;
 
 export function pictureMermaid({ nodes, arrows, remarks }: Picture): string {
-  const ids = new Map(nodes.map((node, index) => [node.id, `n${index + 1}`]));
+  const idOf = numberNodes(nodes);
   const hasLabels = arrows.length <= maxLabelledEdges;
-  const centre = nodes
-    .filter((node) => node.isCentre === true)
-    .map((node) => ids.get(node.id) ?? '');
-  const kinds = [...new Set(nodes.map((node) => node.kind))];
+  const listIds = (members: readonly PictureNode[]): string =>
+    members.map(({ id }) => idOf(id)).join(',');
+  const centre = nodes.filter(({ isCentre }) => isCentre);
+  const byKind = groupedBy(nodes, ({ kind }) => kind);
   const lines = [
-    'flowchart LR',
     ...remarks.map((remark) => `%% ${remark}`),
     ...nodes.map((node) => {
       const { title, about, names } = nodeText(node);
@@ -27,25 +34,19 @@ export function pictureMermaid({ nodes, arrows, remarks }: Picture): string {
           .filter((line) => line !== '')
           .map((line) => `<small>${escaped(line)}</small>`),
       ].join('<br/>');
-      return `${ids.get(node.id) ?? ''}${open}"${text}"${close}`;
+      return `${idOf(node.id)}${open}"${text}"${close}`;
     }),
     ...arrows.map(
       ({ from, to, kind }) =>
-        `${ids.get(from) ?? ''} ${arrowStyles[kind].mermaid}${hasLabels ? arrowStyles[kind].words : ''} ${ids.get(to) ?? ''}`,
+        `${idOf(from)} ${arrowStyles[kind].mermaid}${hasLabels ? arrowStyles[kind].words : ''} ${idOf(to)}`,
     ),
-    ...kinds.map(classLine),
-    ...kinds.map(
-      (kind) =>
-        `class ${nodes
-          .filter((node) => node.kind === kind)
-          .map((node) => ids.get(node.id) ?? '')
-          .join(',')} ${kind}`,
-    ),
+    ...Array.from(byKind.keys(), classLine),
+    ...Array.from(byKind, ([kind, members]) => `class ${listIds(members)} ${kind}`),
     ...(centre.length === 0
       ? []
-      : ['classDef centre stroke-width:4px', `class ${centre.join(',')} centre`]),
+      : ['classDef centre stroke-width:4px', `class ${listIds(centre)} centre`]),
   ];
-  return `${lines.map((line, index) => (index === 0 ? line : `    ${line}`)).join('\n')}\n`;
+  return `${['flowchart LR', ...lines].join('\n    ')}\n`;
 }
 
 function classLine(kind: PictureKind): string {

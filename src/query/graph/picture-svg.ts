@@ -15,7 +15,7 @@ export function polishSvg(svg: string, { nodes }: Picture, name: string): string
         .join(' – '),
     ]),
   );
-  const title = `${name}: ${counted(nodes.length, ['node', 'nodes'])}`;
+  const title = `${name}: ${counted(nodes.length, 'node')}`;
   const start = svg.indexOf('<svg');
   return centred(svg)
     .slice(Math.max(start, 0))

@@ -3,6 +3,7 @@
  * `picture-fold.ts` and `picture-focus.ts` reduce diagrams; `picture-mermaid.ts` and `picture-dot.ts` write them.
  */
 import { plural } from '../../base/text/counted.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export type PictureKind = 'hosts' | 'group' | 'tag' | 'service' | 'upstream' | 'inventory';
 
@@ -56,15 +57,27 @@ export function keepNodes(picture: Picture, isKept: (node: PictureNode) => boole
   };
 }
 
-/** The names of the kinds, singular and plural. */
-const kindNames: Readonly<Record<PictureKind, readonly [string, string]>> = {
-  hosts: ['host', 'hosts'],
-  group: ['group', 'groups'],
-  tag: ['tag', 'tags'],
-  service: ['service', 'services'],
-  upstream: ['upstream', 'upstreams'],
-  inventory: ['inventory', 'inventories'],
-};
+/** Counts how often each key occurs among the keys of all items. */
+export function countBy<T>(
+  items: Iterable<T>,
+  keysOf: (item: T) => readonly string[],
+): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const item of items)
+    for (const key of keysOf(item)) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return counts;
+}
+
+/** Drops the edges that repeat an earlier one. */
+export function distinctArrows(arrows: readonly PictureArrow[]): readonly PictureArrow[] {
+  return firstOfEach(arrows, ({ from, kind, to }) => `${from}\n${kind}\n${to}`);
+}
+
+/** Returns a function that maps the ID of a node to its ID in DOT and Mermaid: `n1`, `n2` …, in order. */
+export function numberNodes(nodes: readonly PictureNode[]): (id: string) => string {
+  const ids = new Map(nodes.map((node, index) => [node.id, `n${index + 1}`]));
+  return (id) => ids.get(id) ?? '';
+}
 
 /**
  * Sanitizes a name for a diagram. Replaces line breaks, control characters, characters that hide or
@@ -84,9 +97,9 @@ export function xmlText(text: string): string {
   return pictureText(text).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
-/** A number with its noun. */
-export function counted(count: number, [singular, several]: readonly [string, string]): string {
-  return `${withCommas(count)} ${plural(count, singular, several)}`;
+/** A number with its noun, such as `1,200 hosts`. */
+export function counted(count: number, noun: string): string {
+  return `${withCommas(count)} ${plural(count, noun)}`;
 }
 
 function withCommas(count: number): string {
@@ -103,16 +116,17 @@ interface NodeText {
 export function nodeText(node: PictureNode): NodeText {
   const { kind, names, hosts, order, notes = [] } = node;
   const [title = ''] = names;
-  const isSingle = kind === 'hosts' ? hosts === 1 : names.length === 1;
+  const [count, noun] = kind === 'hosts' ? [hosts, 'host'] : [names.length, kind];
+  const isSingle = count === 1;
   const about = [
-    ...(isSingle ? [kindNames[kind][0]] : []),
+    ...(isSingle ? [noun] : []),
     ...(order === undefined ? [] : [`order ${order}`]),
     ...hostsPhrase(node, isSingle),
     ...notes,
   ].join(' · ');
   if (isSingle) return { title, about, names: '' };
   return {
-    title: counted(kind === 'hosts' ? hosts : names.length, kindNames[kind]),
+    title: counted(count, noun),
     about,
     names: someNames(names),
   };
@@ -122,9 +136,8 @@ export function nodeText(node: PictureNode): NodeText {
 function hostsPhrase({ kind, hosts }: PictureNode, isSingle: boolean): readonly string[] {
   if (kind !== 'tag' && kind !== 'group' && kind !== 'service') return [];
   if (hosts === 0) return ['no host'];
-  return [
-    isSingle ? counted(hosts, kindNames.hosts) : `up to ${counted(hosts, kindNames.hosts)} each`,
-  ];
+  const count = counted(hosts, 'host');
+  return [isSingle ? count : `up to ${count} each`];
 }
 
 const maxNames = 4;

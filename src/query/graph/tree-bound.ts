@@ -2,13 +2,12 @@
  * Limits the size of the group tree. Every group is normally printed wherever it occurs, so the size can double with each level
  * if groups include each other in many ways. Beyond the limit, the contents of each group are printed only once.
  */
+import { pushAll } from '../../base/data/arrays.js';
 
-/** The elements of a tree; groups never contain themselves. */
-interface TreeOfGroups {
-  readonly children: (group: string) => readonly string[];
-  /** The number of lines in a group, without those of its children. */
-  readonly linesInside: (group: string) => number;
-}
+/** Gives what is printed in a group; undefined for a group that is not shown. Groups never contain themselves. */
+type FindGroup = (
+  name: string,
+) => { readonly children: readonly string[]; readonly hosts: readonly string[] } | undefined;
 
 /**
  * A tree is printed in full if repeating groups makes it at most this many times longer, or if it
@@ -21,20 +20,20 @@ const maxUnboundedLines = 20_000;
 export const maxDepth = 200;
 
 /** Whether the tree rooted at `start` is too large to repeat the contents of groups. */
-export function isTooLarge(start: string, tree: TreeOfGroups): boolean {
+export function isTooLarge(start: string, findGroup: FindGroup): boolean {
   const sizes = new Map<string, { readonly lines: number; readonly depth: number }>();
   let distinctLines = 0;
   const stack = [start];
   for (let group = stack.at(-1); group !== undefined; group = stack.at(-1)) {
-    const children = tree.children(group);
+    const { children = [], hosts = [] } = findGroup(group) ?? {};
     const unknown = sizes.has(group) ? [] : children.filter((child) => !sizes.has(child));
     if (unknown.length > 0) {
-      for (const child of unknown) stack.push(child);
+      pushAll(stack, unknown);
       continue;
     }
     stack.pop();
     if (sizes.has(group)) continue;
-    const ownLines = 1 + tree.linesInside(group);
+    const ownLines = 1 + hosts.length;
     distinctLines += ownLines;
     let lines = ownLines;
     let depth = 1;

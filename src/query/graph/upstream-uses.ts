@@ -18,34 +18,34 @@ export interface UpstreamUses {
 
 /** Scans `documents`, which must be the inventory's files before references are replaced. */
 export function upstreamUses(documents: readonly Document[], inventory: Inventory): UpstreamUses {
-  const tags = new Map<string, Set<string>>();
-  const services = new Map<string, Set<string>>();
-  const hosts = new Map<string, Set<string>>();
-  const inventoryUses = new Set<string>();
+  const uses = {
+    tags: new Map<string, Set<string>>(),
+    services: new Map<string, Set<string>>(),
+    hosts: new Map<string, Set<string>>(),
+    inventory: new Set<string>(),
+  };
   const upstreamNames = new Set(inventory.upstreams.map((upstream) => upstream.name));
+  const add = (section: 'tags' | 'services' | 'hosts', name: string, node: Node): void => {
+    gather(
+      node,
+      upstreamNames,
+      memo(uses[section], name, () => new Set()),
+    );
+  };
   for (const { root, source } of documents) {
     if (root?.kind !== 'map') continue;
-    const files = servicesIn(inventory.services, source.path);
-    for (const name of files) gather(root, upstreamNames, setOf(services, name));
-    if (files.length > 0) continue;
+    const servicesOfFile = servicesIn(inventory.services, source.path);
+    for (const name of servicesOfFile) add('services', name, root);
+    if (servicesOfFile.length > 0) continue;
     for (const { key, value } of root.entries) {
-      if (key === 'tags')
-        for (const entry of entriesOf(value))
-          gather(entry.value, upstreamNames, setOf(tags, entry.key));
-      else if (key === 'services')
-        for (const entry of entriesOf(value))
-          gather(entry.value, upstreamNames, setOf(services, entry.key));
-      else if (key === 'hosts')
-        for (const item of itemsOf(value)) gather(item, upstreamNames, setOf(hosts, nameOf(item)));
+      if (key === 'tags' || key === 'services')
+        for (const entry of entriesOf(value)) add(key, entry.key, entry.value);
+      else if (key === 'hosts') for (const item of itemsOf(value)) add(key, nameOf(item), item);
       else if (['vars', 'defaults', 'exports', 'host_defaults'].includes(key))
-        gather(value, upstreamNames, inventoryUses);
+        gather(value, upstreamNames, uses.inventory);
     }
   }
-  return { tags, services, hosts, inventory: inventoryUses };
-}
-
-function setOf(map: Map<string, Set<string>>, key: string): Set<string> {
-  return memo(map, key, () => new Set());
+  return uses;
 }
 
 function nameOf(host: Node): string {

@@ -46,21 +46,23 @@ interface Problem {
   readonly hosts: string[];
 }
 
-interface Run {
-  readonly notes: Map<string, ResultNote>;
-  isEvaluated: boolean;
-  readonly takeRoom: TakeRoom;
-  /** By the sentence that describes them. */
-  readonly unknownValues: Map<string, Problem>;
+/** The hosts on which the condition cannot be decided for one reason. */
+interface UndecidedHosts extends Problem {
+  readonly message: string;
+  /** True if it is reported only when it concerns all hosts. */
+  readonly isQuiet: boolean;
 }
 
-function startRun(): Run {
-  return {
-    notes: new Map(),
-    isEvaluated: false,
-    takeRoom: createRoom(maxOutput, smallResult),
-    unknownValues: new Map(),
-  };
+/** What the evaluation of all hosts collects. */
+interface Findings {
+  /** Keyed by their text. */
+  readonly notes: Map<string, ResultNote>;
+  /** Becomes true when a template is met. */
+  isEvaluated: boolean;
+  /** Counts results against the limit on the output, and says whether they fit. */
+  readonly takeRoom: TakeRoom;
+  /** Keyed by the sentence that describes them. */
+  readonly unknownValues: Map<string, Problem>;
 }
 
 export function evaluateHosts(
@@ -78,52 +80,65 @@ export function evaluateHosts(
       notes: [],
       isEvaluated: false,
     };
-  const run = startRun();
+  const findings: Findings = {
+    notes: new Map(),
+    isEvaluated: false,
+    takeRoom: createRoom(maxOutput, smallResult),
+    unknownValues: new Map(),
+  };
   const isUnknownName = unknownNameTester(view);
-  const undecided = new Map<string, Problem & { readonly isQuiet: boolean }>();
+  const undecided = new Map<string, UndecidedHosts>();
   const hosts = view.hosts.flatMap((host) => {
     const evaluator = open(host);
     if (where === undefined || parsed?.ok !== true)
-      return withResults(run, evaluator, host, listShown);
+      return withResults(findings, evaluator, host, listShown);
     const { evaluations, hasTemplate } = evaluator.test(parsed.value, where.span);
-    const answer = decide(run, evaluations);
-    run.isEvaluated ||= hasTemplate;
+    const answer = decide(findings, evaluations);
+    findings.isEvaluated ||= hasTemplate;
     if (typeof answer === 'boolean')
-      return answer ? withResults(run, evaluator, host, listShown) : [];
+      return answer ? withResults(findings, evaluator, host, listShown) : [];
     // As without templates, it is normal that only some hosts have a variable of the condition.
     const isQuiet =
       !strict && !hasTemplate && answer.kind === 'undefined' && !isUnknownName(answer.subject);
-    const key = isQuiet ? `${answer.message} ` : answer.message;
-    memo(undecided, key, () => ({ span: where.span, hosts: [], isQuiet })).hosts.push(
-      host.host.name,
-    );
+    const { message } = answer;
+    memo(undecided, `${isQuiet} ${message}`, () => ({
+      span: where.span,
+      hosts: [],
+      message,
+      isQuiet,
+    })).hosts.push(host.host.name);
     return [];
   });
   const describeHosts = hostDescriber(view.inventory.hosts);
   const diagnostics = [
-    ...[...undecided]
-      .filter(([, problem]) => !problem.isQuiet || problem.hosts.length === view.hosts.length)
-      .map(([reason, { span, hosts: names }]) =>
-        diagnostic(
-          strict ? 'resolve/expression' : 'resolve/condition-skipped',
-          span,
-          `the condition cannot be decided on ${describeHosts(names)}: ${reason.trim()}`,
-          {
-            help: strict ? undefined : 'such hosts are excluded; with `--strict` this is an error',
-          },
-        ),
-      ),
-    ...[...run.unknownValues].map(([text, { span, hosts: names }]) =>
+    ...[...undecided.values()]
+      .filter((problem) => !problem.isQuiet || problem.hosts.length === view.hosts.length)
+      .map((problem) => reportUndecided(problem, describeHosts(problem.hosts), strict)),
+    ...[...findings.unknownValues].map(([text, { span, hosts: names }]) =>
       diagnostic('report/omitted', span, `on ${describeHosts(names)}, ${text}`),
     ),
   ];
-  return { hosts, diagnostics, notes: [...run.notes.values()], isEvaluated: run.isEvaluated };
+  const { notes, isEvaluated } = findings;
+  return { hosts, diagnostics, notes: [...notes.values()], isEvaluated };
+}
+
+function reportUndecided(
+  { span, message }: UndecidedHosts,
+  hosts: string,
+  strict: boolean,
+): Diagnostic {
+  return diagnostic(
+    strict ? 'resolve/expression' : 'resolve/condition-skipped',
+    span,
+    `the condition cannot be decided on ${hosts}: ${message.trim()}`,
+    { help: strict ? undefined : 'such hosts are excluded; with `--strict` this is an error' },
+  );
 }
 
 type Undecided = Pick<Obstacle, 'message'> & Partial<Obstacle>;
 
 /** The answer, or why there is none. */
-function decide({ notes }: Run, evaluations: readonly Evaluation[]): boolean | Undecided {
+function decide({ notes }: Findings, evaluations: readonly Evaluation[]): boolean | Undecided {
   if (evaluations.some(({ isSecret }) => isSecret))
     return { message: 'it reads a secret, which the list of hosts would reveal' };
   for (const note of evaluations.flatMap(notesOf)) notes.set(note.text, note);
@@ -144,8 +159,9 @@ function decide({ notes }: Run, evaluations: readonly Evaluation[]): boolean | U
 
 const disagreement = 'the plays disagree';
 
+/** A copy of the host in which the templates that the output shows are replaced by their results. */
 function withResults(
-  run: Run,
+  findings: Findings,
   evaluator: HostEvaluator,
   host: ResolvedHost,
   listShown: ListShown,
@@ -153,7 +169,7 @@ function withResults(
   const evaluate = (name: string, node: Node): Node | undefined => {
     const shown = containsTemplate(node) ? listShown(name) : [];
     const value =
-      shown.length === 0 ? node : evaluateShown(run, evaluator, node, { path: [name], shown });
+      shown.length === 0 ? node : evaluateShown(findings, evaluator, node, { path: [name], shown });
     // The settings of the connection are read as templates once more, which the marks prevent.
     return value === node || isConnectionVariable(name)
       ? value
@@ -181,7 +197,7 @@ function withResults(
 
 /** Skips the entries of a map that are not shown, so that they cause no warnings. */
 function evaluateShown(
-  run: Run,
+  findings: Findings,
   evaluator: HostEvaluator,
   node: Node,
   {
@@ -196,21 +212,23 @@ function evaluateShown(
         .map((keys) => keys.slice(1));
       const part = { path: [...path, entry.key], shown: below };
       const value =
-        below.length === 0 ? entry.value : evaluateShown(run, evaluator, entry.value, part);
+        below.length === 0 ? entry.value : evaluateShown(findings, evaluator, entry.value, part);
       return value === undefined ? [] : withValue(entry, value);
     });
     return { ...node, entries };
   }
   if (isSensitive(node) || !containsTemplate(node)) return node;
-  run.isEvaluated = true;
+  findings.isEvaluated = true;
   const agreed = evaluator.evaluate(node, path);
   const result = (isDisagreement(agreed) ? agreed.disputed[0] : agreed)?.result;
-  const refusal = isDisagreement(agreed) ? disagreement : takeRoom(run, result?.value);
+  const refusal = isDisagreement(agreed) ? disagreement : checkSize(findings, result?.value);
   const messages = refusal ? [refusal] : (result?.obstacles.map(({ message }) => message) ?? []);
-  for (const note of result?.notes ?? []) run.notes.set(note.text, note);
+  for (const note of result?.notes ?? []) findings.notes.set(note.text, note);
   for (const message of new Set(messages)) {
     const text = `the value of \`${pathText(path)}\` is not known: ${message}`;
-    memo(run.unknownValues, text, () => ({ span: node, hosts: [] })).hosts.push(evaluator.host);
+    memo(findings.unknownValues, text, () => ({ span: node, hosts: [] })).hosts.push(
+      evaluator.host,
+    );
   }
   return refusal === undefined ? result?.value : unknownAt(node, refusal);
 }
@@ -219,10 +237,9 @@ function evaluateShown(
 const maxOutput = 200_000_000;
 /** A result of this size is printed even after `maxOutput` is used up. */
 const smallResult = 2_000;
-const tooLarge = 'the results for all hosts are too large to print';
 
 /** If a result does not fit, returns the reason. */
-function takeRoom(run: Run, result: Node | undefined): string | undefined {
-  const isFitting = result === undefined || run.takeRoom([result]);
-  return isFitting ? undefined : tooLarge;
+function checkSize({ takeRoom }: Findings, result: Node | undefined): string | undefined {
+  if (result === undefined || takeRoom([result])) return undefined;
+  return 'the results for all hosts are too large to print';
 }

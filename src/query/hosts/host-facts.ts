@@ -14,7 +14,7 @@ export interface HostFacts {
   readonly resolved: ResolvedHost;
   readonly name: string;
   /** Set in a list of several environments. */
-  readonly environment?: string;
+  readonly environment: string | undefined;
   readonly tags: readonly string[];
   /** Services in order. Text output marks absent ones with `!`. */
   readonly services: readonly { readonly name: string; readonly state: string }[];
@@ -29,12 +29,14 @@ export interface HostFacts {
 export function factsReader(
   resolved: ResolvedInventory,
   read: () => ReadInventory,
+  environment: string | undefined,
 ): (host: ResolvedHost) => HostFacts {
   const connect = evaluatedConnections(resolved);
   const secondNames = indexSecondNames(resolved.inventory);
   return (host) => ({
     resolved: host,
     name: host.host.name,
+    environment,
     tags: host.tags.map((tag) => tag.name),
     services: host.services.map(({ service, tagService }) => ({
       name: service.name,

@@ -1,7 +1,7 @@
 /** Hosts as CSV (RFC 4180, with LF line endings), with the same columns as the table. */
 import Papa from 'papaparse';
 import type { HostFacts } from './host-facts.js';
-import { columnReader, defaultColumns, withRequired } from './hosts-table.js';
+import { defaultColumns, listCells } from './hosts-table.js';
 
 /** Text that a spreadsheet would run as a formula gets a leading apostrophe. A signed number does not. */
 const formula = /^(?![+-](?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$)[=+\-@\t\r]/i;
@@ -12,8 +12,6 @@ export function hostsCsv(
   columns: readonly string[],
   required: readonly string[],
 ): string {
-  const names = withRequired(columns.length > 0 ? columns : defaultColumns, required);
-  const readers = names.map(columnReader);
-  const rows = [names, ...hosts.map((host) => readers.map((read) => read?.(host) ?? ''))];
-  return `${Papa.unparse(rows, { newline: '\n', escapeFormulae: formula })}\n`;
+  const { names, rows } = listCells(hosts, columns.length > 0 ? columns : defaultColumns, required);
+  return `${Papa.unparse([names, ...rows], { newline: '\n', escapeFormulae: formula })}\n`;
 }

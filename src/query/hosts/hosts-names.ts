@@ -1,12 +1,12 @@
 /** The default output of `hosts`: one name on each line. */
 import { formatLocation } from '../../base/source/position.js';
 import { tableText } from '../../base/text/columns.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import { findReason, locateDisabling } from '../../inventory/model/disabled-hosts.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 
 export function hostNamesText(hosts: readonly ResolvedHost[]): string {
-  return hosts.map(({ host }) => `${escapeControls(host.name)}\n`).join('');
+  return joinEscaped(hosts.map(({ host }) => host.name));
 }
 
 /** For `--disabled`, each name is followed by the reason and its place. */

@@ -2,7 +2,6 @@
  * Hosts as a table. Columns are the properties of hosts, or `vars.PATH` for a variable. By default, columns without any value
  * are omitted.
  */
-import { nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
 import { withoutUnsafe } from '../../inventory/state/nodes.js';
 import { isRedacted, isSensitive, redacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -12,15 +11,19 @@ import { findReason, isDisabled } from '../../inventory/model/disabled-hosts.js'
 import { displayValue, type HostFacts } from './host-facts.js';
 import { displayVariables } from '../show/display-variables.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import { oneLineJson } from '../explain/one-line-json.js';
+import type { Setting } from '../../inventory/model/connection.js';
 
-const style: JsonStyle = { unit: '', redact: true, inWords: true, markTemplates: false };
+function settingColumn(part: Setting | 'connection'): (host: HostFacts) => string {
+  return (host) => displayValue(host.connection(part)) ?? '';
+}
 
 const columns = {
   host: (host) => host.name,
-  address: (host) => displayValue(host.connection('address')) ?? '',
-  port: (host) => displayValue(host.connection('port')) ?? '',
-  user: (host) => displayValue(host.connection('user')) ?? '',
-  connection: (host) => displayValue(host.connection('connection')) ?? '',
+  address: settingColumn('address'),
+  port: settingColumn('port'),
+  user: settingColumn('user'),
+  connection: settingColumn('connection'),
   tags: (host) => host.tags.join(','),
   groups: (host) => host.groups().join(','),
   services: (host) =>
@@ -49,12 +52,15 @@ function variablePath(name: string): string | undefined {
   return name.startsWith('vars[') ? name.slice('vars'.length) : undefined;
 }
 
-/** Puts the `required` columns first, unless they are among `names`. */
-export function withRequired(
-  names: readonly string[],
+/** The names of the columns, and a row of cells for each host. The `required` columns come first, unless they are among `chosen`. */
+export function listCells(
+  hosts: readonly HostFacts[],
+  chosen: readonly string[],
   required: readonly string[],
-): readonly string[] {
-  return [...required.filter((name) => !names.includes(name)), ...names];
+): { readonly names: readonly string[]; readonly rows: readonly (readonly string[])[] } {
+  const names = [...required.filter((name) => !chosen.includes(name)), ...chosen];
+  const readers = names.map(columnReader);
+  return { names, rows: hosts.map((host) => readers.map((read) => read?.(host) ?? '')) };
 }
 
 /** The table, with lines of at most `width` columns. */
@@ -62,7 +68,7 @@ export function hostsTable(
   hosts: readonly HostFacts[],
   requestedColumns: readonly string[],
   width: number | undefined,
-  required: readonly string[] = [],
+  required: readonly string[],
 ): string {
   const chosen =
     requestedColumns.length > 0
@@ -70,13 +76,8 @@ export function hostsTable(
       : [...defaultColumns, 'disabled' as const].filter(
           (name) => name === 'host' || hosts.some((host) => columns[name](host) !== ''),
         );
-  const names = withRequired(chosen, required);
-  const readers = names.map((name) => columnReader(name) ?? (() => ''));
-  const rows = [
-    names.map((name) => variablePath(name) ?? name.toUpperCase()),
-    ...hosts.map((host) => readers.map((read) => read(host))),
-  ];
-  return tableText(rows, width);
+  const { names, rows } = listCells(hosts, chosen, required);
+  return tableText([names.map((name) => variablePath(name) ?? name.toUpperCase()), ...rows], width);
 }
 
 function variableText({ resolved }: HostFacts, keys: readonly string[]): string {
@@ -92,5 +93,5 @@ function variableText({ resolved }: HostFacts, keys: readonly string[]): string 
   if (cell === undefined) return '';
   if (isRedacted(cell)) return redacted;
   const plain = withoutUnsafe(cell);
-  return plain.kind === 'string' ? plain.value : nodeToJson(plain, style, '');
+  return plain.kind === 'string' ? plain.value : oneLineJson(plain, true);
 }

@@ -1,10 +1,11 @@
 /** Prints the files of a host: as a list, with their contents, or as JSON. */
 import { describeGaps, gapsData } from '../../analysis/playbooks/gap-messages.js';
-import { counted } from '../../base/text/counted.js';
+import { counted, plural } from '../../base/text/counted.js';
 import { escapeControls, joinEscaped } from '../../base/text/terminal.js';
 import { describeConditions } from './describe-conditions.js';
 import type { RenderedHost, ShownFile } from './render-host.js';
 import { countCauses, textOfParts, type Cause } from './show-content.js';
+import { andMore } from '../explain/first-few.js';
 
 /** A longer destination does not move the other lines. */
 const maxColumn = 50;
@@ -17,15 +18,10 @@ export function listText({ files }: RenderedHost): string {
   const lines = files.map((file, index) => {
     const { path, source, task, status, parts } = file;
     const holes = [...countCauses(parts).values()].reduce((sum, count) => sum + count, 0);
-    const state = {
-      whole: [],
-      holes: [counted(holes, 'hole')],
-      fails: [status],
-      'not rendered': [status],
-    }[status];
+    const state = status === 'holes' ? counted(holes, 'hole') : status;
     const isRepeated = [files[index - 1], files[index + 1]].some((other) => other?.path === path);
     const remarks = [
-      ...state,
+      ...(status === 'whole' ? [] : [state]),
       ...describeConditions(file.conditions),
       ...(isRepeated ? describePlaybooks(file) : []),
     ];
@@ -35,9 +31,7 @@ export function listText({ files }: RenderedHost): string {
 }
 
 function describePlaybooks({ playbooks: [first, ...others] }: ShownFile): readonly string[] {
-  return first === undefined
-    ? []
-    : [`in ${first}${others.length === 0 ? '' : ` and ${others.length} more`}`];
+  return first === undefined ? [] : [`in ${first}${andMore(others.length)}`];
 }
 
 /** One file is printed as it is. Each of several gets a heading. */
@@ -58,6 +52,7 @@ export function contentsText(rendered: RenderedHost): string {
     .join('\n');
 }
 
+/** Leaves out the files that a later task replaces. */
 function listLasting({ files }: RenderedHost): readonly ShownFile[] {
   return files.filter(({ replaced }) => replaced !== true);
 }
@@ -69,7 +64,7 @@ const causes: Readonly<Record<Cause, readonly [string, string]>> = {
   unsupported: ['needs Ansible, such as for a lookup', 'need Ansible, such as for a lookup'],
 };
 
-/** What stands beside the contents, each without its "note: " or "error: ". */
+/** The errors and notes that accompany the list or the contents. The caller puts "error: " or "note: " before each. */
 export function listRemarks(
   rendered: RenderedHost,
   showsContents: boolean,
@@ -84,14 +79,21 @@ export function listRemarks(
   const [only] = shown.length === 1 ? shown : [];
   const ofHoles = Array.from(
     counts,
-    ([cause, count]) => `${counted(count, 'part')} ${causes[cause][Number(count > 1)] ?? ''}`,
+    ([cause, count]) => `${counted(count, 'part')} ${plural(count, ...causes[cause])}`,
   );
-  const listFailed = (status: ShownFile['status'], verb: string): readonly string[] =>
-    (status === 'fails' ? files : shown).flatMap((file) =>
+  const listFailed = (
+    among: readonly ShownFile[],
+    status: ShownFile['status'],
+    verb: string,
+  ): readonly string[] =>
+    among.flatMap((file) =>
       file.status === status ? `${file.path} ${verb}: ${file.reason ?? ''}` : [],
     );
   return {
-    errors: [...listFailed('fails', 'fails'), ...listFailed('not rendered', 'is not rendered')],
+    errors: [
+      ...listFailed(files, 'fails', 'fails'),
+      ...listFailed(shown, 'not rendered', 'is not rendered'),
+    ],
     notes: [
       ...describeConditions(only?.conditions ?? []).map((text) => `it is only written ${text}`),
       ...(ofHoles.length === 0 ? [] : [ofHoles.join(', ')]),

@@ -1,4 +1,8 @@
-/** The content of a file as `render` and the preview show it: with its holes, and without its secrets. */
+/**
+ * Turns the rendered content of a file into the parts that `render` and the preview show. A part is text, a hole, or an
+ * `if` or `for` block that could not be decided. A hole stands for a value that is not known or is secret, and is printed
+ * as its code in brackets: `listen ⟦ansible_default_ipv4.address⟧:80`. Secrets that are recognised in the text become holes too.
+ */
 import { inBrackets, holdsSecret, type Segment } from '../../analysis/host-files/model.js';
 import { obstacleOf } from '../../analysis/templates/obstacles.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -78,18 +82,26 @@ function listLeaves(segments: readonly Segment[]): readonly Leaf[] {
   );
 }
 
-/** A hole counts as a template, which is no secret, unless its code has a string that it may give. */
+/**
+ * The text that stands for a segment while secrets are searched for. A hole is replaced by a template, which is never a
+ * secret. But if its code has a string literal, as in `given | default('x')`, it is replaced by a word that can be one.
+ */
 function textOfLeaf(leaf: Leaf): string {
   if (leaf.kind !== 'hole') return leaf.text;
   return hideStrings(leaf.written) === leaf.written ? '{{ hole }}' : 'string-1';
 }
 
-/** The keys in brackets and the arguments of most calls say where a value comes from, not what it is. */
+/**
+ * Captures the string literals that may become the value, such as that of `default('x')`. It skips keys, as in `users['ann']`,
+ * and the arguments of other calls, as in `lookup('env', 'X')`, which only say where a value comes from.
+ */
 const strings =
   /\b(?!(?:default|d|ternary|get)\()\w+\([^()]*\)|\[["'][\w.-]*["']\]|('[^']*'|"[^"]*")/g;
 
 function hideStrings(code: string): string {
-  return code.replaceAll(strings, (all, own = '') => (/\w/.test(own as string) ? redacted : all));
+  return code.replaceAll(strings, (all, literal = '') =>
+    /\w/.test(literal as string) ? redacted : all,
+  );
 }
 
 /** Code may hold a secret too, as in `password = {{ given | default('secret') }}`. */
@@ -124,8 +136,8 @@ export function createSecretFinder(
 }
 
 /**
- * The blanks and quotes of a value do not tell where a secret ends. So a value in a secret is hidden as a whole, and
- * the text is searched again without them.
+ * Finds the secrets in the joined `texts`. In `password={{ phrase }}`, a space or quote in the value would seem to end the
+ * secret. So such a value is hidden as a whole, and the text is searched again with those characters masked.
  */
 function findInLeaves(
   leaves: readonly Leaf[],
@@ -183,7 +195,10 @@ export function cutRanges(
   }));
 }
 
-/** The name may also be one that the template sets, or the parameter of a macro. */
+/**
+ * Whether an evaluated expression reads a secret, or starts with a name that suggests one, such as `db.password`.
+ * That name may also be one that the template sets, or the parameter of a macro.
+ */
 export function readsSecret({
   inputs,
   written,

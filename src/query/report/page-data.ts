@@ -17,11 +17,11 @@ import { exportOriginText, type OriginsAt } from '../explain/explain-text.js';
 import { collectGroupVars, pageServices, pageTags, settingsOf } from './page-definitions.js';
 import { pageExports, pageState, pageUpstreams, type AppliedState } from './page-exchange.js';
 import { pageCarriers } from './page-carriers.js';
-import { numbersOf, pageDisabledHosts, pageHosts, type FindResult } from './page-hosts.js';
+import { pageDisabledHosts, pageHosts, type FindResult } from './page-hosts.js';
 import { openLedger, type Ledger } from './page-ledger.js';
 import { redactForPage } from './page-secrets.js';
 import { pageUnread } from './page-unread.js';
-import type { PageData, PageDiagnostic } from '@inventory-script/report-page/shape';
+import type { PageData, PageDiagnostic, PageState } from '@inventory-script/report-page/shape';
 
 /** The input for one inventory's report. */
 export interface ReportInput {
@@ -67,10 +67,9 @@ export function pageData({
     originsAt(span).map((origin) => exportOriginText(withNamedState(origin, nameOf))),
   );
   const { inventory } = resolved;
-  const numbers = numbersOf(inventory);
   const groupVars = collectGroupVars(resolved);
   const context = { ledger, documents, nameOf, groupVars };
-  const { kinds, hosts } = pageHosts(resolved, ledger, numbers, findResult);
+  const { kinds, hosts } = pageHosts(resolved, ledger, findResult);
   const isValid = isLinted || !hasErrors(diagnostics);
   const sources = [...inventory.secretSources.values()].sort((a, b) => byCodePoint(a.name, b.name));
   const rest = {
@@ -79,8 +78,8 @@ export function pageData({
     ...pageDisabledHosts(resolved, ledger),
     ...pageUnread(resolved),
     carriers: isValid ? pageCarriers(resolved) : [],
-    tags: pageTags(inventory, numbers, context),
-    services: pageServices(inventory, numbers, context),
+    tags: pageTags(inventory, context),
+    services: pageServices(inventory, context),
     ...(resolved.ordinaryGroups && { isOrdinary: true }),
     everywhere: [...inventory.vars, ...(groupVars.get('all') ?? [])].flatMap((vars) =>
       settingsOf(vars, ledger),
@@ -94,17 +93,14 @@ export function pageData({
     })),
     upstreams: pageUpstreams(resolved, states, ledger, nameOf),
     exports: pageExports(exports, ownState, ledger),
-    state:
-      ownState === undefined
-        ? null
-        : withAge(pageState(ownState.read, nameOf), ownState.isOutdated),
+    state: ownState === undefined ? null : pageOwnState(ownState, nameOf),
     ...pageProblems(redactForPage(diagnostics, documents), isLinted, ledger),
   };
   // Most projects call it `hosts`.
   const title = /^hosts(?:\.\w+)?$/.test(name)
     ? `${basename(dirname(inventory.path))}/${name}`
     : name;
-  return { tool, redacted, name: escapeControls(title), ...ledger.tables, ...rest };
+  return { tool, redacted, name: escapeControls(title), ...ledger.listTables(), ...rest };
 }
 
 /** Replaces the absolute path of a state file with its display name. */
@@ -114,10 +110,11 @@ function withNamedState(origin: ExportOrigin, nameOf: ReportInput['nameOf']): Ex
   return { ...origin, state: { ...state, location: nameOf(state.location) } };
 }
 
-function withAge(
-  state: ReturnType<typeof pageState>,
-  isOutdated: boolean,
-): ReturnType<typeof pageState> {
+function pageOwnState(
+  { read, isOutdated }: AppliedState,
+  nameOf: ReportInput['nameOf'],
+): PageState {
+  const state = pageState(read, nameOf);
   return state.kind === 'present' && isOutdated ? { ...state, isOutdated } : state;
 }
 
@@ -126,9 +123,11 @@ function pageProblems(
   isLinted: boolean,
   ledger: Ledger,
 ): Pick<PageData, 'errors' | 'warnings' | 'hints' | 'diagnostics'> {
-  const errors = diagnostics.filter(({ severity }) => severity === 'error');
-  const warnings = diagnostics.filter(({ severity }) => severity === 'warning');
-  const hints = isLinted ? diagnostics.filter(({ severity }) => severity === 'hint') : [];
+  const select = (wanted: Diagnostic['severity']): readonly Diagnostic[] =>
+    diagnostics.filter(({ severity }) => severity === wanted);
+  const errors = select('error');
+  const warnings = select('warning');
+  const hints = isLinted ? select('hint') : [];
   return {
     errors: errors.length,
     warnings: warnings.length,

@@ -3,17 +3,15 @@ import { patternText } from '../../inventory/model/tag-patterns.js';
 import { memo } from '../../base/data/memo.js';
 import { claimsOf } from '../../inventory/model/claims.js';
 import { componentData, isSpecial, type Data } from '../../inventory/model/component-data.js';
-import { dataToJson } from '../../inventory/model/json.js';
-import type { Components, Inventory, Name, Service, Tag } from '../../inventory/model/inventory.js';
+import type { Components, Inventory, Service, Tag } from '../../inventory/model/inventory.js';
 import { transportAsValue } from '../../inventory/model/transport.js';
 import { isSensitive, redacted } from '../../base/secrecy/secrecy.js';
 import { markerOf, type Document, type MapNode, type Node } from '../../formats/yaml/node.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { escapeControls, escapeLines } from '../../base/text/terminal.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { Span } from '../../base/source/source.js';
 import { nodeText } from '../explain/explain-text.js';
 import type { Ledger } from './page-ledger.js';
-import type { NameIndexes } from './page-hosts.js';
 import type {
   PageClaim,
   PageComponent,
@@ -29,6 +27,9 @@ import { taskFiles } from '../../inventory/model/service-files.js';
 import { overlayAlone } from '../../inventory/resolve/overlay.js';
 import { listKeptTransports } from '../../inventory/resolve/transport-kinds.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { keyOfSpan } from '../../analysis/answers/join-answers.js';
+import { oneLineJson } from '../explain/one-line-json.js';
 
 /** The context needed to convert definitions. */
 interface DefinitionContext {
@@ -53,16 +54,15 @@ export function collectGroupVars({
 
 export function pageTags(
   { tags }: Inventory,
-  numbers: NameIndexes,
   { ledger, documents, groupVars }: DefinitionContext,
 ): PageTag[] {
-  const descriptions = descriptionsIn(documents, 'tags');
-  return inOrder(tags.values(), numbers.tags).map((tag: Tag) => ({
+  const describe = readDescriptions(documents, 'tags');
+  return inPageOrder(tags).map((tag) => ({
     name: tag.name,
     order: tag.order,
     ...(tag.priority !== undefined && { priority: tag.priority }),
     location: ledger.location(tag),
-    ...descriptionOf(descriptions, tag),
+    ...describe(tag),
     includes: tag.includes.map((include) => include.name),
     ...(tag.patterns && { patterns: tag.patterns.map(patternText) }),
     services: tag.services.map((service) => [service.name, service.state]),
@@ -83,10 +83,8 @@ function transportSettings(tag: Tag, ledger: Ledger): PageSetting[] {
 
 /** Every leaf of a map, in file order. */
 export function settingsOf(vars: MapNode | undefined, ledger: Ledger): PageSetting[] {
-  const settings: PageSetting[] = [];
-  const walk = (map: MapNode, keys: readonly string[]): void => {
-    for (const entry of map.entries) {
-      const { key, value } = entry;
+  const listLeaves = (map: MapNode, keys: readonly string[]): PageSetting[] =>
+    map.entries.flatMap(({ key, value }): PageSetting[] => {
       const path = [...keys, key];
       if (
         value.kind === 'map' &&
@@ -94,37 +92,27 @@ export function settingsOf(vars: MapNode | undefined, ledger: Ledger): PageSetti
         value.marker === undefined &&
         !isSensitive(value)
       )
-        walk(value, path);
-      else
-        settings.push([
-          ledger.text(pathText(path)),
-          ledger.location(value),
-          ledger.text(textWithMarker(value)),
-        ]);
-    }
-  };
-  if (vars !== undefined) walk(hidePlainSecrets(vars), []);
-  return settings;
+        return listLeaves(value, path);
+      return [
+        [ledger.text(pathText(path)), ledger.location(value), ledger.text(textWithMarker(value))],
+      ];
+    });
+  return vars === undefined ? [] : listLeaves(hidePlainSecrets(vars), []);
 }
 
 function textWithMarker(node: Node): string {
   const marker = markerOf(node);
-  return marker === undefined || node.kind === 'unset'
-    ? nodeText(node, true)
-    : `${marker} ${nodeText(node, true)}`;
+  const text = nodeText(node, true);
+  return marker === undefined || node.kind === 'unset' ? text : `${marker} ${text}`;
 }
 
-export function pageServices(
-  { services }: Inventory,
-  numbers: NameIndexes,
-  context: DefinitionContext,
-): PageService[] {
-  const descriptions = descriptionsIn(context.documents, 'services');
-  return inOrder(services.values(), numbers.services).map((service: Service) => ({
+export function pageServices({ services }: Inventory, context: DefinitionContext): PageService[] {
+  const describe = readDescriptions(context.documents, 'services');
+  return inPageOrder(services).map((service) => ({
     name: service.name,
     order: service.order ?? null,
     location: context.ledger.location(service),
-    ...descriptionOf(descriptions, service),
+    ...describe(service),
     ...(service.file === undefined ? {} : { file: context.nameOf(service.components.path) }),
     components: [
       ...pageComponents(service.components, context),
@@ -182,10 +170,7 @@ function pageTasks(components: Components, { ledger, nameOf }: DefinitionContext
 }
 
 function fieldsOf(data: Data, nameOf: (path: string) => string): string | readonly PageField[] {
-  if (isSpecial(data))
-    return escapeControls(
-      dataToJson(data, { unit: '', redact: true, inWords: true, markTemplates: false }, ''),
-    );
+  if (isSpecial(data)) return escapeControls(oneLineJson(data.special, true));
   if (typeof data !== 'object') return escapeControls(String(data));
   if (Array.isArray(data))
     return data.map((item: Data) => String(fieldsOf(item, nameOf))).join(', ');
@@ -197,28 +182,23 @@ function fieldsOf(data: Data, nameOf: (path: string) => string): string | readon
   return pairs.flatMap(([name, value]): PageField[] => {
     if (value === undefined || (Array.isArray(value) && value.length === 0)) return [];
     if (name === 'template' && typeof value === 'object')
-      return [templateField(value, isSecret, nameOf)];
+      return [[name, describeTemplate(value, isSecret, nameOf)]];
     if (name === 'file' && typeof value === 'string')
       return [[name, escapeControls(nameOf(value))]];
     return [[name, fieldsOf(value, nameOf)]];
   });
 }
 
-function templateField(
+/** The file of a template, or else its text. */
+function describeTemplate(
   template: Data,
   isSecret: boolean,
   nameOf: (path: string) => string,
-): PageField {
+): PageField[1] {
   const { file, inline } = template as Readonly<Record<string, Data | undefined>>;
-  if (typeof file === 'string') return ['template', escapeControls(nameOf(file))];
-  if (file !== undefined) return ['template', fieldsOf(file, nameOf)];
-  if (isSecret || inline === undefined) return ['template', redacted];
-  return [
-    'template',
-    typeof inline === 'string'
-      ? inline.split('\n').map(escapeControls).join('\n')
-      : fieldsOf(inline, nameOf),
-  ];
+  if (file !== undefined) return fieldsOf(typeof file === 'string' ? nameOf(file) : file, nameOf);
+  if (isSecret || inline === undefined) return redacted;
+  return typeof inline === 'string' ? escapeLines(inline) : fieldsOf(inline, nameOf);
 }
 
 /** The resources that components own. */
@@ -232,35 +212,26 @@ function pageClaims(components: Components, ledger: Ledger): PageClaim[] {
 }
 
 /**
- * Reads descriptions from the syntax trees, because the model does not contain them. They are keyed
- * by the location of the tag or service name.
+ * Reads descriptions from the syntax trees, because the model does not contain them. The returned function takes the
+ * place of a tag's or service's name, and gives its field `description`, if any.
  */
-function descriptionsIn(
+function readDescriptions(
   documents: readonly Document[],
   section: 'tags' | 'services',
-): ReadonlyMap<string, string> {
-  const descriptions = new Map<string, string>();
-  for (const { root } of documents) {
-    for (const entry of entriesOf(nodeAt(root, section))) {
-      const description = nodeAt(entry.value, 'description');
-      if (description?.kind === 'string') descriptions.set(keyOf(entry), description.value);
-    }
-  }
-  return descriptions;
+): (name: Span) => { readonly description?: string } {
+  const entries = documents.flatMap(({ root }) => entriesOf(nodeAt(root, section)));
+  const nodes = new Map(
+    entries.map((entry) => [keyOfSpan(entry), nodeAt(entry.value, 'description')]),
+  );
+  return (name) => {
+    const node = nodes.get(keyOfSpan(name));
+    return node?.kind === 'string' ? { description: escapeControls(node.value) } : {};
+  };
 }
 
-function keyOf({ source, start }: Span): string {
-  return `${start} ${source.path}`;
-}
-
-function descriptionOf(
-  descriptions: ReadonlyMap<string, string>,
-  span: Span,
-): { readonly description?: string } {
-  const description = descriptions.get(keyOf(span));
-  return description === undefined ? {} : { description: escapeControls(description) };
-}
-
-function inOrder<T extends Name>(items: Iterable<T>, numbers: ReadonlyMap<string, number>): T[] {
-  return [...items].sort((a, b) => (numbers.get(a.name) ?? 0) - (numbers.get(b.name) ?? 0));
+/** Sorts tags or services by order and then by name. The page refers to them by their indexes in this list. */
+export function inPageOrder<T extends Tag | Service>(items: ReadonlyMap<string, T>): T[] {
+  return [...items.values()].sort(
+    (a, b) => (a.order ?? 0) - (b.order ?? 0) || byCodePoint(a.name, b.name),
+  );
 }

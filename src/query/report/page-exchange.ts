@@ -3,7 +3,6 @@
  * timestamps from states, but never the current time.
  */
 import { isAbsolute } from 'node:path';
-import { nodeToJson } from '../../inventory/model/json.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { isRedacted, redacted } from '../../base/secrecy/secrecy.js';
 import type { StateRead } from '../../inventory/state/state.js';
@@ -24,6 +23,7 @@ import type {
 } from '@inventory-script/report-page/shape';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
+import { oneLineJson } from '../explain/one-line-json.js';
 
 /** The state of the inventory itself, if it exports anything. */
 export interface AppliedState {
@@ -144,7 +144,5 @@ function pageValue(
 
 function valueText(value: Node, sensitive: boolean): string {
   if (sensitive || isRedacted(value)) return redacted;
-  return escapeControls(
-    nodeToJson(withoutUnsafe(value), { unit: '', redact: true, markTemplates: false }, ''),
-  );
+  return escapeControls(oneLineJson(withoutUnsafe(value), false));
 }

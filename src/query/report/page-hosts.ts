@@ -3,7 +3,7 @@
  * and share a table of explained variables. Variables from other sources (the host's own `vars`,
  * its transport, expressions) are explained for each host.
  */
-import type { Inventory } from '../../inventory/model/inventory.js';
+import type { Inventory, Service, Tag } from '../../inventory/model/inventory.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { memo, once } from '../../base/data/memo.js';
@@ -15,9 +15,10 @@ import { findReason, isDisabled, locateDisabling } from '../../inventory/model/d
 import type { PageData, PageHost, PageKind } from '@inventory-script/report-page/shape';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { hasPublicTemplate } from '../explain/list-values.js';
+import { inPageOrder } from './page-definitions.js';
 
 /** The indexes that the page uses for names. */
-export interface NameIndexes {
+interface NameIndexes {
   readonly tags: ReadonlyMap<string, number>;
   readonly services: ReadonlyMap<string, number>;
 }
@@ -35,16 +36,18 @@ const maxResults = 100_000;
 /** Maps each variable name to the layers that set it. */
 type Setters = ReadonlyMap<string, readonly Layer[]>;
 
+/** What the hosts with the same tags share. */
 interface Kind {
   readonly index: number;
   readonly setters: Setters;
-  /** The variables whose results may differ from those of its first host. */
+  /** The variables with templates, which may give a host another result than the first host of the kind, whose index is `first`. */
   readonly templated: readonly { name: string; explain: Explained; first: number | undefined }[];
 }
 
+/** A variable as one list of layers sets it. */
 interface Explained {
   readonly hasTemplates: boolean;
-  /** The index of the variable, unless it has no leaves. */
+  /** Adds the variable to the ledger, with the results for a host, and returns its index. Undefined if it has no leaves. */
   readonly of: (host: ResolvedHost) => number | undefined;
 }
 
@@ -52,9 +55,9 @@ interface Explained {
 export function pageHosts(
   { hosts, inventory }: ResolvedInventory,
   ledger: Ledger,
-  numbers: NameIndexes,
   findResult: FindResult = () => undefined,
 ): { readonly kinds: readonly PageKind[]; readonly hosts: readonly PageHost[] } {
+  const numbers = { tags: indexNames(inventory.tags), services: indexNames(inventory.services) };
   const explained = explainer(ledger, findResult);
   const kinds = new Map<string, Kind>();
   const pageKinds: PageKind[] = [];
@@ -63,8 +66,10 @@ export function pageHosts(
     const setters = settersIn(layers.filter(isShared));
     const all = [...setters]
       .sort(([a], [b]) => byCodePoint(a, b))
-      .map(([name, own]) => ({ name, explain: explained(name, own) }))
-      .map((one) => ({ ...one, first: one.explain.of(host) }));
+      .map(([name, ofName]) => {
+        const explain = explained(name, ofName);
+        return { name, explain, first: explain.of(host) };
+      });
     const table = ledger.table(all.flatMap(({ first }) => first ?? []));
     const index = pageKinds.push(pageKind(host, table, ledger, numbers)) - 1;
     return { index, setters, templated: all.filter(({ explain }) => explain.hasTemplates) };
@@ -83,8 +88,8 @@ export function pageHosts(
         ).of(host) ?? [],
     );
     for (const { name, explain, first } of kind.templated) {
-      const own = ownSetters.has(name) ? undefined : explain.of(host);
-      if (own !== undefined && own !== first) variables.push(own);
+      const ofHost = ownSetters.has(name) ? undefined : explain.of(host);
+      if (ofHost !== undefined && ofHost !== first) variables.push(ofHost);
     }
     const locationIndex = ledger.location(host.host.definition.record ?? host.host.definition.name);
     return variables.length === 0
@@ -138,6 +143,7 @@ function settersIn(layers: readonly Layer[]): Setters {
   return setters;
 }
 
+/** A layer with more variables than this counts as large. */
 const maxIndexedAgain = 64;
 
 function withoutSecrets(layer: Layer): Layer {
@@ -179,16 +185,12 @@ function explainer(
     };
   };
   const singleLayerCache = new Map<MapNode, Map<string, Explained>>();
-  const explainSingleLayer = (name: string, layer: Layer): Explained => {
-    const layerCache = memo(singleLayerCache, layer.vars, () => new Map<string, Explained>());
-    return memo(layerCache, name, () => explain(name, [layer]));
-  };
   return (name, layers) => {
-    const [first] = layers;
-    if (first !== undefined && layers.length === 1) return explainSingleLayer(name, first);
-    let key = name;
-    for (const layer of layers) key += ` ${idOf(layer)}`;
-    return memo(cache, key, () => explain(name, layers));
+    const [first, second] = layers;
+    if (first === undefined || second !== undefined)
+      return memo(cache, [name, ...layers.map(idOf)].join(' '), () => explain(name, layers));
+    const layerCache = memo(singleLayerCache, first.vars, () => new Map<string, Explained>());
+    return memo(layerCache, name, () => explain(name, layers));
   };
 }
 
@@ -198,11 +200,11 @@ function pageKind(
   ledger: Ledger,
   numbers: NameIndexes,
 ): PageKind {
-  const numberOf = (name: string): number[] =>
-    [numbers.tags.get(name) ?? -1].filter((index) => index >= 0);
+  const indexTags = (names: readonly string[]): number[] =>
+    names.flatMap((name) => numbers.tags.get(name) ?? []);
   return {
-    tags: tags.flatMap((tag) => numberOf(tag.name)),
-    listed: host.definition.tags.names.flatMap(numberOf),
+    tags: indexTags(tags.map(({ name }) => name)),
+    listed: indexTags(host.definition.tags.names),
     services: services.map(({ service, tagService, tag }) => [
       numbers.services.get(service.name) ?? -1,
       tagService.state === 'present' ? 0 : 1,
@@ -213,17 +215,6 @@ function pageKind(
   };
 }
 
-/**
- * Assigns indexes to tags and services, sorted by order and then by name, as the page lists them.
- */
-export function numbersOf({ tags, services }: Inventory): NameIndexes {
-  const ranked = (
-    items: Iterable<{ readonly name: string; readonly order: number | undefined }>,
-  ): ReadonlyMap<string, number> =>
-    new Map(
-      [...items]
-        .sort((a, b) => (a.order ?? 0) - (b.order ?? 0) || byCodePoint(a.name, b.name))
-        .map(({ name }, index) => [name, index]),
-    );
-  return { tags: ranked(tags.values()), services: ranked(services.values()) };
+function indexNames(items: Inventory['tags' | 'services']): ReadonlyMap<string, number> {
+  return new Map(inPageOrder<Tag | Service>(items).map(({ name }, index) => [name, index]));
 }

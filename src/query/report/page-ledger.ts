@@ -21,14 +21,15 @@ import type { PageData, PageLayer } from '@inventory-script/report-page/shape';
 import { hasPublicTemplate } from '../explain/list-values.js';
 
 export interface Ledger {
-  readonly tables: Pick<
+  /** Call it after everything has been added. */
+  listTables(): Pick<
     PageData,
     'texts' | 'locations' | 'layers' | 'parts' | 'origins' | 'leaves' | 'variables' | 'tables'
   >;
   /** Adds a string, escaping characters that can reorder or hide text, and returns its index. */
   text(text: string): number;
   location(span: Span): number;
-  /** `result` is that of its templates. */
+  /** `result` is the result of the leaf's templates, if they were evaluated. */
   leaf(leaf: Leaf, result?: Node): number;
   variable(name: string, leaves: readonly number[]): number;
   table(variables: readonly number[]): number;
@@ -43,152 +44,92 @@ const reasons: Readonly<Record<LossReason, number>> = {
 };
 
 /** Creates empty tables. `originsAt` describes the upstream origins of the value at a location. */
-export function openLedger(originsAt: (span: Span) => readonly string[] = () => []): Ledger {
-  const texts = register(escapeControls, (raw) => raw);
-  const layers = register(
-    // A report has no layers of plays.
-    ({ kind, name, order, amendsTag }: Layer): PageLayer => {
-      const owner = [kind as PageLayer[0], name ?? null, order ?? null] as const;
-      return amendsTag ? [...owner, true] : owner;
-    },
-    ({ kind, name, order, amendsTag }) => [kind, order, amendsTag, name].join(' '),
-  );
-  const lists = (): Register<readonly number[], readonly number[]> =>
-    register(
-      (list) => list,
-      (list) => list.join(),
-    );
-  const [leaves, variables, tables] = [lists(), lists(), lists()];
-  const [locations, parts] = [triples(), triples()];
+export function openLedger(originsAt: (span: Span) => readonly string[]): Ledger {
+  const texts = createTable<string>();
+  const layers = createTable<PageLayer>();
+  const locations = createTable<readonly number[]>();
+  const parts = createTable<readonly [layer: number, location: number, text: number]>();
+  const leaves = createTable<readonly number[]>();
+  const variables = createTable<readonly number[]>();
+  const tables = createTable<readonly number[]>();
+  /** Maps the location of a value to pairs of that location and the text of an upstream origin. */
+  const origins = new Map<number, readonly number[]>();
   const text = texts.add;
-  const locationIndex = ({ source, start }: Span): number => {
+  const location = ({ source, start }: Span): number => {
     const { line, column } = positionAt(source, start);
-    return locations.add(text(source.name), line, column);
+    return locations.add([text(source.name), line, column]);
   };
-  const origins = originTable(locationIndex, (span) => originsAt(span).map(text));
   /** Cached, because hosts share layers. */
   const partsByLayer = new Map<MapNode, Map<Node, number>>();
   const part = ({ layer, node, span }: Contribution): number => {
     const layerCache = memo(partsByLayer, layer.vars, () => new Map<Node, number>());
-    return memo(layerCache, node, () =>
-      parts.add(layers.add(layer), origins.location(span), text(nodeText(node, true))),
-    );
+    return memo(layerCache, node, () => {
+      const place = location(span);
+      memo(origins, place, () => originsAt(span).flatMap((origin) => [place, text(origin)]));
+      return parts.add([layers.add(layerRow(layer)), place, text(nodeText(node, true))]);
+    });
   };
-  const value = (leaf: Leaf, winners: readonly number[]): number => {
-    const [first, ...rest] = winners;
-    if (first === undefined || rest.length > 0 || leaf.winners[0]?.node.kind === 'map')
+  const value = (leaf: Leaf, [first, second]: readonly number[]): number => {
+    if (leaf.outcome !== 'value') return -1;
+    if (first === undefined || second !== undefined || leaf.winners[0]?.node.kind === 'map')
       return text(valueText(leaf, true));
-    return parts.flat[first * 3 + 2] ?? -1;
+    return parts.rows[first]?.[2] ?? -1;
   };
   return {
-    tables: {
-      texts: texts.rows,
-      locations: locations.flat,
+    listTables: () => ({
+      texts: texts.rows.map(escapeControls),
+      locations: locations.rows.flat(),
       layers: layers.rows,
-      parts: parts.flat,
-      origins: origins.flat,
+      parts: parts.rows.flat(),
+      origins: [...origins.values()].flat(),
       leaves: leaves.rows,
       variables: variables.rows,
       tables: tables.rows,
-    },
+    }),
     text,
-    location: locationIndex,
-    leaf: (leaf, result) => leaves.add(leafRow(leaf, result, { text, part, value })),
+    location,
+    // The row is described at `PageLeaf`.
+    leaf(leaf, result) {
+      const winners = leaf.winners.map(part);
+      return leaves.add([
+        text(pathText(leaf.keys)),
+        flagsOf(leaf, result),
+        result === undefined ? value(leaf, winners) : text(nodeText(result, true)),
+        winners.length,
+        ...winners,
+        leaf.remover === undefined ? -1 : part(leaf.remover),
+        ...leaf.losers.flatMap((loser) => [reasons[loser.reason], part(loser)]),
+      ]);
+    },
     variable: (name, leafNumbers) => variables.add([text(name), ...leafNumbers]),
-    table: (list) => tables.add(list),
+    table: tables.add,
   };
 }
 
-/**
- * Builds `PageData.origins`. `location` returns a span's index and records which exports supply the
- * value at that span.
- */
-function originTable(
-  numberOf: (span: Span) => number,
-  originsAt: (span: Span) => readonly number[],
-): { readonly flat: readonly number[]; location(span: Span): number } {
-  const flat: number[] = [];
-  const visited = new Set<number>();
-  return {
-    flat,
-    location(span) {
-      const index = numberOf(span);
-      if (!visited.has(index)) for (const origin of originsAt(span)) flat.push(index, origin);
-      visited.add(index);
-      return index;
-    },
-  };
+function layerRow({ kind, name, order, amendsTag }: Layer): PageLayer {
+  // A report has no layers of plays.
+  const owner = [kind as PageLayer[0], name ?? null, order ?? null] as const;
+  return amendsTag ? [...owner, true] : owner;
 }
 
-/** Functions that return the indexes stored in a leaf's row. */
-interface LeafNumbers {
-  readonly text: (text: string) => number;
-  readonly part: (contribution: Contribution) => number;
-  readonly value: (leaf: Leaf, winners: readonly number[]) => number;
-}
+/** The bits of `LeafFlag` above the two for the outcome. */
+const bits = { secret: 4, unknown: 8, conflict: 16, evaluated: 32, unevaluated: 64 };
 
-/** Encodes a leaf as described for `PageLeaf`. */
-function leafRow(
-  leaf: Leaf,
-  result: Node | undefined,
-  { text, part, value }: LeafNumbers,
-): readonly number[] {
-  const winners = leaf.winners.map(part);
-  const isTemplate = hasPublicTemplate(leaf.value);
-  return [
-    text(pathText(leaf.keys)),
-    ...(result === undefined
-      ? [
-          flagsOf(leaf) | (isTemplate ? 64 : 0),
-          leaf.outcome === 'value' ? value(leaf, winners) : -1,
-        ]
-      : [flagsOf(leaf) | 32 | (holdsRedacted(result) ? 4 : 0), text(nodeText(result, true))]),
-    winners.length,
-    ...winners,
-    leaf.remover === undefined ? -1 : part(leaf.remover),
-    ...leaf.losers.flatMap((loser) => [reasons[loser.reason], part(loser)]),
-  ];
-}
-
-function flagsOf(leaf: Leaf): number {
-  let flags = outcomes[leaf.outcome] | (isConflict(leaf) ? 16 : 0);
+function flagsOf(leaf: Leaf, result: Node | undefined): number {
+  let flags = outcomes[leaf.outcome] | (isConflict(leaf) ? bits.conflict : 0);
   for (const { node } of leaf.winners)
-    flags |= (holdsRedacted(node) ? 4 : 0) | (node.kind === 'unknown' ? 8 : 0);
-  return flags;
+    flags |= (holdsRedacted(node) ? bits.secret : 0) | (node.kind === 'unknown' ? bits.unknown : 0);
+  if (result !== undefined)
+    return flags | bits.evaluated | (holdsRedacted(result) ? bits.secret : 0);
+  return flags | (hasPublicTemplate(leaf.value) ? bits.unevaluated : 0);
 }
 
-/** Creates a table of distinct number triples, stored in one flat list. */
-function triples(): {
-  readonly flat: readonly number[];
-  add(first: number, second: number, third: number): number;
+/** A list of distinct rows, each of which is a string or a flat list. `add` returns the index of a row. */
+function createTable<Row extends string | readonly unknown[]>(): {
+  readonly rows: readonly Row[];
+  readonly add: (row: Row) => number;
 } {
-  const flat: number[] = [];
-  const indexByKey = new Map<string, number>();
-  return {
-    flat,
-    add(first, second, third) {
-      const key = `${first} ${second} ${third}`;
-      return memo(indexByKey, key, () => flat.push(first, second, third) / 3 - 1);
-    },
-  };
-}
-
-interface Register<In, Out> {
-  readonly rows: readonly Out[];
-  readonly add: (item: In) => number;
-}
-
-function register<In, Out>(
-  convert: (item: In) => Out,
-  keyOf: (item: In) => string,
-): Register<In, Out> {
-  const rows: Out[] = [];
-  const indexByKey = new Map<string, number>();
-  return {
-    rows,
-    add(item) {
-      const key = keyOf(item);
-      return memo(indexByKey, key, () => rows.push(convert(item)) - 1);
-    },
-  };
+  const rows: Row[] = [];
+  const indexes = new Map<string, number>();
+  return { rows, add: (row) => memo(indexes, String(row), () => rows.push(row) - 1) };
 }

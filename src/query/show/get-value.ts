@@ -25,6 +25,8 @@ import {
 } from './look-up-value.js';
 import { notesText } from './notes-text.js';
 import { hasPublicTemplate } from '../explain/list-values.js';
+import { lastOfEach } from '../../base/data/distinct.js';
+import { joinFirst } from '../explain/first-few.js';
 
 export interface ValueRequest {
   readonly path: string;
@@ -41,7 +43,7 @@ export interface FoundValue {
   readonly notes: string;
 }
 
-/** The subject has one host. Without named playbooks, that needs its variables files. */
+/** The subject has one host. If no playbooks are named, the caller must have read that host's variables files. */
 export async function getValue(subject: Subject, request: ValueRequest): Promise<FoundValue> {
   const { shown, play } = subject;
   const { path, evaluates, reveals } = request;
@@ -73,7 +75,10 @@ export async function getValue(subject: Subject, request: ValueRequest): Promise
   };
 }
 
-/** The other variables of the inventory serve to suggest a name. Ansible's own variables are no answer. */
+/**
+ * The inventory's variables, with `name` set to what a play sees. The rest are kept so that an error can suggest a name.
+ * A variable that Ansible itself sets counts as missing.
+ */
 function withValue(
   variables: ReadonlyMap<string, Node>,
   name: string,
@@ -103,9 +108,9 @@ function findIn(
   lookUp: LookUp,
   { evaluates, reveals }: ValueRequest,
 ): Found {
-  const revealed = lookUpIn(variables, lookUp, true);
+  const revealed = lookUpIn(variables, lookUp, { reveals: true });
   if (!evaluates) {
-    const value = lookUpIn(variables, lookUp, reveals);
+    const value = lookUpIn(variables, lookUp, { reveals });
     const written = value.ok ? value.value : undefined;
     return { places, value, written, isSet: revealed.ok, hasTemplate: false };
   }
@@ -125,7 +130,7 @@ function findIn(
   };
 }
 
-/** Names no value, which may be a secret. */
+/** The value if all plays agree, and else an error. The error quotes no value, since that may be a secret. */
 function conclude(
   distinct: readonly Found[],
   { host, path }: LookUp,
@@ -164,7 +169,7 @@ function warnOfDoubts(
     having.every(({ places }) => places.every(({ isCertain }) => !isCertain));
   const { gaps } = openExplainedProject(inventory, play);
   return [
-    ...new Map(unread.map((warning) => [warning.message, warning])).values(),
+    ...lastOfEach(unread, ({ message }) => message),
     ...(answers.some(isHiddenByAnsible) ? [warnOfOwnNames([name])] : []),
     ...(isOnlyPossible ? [warnOfPossiblePlays([name], having[0]?.hosts ?? [])] : []),
     ...warnOfGaps([...gaps, ...answers.flatMap((answer) => answer.gaps)]),
@@ -175,7 +180,6 @@ function warnOfDoubts(
 function warnOfPossibleValues(answers: readonly Answer[], claim: string): readonly Diagnostic[] {
   const possible = answers.flatMap((answer) => answer.possible);
   const origins = [...new Set(possible.map(({ span, origin }) => `${lineOf(span)} (${origin})`))];
-  const rest = origins.length > 3 ? ` and ${origins.length - 3} more` : '';
-  const message = `${claim} by ${origins.slice(0, 3).join(', ')}${rest}`;
+  const message = `${claim} by ${joinFirst(origins, 3)}`;
   return origins.length === 0 ? [] : [diagnostic('ansible/uncertain-value', nowhere, message)];
 }

@@ -5,7 +5,7 @@ import { variableName } from '../../inventory/model/safe-name.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { holdsSensitive, isSensitive, holdsRedacted } from '../../base/secrecy/secrecy.js';
-import { findEntry, unknownText, type Node, type UnknownNode } from '../../formats/yaml/node.js';
+import { findEntry, unknownText, type Node } from '../../formats/yaml/node.js';
 import { parsePath, pathText } from '../../base/text/path-text.js';
 import { nearest, didYouMean } from '../../base/text/suggest.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
@@ -14,33 +14,32 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 import { isTemplate } from '../../analysis/templates/convert-value.js';
 import type { Source } from '../../base/source/source.js';
+import { listParts, collectFromNodes } from '../../formats/yaml/walk.js';
 
 /** Why there is no value to print. */
 export interface NoValue {
   readonly message: string;
-  readonly help: string | undefined;
+  readonly help?: string | undefined;
   /** True if the host lacks the whole variable. */
   readonly isMissing?: boolean;
 }
 
-interface Evaluating {
+interface LookUpOptions {
+  /** Unless it is true, the result does not disclose whether a path inside a sensitive value exists. */
   readonly reveals: boolean;
-  /** Gives a value with the results of its templates; undefined for `omit`. */
-  readonly evaluate: (value: Node, keys: readonly string[]) => Node | undefined;
+  /** Gives a value with the results of its templates; undefined for `omit`. Without it, templates stay as they are written. */
+  readonly evaluate?: (value: Node) => Node | undefined;
 }
 
-/**
- * Looks up `path`, which may start with `vars.` and may contain list indexes. Unless `mode`
- * is true or reveals, the result does not disclose whether a path inside a sensitive value exists.
- */
+/** Looks up `path`, which may start with `vars.` and may contain list indexes. Secrets are refused unless `reveals` is true. */
 export function lookUpValue(
   host: ResolvedHost,
   inventory: Inventory,
   path: string,
-  mode: boolean | Evaluating,
+  reveals: boolean,
 ): Result<Node, NoValue> {
   const variables = variablesOf(host, inventory);
-  return lookUpIn(variables, { host: host.host.name, inventory, path }, mode);
+  return lookUpIn(variables, { host: host.host.name, inventory, path }, { reveals });
 }
 
 export interface LookUp {
@@ -59,10 +58,8 @@ export function splitPath(path: string, variables: { has(name: string): boolean 
 export function lookUpIn(
   variables: ReadonlyMap<string, Node>,
   { host, inventory, path }: LookUp,
-  mode: boolean | Evaluating,
+  options: LookUpOptions,
 ): Result<Node, NoValue> {
-  const options = typeof mode === 'boolean' ? { reveals: mode, evaluate: undefined } : mode;
-  const { reveals } = options;
   let { evaluate } = options;
   let children = variables;
   const keys = splitPath(path, variables);
@@ -86,15 +83,14 @@ export function lookUpIn(
       });
     }
     if (evaluate !== undefined && (isTemplate(value) || depth === keys.length - 1)) {
-      value = evaluate(value, keys.slice(0, depth + 1));
+      value = evaluate(value);
       evaluate = undefined;
       if (value === undefined)
         return fail({
           message: `\`${path}\` has no value: its result is \`omit\``,
-          help: undefined,
         });
     }
-    if (value.kind === 'unknown' || (!reveals && isSensitive(value))) break;
+    if (value.kind === 'unknown' || (!options.reveals && isSensitive(value))) break;
     children = childrenOf(value);
   }
   if (value === undefined)
@@ -102,15 +98,13 @@ export function lookUpIn(
       message: `\`${path}\` is not a valid path`,
       help: 'join keys with dots, and put keys that contain dots in `["…"]`',
     });
-  return checkPrintable(value, path, mode);
+  return checkPrintable(value, path, options);
 }
 
-function checkPrintable(
-  value: Node,
-  path: string,
-  mode: boolean | Evaluating,
-): Result<Node, NoValue> {
-  const unknown = findUnknown(value);
+function checkPrintable(value: Node, path: string, options: LookUpOptions): Result<Node, NoValue> {
+  const [unknown] = collectFromNodes([value], (node) =>
+    node.kind === 'unknown' ? node : undefined,
+  );
   if (unknown?.obstacle !== undefined)
     return fail({
       message: `\`${path}\` cannot be evaluated: ${unknown.obstacle}`,
@@ -127,11 +121,8 @@ function checkPrintable(
       help: '`explain` with the same host and path names the file, which `sops decrypt` opens',
     });
   // A play sees the plain text of a `!vault` value, which is secret. Without a play, it is only ciphertext.
-  const isHidden =
-    typeof mode === 'boolean'
-      ? !mode && holdsSensitive(value)
-      : !mode.reveals && holdsRedacted(value);
-  if (isHidden)
+  const holdsSecret = options.evaluate ? holdsRedacted : holdsSensitive;
+  if (!options.reveals && holdsSecret(value))
     return fail({
       message: `\`${path}\` contains a sensitive value`,
       help: 'add `--reveal` to print it',
@@ -203,12 +194,5 @@ function childrenOf(node: Node): ReadonlyMap<string, Node> {
 }
 
 function holdsSopsValue(node: Node): boolean {
-  return node.kind === 'vault'
-    ? node.sopsType !== undefined
-    : [...childrenOf(node).values()].some(holdsSopsValue);
-}
-
-function findUnknown(node: Node): UnknownNode | undefined {
-  if (node.kind === 'unknown') return node;
-  return [...childrenOf(node).values()].map(findUnknown).find((unknown) => unknown !== undefined);
+  return node.kind === 'vault' ? node.sopsType !== undefined : listParts(node).some(holdsSopsValue);
 }

@@ -1,7 +1,8 @@
 /** The notes on the results of templates, for the standard error of `get` and `hosts`. */
 import { type ResultNote, distinctNotes, isOldCoreNote } from '../../analysis/templates/notes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
+import { limitLines } from '../explain/first-few.js';
 
 const maxNotes = 20;
 
@@ -19,13 +20,15 @@ export function notesText(
   const distinct = distinctNotes([...notes.filter(isOldCoreNote), ...notes]).filter(
     (note) => !isRepeated(note),
   );
-  return [
+  const lines = [
     ...(isOfInventory
       ? ["evaluated with the inventory's values; add --playbook for those of a play"]
       : []),
-    ...distinct.slice(0, maxNotes).map(({ text }) => text),
-    ...(distinct.length > maxNotes ? [`and ${distinct.length - maxNotes} more notes`] : []),
-  ]
-    .map((note) => `inventory-script: ${escapeControls(note)}\n`)
-    .join('');
+    ...limitLines(
+      distinct.map(({ text }) => text),
+      maxNotes,
+      (rest) => `and ${rest} more notes`,
+    ),
+  ];
+  return joinEscaped(lines.map((line) => `inventory-script: ${line}`));
 }

@@ -1,7 +1,6 @@
 /** `show --format text`: a summary of the resolved inventory, with one block for each host. */
 import { sortedHosts } from './show.js';
 import { describePriority } from '../../inventory/model/describe-priority.js';
-import { nodeToJson } from '../../inventory/model/json.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { findReason, isDisabled } from '../../inventory/model/disabled-hosts.js';
 import { transportFields } from '../../inventory/resolve/transport.js';
@@ -9,9 +8,10 @@ import { isSensitive, redacted } from '../../base/secrecy/secrecy.js';
 import type { StateRead } from '../../inventory/state/state.js';
 import { unknownText, type Node } from '../../formats/yaml/node.js';
 import { pathText } from '../../base/text/path-text.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { joinEscaped } from '../../base/text/terminal.js';
 import type { UpstreamStates } from '../../inventory/upstream/resolve-reference.js';
 import { displayVariables } from './display-variables.js';
+import { oneLineJson } from '../explain/one-line-json.js';
 
 /**
  * Prints the state of each upstream, followed by the hosts sorted by name. Each host shows its
@@ -23,7 +23,7 @@ export function* emitText(
 ): Generator<string> {
   if (upstreams.length > 0) yield 'upstreams:\n';
   for (const { name } of upstreams)
-    yield `${escapeControls(`  ${name}: ${freshnessText(states?.get(name))}`)}\n`;
+    yield joinEscaped([`  ${name}: ${freshnessText(states?.get(name))}`]);
   for (const [index, host] of sortedHosts({ hosts }).entries())
     yield (index + upstreams.length > 0 ? '\n' : '') + hostBlock(host);
 }
@@ -49,7 +49,7 @@ function hostBlock(host: ResolvedHost): string {
   const transport = transportFields(host.host)?.map(
     ({ name, value }) => `${name} ${valueText(value)}`,
   );
-  const lines = [
+  return joinEscaped([
     host.host.name,
     ...(isDisabled(host.host) ? [`  disabled: ${findReason(host.host) ?? 'true'}`] : []),
     `  tags: ${host.tags.length === 0 ? '(none)' : host.tags.map((tag) => `${tag.name} (${tag.order}${describePriority(tag)})`).join(', ')}`,
@@ -66,8 +66,7 @@ function hostBlock(host: ResolvedHost): string {
               `    ${service.order ?? 0} ${service.name} (${tagService.state})`,
           ),
         ]),
-  ];
-  return `${lines.map(escapeControls).join('\n')}\n`;
+  ]);
 }
 
 function leafLines(keys: readonly string[], value: Node): string[] {
@@ -81,5 +80,5 @@ function valueText(node: Node): string {
   if (isSensitive(node)) return redacted;
   return node.kind === 'string' && /^[\w./:-]+$/.test(node.value)
     ? node.value
-    : nodeToJson(node, { unit: '', redact: true, inWords: true, markTemplates: false }, '');
+    : oneLineJson(node, true);
 }

@@ -12,7 +12,7 @@ import { shorten } from '../../base/text/shorten.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import { isConnectionVariable } from '../../inventory/model/connection.js';
 import { showCondition } from '../render/show-content.js';
-import { shownText, showArgument, type Shown } from './show-arguments.js';
+import { showArgument, type Shown, argumentText } from './show-arguments.js';
 
 export type TaskStatus = 'runs' | 'may_run' | 'skipped' | 'fails' | 'unknown';
 
@@ -79,7 +79,7 @@ export function describeEntry(entry: Entry, play: PlayEntries, display: Display)
     playbook: play.playbook === '' ? null : displayName(display.from, play.playbook),
     play: play.name ?? null,
     role: entry.role ?? null,
-    name: named?.name ? shownText(showArgument(named.name, display.reveals)) : null,
+    name: named?.name ? argumentText(named.name, display.reveals) : null,
     module: named?.module ?? null,
     task: formatLocation(entry.span),
     status: statusOf(entry),
@@ -156,7 +156,7 @@ function describeSkip({ reason, tags }: Skipped, reveals: boolean): string {
   if (reason.kind === '--skip-tags') return `--skip-tags skips it: ${ofTask}`;
   if (reason.kind !== 'when') return skipReasons[reason.kind];
   const values = [...reason.values].flatMap(([path, value]) => {
-    const text = value ? shownText(showArgument(value, reveals, path.split('.'))) : 'not defined';
+    const text = value ? argumentText(value, reveals, path.split('.')) : 'not defined';
     return showsHole(text) ? [] : `${path} is ${shorten(text, 60)}`;
   });
   return `\`${quoteCode(reason.written, reveals)}\` is false${values.length === 0 ? '' : `: ${values.join(', ')}`}`;

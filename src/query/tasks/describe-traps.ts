@@ -1,9 +1,13 @@
-/** The traps of a selection in words. */
+/**
+ * Words the notes of `tasks` about traps: ways in which `--tags`, `--skip-tags` or `--limit` may not do what the user
+ * expects, such as skipping the task that registers a variable which a selected task reads.
+ */
 import type { Named } from '../../analysis/catalog/model.js';
 import type { Trap } from '../../analysis/catalog/traps.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { didYouMean, nearest } from '../../base/text/suggest.js';
+import { limitLines } from '../explain/first-few.js';
 
 type Labeller = (task: Named) => string;
 
@@ -15,11 +19,9 @@ export function describeTraps(
   host: string,
   labelOf: Labeller,
 ): readonly string[] {
-  return [...groupedBy(traps, ({ kind }) => kind).values()].flatMap((own) => {
-    const texts = [...new Set(own.map((trap) => describe(trap, host, labelOf)))];
-    return texts.length > maxOfKind
-      ? [...texts.slice(0, maxOfKind), `and ${texts.length - maxOfKind} more like the last`]
-      : texts;
+  return [...groupedBy(traps, ({ kind }) => kind).values()].flatMap((alike) => {
+    const texts = [...new Set(alike.map((trap) => describe(trap, host, labelOf)))];
+    return limitLines(texts, maxOfKind, (rest) => `and ${rest} more like the last`);
   });
 }
 

@@ -36,7 +36,7 @@ import type { Argument } from '../../analysis/host-files/model.js';
 import { describeEntry, emptyTask, type Display, type ListedTask } from './describe-entry.js';
 import { describeTraps } from './describe-traps.js';
 import { findRefusedPlaybooks, type RefusedPlaybooks } from './refused-playbooks.js';
-import { shownText, showArgument } from './show-arguments.js';
+import { argumentText } from './show-arguments.js';
 
 interface TasksRequest extends Pick<CatalogQuestion, 'explainsSkips' | 'flags'> {
   readonly host: string;
@@ -48,7 +48,7 @@ export interface ListedPlay {
   readonly title: string;
   /** Such as `become` or `serial: 2`. */
   readonly remarks: readonly string[];
-  /** Those that all its tasks have. */
+  /** The conditions that all its tasks have. */
   readonly conditions: readonly string[];
   /** For each task, the items of its loop. */
   readonly tasks: readonly (readonly [ListedTask, ...ListedTask[]])[];
@@ -57,7 +57,7 @@ export interface ListedPlay {
 export interface TaskList {
   readonly host: string;
   readonly plays: readonly ListedPlay[];
-  /** What the unknown entries stand for. */
+  /** The roles and files that could not be read. They appear as tasks with the status `unknown`. */
   readonly gaps: readonly Gap[];
   /** The first failure that certainly ends the run for the host. */
   readonly fatal: ListedTask | undefined;
@@ -125,8 +125,8 @@ function describeAll(catalog: Catalog, { host, reveals, flags }: TasksRequest): 
     play.entries.filter(isFatal).map((entry) => describeEntry(entry, play, display)),
   );
   const labelOf = ({ name, span }: Named): string =>
-    name ? `"${shownText(showArgument(name, reveals))}"` : `the task at ${lineOf(span)}`;
-  const noted = groupedBy(
+    name ? `"${argumentText(name, reveals)}"` : `the task at ${lineOf(span)}`;
+  const callsByNote = groupedBy(
     entries.flatMap((call) =>
       call.kind === 'call' ? call.notes.map((note) => ({ call, note })) : [],
     ),
@@ -138,7 +138,7 @@ function describeAll(catalog: Catalog, { host, reveals, flags }: TasksRequest): 
     ...(flags?.limit?.hosts.has(host) === false ? [`--limit leaves out ${host}`] : []),
     ...describeTraps(listTraps(catalog, host, plays), host, labelOf),
     ...Array.from(
-      noted,
+      callsByNote,
       ([note, calls]) =>
         `for ${labelOf(calls[0].call)}${calls.some(({ call }) => call.span !== calls[0].call.span) ? ' and others' : ''}, ${note}`,
     ),
@@ -199,7 +199,7 @@ function describePlayOf(play: PlayEntries, display: Display): ListedPlay {
       conditions: [],
       tasks,
     };
-  const show = (value: Argument): string => shownText(showArgument(value, display.reveals));
+  const show = (value: Argument): string => argumentText(value, display.reveals);
   const remarks = [
     ...(isOn(start.args.get('become')) === 'yes' ? ['become'] : []),
     ...(findGathering(start) === 'gathers' ? ['gathers facts'] : []),

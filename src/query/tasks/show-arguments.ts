@@ -43,13 +43,13 @@ export function findSecretLeaves(
   keys: readonly string[] = [],
 ): ReadonlySet<Argument> {
   const leaves = new Set<Argument>();
-  const visit = (own: Argument, hidden: Inspected | undefined): void => {
-    if (own.kind === 'list')
-      for (const [index, item] of own.items.entries()) visit(item, hidden?.items?.[index]);
-    else if (own.kind === 'map')
-      for (const [index, value] of [...own.entries.values()].entries())
+  const visit = (part: Argument, hidden: Inspected | undefined): void => {
+    if (part.kind === 'list')
+      for (const [index, item] of part.items.entries()) visit(item, hidden?.items?.[index]);
+    else if (part.kind === 'map')
+      for (const [index, value] of [...part.entries.values()].entries())
         visit(value, hidden?.entries?.[index]?.value);
-    else if (hidden === undefined || isRedacted(hidden)) leaves.add(own);
+    else if (hidden === undefined || isRedacted(hidden)) leaves.add(part);
   };
   visit(argument, hidePlainSecrets(inspect(argument), keys));
   // `debconf` says in another argument that its answer is a password.
@@ -59,7 +59,7 @@ export function findSecretLeaves(
   return leaves;
 }
 
-/** `keys` lead to the argument. */
+/** `keys` are the path to the argument. They can mark it as a secret, as `password` does. */
 export function showArgument(
   argument: Argument,
   reveals: boolean,
@@ -79,6 +79,15 @@ export function showArgument(
   return show(argument, keys.at(-1));
 }
 
+/** Like `showArgument`, but as one line of text. */
+export function argumentText(
+  argument: Argument,
+  reveals: boolean,
+  keys?: readonly string[],
+): string {
+  return shownText(showArgument(argument, reveals, keys));
+}
+
 function showSecret([only, second]: readonly Segment[]): string {
   return inBrackets(
     only && 'written' in only && second === undefined ? showCode(only.written, true) : 'secret',
@@ -96,7 +105,7 @@ function showLeaf(segments: readonly Segment[], reveals: boolean, isCommand: boo
   return typed === undefined ? textOfParts(parts) : typed;
 }
 
-/** Undefined for a text. */
+/** The number, boolean or null that an argument consists of. Undefined for a text. */
 export function typedValue([only, second]: readonly Segment[]):
   | number
   | boolean

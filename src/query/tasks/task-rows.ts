@@ -6,6 +6,8 @@ import { describeConditions } from '../render/describe-conditions.js';
 import { mayFailLead, type ListedTask, type TaskStatus } from './describe-entry.js';
 import type { ListedPlay } from './list-tasks.js';
 import { shownText, subjectKeys, type Shown } from './show-arguments.js';
+import { limitLines } from '../explain/first-few.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** The items of one task that have the same status. */
 type Items = readonly [ListedTask, ...ListedTask[]];
@@ -111,7 +113,7 @@ function splitArguments(items: Items, limit: number): RowArguments {
   if (shared.length > 0 && shared.every((text) => text.endsWith('⟦no_log⟧')))
     return { shared: ['⟦no_log⟧'], varying: [], more: '' };
   const rests = lists.map((list) => list.filter((text) => !isShared(text)));
-  const distinct = Array.from(groupedBy(rests, (rest) => rest.join('\n')).values(), ([rest]) =>
+  const distinct = firstOfEach(rests, (rest) => rest.join('\n')).map((rest) =>
     rest.length === 0 ? ['(nothing more)'] : rest,
   );
   const varying = distinct.length === 1 ? [] : distinct.slice(0, limit);
@@ -139,14 +141,10 @@ const reasonLeads: Readonly<Partial<Record<TaskStatus, string>>> = {
 function listReasons(items: Items): readonly string[] {
   const lead = reasonLeads[items[0].status];
   if (lead === undefined) return [];
-  const reasons = [...new Set(items.flatMap(describeReason))];
-  const omitted = reasons.length - maxReasons;
-  return [
-    ...reasons
-      .slice(0, maxReasons)
-      .map((reason) => (reason.startsWith(mayFailLead) ? '' : lead) + reason),
-    ...(omitted > 0 ? [`… and ${counted(omitted, 'more reason')}`] : []),
-  ];
+  const reasons = [...new Set(items.flatMap(describeReason))].map(
+    (reason) => (reason.startsWith(mayFailLead) ? '' : lead) + reason,
+  );
+  return limitLines(reasons, maxReasons, (rest) => `… and ${counted(rest, 'more reason')}`);
 }
 
 /** The expression that fails is quoted, unless it is only the name that the reason starts with. */

@@ -60,10 +60,10 @@ function summarize({ host, plays, gaps }: TaskList, { isVerbose }: Layout): stri
   const missing = gaps.filter(({ kind }) => kind === 'missing-role');
   const roles = missing.filter(({ submodule }) => submodule === undefined).length;
   const ifAny = (count: number, one: string, many = one): readonly string[] =>
-    count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
+    count === 0 ? [] : [counted(count, one, many)];
   const hint = isVerbose ? '' : ' (-v says why)';
   const counts = [
-    `${counted(runs, 'task')} ${runs === 1 ? 'runs' : 'run'}`,
+    counted(runs, 'task runs', 'tasks run'),
     ...ifAny(may, 'may run'),
     ...ifAny(fails, 'fails', 'fail'),
     ...ifAny(skipped, `is skipped${hint}`, `are skipped${hint}`),
