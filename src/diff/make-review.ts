@@ -25,6 +25,7 @@ import { openRefutedFilter } from './compare/refuted-findings.js';
 import { openWording } from './publish/word-comparisons.js';
 import { doubtOtherHosts } from './account/assumptions.js';
 import { oncePerObject } from '../base/data/memo.js';
+import { unite } from './model/lists.js';
 
 export interface Comparisons extends Pick<Remainder, 'comparesTasks' | 'doubts'> {
   readonly inventories: readonly InventoryEntry<ComparedInventory>[];
@@ -43,7 +44,7 @@ export function makeReview<Reader extends Audience>(
   const worded = coverages.map((coverage) =>
     'hosts' in coverage ? { ...coverage, comparison: word(coverage) } : coverage,
   );
-  const hosts = [...new Set(compared.flatMap((inventory) => inventory.hosts))];
+  const hosts = unite(compared, (inventory) => inventory.hosts);
   const rest = accountForChange(system, worded, comparesTasks, hosts);
   const entries = inventories.map((entry) => mapResult(entry, word));
   return publish(entries, { ...rest, doubts: [...rest.doubts, ...doubts] }, audience, failOn);
@@ -62,11 +63,9 @@ function openEntries(
   const word = openWording(all.map(select));
   return oncePerObject((given: ComparedInventory) => {
     const findings = select(given);
-    const { comparison, namedHosts } = word(findings);
+    const comparison = word(findings);
     const { calls } = findings;
-    const doubts = calls
-      ? doubtOtherHosts(calls.sides, calls.edits, calls.compared, namedHosts)
-      : [];
+    const doubts = calls ? doubtOtherHosts(calls, comparison.namedHosts) : [];
     const worded = { ...comparison, doubts: [...comparison.doubts, ...doubts] };
     return { ...worded, runs: listRuns(system, { ...given, calls }, worded) };
   });

@@ -13,7 +13,6 @@ import { lineOf } from '../../analysis/playbooks/model.js';
 import { distinctGaps } from '../../analysis/playbooks/project-files.js';
 import { isUnreadCode, listFilesOfPlays } from '../../analysis/playbooks/reads.js';
 import { findRequirements } from '../../analysis/playbooks/requirements.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import { mapBoth, type Both } from '../model/both.js';
@@ -24,6 +23,7 @@ import { findRespelled, identifyTask } from '../tasks/context/edited-tasks.js';
 import type { Edits } from '../tasks/reach/edits.js';
 import { doubtVault } from './locked-files.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { splitBy, unite } from '../model/lists.js';
 
 /** The missing code and the encrypted files, which are taken to change nothing. */
 export function listAssumptions(side: PlaySide, compared: CatalogDiff): readonly Doubt[] {
@@ -40,9 +40,11 @@ export function listAssumptions(side: PlaySide, compared: CatalogDiff): readonly
 
 /** The reasons why hosts that the review does not list may change too. `listedHosts` are those that it lists. */
 export function doubtOtherHosts(
-  sides: Both<PlaySide>,
-  edits: Edits,
-  compared: CatalogDiff,
+  {
+    sides,
+    edits,
+    compared,
+  }: { readonly sides: Both<PlaySide>; readonly edits: Edits; readonly compared: CatalogDiff },
   listedHosts: ReadonlySet<string>,
 ): readonly Doubt[] {
   const namesAll = sides.new.inventory.listHosts().every((host) => listedHosts.has(host));
@@ -60,10 +62,8 @@ function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): rea
   const { project } = side.plays();
   const unread = listFilesOfPlays(project).filter((path) => isUnreadCode(project, path));
   return [
-    ...new Set([
-      ...listMissing(project).map(({ name }) => name),
-      ...unread.map((path) => displayName(project.files.system, path)),
-    ]),
+    ...listMissing(project).map(({ name }) => name),
+    ...unread.map((path) => displayName(project.files.system, path)),
   ];
 }
 
@@ -99,11 +99,11 @@ function listAssumedVaults(
   const steps = [...reached.new].flatMap(([step, byHost]) =>
     [...byHost.keys()].map((host) => ({ step, host })),
   );
-  const lastSteps = [...groupedBy(steps, ({ step }) => step.run).values()].flatMap((ofRun) =>
+  const lastSteps = splitBy(steps, ({ step }) => step.run).flatMap((ofRun) =>
     lastOfEach(ofRun, (visit) => visit.host),
   );
-  const paths = lastSteps.filter(({ host }) => catalogs.new.hasHost(host)).flatMap(listVaultsAt);
-  return [...new Set(paths)]
+  const ofRealHosts = lastSteps.filter(({ host }) => catalogs.new.hasHost(host));
+  return unite(ofRealHosts, listVaultsAt)
     .sort(byCodePoint)
     .map((path) => doubtVault(inventory.files.system, path));
 }

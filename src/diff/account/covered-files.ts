@@ -13,11 +13,10 @@ import { sideKeys } from '../model/both.js';
 import type { UncomparedFile } from '../model/model.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
 import { listReads } from '../../analysis/catalog/step-reads.js';
-import { listLoadedPaths } from '../../analysis/catalog/step-writes.js';
 import { resolve } from 'node:path';
-import { isWork } from '../../analysis/traces/steps.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import type { CatalogDiff, Difference } from '../tasks/differences.js';
+import { listLoadedBy } from '../tasks/evidence/gather-evidence.js';
 
 export function withoutCovered(
   listed: readonly UncomparedFile[],
@@ -36,9 +35,7 @@ export function withoutCovered(
       compared.leftOut.size > 0
     )
       return entry;
-    const isAmong = (paths: ReadonlySet<string>): boolean =>
-      paths.has(file.paths.old) || paths.has(file.paths.new);
-    return isCovered(file, uses(), isAmong) ? [] : entry;
+    return isCovered(file, uses()) ? [] : entry;
   });
 }
 
@@ -54,11 +51,9 @@ interface Uses {
   readonly unparsedRoles: ReadonlySet<string | undefined>;
 }
 
-function isCovered(
-  { kind, role, hidden, name }: EditedFile,
-  uses: Uses,
-  isAmong: (paths: ReadonlySet<string>) => boolean,
-): boolean {
+function isCovered({ kind, role, hidden, name, paths }: EditedFile, uses: Uses): boolean {
+  const isAmong = (used: ReadonlySet<string>): boolean =>
+    used.has(paths.old) || used.has(paths.new);
   if (kind === 'settings' || isAmong(uses.broken) || isPluginCode(name)) return false;
   // The tasks that deliver it may be those which only one side could read.
   if (kind === 'content' && uses.unparsedRoles.has(role)) return false;
@@ -103,7 +98,7 @@ function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): U
           step.run.state.unread.some((write) => write.step === step);
       if (isOpen) uses.openRoles.add(step.use?.role.path).add(undefined);
       if (step.kind === 'role' && step.use) add(uses.traced, [step.use.role.path]);
-      add(uses.traced, [step.path ?? [], isWork(step) ? [] : listLoadedPaths(step).all].flat());
+      add(uses.traced, listLoadedBy(step));
     }
     for (const [step, byHost] of reached[key]) {
       const calls = new Set([...byHost.values()].flat());

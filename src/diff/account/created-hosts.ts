@@ -3,14 +3,13 @@
  * that group. The values of such a host are not known, so its tasks are not compared, and the review lists the file instead.
  */
 import { listCreated } from '../../analysis/playbooks/run-time.js';
-import { displayName } from '../../base/source/display-name.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
 import type { Both } from '../model/both.js';
 import type { UncomparedFile, Change } from '../model/model.js';
 import type { OwnerFiles } from '../plays/changed-folders.js';
 import { isOnlyOfPlays, findFillers } from '../plays/created-owners.js';
 import { listEditedGroups } from '../plays/inline-variables.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { type PlaySide, areHostsKnown, nameOn } from '../plays/play-side.js';
 
 /** Empty if the hosts are not known, since stand-ins then cover the created ones. */
 export function listFilesOfCreatedHosts(
@@ -18,8 +17,7 @@ export function listFilesOfCreatedHosts(
   owners: readonly OwnerFiles[],
 ): readonly UncomparedFile[] {
   const side = sides.new;
-  const { files, unknownHosts } = side.inventory;
-  if (unknownHosts !== undefined) return [];
+  if (!areHostsKnown(side)) return [];
   const reachesOnlyCreated = (kind: VarsKind, owner: string): boolean =>
     owner !== 'all' &&
     owner !== 'localhost' &&
@@ -38,10 +36,9 @@ export function listFilesOfCreatedHosts(
   return edited
     .filter(({ kind, owner }) => reachesOnlyCreated(kind, owner))
     .map(({ owner, path }) => ({
-      file: displayName(files.system, path),
+      file: nameOn(side, path),
       action: 'changed',
       kind: 'variables',
-      role: undefined,
       hosts: [],
       reason: { kind: 'created-host', owner },
     }));

@@ -1,15 +1,15 @@
 /** Turns the warnings on encrypted files without a password into doubts, so that a review names these files once. */
-import { resolve } from 'node:path';
 import { lacksPassword } from '../../analysis/answer-model/missing-values.js';
 import { listEncryptedOf } from '../../analysis/playbooks/gap-messages.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { gitCryptHeader, isGitCrypt } from '../../base/source/git-crypt.js';
-import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import type { Both } from '../model/both.js';
 import type { Doubt } from '../model/comparison.js';
 import type { PlaySide } from '../plays/play-side.js';
+import { movePath } from '../sides/move-path.js';
 
 /** Empty for any other warning, also for a password that does not fit. */
 export function listLockedFiles(
@@ -23,8 +23,9 @@ export function listLockedFiles(
 
 /** Of two copies of a project, the newer one gives the name. */
 function toNewSide(path: string, sides: Both<PlaySide> | undefined): string {
-  const isOld = sides && isWithin(sides.old.root, path) && !isWithin(sides.new.root, path);
-  return isOld ? resolve(sides.new.root, relativePath(sides.old.root, path)) : path;
+  return !sides || isWithin(sides.new.root, path)
+    ? path
+    : movePath(path, sides.old.root, sides.new.root);
 }
 
 /** A file has one name, however many links lead to it. */

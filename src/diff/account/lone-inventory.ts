@@ -4,9 +4,8 @@
  */
 import type { Both } from '../model/both.js';
 import type { Comparison, UncomparedTasks } from '../model/comparison.js';
-import { onBothSides } from '../plays/changed-files.js';
 import type { LoadedSide } from '../sides/side.js';
-import type { Claims } from './unclaimed-files.js';
+import { type Claims, claimOnly } from './unclaimed-files.js';
 
 /** `changed` has the paths that Git shows as changed. */
 export function compareLoneInventory(
@@ -14,21 +13,17 @@ export function compareLoneInventory(
   sides: Both<LoadedSide>,
   changed: readonly string[],
   comparesTasks: boolean,
-): { readonly comparison: Comparison; readonly claims: Claims; readonly evidence: undefined } {
-  const claimed = new Set(
-    [sides.old, sides.new].flatMap(({ side, inventory }) => [
-      ...side.documents.map(({ source }) => source.path),
-      ...(inventory?.sourceFiles.map(({ path }) => path) ?? []),
-      ...(inventory?.varsFiles.keys() ?? []),
-    ]),
-  );
-  const all = changed.map(onBothSides);
+): { readonly comparison: Comparison; readonly claims: Claims } {
+  const claimed = [sides.old, sides.new].flatMap(({ side, inventory }) => [
+    ...side.documents.map(({ source }) => source.path),
+    ...(inventory?.sourceFiles.map(({ path }) => path) ?? []),
+    ...(inventory?.varsFiles.keys() ?? []),
+  ]);
   return {
     comparison: comparesTasks
       ? { ...ofInventories, comparesTasks, uncomparedTasks: findUncomparedTasks(sides) }
       : ofInventories,
-    claims: { all, claimed, unclaimed: all },
-    evidence: undefined,
+    claims: claimOnly(claimed, changed),
   };
 }
 

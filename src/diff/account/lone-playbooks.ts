@@ -23,15 +23,16 @@ export function listLonePlaybooks(
     const { inventory, side } = sides[key];
     const project = openProjectOf(inventory, { root: copies[key], services: [] });
     return project.playbooks.map(({ path, plays }): UncomparedFile => {
-      const hosts = plays.flatMap((play) =>
-        listReachedHosts(sides[key], openPlays(project, inventory, side.resolved), play),
+      const hosts = listReachedHosts(
+        sides[key],
+        openPlays(project, inventory, side.resolved),
+        plays,
       );
       return {
         file: displayName(system, path),
         action: key === 'old' ? 'removed' : 'added',
         kind: 'playbook',
-        role: undefined,
-        hosts: sortHosts(sides[key], new Set(hosts)),
+        hosts: sortHosts(sides[key], hosts),
       };
     });
   });

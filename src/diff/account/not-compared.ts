@@ -5,10 +5,9 @@
 import { isPlay, type FileUser } from '../../analysis/file-users/file-users.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { displayName } from '../../base/source/display-name.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { actionOf, type UncomparedFile } from '../model/model.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { type PlaySide, nameOn, realPathOn, existsOn } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { haveSameMeaning } from './same-meaning.js';
 import { findReaches, listReachedHosts, sortHosts, type SideUsers } from '../plays/side-users.js';
@@ -19,17 +18,15 @@ export function listNotCompared(
   sides: Both<PlaySide>,
   files: readonly ChangedFile[],
 ): readonly UncomparedFile[] {
-  const show = (path: string): string => displayName(sides.new.inventory.files.system, path);
+  const show = (path: string): string => nameOn(sides.new, path);
   const stillNamed = once(() => listStillNamed(sides));
   return files
     .flatMap((file): UncomparedFile | [] => {
-      const paths = mapBoth(sides, ({ inventory }, key) =>
-        inventory.files.system.kindOf(file[key]) === undefined ? undefined : file[key],
-      );
+      const paths = mapBoth(file, (path, key) => (existsOn(sides[key], path) ? path : undefined));
       const key = paths.new === undefined ? 'old' : 'new';
       const edit = { file: show(file[key]), action: actionOf(paths.old, paths.new) };
       if (sides[key].unreadSources.includes(file[key]))
-        return { ...edit, kind: 'source', role: undefined, hosts: sides.new.inventory.listHosts() };
+        return { ...edit, kind: 'source', hosts: sides.new.inventory.listHosts() };
       // The plays that use the file, on each side.
       const reaches = findReaches(sides, file, key);
       const [first] = reaches;
@@ -38,9 +35,9 @@ export function listNotCompared(
       const isStillNamed =
         key === 'old' &&
         first.kind === 'variables' &&
-        stillNamed().has(sides.old.inventory.files.system.realPath(file.old));
+        stillNamed().has(realPathOn(sides.old, file.old));
       const isCovered = ({ key: side }: SideUsers, user: FileUser): boolean => {
-        const path = sides[side].inventory.files.system.realPath(file[side]);
+        const path = realPathOn(sides[side], file[side]);
         const isOfInventory = !isPlay(user) || user.service !== undefined;
         return isOfInventory && listServiceFiles(sides[side]).has(path) && !isStillNamed;
       };
@@ -51,10 +48,8 @@ export function listNotCompared(
       const listHosts = once(() =>
         sortHosts(
           sides.new,
-          new Set(
-            uncovered.flatMap(({ reach, user }) =>
-              listReachedHosts(sides[reach.key], reach.plays, user),
-            ),
+          uncovered.flatMap(({ reach, user }) =>
+            listReachedHosts(sides[reach.key], reach.plays, [user]),
           ),
         ),
       );

@@ -10,7 +10,6 @@ import type { Files } from '../../ansible/files/files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { maxLength } from '../../analysis/playbooks/project-files.js';
-import { once } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
@@ -24,11 +23,12 @@ import { actionOf, type OtherFile, type UncomparedFile } from '../model/model.js
 import { differs, type ChangedFile } from '../plays/changed-files.js';
 import type { FileReason } from '../model/reasons.js';
 import { explainOwnerless } from './ownerless-files.js';
+import { unite } from '../model/lists.js';
 
 interface Surroundings {
   readonly files: Both<Files>;
   /** The projects of the compared inventories. */
-  readonly openProjects: () => readonly Project[];
+  readonly listProjects: () => readonly Project[];
   /** The hosts that a file of variables may reach. */
   readonly hosts: readonly string[];
   /** One for each inventory; undefined if that was not compared. */
@@ -39,9 +39,8 @@ interface Surroundings {
 
 export function accountForRest(
   unclaimed: readonly ChangedFile[],
-  { files, openProjects, hosts, findDoubt, comparisons }: Surroundings,
+  { files, listProjects: projects, hosts, findDoubt, comparisons }: Surroundings,
 ): readonly Doubt[] {
-  const projects = once(openProjects);
   const uncompared: UncomparedFile[] = [];
   const others: OtherFile[] = [];
   const playbooks: Doubt[] = [];
@@ -61,11 +60,11 @@ export function accountForRest(
         : [];
     if (ownerless) others.push({ ...name, ownerless });
     else if (content && projects().some((project) => mayHoldVariables(project, path, content)))
-      uncompared.push({ ...name, kind: 'variables', role: undefined, hosts, isUncertain: true });
+      uncompared.push({ ...name, kind: 'variables', hosts, isUncertain: true });
     else {
       const reason = findDoubt(file);
       if (reason === undefined) others.push(name);
-      else uncompared.push({ ...name, kind: 'content', role: undefined, hosts, reason });
+      else uncompared.push({ ...name, kind: 'content', hosts, reason });
     }
     if (isOfOtherInventory(files[paths.new ? 'new' : 'old'], path, projects))
       playbooks.push({ kind: 'other-playbook', name: name.file });
@@ -117,7 +116,7 @@ function readContent(files: Both<Files>, file: ChangedFile): Content | undefined
   if (roots.old?.kind === 'map' && roots.new && isSameInOrder(roots.old, roots.new))
     return undefined;
   return {
-    names: [...new Set([...entriesOf(roots.old), ...entriesOf(roots.new)].map(({ key }) => key))],
+    names: unite([...entriesOf(roots.old), ...entriesOf(roots.new)], ({ key }) => key),
     isEncrypted: [sources.old, sources.new].some(
       (source) => source && findKind(source) === 'encrypted',
     ),

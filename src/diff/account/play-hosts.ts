@@ -9,11 +9,13 @@ import type { Change } from '../model/model.js';
 import { pairPlays } from '../plays/pair-plays.js';
 import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { createChange } from '../inventory/create-change.js';
+import { latestOf } from '../inventory/pair-lists.js';
 
 const ranks: Readonly<Record<Verdict, number>> = { no: 0, may: 1, yes: 2 };
 
 export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
-  const { pairs, added, removed } = matchHosts(sides.old.side.resolved, sides.new.side.resolved);
+  const { pairs, added, removed } = matchHosts(mapBoth(sides, ({ side }) => side.resolved));
   const hosts: readonly Both<string | undefined>[] = [
     ...pairs.map((pair) => mapBoth(pair, ({ host }) => host.name)),
     ...added.map(({ host }) => ({ old: undefined, new: host.name })),
@@ -77,13 +79,7 @@ function openReachedHosts(
   };
 }
 
-function describe(plays: Both<Play | undefined>): Omit<Change, 'action' | 'hosts'> {
-  const play = plays.new ?? plays.old;
-  return {
-    subject: 'play',
-    name: play ? describePlay(play) : '',
-    keys: [],
-    ...mapBoth(plays, (ofSide) => ofSide && { span: spanOf(ofSide.node) }),
-    cause: undefined,
-  };
+function describe(plays: Both<Play | undefined>): Change {
+  const aspects = mapBoth(plays, (play) => play && { span: spanOf(play.node) });
+  return createChange('play', describePlay(latestOf(plays)), [], aspects);
 }

@@ -13,6 +13,8 @@ import type { PlaySide } from '../plays/play-side.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import { keyOfTask } from '../tasks/context/edited-tasks.js';
 import type { Edits } from '../tasks/reach/edits.js';
+import { unite } from '../model/lists.js';
+import { pairEqualGroups } from '../inventory/pair-lists.js';
 
 export function listRetaggedFiles(
   sides: Both<PlaySide>,
@@ -33,9 +35,8 @@ export function listRetaggedFiles(
     file,
     action: 'changed',
     kind: 'tasks',
-    role: undefined,
     hosts: sides.new.inventory.listHosts(),
-    reason: { kind: 'retagged', tasks: [...new Set(ofFile.map(({ node }) => lineOf(node)))] },
+    reason: { kind: 'retagged', tasks: unite(ofFile, ({ node }) => lineOf(node)) },
   }));
 }
 
@@ -45,19 +46,13 @@ function pairSteps(
   { playbooks, rewritten }: CatalogDiff,
 ): readonly Both<Step>[] {
   const alike = playbooks.flatMap(({ stops }) => {
-    const byTask = mapBoth(stops, (ofSide, key) =>
-      groupedBy(
-        ofSide.flatMap(({ step }) => (step.task === undefined ? [] : step)),
-        (step) => `${sides[key].identify(step.node.source.path)} ${keyOfTask(step)}`,
-      ),
+    const tasks = mapBoth(stops, (ofSide) =>
+      ofSide.flatMap(({ step }) => (step.task === undefined ? [] : step)),
     );
-    return [...byTask.new].flatMap(([task, steps]) => {
-      const before = byTask.old.get(task) ?? [];
-      return steps.flatMap((step, index) => {
-        const old = before.length === steps.length ? before[index] : undefined;
-        return old === undefined ? [] : { old, new: step };
-      });
-    });
+    return pairEqualGroups(
+      tasks,
+      (step, key) => `${sides[key].identify(step.node.source.path)} ${keyOfTask(step)}`,
+    ).flat();
   });
   return [...alike, ...[...rewritten.values()].map((calls) => mapBoth(calls, ({ step }) => step))];
 }

@@ -8,11 +8,11 @@ import type { Project } from '../../analysis/playbooks/model.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { findRoleFiles, listPart } from '../../analysis/playbooks/roles.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
+import { splitBy } from '../model/lists.js';
 
 /** A name in a play or task, and the files that it can lead to. */
 interface Naming {
@@ -35,8 +35,8 @@ export function listStillNamed(sides: Both<PlaySide>): ReadonlySet<string> {
 
 function listNamings({ root, plays }: PlaySide): readonly Naming[] {
   const { project } = plays();
-  const byEntry = groupedBy(listNamedFiles(project), ({ span }) => span);
-  const loaded = [...byEntry.values()].flatMap((names) =>
+  const byEntry = splitBy(listNamedFiles(project), ({ span }) => span);
+  const loaded = byEntry.flatMap((names) =>
     names.map((named) => ({
       key: [relativePath(root, named.span.source.path), named.how, named.text].join('\n'),
       paths: named.paths,

@@ -9,8 +9,8 @@ import { sideKeys, type Both } from '../model/both.js';
 import type { Evidence } from '../model/evidence.js';
 import type { OwnerFiles } from '../plays/changed-folders.js';
 import { mayExist } from '../plays/created-owners.js';
-import type { PlaySide } from '../plays/play-side.js';
-import type { ChangedFile } from '../plays/changed-files.js';
+import { type PlaySide, realPathOn, existsOn } from '../plays/play-side.js';
+import { type ChangedFile, onBothSides } from '../plays/changed-files.js';
 import { findReaches } from '../plays/side-users.js';
 import { listLoadedParents } from '../../analysis/playbooks/model.js';
 
@@ -32,12 +32,18 @@ export interface ChangedFiles {
   readonly reachable: readonly ChangedFile[];
 }
 
+/** The claims of an inventory whose plays were not read. `changed` has the paths that Git shows as changed. */
+export function claimOnly(paths: Iterable<string> | undefined, changed: readonly string[]): Claims {
+  const all = changed.map(onBothSides);
+  return { all, claimed: new Set(paths), unclaimed: all };
+}
+
 export function findClaims(
   sides: Both<PlaySide>,
   { all, owners, differing, reachable }: ChangedFiles,
 ): Claims {
   const listUsers = (file: ChangedFile): ReturnType<typeof findReaches> =>
-    findReaches(sides, file, sides.new.inventory.files.system.kindOf(file.new) ? 'new' : 'old');
+    findReaches(sides, file, existsOn(sides.new, file.new) ? 'new' : 'old');
   const isSource = (file: ChangedFile): boolean =>
     sides.old.unreadSources.includes(file.old) || sides.new.unreadSources.includes(file.new);
   const reached = new Set(reachable.filter((file) => isSource(file) || listUsers(file).length > 0));
@@ -68,8 +74,7 @@ export function withoutUnpicked(
 ): { readonly claims: Claims; readonly evidence: Evidence | undefined } {
   if (unpicked.length === 0 || evidence === undefined) return { claims, evidence };
   const realPaths = new Set(unpicked.flatMap(({ paths }) => [paths.old, paths.new]));
-  const { system } = sides.new.inventory.files;
-  const released = claims.all.filter((file) => realPaths.has(system.realPath(file.new)));
+  const released = claims.all.filter((file) => realPaths.has(realPathOn(sides.new, file.new)));
   const releasedPaths = new Set(released.map((file) => file.new));
   return {
     claims: {
@@ -87,9 +92,7 @@ export function withoutUnpicked(
 /** The real paths of the variables files that no side loads. A file counts as loaded if any link to it is. */
 function listUnloaded(sides: Both<PlaySide>, owners: readonly OwnerFiles[]): ReadonlySet<string> {
   const listTargets = ({ paths }: OwnerFiles): readonly string[] =>
-    sideKeys.flatMap((key) =>
-      paths[key].map((path) => sides[key].inventory.files.system.realPath(path)),
-    );
+    sideKeys.flatMap((key) => paths[key].map((path) => realPathOn(sides[key], path)));
   const loaded = new Set(owners.filter((files) => isLoaded(sides, files)).flatMap(listTargets));
   return new Set(owners.flatMap(listTargets).filter((path) => !loaded.has(path)));
 }
@@ -102,11 +105,10 @@ function isLoaded(
   const identity = finder.identify(join(parent, kind, owner));
   return [sides.new, sides.old].some((side) => {
     const { project } = side.plays();
-    const { system } = side.inventory.files;
     return (
       mayExist(side, { kind, owner }) &&
       listLoadedParents(project).some(
-        (folder) => side.identify(join(system.realPath(folder), kind, owner)) === identity,
+        (folder) => side.identify(join(realPathOn(side, folder), kind, owner)) === identity,
       )
     );
   });

@@ -9,6 +9,7 @@ import type { Project } from '../../analysis/playbooks/model.js';
 import { linkAsRole } from '../../analysis/playbooks/needed-setting.js';
 import type { FileReason } from '../model/reasons.js';
 import { listMissingRoles } from './unfound-roles.js';
+import { unite } from '../model/lists.js';
 
 /**
  * Returns the explanation for the file at `path`. Undefined unless the role of that file holds a playbook, and the
@@ -28,7 +29,7 @@ function explainInProject(project: Project, role: string): FileReason | undefine
   const { files, plays } = project;
   const play = plays.find(({ folder }) => findEnclosingRole(files, folder) === role);
   if (play === undefined) return undefined;
-  const names = [...new Set(listMissingRoles(project).map(({ name }) => name))];
+  const names = unite(listMissingRoles(project), ({ name }) => name);
   const [first, second] = names;
   if (first === undefined) return undefined;
   const name = second === undefined ? first : 'NAME';

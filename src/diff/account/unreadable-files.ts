@@ -2,11 +2,10 @@
  * Finds the changed files and submodules that cannot be read on one side. What the other side has in
  * them is not known to be added or removed.
  */
-import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Both } from '../model/both.js';
 import type { Change, Diff, SideKey, UncomparedFile } from '../model/model.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { type PlaySide, nameOn } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { FileReason } from '../model/reasons.js';
 
@@ -39,7 +38,7 @@ export function listUnreadable(
 /** Drops the changes that come from these files, and lists each as not compared. */
 export function withoutUnreadable(
   findings: PlaybookFindings,
-  { inventory }: PlaySide,
+  side: PlaySide,
   unreadable: readonly UnreadableFile[],
 ): PlaybookFindings {
   if (unreadable.length === 0) return findings;
@@ -52,13 +51,12 @@ export function withoutUnreadable(
     change.subject === 'file' || !(isInside(change, 'old') || isInside(change, 'new'));
   const listed = new Map(uncompared.map((entry) => [entry.file, entry]));
   for (const { new: path, reason } of unreadable) {
-    const file = displayName(inventory.files.system, path);
+    const file = nameOn(side, path);
     const entry: UncomparedFile = listed.get(file) ?? {
       file,
       action: 'changed',
       kind: 'content',
-      role: undefined,
-      hosts: inventory.listHosts(),
+      hosts: side.inventory.listHosts(),
       isUncertain: true,
     };
     listed.set(file, { ...entry, reason });

@@ -15,9 +15,14 @@ import { listNamedBySettings } from './named-by-settings.js';
 import type { Claims } from './unclaimed-files.js';
 import type { FileReason } from '../model/reasons.js';
 import { nameEdit } from './name-edit.js';
+import type { Files } from '../../ansible/files/files.js';
+import { itemAt } from '../../base/data/arrays.js';
+import { lastOfEach } from '../../base/data/distinct.js';
+import { unite } from '../model/lists.js';
 
 interface UnseenSearch {
-  /** One for each inventory. */
+  readonly files: Both<Files>;
+  /** One for each inventory, and at least one. */
   readonly coverages: readonly { readonly origins: Both<SideOrigin>; readonly claims: Claims }[];
   /** The changed files that nothing is known to use. */
   readonly unclaimed: readonly ChangedFile[];
@@ -26,25 +31,20 @@ interface UnseenSearch {
 }
 
 export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[] {
-  const { coverages, hosts } = search;
-  const sides = coverages[0]?.origins;
-  if (sides === undefined) return [];
-  const files = mapBoth(sides, ({ analysis }) => analysis.files);
+  const { files, coverages, hosts } = search;
+  const sides = itemAt(coverages, 0).origins;
   const isNamed = createSettingsTest(search);
   const isUsed = createUseTest(search);
   const describe = (file: ChangedFile, reason: FileReason): UncomparedFile => ({
     ...nameEdit(files, file),
     kind: 'settings',
-    role: undefined,
     hosts,
     reason,
   });
   const named = search.unclaimed.filter((file) => isNamed(file) && differs(files, file));
   const paths = new Set(named.map((file) => file.new));
-  const all = new Map(
-    coverages.flatMap(({ claims }) => claims.all.map((file) => [file.new, file])),
-  );
-  const ofModes = [...all.values()].flatMap((file) => {
+  const all = coverages.flatMap(({ claims }) => claims.all);
+  const ofModes = lastOfEach(all, (file) => file.new).flatMap((file) => {
     const bits = mapBoth(sides, ({ isExecutable }, key) => isExecutable(file[key]));
     if (bits.old === undefined || bits.new === undefined || bits.old === bits.new) return [];
     if (paths.has(file.new) || !(isNamed(file) || isUsed(file))) return [];
@@ -56,10 +56,10 @@ export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[]
 /** A removed file is named only on the old side. */
 function createSettingsTest({ coverages }: UnseenSearch): (file: ChangedFile) => boolean {
   const listOn = (key: keyof ChangedFile): ReadonlySet<string> => {
-    const configured = coverages.map(({ origins }) =>
+    const configured = unite(coverages, ({ origins }) =>
       origins[key].analysis.files.withConfig(origins[key].environment?.config),
     );
-    return new Set([...new Set(configured)].flatMap((files) => [...listNamedBySettings(files)]));
+    return new Set(configured.flatMap((files) => [...listNamedBySettings(files)]));
   };
   const named = once(() => ({ old: listOn('old'), new: listOn('new') }));
   return (file) => named().old.has(file.old) || named().new.has(file.new);

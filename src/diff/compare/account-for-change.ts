@@ -28,7 +28,7 @@ import { accountForEdits } from '../ledger/account-for-edits.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { locateProject } from '../sides/side-environments.js';
 import type { SideOrigin } from '../sides/side.js';
-import { hasUnclaimedContent } from '../model/verdict.js';
+import { hasUnclaimedContent, areHostsKnown } from '../model/verdict.js';
 import { explainOpenName } from '../account/open-names.js';
 import { explainUnnamedRole } from '../account/unnamed-role.js';
 import { explainUnreadProject } from '../account/unread-projects.js';
@@ -42,7 +42,7 @@ export interface FileCoverage<Result = Comparison> {
   /** A file is *claimed* if the inventory or one of its plays is known to use it. */
   readonly claims: Claims;
   /** Undefined if the inventory was not compared. */
-  readonly comparison: Result | undefined;
+  readonly comparison?: Result | undefined;
   /** What the comparison of its tasks has seen of each edit. Undefined if tasks were not compared. */
   readonly evidence?: Evidence | undefined;
 }
@@ -58,7 +58,7 @@ export function accountForChange(
   hosts: readonly string[],
 ): Remainder {
   const [first] = coverages;
-  if (first === undefined) return { comparesTasks, doubts: [], idleEdits: [] };
+  if (first === undefined) return { comparesTasks, doubts: [] };
   // All inventories have the same two sets of files.
   const files = mapBoth(first.origins, ({ analysis }) => analysis.files);
   const listProjects = once(() => openProjects(system, coverages));
@@ -76,7 +76,7 @@ export function accountForChange(
     coverages.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
   );
   const search = { files, hosts, claimed, listProjects: listProjectsWithTasks };
-  const unseen = listUnseenEdits({ coverages, unclaimed, listProjects, hosts });
+  const unseen = listUnseenEdits({ files, coverages, unclaimed, listProjects, hosts });
   const uncompared = [...listUnfoundFiles(changed, search), ...unseen].filter(
     ({ file }) => !alreadyNamed.has(file),
   );
@@ -86,13 +86,13 @@ export function accountForChange(
   );
   const findDoubt = openDoubts(files.new, coverages, listProjects);
   const comparisons = coverages.map(({ comparison }) => comparison);
-  const around = { files, hosts, findDoubt, comparisons, openProjects: listProjects };
+  const around = { files, hosts, findDoubt, comparisons, listProjects };
   const ofRest = accountForRest(rest, around);
   const doubts = [...doubtUncompared(uncompared), ...ofRest];
   // A role or collection that is not installed may read a file that nothing else uses.
   const missing = hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];
   for (const { name } of missing) doubts.push({ kind: 'missing-code', name });
-  if (!comparesTasks) return { comparesTasks, doubts, idleEdits: [] };
+  if (!comparesTasks) return { comparesTasks, doubts };
   const { unexplained, idle } = accountForEdits({
     files,
     changed,
@@ -120,9 +120,7 @@ function openDoubts(
   coverages: readonly FileCoverage[],
   listProjects: () => readonly Project[],
 ): (file: ChangedFile) => FileReason | undefined {
-  const lacksHosts = coverages.some(({ comparison }) =>
-    comparison?.doubts.some(({ kind }) => kind === 'unknown-hosts'),
-  );
+  const lacksHosts = coverages.some(({ comparison }) => comparison && !areHostsKnown(comparison));
   return ({ new: path }) => {
     // An inventory that was not read may name any file. Templates are left to the check of the single edits.
     const projects = lacksHosts && !path.endsWith('.j2') ? listProjects() : [];

@@ -10,7 +10,6 @@ import { ok, type Result } from '../../base/data/result.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { InventoryPair } from '../sides/pair-inventories.js';
-import { onBothSides } from '../plays/changed-files.js';
 import { reachesEnvironment } from '../account/reaches-environment.js';
 import type { InventoryEntry } from '../model/comparison.js';
 import { explainUnfetched, findSourceSubmodule } from '../sides/absent-submodules.js';
@@ -44,6 +43,7 @@ import {
   type OtherEnvironments,
 } from './unread-environments.js';
 import { explainSkeleton, listLoneEdits, mayBeSkeleton } from './skeleton-folders.js';
+import { claimOnly } from '../account/unclaimed-files.js';
 
 type ListSettings = CompareSettings &
   Pick<ChosenInventories, 'mainSources' | 'areRequired' | 'isSole'>;
@@ -225,15 +225,8 @@ function mayFail(isReached: boolean, { play, areRequired }: ListSettings): boole
  * review names them.
  */
 function claimCauses({ system }: Machine, pair: InventoryPair): FileCoverage<never> {
-  const claimed = new Set(
-    pair.causes?.map(({ file }) => resolve(system.realPath(system.cwd), file)),
-  );
-  const all = pair.changed.map(onBothSides);
-  return {
-    origins: pair,
-    claims: { all, claimed, unclaimed: all },
-    comparison: undefined,
-  };
+  const claimed = pair.causes?.map(({ file }) => resolve(system.realPath(system.cwd), file));
+  return { origins: pair, claims: claimOnly(claimed, pair.changed) };
 }
 
 /** Whether an environment that no change affects has to be named as not compared. Ansible is not asked. */

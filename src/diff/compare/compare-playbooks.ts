@@ -24,15 +24,15 @@ import {
   withoutUnreadable,
   type PlaybookFindings,
 } from '../account/unreadable-files.js';
-import { mapBoth, sideKeys, type Both } from '../model/both.js';
+import { sideKeys, type Both } from '../model/both.js';
 import type { Audience } from '../model/comparison.js';
-import type { Diff } from '../model/model.js';
+import { type Diff, collectHosts } from '../model/model.js';
 import { findChangedOwners } from '../plays/changed-folders.js';
 import { findDirectUse, listLoadedPaths } from '../../analysis/file-users/loaded-places.js';
 import { listEditedGroups } from '../plays/inline-variables.js';
 import { fitsLimit } from '../plays/task-estimate.js';
 import { comparePlays, type PlayChanges } from '../plays/compare-plays.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { type PlaySide, filesOfSides } from '../plays/play-side.js';
 import type { GateLevel } from '../model/verdict.js';
 import { isStructural } from '../derived/change-index.js';
 
@@ -74,7 +74,7 @@ export async function comparePlaybooks(
   const all = listChanged(sides, inGit);
   // The groups and hosts whose files in `group_vars` or `host_vars` have changed.
   const owners = findChangedOwners(sides);
-  const files = mapBoth(sides, ({ inventory }) => inventory.files);
+  const files = filesOfSides(sides);
   const differing = listCandidates(sides, owners, all).filter((file) => differs(files, file));
   const outsideInventory = new Set(listCandidates(sides, [], all));
   const sources = all.filter((file) => !outsideInventory.has(file));
@@ -89,7 +89,7 @@ export async function comparePlaybooks(
   const uncomparedFiles = [...listLonePlaybooks(system, sides), ...uncompared];
   const needsTasks =
     options.asksForTasks || uncomparedFiles.length > 0 || mayBeReadByPlays(sides, changed, claims);
-  const touched = new Set([...diff.changes, ...diff.reordered].flatMap(({ hosts }) => hosts ?? []));
+  const touched = collectHosts([...diff.changes, ...diff.reordered]);
   // A variable that no host of the inventory gets may reach a play through `localhost`, `group_by` or `vars_files`.
   const editsVariables = touched.size + owners.length > 0 || listEditedGroups(sides).length > 0;
   const hasPlaybooks = (): boolean =>
@@ -98,7 +98,7 @@ export async function comparePlaybooks(
   const isComparable = isOneInventory || diff.changes.length === 0;
   // Tasks that only changed variables may reach are compared unasked, but only up to a limit.
   const mayReachTasks = !needsTasks && isComparable && editsVariables && hasPlaybooks();
-  const changedHosts = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
+  const changedHosts = collectHosts(diff.changes);
   const comparesTasks = needsTasks || (mayReachTasks && fitsLimit(sides.new, [...touched]));
   const hosts = {
     ...diff.hosts,

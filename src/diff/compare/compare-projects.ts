@@ -61,9 +61,8 @@ export async function compareProjects(
   { origins, loaded, inGit, listed, names }: ProjectChange,
   { play, openLinter, work = startReviewWork(play.asksForTasks) }: ProjectSettings,
 ): Promise<Outcome<ProjectFindings>> {
-  const sources = { loaded, projects: sides };
   // A value is secret if it comes from a file that a reader of the repository cannot read.
-  const isUnreadable = createOriginTest(system, origins, sources, play.isPublished);
+  const isUnreadable = createOriginTest(system, { origins, loaded }, sides.new, play.isPublished);
   const isOneInventory = isSameInventory(sides, names);
   const change = { listed, inGit, isOneInventory };
   const { value, diagnostics } = await comparePlaybooks(system, sides, change, play);
@@ -101,7 +100,6 @@ export async function compareProjects(
     notices,
     mayReachCreatedHosts: comparesTasks && mayReachCreatedHosts(sides.new, diff.changes),
     doubts: [...ofTasks.doubts, ...listProjectDoubts(sides, value, bumps)],
-    idleEdits: [],
   };
   const forLint = findsWarnings && { openLinter, machine: analysis.files, origins, loaded };
   const warnings = forLint

@@ -15,7 +15,7 @@ import { matchHosts, movedHosts, type HostMatches } from '../inventory/match-hos
 import { findTagRenames, type TagRenames } from '../inventory/match-tags.js';
 import { compareMemberOrder } from '../inventory/member-order.js';
 import { compareMemberships, compareMergedGroups } from '../inventory/memberships.js';
-import { type Change, type Diff, type Side, addedOrRemoved } from '../model/model.js';
+import { type Change, type Diff, type Side, collectHosts } from '../model/model.js';
 import { compareSecretSources, compareServices } from '../inventory/services.js';
 import { textValue } from '../inventory/compared-values.js';
 import { compareTags } from '../inventory/tags.js';
@@ -25,21 +25,21 @@ import { compareVariables } from '../inventory/variables.js';
 import { withRecordPlaces } from '../inventory/record-places.js';
 import { addDerivedValues } from '../derived/add-derived.js';
 import { mapBoth } from '../model/both.js';
-import { createChange } from '../inventory/create-change.js';
+import { createChange, addedOrRemoved } from '../inventory/create-change.js';
 
 /** `uses` are the references from other inventories to the exports, if they were looked up. */
 export function compareInventories(old: Side, current: Side, uses?: readonly ExportUse[]): Diff {
   const sides = { old, new: current };
   const resolved = mapBoth(sides, (side) => side.resolved);
-  const matches = matchHosts(resolved.old, resolved.new);
+  const matches = matchHosts(resolved);
   const { pairs } = matches;
   const isTyped = mapBoth(resolved, ({ ordinaryGroups }) => ordinaryGroups === undefined);
   const isOrdinary = !isTyped.old || !isTyped.new;
   // In a conversion, as when `inventory.yaml` replaces `hosts.ini`, options and the definitions of tags are not compared.
   const isConversion =
     old.documents.length > 0 && current.documents.length > 0 && isTyped.old !== isTyped.new;
-  const renames: TagRenames = isConversion ? new Map() : findTagRenames(resolved.old, resolved.new);
-  const variables = compareVariables(old, current, pairs, renames);
+  const renames: TagRenames = isConversion ? new Map() : findTagRenames(resolved);
+  const variables = compareVariables(sides, pairs, renames);
   const ofAddedHosts = compareAddedHosts(sides, {
     matches,
     renames,
@@ -71,18 +71,18 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     ...compareSecretSources(sides),
     ...compareExports(old, current, uses),
     ...compareUpstreams(sides),
-    ...compareUnreadFiles(old, current),
+    ...compareUnreadFiles(sides),
     ...variables.changes,
   ];
   const split = splitReorders(addDerivedValues(direct, { ...sides, pairs }));
   const changes = [...split.changes, ...ofAddedHosts.changes];
   const differences = [...variables.differences, ...ofAddedHosts.differences];
-  const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
+  const touched = collectHosts(changes);
   return {
     changes: withRecordPlaces(changes, sides),
     sides,
     reordered: split.reordered,
-    ...(changes.length === 0 ? noExposure : findExposure(old, current, differences)),
+    ...(changes.length === 0 ? noExposure : findExposure(sides, differences)),
     isOrdinary,
     hosts: { touched: touched.size, ...mapBoth(resolved, ({ hosts }) => hosts.length) },
   };
@@ -102,13 +102,13 @@ function asGroupChange({ keys: [key], tags, ...change }: Change): readonly Chang
 function compareHosts({ added, removed, renamed, disabled }: HostMatches): Change[] {
   return [
     ...added.map(({ host, tags }): Change => ({
-      ...addedOrRemoved('host', host.name, undefined, host.definition.name),
+      ...addedOrRemoved('host', host.name, { new: host.definition.name }),
       hosts: [host.name],
       tags: tags.map(({ name }) => name),
       ...(disabled.old.has(host.name) && { switched: { to: 'enabled' } }),
     })),
     ...removed.map(({ host, tags }): Change => ({
-      ...addedOrRemoved('host', host.name, host.definition.name, undefined),
+      ...addedOrRemoved('host', host.name, { old: host.definition.name }),
       tags: tags.map(({ name }) => name),
       ...describeDisabling(disabled.new.get(host.name)),
     })),
@@ -138,6 +138,6 @@ function compareHostOrder(pairs: HostMatches['pairs'], old: Side): Change[] {
   if (moved[0] === undefined) return [];
   const hosts = moved.map(({ name }) => name);
   return [
-    { ...addedOrRemoved('host', '', undefined, moved[0].definition.name), action: 'moved', hosts },
+    { ...addedOrRemoved('host', '', { new: moved[0].definition.name }), action: 'moved', hosts },
   ];
 }

@@ -15,6 +15,7 @@ import { openLoadedSides } from '../plays/open-sides.js';
 import type { OpenLinter } from '../lint/side-linter.js';
 import { listStoppingErrors } from '../sides/load-sides.js';
 import type { LoadedSide, SideOrigin } from '../sides/side.js';
+import { claimOnly } from '../account/unclaimed-files.js';
 
 /** The two sides of an inventory, after they have been loaded. */
 export interface LoadedChange {
@@ -45,7 +46,6 @@ export async function judgeRepair(
   if (!openLinter || !valid || oldErrors.length === 0) return undefined;
   const path = oldErrors.map(({ span }) => span.source.path).find(Boolean) ?? origins.old.target;
   const file = { path, name: displayName(system, path) };
-  const all = inGit.map(onBothSides);
   const names = mapBoth(loaded, ({ name }) => name);
   return {
     origins,
@@ -57,7 +57,7 @@ export async function judgeRepair(
       uncomparedTasks: { cause: 'broken old side', file, hosts: inventory?.listHosts() ?? [] },
       loadFailures: await listEditedErrors(system, change, play.playbooks, openLinter),
     },
-    claims: { all, claimed: new Set(inGit), unclaimed: all },
+    claims: claimOnly(inGit, inGit),
   };
 }
 

@@ -6,6 +6,7 @@ import type { Path } from '../../analysis/templates/convert-value.js';
 import { memo } from '../../base/data/memo.js';
 import { showsOrder, overlaps } from '../inventory/key-order.js';
 import type { Change, ChangeIndex } from '../model/model.js';
+import { indexBy } from '../model/lists.js';
 
 /** Whether a change may alter which hosts and groups there are, or which hosts are in them. */
 export function isStructural({ subject }: Change): boolean {
@@ -17,7 +18,6 @@ export function indexChanges(
   nameInAnsible: (name: string) => string,
 ): ChangeIndex {
   const variables = new Map<string, Map<string, Change[]>>();
-  const memberships = new Map<string, Change[]>();
   const structure = changes.filter(isStructural);
   for (const change of changes) {
     if (change.subject !== 'variable') continue;
@@ -25,13 +25,11 @@ export function indexChanges(
     const byHost = memo(variables, name, () => new Map<string, Change[]>());
     for (const host of change.hosts ?? []) memo(byHost, host, () => []).push(change);
   }
-  for (const change of structure) {
-    const { subject, action, name, hosts = [], old } = change;
+  const memberships = indexBy(structure, ({ subject, action, name, hosts = [], old }) => {
+    if (subject === 'host') return [name, old?.name ?? name, ...hosts];
     // A changed definition moves no host.
-    if (subject !== 'host' && action === 'changed') continue;
-    for (const host of subject === 'host' ? [name, old?.name ?? name, ...hosts] : hosts)
-      memo(memberships, host, () => []).push(change);
-  }
+    return action === 'changed' ? [] : hosts;
+  });
   return { variables, structure, memberships };
 }
 

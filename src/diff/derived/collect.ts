@@ -21,9 +21,9 @@ import type {
   WrittenValue,
 } from '../model/model.js';
 import { pushAll } from '../../base/data/arrays.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Allowance } from './allowance.js';
 import { jsonOfNode } from '../inventory/compared-values.js';
+import { splitBy } from '../model/lists.js';
 
 /** A value of a host on one side, with its result. */
 interface EvaluatedValue extends WrittenValue {
@@ -186,7 +186,7 @@ function connectionFirst(
 
 /** Joins the values with the same name. */
 export function joinDerived(values: readonly DerivedValue[]): readonly DerivedValue[] {
-  return [...groupedBy(values, ({ name }) => name).values()]
+  return splitBy(values, ({ name }) => name)
     .map((same) => ({
       ...same[0],
       results: same.flatMap(({ results }) => results),

@@ -78,7 +78,7 @@ export function judgeRefusal(
 ): Outcome {
   if (!isCertain) return mayChange;
   if (side === 'old') return { status: 'works again' };
-  return { status: 'fails', missingName: undefined, isNewFailure: conditions.length === 0 };
+  return { status: 'fails', isNewFailure: conditions.length === 0 };
 }
 
 /**
@@ -136,7 +136,7 @@ function listMissingNames(
   if (fault.missingNames.length === 0 || lacksFact(call)) return [];
   return fault.missingNames.map((name) => ({
     name,
-    isExpected: asksFor(toNameScope(side.plays()), call.step.run, name),
+    isExpected: asksFor(toNameScope(side), call.step.run, name),
   }));
 }
 

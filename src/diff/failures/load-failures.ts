@@ -14,7 +14,6 @@ import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
 import { isSlip } from '../../analysis/playbooks/near-paths.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { findRequirements } from '../../analysis/playbooks/requirements.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { type Both, mapBoth } from '../model/both.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listUncommittedRoles } from './uncommitted-roles.js';
@@ -29,6 +28,7 @@ import { findRoleFiles } from '../../analysis/playbooks/roles.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { RoleUse } from '../../analysis/playbooks/model.js';
 import { listUnparsed } from './unparsed-files.js';
+import { splitBy } from '../model/lists.js';
 
 export function listLoadFailures(
   sides: Both<PlaySide>,
@@ -74,7 +74,7 @@ function listLostParts(
     const { fault } = call;
     return fault && !fault.isConditional && !fault.isCaught ? { host, call, gap: call.gap } : [];
   });
-  return [...groupedBy(needs, ({ gap }) => `${gap.kind} ${gap.name}`).values()].flatMap((group) => {
+  return splitBy(needs, ({ gap }) => `${gap.kind} ${gap.name}`).flatMap((group) => {
     const [{ call, gap }] = group;
     const { name, span, message, kind, submodule } = gap;
     if (submodule !== undefined) return [];

@@ -5,8 +5,9 @@
  */
 import type { JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
 import type { Span } from '../../base/source/source.js';
-import { latestOf, pairBy } from '../plays/pair-plays.js';
+import { pairBy } from '../plays/pair-plays.js';
 import { textAfter, textBefore } from '../../analysis/search/mentions.js';
+import { listUnpaired } from '../inventory/pair-lists.js';
 
 export interface Located {
   readonly refusal: JudgedRefusal;
@@ -54,7 +55,5 @@ export function listUnmatched(
       ({ file, refusal }: Located) =>
         [file, refusal.message, markOf(refusal.span)].join('\n').replaceAll(ownCollection, ''),
   );
-  return pairBy({ old: others.toReversed(), new: refusals }, keys).flatMap((pair) =>
-    pair.old ? [] : latestOf(pair),
-  );
+  return listUnpaired(pairBy({ old: others.toReversed(), new: refusals }, keys), 'new');
 }

@@ -22,6 +22,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import type { MissingName } from '../model/task-changes.js';
 import type { FaultyCall } from '../tasks/differences.js';
+import { unite } from '../model/lists.js';
 
 /** `names` are those that the call lacks, and that its play does not ask for. */
 export function failedBefore(
@@ -69,7 +70,7 @@ function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
   if (before.missingNames.length === 0) return true;
   return (
     fault.missingNames.length > 0 &&
-    before.missingNames.some((name) => !asksFor(toNameScope(side.plays()), old.step.run, name))
+    before.missingNames.some((name) => !asksFor(toNameScope(side), old.step.run, name))
   );
 }
 
@@ -96,7 +97,7 @@ function servesOtherEnvironment(side: PlaySide, faulty: FaultyCall, name: string
       (other) =>
         findGivenValue(call.step, host, other) === undefined &&
         lackedName(faulty, other) &&
-        !asksFor(toNameScope(side.plays()), call.step.run, other),
+        !asksFor(toNameScope(side), call.step.run, other),
     )
   );
 }
@@ -115,7 +116,7 @@ const readOtherEnvironments = oncePerObject((project: Project) => {
   const plain = paths.filter((path) => !isEncrypted(files, path));
   const entries = plain.flatMap((path) => entriesOf(files.parseIf(path).root));
   return {
-    names: [...new Set(entries.map(({ key }) => key))],
+    names: unite(entries, ({ key }) => key),
     hasVault: plain.length < paths.length,
   };
 });

@@ -22,12 +22,18 @@ import { checkFile } from '../../analysis/playbooks/refusals/check-file.js';
 import { judgeRefusals, type JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
 import type { Findings, Form } from '../../analysis/playbooks/refusals/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { displayName } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
-import { inHostOrder, type PlaySide, existsOn, realPathOn } from '../plays/play-side.js';
+import {
+  inHostOrder,
+  type PlaySide,
+  existsOn,
+  realPathOn,
+  nameOn,
+  parseOn,
+} from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
@@ -36,6 +42,7 @@ import { listUnmatched, type Located } from './match-refusals.js';
 import type { PlaybookPair } from '../tasks/reach/pair-playbooks.js';
 import type { OpenCondition } from '../../analysis/host-files/model.js';
 import { listInvalidPlaybooks } from './unparsed-files.js';
+import { splitBy, unite } from '../model/lists.js';
 
 export interface RefusedChanges {
   readonly loadings: readonly RefusedLoading[];
@@ -99,27 +106,28 @@ export function listRefusedChanges(
     const others = groupedBy(loadings[otherOf(side)], ({ key }) => key);
     return loadings[side].flatMap((loading): readonly Finding[] => {
       const counterparts = others.get(loading.key) ?? [];
-      const refused = [...new Set(counterparts.flatMap(({ refusals }) => refusals))];
+      const refused = unite(counterparts, ({ refusals }) => refusals);
       // A refusal of the old side counts only if the new side loads the same, and works.
       if (side === 'old' && (counterparts.length === 0 || refused.length > 0)) return [];
       const added = listUnmatched(locate(side, loading.refusals), locate(otherOf(side), refused));
       const isFurther = refused.some(({ isCertain }) => isCertain);
-      return Array.from(groupedBy(added, ({ file }) => file).values(), (inFile) => {
+      return splitBy(added, ({ file }) => file).map((inFile) => {
         const { refusal } = inFile.find((located) => located.refusal.isCertain) ?? inFile[0];
         return { ...loading, side, refusal, isFurther, count: inFile.length };
       });
     });
   });
-  const alike = groupedBy(
+  const alike = splitBy(
     findings,
     ({ side, module, refusal }) => `${side} ${module} ${formatLocation(refusal.span)}`,
   );
-  const refused = Array.from(alike.values(), (group) => ({
-    ...group[0],
-    isFurther: group.every(({ isFurther }) => isFurther),
-    playbooks: [...new Set(group.map(({ playbook }) => playbook))].filter(Boolean),
-    reached: group.flatMap(({ listHosts }) => listHosts()),
-  }))
+  const refused = alike
+    .map((group) => ({
+      ...group[0],
+      isFurther: group.every(({ isFurther }) => isFurther),
+      playbooks: unite(group, ({ playbook }) => playbook).filter(Boolean),
+      reached: group.flatMap(({ listHosts }) => listHosts()),
+    }))
     // A playbook without hosts counts too, but an include that no host gets to does not.
     .filter(({ module, reached }) => module === 'playbook' || reached.length > 0);
   const unread = listNewlyUnread(sides, edits);
@@ -186,7 +194,7 @@ function listForms({ kind, name, role }: EditedFile): readonly Form[] {
 }
 
 function readRoot(side: PlaySide, path: string): Node | undefined {
-  return existsOn(side, path) ? side.plays().project.files.parseIf(path).root : undefined;
+  return existsOn(side, path) ? parseOn(side, path) : undefined;
 }
 
 function looksLikePlaybook(side: PlaySide, path: string): boolean {
@@ -216,10 +224,7 @@ function listPlaybooks(
   ): Loading => ({
     key: side.identify(path),
     module: 'playbook',
-    playbook: displayName(
-      sides.new.inventory.files.system,
-      resolve(sides.new.root, side.identify(path)),
-    ),
+    playbook: nameOn(sides.new, resolve(sides.new.root, side.identify(path))),
     refusals,
     listHosts: () => listHosts().map((host) => ({ host, conditions: [] })),
   });
@@ -241,7 +246,7 @@ function listPlaybooks(
       .filter(({ path }) => reached.has(side.identify(path)))
       .map((book) =>
         toLoading(book.path, findRefusalsOfPlaybook(interpreter, book), () =>
-          book.plays.flatMap((play) => listReachedHosts(side, plays, play)),
+          listReachedHosts(side, plays, book.plays),
         ),
       ),
     ...[...withoutPlays].flatMap(([path, listHosts]) =>

@@ -10,11 +10,11 @@ import {
   type MissingRole,
 } from '../../analysis/playbooks/refusals/loaded-refusals.js';
 import { findRequirements } from '../../analysis/playbooks/requirements.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Both } from '../model/both.js';
 import { inHostOrder, type PlaySide, existsOn } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
 import type { LoadFailure } from '../model/comparison.js';
+import { splitBy } from '../model/lists.js';
 
 /** Only the roles that Ansible loads with a playbook count, since a host may never get to an include. */
 export function listRemovedSubmodules(sides: Both<PlaySide>): readonly LoadFailure[] {
@@ -27,9 +27,13 @@ export function listRemovedSubmodules(sides: Both<PlaySide>): readonly LoadFailu
       gap.submodule === undefined &&
       findRequirements(plays.project, gap) === undefined,
   );
-  return Array.from(groupedBy(lost, ({ gap }) => gap.name).values(), (uses) => {
+  return splitBy(lost, ({ gap }) => gap.name).map((uses) => {
     const [{ gap }] = uses;
-    const hosts = uses.flatMap(({ play }) => listReachedHosts(sides.new, plays, play));
+    const hosts = listReachedHosts(
+      sides.new,
+      plays,
+      uses.map(({ play }) => play),
+    );
     return {
       name: gap.name,
       isRole: true,

@@ -46,7 +46,7 @@ export function listUnparsed(
       old: resolve(sides.old.root, relativePath(side.root, path)),
       new: realPathOn(side, path),
     };
-    add({ expected: 'map', paths, listHosts: () => listReachedHosts(side, side.plays(), file) });
+    add({ expected: 'map', paths, listHosts: () => listReachedHosts(side, side.plays(), [file]) });
   }
   for (const file of edited) {
     const path = file.paths.new;

@@ -17,6 +17,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import { pairBy } from '../plays/pair-plays.js';
 import { isBooleanKeyword, isBooleanOption } from '../model/boolean-options.js';
 import { respellFacts } from '../../analysis/templates/fact-keys.js';
+import { pairByKey } from '../inventory/pair-lists.js';
 
 /**
  * The arguments and keywords that are compared, each in one spelling. For example, `command: ls` has the argument
@@ -128,13 +129,8 @@ export function listChangedParts(digests: Digests, calls: Both<Call>): readonly 
   const compare = (change: PartChange): readonly PartChange[] => {
     const { old, new: current, keys } = change;
     if (old?.kind === 'map' && current?.kind === 'map')
-      return [...new Set([...current.entries.keys(), ...old.entries.keys()])].flatMap((key) =>
-        compare({
-          ...change,
-          old: old.entries.get(key),
-          new: current.entries.get(key),
-          keys: [...keys, key],
-        }),
+      return pairByKey({ old: old.entries, new: current.entries }).flatMap(([key, parts]) =>
+        compare({ ...change, ...parts, keys: [...keys, key] }),
       );
     if (old?.kind === 'list' && current?.kind === 'list') {
       const pairs = pairBy({ old: old.items, new: current.items }, [

@@ -12,9 +12,9 @@ import {
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { mapBoth, type Both, otherOf, sideKeys } from '../model/both.js';
-import { pairBy, latestOf } from '../plays/pair-plays.js';
+import { pairBy } from '../plays/pair-plays.js';
 import type { PlaySide } from '../plays/play-side.js';
-import { isOnBothSides } from '../inventory/pair-lists.js';
+import { isOnBothSides, pairByKey, latestOf } from '../inventory/pair-lists.js';
 
 export interface WritePair {
   readonly host: string;
@@ -36,8 +36,8 @@ export function pairFiles(
     return new Set(['', ...planned.map(({ playbook }) => playbook)].map(side.identify));
   });
   const byPlace = mapBoth(files, (all) => groupedBy(all, ({ host, path }) => `${host}\n${path}`));
-  return [...new Set([...byPlace.new.keys(), ...byPlace.old.keys()])].flatMap((place) => {
-    const atPlace = mapBoth(byPlace, (all): readonly HostFile[] => all.get(place) ?? []);
+  return pairByKey(byPlace).flatMap(([, writers]) => {
+    const atPlace = mapBoth(writers, (ofSide): readonly HostFile[] => ofSide ?? []);
     return pairBy(atPlace, [({ playbook }, key) => sides[key].identify(playbook)]).flatMap(
       (pair) => {
         const { host, playbook } = latestOf(pair);

@@ -16,7 +16,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import type { Change, Side } from '../model/model.js';
-import { keyOfCompared, keyOfPosition } from './compared-values.js';
+import { keyOfPosition, keyOfValues } from './compared-values.js';
 import type { HostMatches } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import {
@@ -28,6 +28,7 @@ import {
 import type { Both } from '../model/both.js';
 import { createChange, createCause, toAspects } from './create-change.js';
 import { addHost, type SharedChange } from './host-sets.js';
+import { unite } from '../model/lists.js';
 
 /** The kinds of layers that are *shared*: hosts get them through their tags or groups. */
 const sharedKinds = new Set<Layer['kind']>(['inventory', 'tag', 'group', 'group_vars']);
@@ -140,9 +141,9 @@ function createBaselineFinder(
 /** Returns a test for whether any layer of these old hosts has a value at a path. */
 function createValueTest(old: Side, hosts: readonly ResolvedHost[]): Baseline['wasSet'] {
   const entries = once(() => {
-    const maps = new Set(hosts.flatMap((host) => listWritten(host, old).map(({ vars }) => vars)));
+    const maps = unite(hosts, (host) => listWritten(host, old).map(({ vars }) => vars));
     return groupedBy(
-      [...maps].flatMap((map) => map.entries),
+      maps.flatMap((map) => map.entries),
       ({ key }) => key,
     );
   });
@@ -257,14 +258,12 @@ function listChanges(
   hostsByDifference: ReadonlyMap<LayerDifference, readonly ResolvedHost[]>,
   shown: readonly Change[],
 ): readonly Change[] {
-  const keyOf = ({ name, old, new: current }: Change): string =>
-    [name, keyOfCompared(old?.value), keyOfCompared(current?.value)].join('\n');
-  const shownKeys = once(() => new Set(shown.map(keyOf)));
+  const shownKeys = once(() => new Set(shown.map(keyOfValues)));
   const changes = new Map<string, SharedChange>();
   for (const [difference, hosts] of hostsByDifference) {
     const change = toChange(difference);
-    if (shownKeys().has(keyOf(change))) continue;
-    const key = `${keyOf(change)}\n${keyOfPosition(difference.new ?? difference.old)}`;
+    if (shownKeys().has(keyOfValues(change))) continue;
+    const key = `${keyOfValues(change)}\n${keyOfPosition(difference.new ?? difference.old)}`;
     for (const host of hosts) addHost(changes, key, host, () => change);
   }
   return [...changes.values()];

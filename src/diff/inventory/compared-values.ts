@@ -5,10 +5,11 @@
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { dataToJson, nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
-import type { ComparedValue } from '../model/model.js';
+import type { ComparedValue, Change } from '../model/model.js';
 import type { Span } from '../../base/source/source.js';
 
-const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
+/** JSON on one line, without the encrypted and sensitive values. */
+export const oneLine: JsonStyle = { unit: '', redact: true, markTemplates: false };
 
 /** A value of which nothing may be shown. */
 export const secretValue: ComparedValue = { kind: 'secret' };
@@ -43,14 +44,14 @@ export function jsonValue(
 
 /** A value as JSON on one line. Encrypted and sensitive parts are redacted, so two different secrets look the same. */
 export function jsonOfNode(node: Node): string {
-  return nodeToJson(node, style, '');
+  return nodeToJson(node, oneLine, '');
 }
 
 /** A key that is equal for values that look the same. */
 export function keyOfCompared(value: ComparedValue | undefined): string {
   if (value?.kind === 'node') return jsonOfNode(value.node);
   if (value?.kind === 'label') return value.json;
-  if (value?.kind === 'part') return dataToJson(value.data, style, '');
+  if (value?.kind === 'part') return dataToJson(value.data, oneLine, '');
   return JSON.stringify(value ?? '');
 }
 
@@ -65,4 +66,9 @@ export function holdsPlainText(node: Node): boolean {
   if (node.kind === 'map') return node.entries.length > 0;
   if (node.kind === 'list') return node.items.some(holdsPlainText);
   return 'value' in node && node.kind !== 'bool';
+}
+
+/** Equal for the changes of one variable that have the same old and the same new value. */
+export function keyOfValues({ name, old, new: current }: Change): string {
+  return [name, keyOfCompared(old?.value), keyOfCompared(current?.value)].join('\n');
 }

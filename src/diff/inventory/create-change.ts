@@ -21,10 +21,23 @@ export function createChange(
   subject: Subject,
   name: string,
   keys: readonly string[],
-  { old, new: current }: Both<Aspect | undefined>,
+  { old, new: current }: Partial<Both<Aspect | undefined>>,
 ): Change {
   const action = actionOf(old, current);
-  return { subject, action, name, keys, old, new: current, hosts: undefined, cause: undefined };
+  return { subject, action, name, keys, old, new: current };
+}
+
+/** The change for a definition that exists on one side only. `spans` has its place there. */
+export function addedOrRemoved(
+  subject: Subject,
+  name: string,
+  spans: Partial<Both<Span | undefined>>,
+): Change {
+  const { old, new: current } = spans;
+  return createChange(subject, name, [], {
+    old: old && { span: old },
+    new: current && { span: current },
+  });
 }
 
 /** The change for hosts that are in a tag or group only on this `side`: they have joined or left it. */
@@ -34,9 +47,8 @@ export function createMembershipChange(
   side: SideKey,
   span: Span | undefined,
 ): Change {
-  const aspects = { old: undefined, new: undefined, [side]: { span } };
   return {
-    ...createChange(subject, name, [], aspects),
+    ...createChange(subject, name, [], { [side]: { span } }),
     action: side === 'new' ? 'joined' : 'left',
   };
 }
@@ -81,5 +93,5 @@ interface ValueSetter {
 
 /** Blames a change on what sets the value. A value that this program sets (`tool`) counts as that of the host. */
 export function createCause({ kind, name, order }: ValueSetter, reason: Cause['reason']): Cause {
-  return { kind: kind === 'tool' ? 'host' : kind, name, order, reason, over: undefined };
+  return { kind: kind === 'tool' ? 'host' : kind, name, order, reason };
 }

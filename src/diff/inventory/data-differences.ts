@@ -4,7 +4,7 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { samePath } from './same-path.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { Side } from '../model/model.js';
-import { isOnBothSides } from './pair-lists.js';
+import { isOnBothSides, pairByKey } from './pair-lists.js';
 
 type Values = Both<Data | undefined>;
 
@@ -21,13 +21,7 @@ export function dataDifferences(
 ): DataDifference[] {
   const fields = mapBoth(values, fieldsOf);
   if (!isOnBothSides(fields)) return isSame(sides, values) ? [] : [{ keys, values }];
-  return [...new Set([...fields.new.keys(), ...fields.old.keys()])].flatMap((key) =>
-    dataDifferences(
-      sides,
-      mapBoth(fields, (map) => map.get(key)),
-      [...keys, key],
-    ),
-  );
+  return pairByKey(fields).flatMap(([key, parts]) => dataDifferences(sides, parts, [...keys, key]));
 }
 
 function isSame(sides: Both<Side>, { old, new: current }: Values): boolean {

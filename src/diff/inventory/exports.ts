@@ -38,11 +38,7 @@ export function compareExports(
             mapBoth(exports, (exported) => exported && describeWhole(exported)),
           ),
         ];
-    const consumers =
-      exports.old &&
-      uses
-        ?.filter(({ exported }) => exported === name)
-        .map(({ reference, span }) => ({ reference, span }));
+    const consumers = exports.old && uses?.filter(({ exported }) => exported === name);
     return changes.map((change) => ({ ...change, consumers }));
   });
 }

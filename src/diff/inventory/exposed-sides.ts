@@ -18,7 +18,7 @@ import { hidesContent, serviceFiles } from '../../inventory/model/service-files.
 import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
+import { mapBoth, otherOf, sideKeys, type Both, keepSurplus } from '../model/both.js';
 import type { Diff, Side, SideKey } from '../model/model.js';
 import { findReplacedValues } from './replaced-values.js';
 import type { Difference } from '../../inventory/resolve/node-differences.js';
@@ -53,12 +53,7 @@ type Exposure = Pick<Diff, 'exposedSides' | 'replacedTexts'>;
 export const noExposure: Exposure = { exposedSides: [], replacedTexts: [] };
 
 /** `differences` are those of host variables: a host can get a secret that both sides define. */
-export function findExposure(
-  old: Side,
-  current: Side,
-  differences: readonly Difference[],
-): Exposure {
-  const sides = { old, new: current };
+export function findExposure(sides: Both<Side>, differences: readonly Difference[]): Exposure {
   const candidates = mapBoth(sides, candidatesOf);
   const isSecret = secretTest([...candidates.old, ...candidates.new]);
   const secrets = mapBoth(candidates, (ofSide) => ofSide.filter(isSecret));
@@ -110,28 +105,13 @@ function listLockedFiles({ resolved }: Side): readonly PlacedSecret[] {
 
 /** Whether the new side has an encrypted file with a new text. Such an edit may have added a secret. */
 export function editsVault(vaults: Both<readonly PlacedSecret[]>): boolean {
-  return without(vaults.new, vaults.old, 'identity').length > 0;
+  return keepSurplus(vaults, ({ identity }) => identity).new.length > 0;
 }
 
 /** Whether one of `secrets` has no counterpart among `others`, either at the same path or with the same identity. */
 export function hasOwn(secrets: readonly PlacedSecret[], others: readonly PlacedSecret[]): boolean {
-  const [moved, movedOthers] = [without(secrets, others, 'path'), without(others, secrets, 'path')];
-  return without(moved, movedOthers, 'identity').length > 0;
-}
-
-/** Removes one of the `candidates` for each of `others` that has the same value in `field`. */
-function without(
-  candidates: readonly PlacedSecret[],
-  others: readonly PlacedSecret[],
-  field: keyof PlacedSecret,
-): readonly PlacedSecret[] {
-  const counts = new Map<string, number>();
-  for (const other of others) counts.set(other[field], (counts.get(other[field]) ?? 0) + 1);
-  return candidates.filter((candidate) => {
-    const count = counts.get(candidate[field]) ?? 0;
-    counts.set(candidate[field], count - 1);
-    return count <= 0;
-  });
+  const moved = keepSurplus({ old: others, new: secrets }, ({ path }) => path);
+  return keepSurplus(moved, ({ identity }) => identity).new.length > 0;
 }
 
 /** Returns a test that accepts secrets, and the names of the variables that contain one or read one through templates. */

@@ -23,8 +23,7 @@ import { pairByName, findNewOrder } from './pair-lists.js';
 
 /** Maps the old name of a group to its new one. */
 export function groupRenamer(
-  old: ResolvedInventory,
-  current: ResolvedInventory,
+  { old, new: current }: Both<ResolvedInventory>,
   renames: TagRenames,
 ): (group: string) => string {
   const names = new Map(
@@ -43,7 +42,7 @@ export function compareChildOrder(sides: Both<ResolvedInventory>, renames: TagRe
   const { old, new: current } = sides;
   if (![old, current].some(({ inventory }) => inventory.ansible.childOrder === 'written'))
     return [];
-  const rename = groupRenamer(old, current, renames);
+  const rename = groupRenamer(sides, renames);
   const oldChildren = new Map(
     listMainGroups(old).map(({ name, children }) => [rename(name), children.map(rename)]),
   );
@@ -53,7 +52,7 @@ export function compareChildOrder(sides: Both<ResolvedInventory>, renames: TagRe
     if (order === undefined) return [];
     const tag = tagsByGroup.get(name);
     const aspects = {
-      old: { value: jsonValue(order.old), span: undefined },
+      old: { value: jsonValue(order.old) },
       new: { value: jsonValue(order.new), span: tag },
     };
     const members = current.hosts.filter(({ tags }) => tag && tags.includes(tag));
@@ -72,7 +71,7 @@ export function compareGroupVariables(
 ): Change[] {
   const { old, new: current } = sides;
   if (old.ordinaryGroups ?? current.ordinaryGroups) return [];
-  const rename = groupRenamer(old, current, renames);
+  const rename = groupRenamer(sides, renames);
   // Where a group has hosts, their values show what its `defaults` do.
   const withHosts = new Set([...listUsedDefaults(old).map(rename), ...listUsedDefaults(current)]);
   const carriesVars = [old, current].every(

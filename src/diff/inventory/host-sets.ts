@@ -16,10 +16,8 @@ export function addHost(
   memo(changes, key, () => ({ ...create(), hosts: [] })).hosts.push(host.name);
 }
 
-/** Memoizes a function of two objects. */
-export function memoizePairs<A extends object, B extends object, V>(
-  make: (left: A, right: B) => V,
-): (left: A, right: B) => V {
+/** Memoizes a function of two arguments, which are compared by identity. */
+export function memoizePairs<A, B, V>(make: (left: A, right: B) => V): (left: A, right: B) => V {
   const cache = new Map<A, Map<B, V>>();
   return (left, right) => {
     const row = memo(cache, left, () => new Map<B, V>());

@@ -25,14 +25,13 @@ export interface HostMatches {
   readonly disabled: Both<ReadonlyMap<string, Host>>;
 }
 
-export function matchHosts(old: ResolvedInventory, current: ResolvedInventory): HostMatches {
+export function matchHosts(sides: Both<ResolvedInventory>): HostMatches {
+  const { old, new: current } = sides;
   const before = new Map(old.hosts.map((resolved) => [resolved.host.name, resolved]));
   const after = new Set(current.hosts.map(({ host }) => host.name));
   const oldOnly = old.hosts.filter(({ host }) => !after.has(host.name));
   const newOnly = current.hosts.filter(({ host }) => !before.has(host.name));
-  const disabled = mapBoth({ old, new: current }, ({ inventory }) =>
-    indexByName(listLeftOut(inventory)),
-  );
+  const disabled = mapBoth(sides, ({ inventory }) => indexByName(listLeftOut(inventory)));
   const removedCandidates = oldOnly.filter(({ host }) => !disabled.new.has(host.name));
   const addedCandidates = newOnly.filter(({ host }) => !disabled.old.has(host.name));
   const renamed =

@@ -27,8 +27,7 @@ interface RenameCandidate {
  */
 const maxPairs = 10_000;
 
-export function findTagRenames(old: ResolvedInventory, current: ResolvedInventory): TagRenames {
-  const sides = { old, new: current };
+export function findTagRenames(sides: Both<ResolvedInventory>): TagRenames {
   const unshared = keepUnshared(
     mapBoth(sides, ({ inventory }) => [...inventory.tags.values()]),
     ({ name }) => name,

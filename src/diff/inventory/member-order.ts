@@ -35,7 +35,7 @@ export function compareMemberOrder(
   const newNames = new Map(pairs.map((pair) => [pair.old.host.name, pair.new.host.name]));
   const rename = (hosts: readonly string[]): readonly string[] =>
     hosts.flatMap((host) => newNames.get(host) ?? []);
-  const renameGroup = groupRenamer(sides.old, sides.new, renames);
+  const renameGroup = groupRenamer(sides, renames);
   const oldGroups = new Map([...read.old.groups.keys()].map((name) => [renameGroup(name), name]));
   const oldNameOf = (group: string): string => oldGroups.get(group) ?? group;
   const reordered = new Map(
@@ -67,7 +67,7 @@ export function compareMemberOrder(
     .sort(([left], [right]) => byCodePoint(left, right))
     .map(([name, order]): Change => ({
       ...createChange('group', name, ['hosts'], {
-        old: { value: jsonValue(order.old), span: undefined },
+        old: { value: jsonValue(order.old) },
         new: { value: jsonValue(order.new), span: locate(name) },
       }),
       action: 'moved',

@@ -10,8 +10,8 @@ import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { mapBoth, type Both, keepUnshared } from '../model/both.js';
 import type { HostPair } from './match-hosts.js';
-import { addedOrRemoved, type Change } from '../model/model.js';
-import { createMembershipChange } from './create-change.js';
+import type { Change } from '../model/model.js';
+import { createMembershipChange, addedOrRemoved } from './create-change.js';
 import { pairByName, isOnBothSides } from './pair-lists.js';
 
 /** Finds the changes of groups that come from the other sources which Ansible merges with a typed inventory. */
@@ -61,7 +61,7 @@ export function compareMemberships(
     });
     const differsInParts = inParts?.old.groups.has(name) !== inParts?.new.groups.has(name);
     if (isOnBothSides(groups) || differsInParts) return moves;
-    return [addedOrRemoved('group', name, span.old, span.new), ...moves];
+    return [addedOrRemoved('group', name, span), ...moves];
   });
 }
 

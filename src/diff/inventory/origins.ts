@@ -20,6 +20,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { createCause } from './create-change.js';
 import { indexByName } from './pair-lists.js';
+import { unite } from '../model/lists.js';
 
 /** The cause, and the positions on both sides. */
 export interface Origin {
@@ -182,7 +183,7 @@ function createReferenceComparer(
         const oldUse = oldUses.get(name);
         return oldUse !== undefined && !sameResult(oldUse.result, result);
       });
-      return [...new Set(changed.map(({ name }) => name))];
+      return unite(changed, ({ name }) => name);
     });
   };
 }

@@ -1,6 +1,9 @@
 /** Compares a list or map of the old side of `diff` with that of the new side, whatever their items are. */
 import { byCodePoint } from '../../base/data/order.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, type Both, listPresent } from '../model/both.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { itemAt } from '../../base/data/arrays.js';
+import type { SideKey } from '../model/model.js';
 
 export function indexByName<Item extends { readonly name: string }>(
   items: readonly Item[],
@@ -8,12 +11,19 @@ export function indexByName<Item extends { readonly name: string }>(
   return new Map(items.map((item) => [item.name, item]));
 }
 
-/** Lists the names in either map in sorted order, each with its item on both sides. A missing map counts as empty. */
+/** Lists the keys in either map, the new side's first, each with its item on both sides. A missing map counts as empty. */
+export function pairByKey<Item>(
+  maps: Both<ReadonlyMap<string, Item> | undefined>,
+): (readonly [key: string, items: Both<Item | undefined>])[] {
+  const keys = new Set([...(maps.new?.keys() ?? []), ...(maps.old?.keys() ?? [])]);
+  return [...keys].map((key) => [key, mapBoth(maps, (map) => map?.get(key))]);
+}
+
+/** Like `pairByKey`, but sorted by the names. */
 export function pairByName<Item>(
   maps: Both<ReadonlyMap<string, Item> | undefined>,
 ): readonly (readonly [name: string, items: Both<Item | undefined>])[] {
-  const names = new Set([...(maps.old?.keys() ?? []), ...(maps.new?.keys() ?? [])]);
-  return [...names].sort(byCodePoint).map((name) => [name, mapBoth(maps, (map) => map?.get(name))]);
+  return pairByKey(maps).sort(([left], [right]) => byCodePoint(left, right));
 }
 
 export function isOnBothSides<Item>(items: Both<Item | undefined>): items is Both<Item> {
@@ -41,4 +51,34 @@ export function findNewOrder(
   const old = before.filter((name) => inAfter.has(name));
   const current = after.filter((name) => inBefore.has(name));
   return old.every((name, index) => name === current[index]) ? undefined : { old, new: current };
+}
+
+/**
+ * Groups the items of each side by a key, and pairs those of a group in their order. A group that the sides do not have
+ * equally often gives no pairs.
+ */
+export function pairEqualGroups<Item>(
+  items: Both<readonly Item[]>,
+  keyOf: (item: Item, side: SideKey) => string | undefined,
+): readonly (readonly Both<Item>[])[] {
+  const groups = mapBoth(items, (list, side) => groupedBy(list, (item) => keyOf(item, side)));
+  return Array.from(groups.new, ([key, group]) => {
+    const others = groups.old.get(key) ?? [];
+    return others.length === group.length
+      ? group.map((item, index) => ({ old: itemAt(others, index), new: item }))
+      : [];
+  });
+}
+
+/** The items of one side that have no counterpart. */
+export function listUnpaired<Item>(
+  pairs: readonly Both<Item | undefined>[],
+  side: SideKey,
+): readonly Item[] {
+  return pairs.flatMap((pair) => (isOnBothSides(pair) ? [] : (pair[side] ?? [])));
+}
+
+/** The new item of a pair, or else the old one. The pair must have one. */
+export function latestOf<Item>(pair: Both<Item | undefined>): Item {
+  return pair.new ?? itemAt(listPresent(pair), 0);
 }

@@ -13,6 +13,7 @@ import type { Entry, Node } from '../../formats/yaml/node.js';
 import { otherOf, sideKeys, type Both } from '../model/both.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
 import type { Difference } from '../../inventory/resolve/node-differences.js';
+import { unite } from '../model/lists.js';
 
 interface WrittenVariables {
   /** The variables of each layer, in written order. */
@@ -48,7 +49,7 @@ export function findReplacedValues(
     );
     const readTexts = (name: string): readonly string[] =>
       definitions.get(name)?.flatMap(({ value }) => textsIn(value)) ?? [];
-    const replaced = lost.flatMap(({ texts, kept }) => {
+    const replaced = unite(lost, ({ texts, kept }) => {
       // If a replaced text is a template, the secret may be in the variables that it has read.
       const keptNames = new Set(kept.flatMap(listNames));
       const starts = texts.flatMap(listNames).filter((name) => !keptNames.has(name));
@@ -58,7 +59,7 @@ export function findReplacedValues(
         listSecretParts(text, keptWords),
       );
     });
-    return [...new Set(replaced)].map((text) => ({ text, side }));
+    return replaced.map((text) => ({ text, side }));
   });
 }
 

@@ -6,12 +6,13 @@ import { identical } from '../../inventory/resolve/unify.js';
 import type { Change } from '../model/model.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { createChange, toAspects } from './create-change.js';
-import { isOnBothSides } from './pair-lists.js';
+import { isOnBothSides, pairByKey, latestOf } from './pair-lists.js';
 
 export function compareRoleVars(services: Both<Service>): Change[] {
   const variables = mapBoth(services, indexVariables);
-  return [...new Map([...variables.new, ...variables.old])].flatMap(([id, { role, name }]) => {
-    const values = mapBoth(variables, (byId) => byId.get(id)?.value);
+  return pairByKey(variables).flatMap(([, pair]) => {
+    const { role, name } = latestOf(pair);
+    const values = mapBoth(pair, (variable) => variable?.value);
     if (isOnBothSides(values) && identical(values.old, values.new)) return [];
     return createChange(
       'service',

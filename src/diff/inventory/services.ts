@@ -16,15 +16,15 @@ import { dataDifferences } from './data-differences.js';
 import { memoizePairs, addHost, type SharedChange } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import { addedOrRemoved, type Cause, type Change, type Side, type Aspect } from '../model/model.js';
+import type { Cause, Change, Side, Aspect } from '../model/model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { jsonValue, textValue } from './compared-values.js';
 import { compareTemplates, findUnitEffects } from './templates.js';
 import { compareRoleVars } from './role-vars.js';
 import { compareServiceTasks } from './service-tasks.js';
 import { mapBoth, type Both } from '../model/both.js';
-import { createChange, createCause, compareLabels } from './create-change.js';
-import { pairByName, isOnBothSides } from './pair-lists.js';
+import { createChange, createCause, compareLabels, addedOrRemoved } from './create-change.js';
+import { pairByName, isOnBothSides, latestOf } from './pair-lists.js';
 
 export function compareServices(
   sides: Both<Side>,
@@ -40,8 +40,7 @@ const taskKeys = new Set(['roles', 'pre_tasks', 'tasks', 'post_tasks']);
 function compareDefinitions(sides: Both<Side>): Change[] {
   const defined = mapBoth(sides, ({ resolved }) => resolved.inventory.services);
   return pairByName(defined).flatMap(([name, services]) => {
-    if (!isOnBothSides(services))
-      return addedOrRemoved('service', name, services.old, services.new);
+    if (!isOnBothSides(services)) return addedOrRemoved('service', name, services);
     const changes = [
       ...compareOrder(services),
       ...compareComponents(sides, services),
@@ -126,7 +125,7 @@ function compareMembers(pairs: readonly HostPair[], renames: TagRenames): Change
         old?.tag.name,
         current?.tagService.state,
         current?.tag.name,
-        cause?.reason,
+        cause.reason,
       ].join(' ');
       addHost(changes, key, pair.new, () => ({ ...toMemberChange(name, assignments), cause }));
     }
@@ -161,18 +160,13 @@ function toMemberChange(name: string, assignments: Assignments): Change {
 }
 
 /** Blames the tag that assigns the service on the new side, or else the one that did on the old side. */
-function causeOf(
-  pair: HostPair,
-  { old, new: current }: Assignments,
-  renames: TagRenames,
-): Cause | undefined {
-  const tag = (current ?? old)?.tag;
-  if (tag === undefined) return undefined;
+function causeOf(pair: HostPair, assignments: Assignments, renames: TagRenames): Cause {
+  const { tag } = latestOf(assignments);
   const newName = (name: string): string => renames.get(name) ?? name;
   const layer = { kind: 'tag', name: newName(tag.name), order: tag.order } as const;
   const hasTag = ({ tags }: ResolvedHost): boolean =>
     tags.some(({ name }) => newName(name) === layer.name);
-  if (current) return createCause(layer, hasTag(pair.old) ? 'edited' : 'joined');
+  if (assignments.new) return createCause(layer, hasTag(pair.old) ? 'edited' : 'joined');
   return createCause(layer, hasTag(pair.new) ? 'silent' : 'left');
 }
 
@@ -180,8 +174,7 @@ function causeOf(
 export function compareSecretSources(sides: Both<Side>): Change[] {
   const declared = mapBoth(sides, ({ resolved }) => resolved.inventory.secretSources);
   return pairByName(declared).flatMap(([name, sources]) => {
-    if (!isOnBothSides(sources))
-      return addedOrRemoved('secret_source', name, sources.old, sources.new);
+    if (!isOnBothSides(sources)) return addedOrRemoved('secret_source', name, sources);
     const fields = mapBoth(sources, (source) => secretSourceData([source]));
     if (dataDifferences(sides, fields).length === 0) return [];
     const aspects = mapBoth(sources, (source) => ({

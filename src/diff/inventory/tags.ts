@@ -11,12 +11,18 @@ import type { Span } from '../../base/source/source.js';
 import { memoizePairs, addHost, type SharedChange } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import { addedOrRemoved, type Change, type Side } from '../model/model.js';
+import type { Change, Side } from '../model/model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { jsonValue } from './compared-values.js';
 import { mapBoth, type Both, keepUnshared } from '../model/both.js';
-import { createChange, createMembershipChange, compareLabels } from './create-change.js';
+import {
+  createChange,
+  createMembershipChange,
+  compareLabels,
+  addedOrRemoved,
+} from './create-change.js';
 import { pairByName, indexByName, isOnBothSides, areSameLists } from './pair-lists.js';
+import { unite } from '../model/lists.js';
 
 /** Returns the changes of the definitions, and then those of the members. Each part is sorted by the name of the tag. */
 export function compareTags(
@@ -39,7 +45,7 @@ function compareDefinitions(sides: Both<Side>, newName: NewName): Change[] {
   );
   const hostsByTag = once(() => indexHostsByTag(sides.new));
   return pairByName(byNewName).flatMap(([name, tags]) => {
-    if (!isOnBothSides(tags)) return addedOrRemoved('tag', name, tags.old, tags.new);
+    if (!isOnBothSides(tags)) return addedOrRemoved('tag', name, tags);
     const compareField = (key: string, read: (tag: Tag) => number | readonly string[]): Change[] =>
       compareLabels(
         { subject: 'tag', name, keys: [key] },
@@ -50,7 +56,7 @@ function compareDefinitions(sides: Both<Side>, newName: NewName): Change[] {
       ...compareField('order', ({ order }) => order),
       ...compareField('priority', ({ priority = 1 }) => priority),
       ...compareField('includes', ({ includes }) =>
-        [...new Set(includes.map((included) => newName(included.name)))].sort(byCodePoint),
+        unite(includes, (included) => newName(included.name)).sort(byCodePoint),
       ),
     ];
     if (tags.old.name === name) return changes;
@@ -145,7 +151,7 @@ function createListingChange(
 ): Change {
   const isListed = includers === undefined;
   const aspects = {
-    old: { value: jsonValue(!isListed), span: undefined },
+    old: { value: jsonValue(!isListed) },
     new: { value: jsonValue(isListed), span: host.definition.name },
   };
   return { ...createChange('tag', name, ['listed'], aspects), tags: includers };

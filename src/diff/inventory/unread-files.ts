@@ -7,7 +7,7 @@ import { listFiles, type VarsFile } from '../../inventory/resolve/host-files.js'
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { secretValue } from './compared-values.js';
 import type { Change, Side } from '../model/model.js';
-import { mapBoth } from '../model/both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { createChange } from './create-change.js';
 
 interface UsedFile {
@@ -15,13 +15,12 @@ interface UsedFile {
   readonly hosts: string[];
 }
 
-export function compareUnreadFiles(old: Side, current: Side): Change[] {
-  const sides = { old, new: current };
+export function compareUnreadFiles(sides: Both<Side>): Change[] {
   const byPath = mapBoth(sides, findUnreadFiles);
   // A file that both sides read is the same one, also if the inventory has moved.
   const isShared = (path: string): boolean => byPath.old.has(path) && byPath.new.has(path);
   const byKey = mapBoth(byPath, (files, side) => withRelativePaths(files, sides[side], isShared));
-  const newHosts = new Set(current.resolved.hosts.map(({ host }) => host.name));
+  const newHosts = new Set(sides.new.resolved.hosts.map(({ host }) => host.name));
   return [...new Map([...byKey.old, ...byKey.new])].flatMap(([key, { file, hosts }]) => {
     const spans = mapBoth(byKey, (files) => files.get(key)?.file.vars);
     if (spans.old?.source.text === spans.new?.source.text) return [];

@@ -8,16 +8,10 @@ import { typeText } from '../../inventory/types/type.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
-import {
-  addedOrRemoved,
-  type Change,
-  type ComparedValue,
-  type Side,
-  type Aspect,
-} from '../model/model.js';
+import type { Change, ComparedValue, Side, Aspect } from '../model/model.js';
 import { secretValue, nodeValue, textValue } from './compared-values.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
-import { createChange } from './create-change.js';
+import { createChange, addedOrRemoved } from './create-change.js';
 import { pairByName, indexByName, isOnBothSides } from './pair-lists.js';
 
 type UseResult = ReferenceUse['result'];
@@ -57,8 +51,7 @@ export function compareUpstreams(sides: Both<Side>): Change[] {
 function compareDeclarations(sides: Both<Side>): Change[] {
   const declared = mapBoth(sides, ({ resolved }) => indexByName(resolved.inventory.upstreams));
   return pairByName(declared).flatMap(([name, upstreams]) => {
-    if (!isOnBothSides(upstreams))
-      return addedOrRemoved('upstream', name, upstreams.old, upstreams.new);
+    if (!isOnBothSides(upstreams)) return addedOrRemoved('upstream', name, upstreams);
     // The paths are relative to each inventory, so that two copies of a project are equal.
     const folders = mapBoth(upstreams, ({ directory }, side) =>
       directory

@@ -48,12 +48,10 @@ type VariableDifferences = readonly VariableDifference[];
 
 /** All changes to the variables of hosts that exist on both sides, and the values behind them. */
 export function compareVariables(
-  old: Side,
-  current: Side,
+  sides: Both<Side>,
   pairs: readonly HostPair[],
   renames: TagRenames,
 ): { readonly changes: readonly Change[]; readonly differences: readonly Difference[] } {
-  const sides = { old, new: current };
   const compareHost = hostComparer(sides, renames);
   const originOf = sharedOrigins(sides, renames);
   const changes = new Map<string, SharedChange>();

@@ -11,36 +11,29 @@ import type { Files } from '../../ansible/files/files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { once } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
-import { startOf, type Span } from '../../base/source/source.js';
+import { startOf } from '../../base/source/source.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { Edit } from '../model/comparison.js';
 import type { Evidence } from '../model/evidence.js';
 import { differs, joinRenamed, type ChangedFile } from '../plays/changed-files.js';
 import { openCounterparts } from './counterparts.js';
-import {
-  findReordered,
-  identify,
-  listUnits,
-  matchUnits,
-  type Matching,
-  type PlacedUnit,
-} from './find-edits.js';
+import { identify, listUnits, matchUnits, type Matching, type PlacedUnit } from './find-edits.js';
 import { judgeContent, judgeUnreached } from './judge-file.js';
 import { judgeLeaf, type Change } from './judge-leaf.js';
 import { judgeVariable } from './judge-variable.js';
-import { shown, withoutEffect, type Fate, type Leaf } from './model.js';
+import { withoutEffect, type Fate, type Leaf, type Judged } from './model.js';
 import { openEvidence, type JoinedEvidence } from './open-evidence.js';
 import {
   isSameByText,
-  listDisplaced,
   noChangeWithGitVariables,
   withoutHosts,
+  judgeDisplaced,
 } from './without-hosts.js';
 import { haveSameSettings } from '../model/settings-text.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { longestIncreasingSubsequence } from '../../base/data/increasing.js';
 
 interface LedgerRequest {
   readonly files: Both<Files>;
@@ -64,17 +57,9 @@ interface Ledger {
   readonly idle: readonly Edit[];
 }
 
-interface Judged {
-  readonly fate: Fate;
-  readonly span: Span;
-  /** Empty for a whole file. */
-  readonly key: string;
-}
-
 export function accountForEdits(request: LedgerRequest): Ledger {
-  const { files, listed } = request;
+  const { files, listed, listProjects } = request;
   const evidence = openEvidence(request.evidence, request.printedWords);
-  const listProjects = once(request.listProjects);
   const judged: Judged[] = [];
   /** The files that are cut into units. The others, such as templates, count by their bytes. */
   const inUnits = new Map<ChangedFile, Matching>();
@@ -205,10 +190,11 @@ function judgeUnits(
     stays: (unit) => heads[otherOf(unit.side)].has(keyOfHead(unit)),
   };
   const unchanged = new Set([...gained.old, ...gained.new]);
-  const moves = groupedBy(
+  const byPaths = groupedBy(
     acrossFiles.kept.filter((pair) => !unchanged.has(pair.old) || !unchanged.has(pair.new)),
     (pair) => `${pair.old.path}\n${pair.new.path}`,
   );
+  const moves = [...byPaths.values()];
   // A unit that gives way to its copy in an unchanged file is edited where it was.
   const editedPlaces = new Map(
     acrossFiles.kept
@@ -225,25 +211,12 @@ function judgeUnits(
           key: nameLeaf(unit, leaf),
         })),
       ),
-    ...[...matchings.map(({ kept }) => kept), ...moves.values()].flatMap((pairs) =>
+    ...[...matchings.map(({ kept }) => kept), ...moves].flatMap((pairs) =>
       judgeOrder(evidence, pairs),
     ),
     ...matchings.flatMap(({ kept }) => judgeDisplaced(evidence, kept, false)),
-    ...[...moves.values()].flatMap((pairs) => judgeDisplaced(evidence, pairs, true)),
+    ...moves.flatMap((pairs) => judgeDisplaced(evidence, pairs, true)),
   ].map((edit) => ({ ...edit, span: editedPlaces.get(edit.span) ?? edit.span }));
-}
-
-/** Without hosts, a unit that only moves may matter. It is listed at its new place, which also accounts for the old one. */
-function judgeDisplaced(
-  evidence: JoinedEvidence,
-  pairs: readonly Both<PlacedUnit>[],
-  changesFile: boolean,
-): readonly Judged[] {
-  const displaced = evidence.areHostsKnown ? [] : listDisplaced(pairs, changesFile, evidence);
-  return displaced.flatMap(({ pair: { old, new: current }, fate }) => [
-    { fate, span: current.span, key: current.name || current.kind },
-    { fate: shown, span: old.span, key: '' },
-  ]);
 }
 
 /** Such as `environment.DEBUG`. Deeper keys are left out, since they are data. */
@@ -256,7 +229,10 @@ function nameLeaf({ kind, name }: PlacedUnit, { keys }: Leaf): string {
         .join('.');
 }
 
-/** Doubts a new order of tasks or plays that run, unless the review shows it. */
+/**
+ * Doubts a new order of tasks or plays that run, unless the review shows it. `pairs` are in the new order, and from one
+ * old file.
+ */
 function judgeOrder(
   evidence: JoinedEvidence,
   pairs: readonly Both<PlacedUnit>[],
@@ -265,15 +241,20 @@ function judgeOrder(
   const ofImport = evidence.showsMove ? 'differs' : 'traced';
   const reachOf = (unit: PlacedUnit): string =>
     unit.kind === 'import' ? ofImport : (evidence.ofStep(unit)?.stage ?? 'skipped');
-  const running = pairs.filter(
-    (pair) => reachOf(pair.new) !== 'skipped' && reachOf(pair.old) !== 'skipped',
-  );
-  // The review may name either of two units that have swapped places.
-  const quiet = running.filter(
-    (pair) => reachOf(pair.new) !== 'differs' && reachOf(pair.old) !== 'differs',
-  );
+  // A unit that differs is left out, since the review may name either of two units that have swapped places.
+  const runsUnchanged = (unit: PlacedUnit): boolean =>
+    !['skipped', 'differs'].includes(reachOf(unit));
   const equalUnits = groupedBy(pairs, (pair) => identify(pair.new));
-  const [first] = findReordered(quiet, (unit) => (equalUnits.get(identify(unit))?.length ?? 0) > 1);
+  // Variables have no order, and equal units cannot be told apart.
+  const hasOrder = (unit: PlacedUnit): boolean =>
+    !['variable', 'metadata', 'block'].includes(unit.kind) &&
+    equalUnits.get(identify(unit))?.length === 1;
+  const ordered = pairs.filter(
+    (pair) => hasOrder(pair.new) && runsUnchanged(pair.new) && runsUnchanged(pair.old),
+  );
+  // The first of the fewest units that have to move to give the new order.
+  const staying = longestIncreasingSubsequence(ordered.map(({ old }) => old.span.start));
+  const first = ordered.find((_pair, index) => !staying.has(index));
   if (first === undefined) return [];
   const { kind, span } = first.new;
   return [{ fate: withoutEffect('only-order'), span, key: kind }];

@@ -15,8 +15,6 @@ import { spell, textOf } from './spelling.js';
 export interface Counterparts {
   /** Whether the other side has this literal under the same key and in the same scope, perhaps in another spelling. */
   readonly survives: (unit: PlacedUnit, leaf: Leaf) => boolean;
-  /** Whether it has the literal under the same key in another of these scopes. */
-  readonly survivesIn: (scopes: readonly string[], unit: PlacedUnit, leaf: Leaf) => boolean;
   /** The leaves of the other side under the same key, or under a key that leads to it or into it. */
   readonly listRivals: (unit: PlacedUnit, leaf: Leaf) => readonly Leaf[];
   /** The edited variables with this name on a side. */
@@ -59,11 +57,8 @@ export function openCounterparts(
       for (const leaf of unit.leaves) memo(leaves, topOf(unit, leaf), () => []).push(leaf);
     return leaves;
   });
-  const has = (unit: PlacedUnit, leaf: Leaf): boolean =>
-    literals[otherOf(unit.side)].has(keyOf(unit, leaf));
   return {
-    survives: has,
-    survivesIn: (scopes, unit, leaf) => scopes.some((scope) => has(unit, { ...leaf, scope })),
+    survives: (unit, leaf) => literals[otherOf(unit.side)].has(keyOf(unit, leaf)),
     listRivals: (unit, leaf) =>
       findOverlapping(byTop[otherOf(unit.side)].get(topOf(unit, leaf)) ?? [], leaf),
     variables,
@@ -93,13 +88,21 @@ function listParents({ keys }: Leaf): readonly string[] {
   return keys.map((_key, depth) => keys.slice(0, depth).join('\n'));
 }
 
+/** Equal for variables with the same values. `mask` may take out what is not to count. */
+function spellAll(
+  units: readonly PlacedUnit[] | undefined,
+  mask: (text: string) => string = String,
+): string {
+  return JSON.stringify(
+    units?.map(({ leaves }) => leaves.map((leaf) => [leaf.keys, mask(spell(leaf))])),
+  );
+}
+
 /**
  * Finds the variables whose name is written on one side and computed on the other. If `members: VALUE` becomes
  * `"{{ key }}": VALUE` with `key: members`, or the other way round, it gives `members`, `{{ key }}` and `key`.
  */
 function findComputedNames(variables: Counterparts['variables']): ReadonlySet<string> {
-  const spellAll = (units: readonly PlacedUnit[] | undefined): string =>
-    JSON.stringify(units?.map(({ leaves }) => leaves.map((leaf) => [leaf.keys, spell(leaf)])));
   return new Set(
     sideKeys.flatMap((side) =>
       [...variables[side]].flatMap(([template, facts]) => {
@@ -129,13 +132,7 @@ function findRenames(
   const mask = (text: string): string =>
     text.replaceAll(/\w+/g, (word) => (loneNames.has(word) ? '?' : word));
   const byValue = mapBoth(lone, (names, side) =>
-    groupedBy(names, (name) =>
-      JSON.stringify(
-        variables[side]
-          .get(name)
-          ?.map(({ leaves }) => leaves.map((leaf) => [leaf.keys, mask(spell(leaf))])),
-      ),
-    ),
+    groupedBy(names, (name) => spellAll(variables[side].get(name), mask)),
   );
   const isGone = (name: string): boolean =>
     projects.new.every((project) => findWrittenUses(project, name).length === 0);

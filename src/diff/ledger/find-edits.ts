@@ -1,19 +1,18 @@
 /**
  * Finds what a change has edited in its files. A file is cut into *units*, such as tasks and variables. A unit is edited if the
- * other side has no equal one, and reordered if it has one in another place.
+ * other side has no equal one.
  */
 import { maxLength } from '../../analysis/playbooks/project-files.js';
 import type { Files } from '../../ansible/files/files.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { longestIncreasingSubsequence } from '../../base/data/increasing.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
-import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
+import { type Both, keepSurplus } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import type { Unit } from './model.js';
 import { readUnits } from './read-units.js';
 import { keyOfUnit } from './spelling.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 
 /** A unit, with where it stands. */
 export interface PlacedUnit extends Unit {
@@ -52,34 +51,13 @@ export interface Matching {
 
 /** Of several equal units, the first on one side is paired with the first on the other. */
 export function matchUnits(units: Both<readonly PlacedUnit[]>): Matching {
-  const byKey = mapBoth(units, (list) => groupedBy(list, identify));
-  const partners = new Map<PlacedUnit, PlacedUnit>();
-  for (const side of sideKeys)
-    for (const [key, equalUnits] of byKey[side])
-      for (const [index, unit] of equalUnits.entries()) {
-        const partner = byKey[otherOf(side)].get(key)?.[index];
-        if (partner !== undefined) partners.set(unit, partner);
-      }
+  const byKey = groupedBy(units.old, identify);
+  const waiting = new Map(Array.from(byKey, ([key, equalUnits]) => [key, equalUnits.toReversed()]));
   return {
-    edited: mapBoth(units, (list) => list.filter((unit) => !partners.has(unit))),
+    edited: keepSurplus(units, identify),
     kept: units.new.flatMap((unit) => {
-      const old = partners.get(unit);
+      const old = waiting.get(identify(unit))?.pop();
       return old === undefined ? [] : { old, new: unit };
     }),
   };
-}
-
-/**
- * The fewest of these pairs that have to move to give the new order. They come in the new order, and from one old file.
- * Variables have no order, and equal units cannot be told apart.
- */
-export function findReordered(
-  pairs: readonly Both<PlacedUnit>[],
-  isRepeated: (unit: PlacedUnit) => boolean,
-): readonly Both<PlacedUnit>[] {
-  const ordered = pairs.filter(
-    ({ new: unit }) => !['variable', 'metadata', 'block'].includes(unit.kind) && !isRepeated(unit),
-  );
-  const staying = longestIncreasingSubsequence(ordered.map(({ old }) => old.span.start));
-  return ordered.filter((_pair, index) => !staying.has(index));
 }

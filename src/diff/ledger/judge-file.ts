@@ -72,6 +72,7 @@ export function judgeContent(
 ): Fate {
   const paths = mapBoth(file, (path, side) => files[side].system.realPath(path));
   const finding = evidence.ofFile(paths.new) ?? evidence.ofFile(paths.old);
+  const isShown = finding?.stage === 'differs';
   const readTexts = (): Both<string> =>
     mapBoth(file, (path, side) => {
       const source = files[side].read(path, maxLength);
@@ -82,11 +83,8 @@ export function judgeContent(
   // A side that lacks the template has written the same from elsewhere.
   const rendered = mapBoth(renderings, (text) => text ?? rendering ?? '');
   if (!evidence.areHostsKnown && rendering !== undefined)
-    return judgeWithoutHosts(readTexts(), rendered, {
-      isShown: finding?.stage === 'differs',
-      isPrinted: evidence.isPrinted,
-    });
-  if (finding?.stage === 'differs') return shown;
+    return judgeWithoutHosts(readTexts(), rendered, evidence.isPrinted, isShown);
+  if (isShown) return shown;
   if (hasMoved) return rewritten;
   if (finding?.isSkipAssumed === true) return hangsOnUndefined;
   if (finding?.stage === 'skipped') return skippedByAll;

@@ -165,11 +165,10 @@ function changesOnlyScope(
   const leavesGathering =
     leaf.scope === 'role entry' && !evidence.listSurroundings(unit).some(gathersNothing);
   const others = scopes.filter((scope) => scope !== 'play' || !leavesGathering);
-  if (counterparts.survivesIn(others, unit, leaf)) return true;
+  if (others.some((scope) => counterparts.survives(unit, { ...leaf, scope }))) return true;
   const inherited = evidence
     .listSurroundings(unit)
-    .flatMap((node) => entriesOf(node).filter((entry) => entry.key === key))
-    .flatMap((entry) => readKeyword(leaf.scope, entry));
+    .flatMap((node) => readKeywordOf(node, leaf.scope, key));
   if (inherited.length === 0) return offByDefault.has(key) && spell(leaf) === 'bool false';
   return inherited.some(
     (outer) => outer.keys.join() === leaf.keys.join() && spell(outer) === spell(leaf),
@@ -177,10 +176,12 @@ function changesOnlyScope(
 }
 
 function gathersNothing(play: Node): boolean {
-  return entriesOf(play)
-    .filter(({ key }) => key === 'gather_facts')
-    .flatMap((entry) => readKeyword('play', entry))
-    .some((leaf) => spell(leaf) === 'bool false');
+  return readKeywordOf(play, 'play', 'gather_facts').some((leaf) => spell(leaf) === 'bool false');
+}
+
+/** The leaves of the keyword `key` of a play, block or role entry. */
+function readKeywordOf(owner: Node, scope: string, key: string): readonly Leaf[] {
+  return entriesOf(owner).flatMap((entry) => (entry.key === key ? readKeyword(scope, entry) : []));
 }
 
 /** Unlike `become`, these cannot be turned on from the command line. */

@@ -5,7 +5,7 @@
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { reachableFrom } from '../../base/data/reachable.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, type Both, keepSurplus } from '../model/both.js';
 import {
   hangsOnUndefined,
   harmless,
@@ -49,7 +49,8 @@ export function judgeTemplate(
   const lines = mapBoth(texts, (text) =>
     readLines(text, assumedNames).filter((line) => line.text.trim() !== ''),
   );
-  const edited = findEditedLines(lines, ({ isAssumed }) => isAssumed);
+  // A line is edited too if it moves into or out of an assumed branch.
+  const edited = keepSurplus(lines, ({ isAssumed, text }) => `${isAssumed} ${text}`);
   if (edited.old.length + edited.new.length > maxSearched) return withoutEffect('only-text');
   const fates = (['new', 'old'] as const).flatMap((side) =>
     edited[side].map(({ text, isAssumed }): Fate => {
@@ -74,17 +75,19 @@ export function judgeTemplate(
 export function judgeWithoutHosts(
   texts: Both<string>,
   renderings: Both<string>,
-  {
-    isShown,
-    isPrinted,
-  }: { readonly isShown: boolean; readonly isPrinted: (word: string) => boolean },
+  isPrinted: (word: string) => boolean,
+  isShown: boolean,
 ): Fate {
   const plain = mapBoth(texts, (text) =>
     keepsTags.test(text) ? text : tidyTemplate(text.replaceAll(plainComment, '')),
   );
   if (plain.old === plain.new) return harmless;
   const lines = mapBoth(texts, (text) => readLines(text, new Set()));
-  const edited = findEditedLines(lines, ({ branch }) => tidyTemplate(branch?.guard ?? ''));
+  // A line is edited too if it moves to a branch with another condition.
+  const edited = keepSurplus(
+    lines,
+    ({ branch, text }) => `${tidyTemplate(branch?.guard ?? '')} ${text}`,
+  );
   const [hidden] = (['new', 'old'] as const).flatMap((side) =>
     listHiddenBranches(lines[side], edited[side], renderings[side], isPrinted),
   );
@@ -129,24 +132,6 @@ const plainComment = /\{#(?![-+])(?:(?!#\})[^]){0,20000}(?<![-+])#\}\n?/g;
 /** Whether a rendered text has all that stands outside the tags of a line. */
 function isIn(rendering: string, line: string): boolean {
   return line.split(jinjaTag).every((piece) => rendering.includes(piece.trim()));
-}
-
-/** A line is edited too if it moves to where `placeOf` gives another answer. */
-function findEditedLines(
-  lines: Both<readonly TemplateLine[]>,
-  placeOf: (line: TemplateLine) => string | boolean,
-): Both<readonly TemplateLine[]> {
-  const keyOf = (line: TemplateLine): string => `${placeOf(line)} ${line.text}`;
-  return mapBoth(lines, (list, side) => {
-    const spare = new Map<string, number>();
-    for (const line of lines[otherOf(side)])
-      spare.set(keyOf(line), (spare.get(keyOf(line)) ?? 0) + 1);
-    return list.filter((line) => {
-      const count = spare.get(keyOf(line)) ?? 0;
-      spare.set(keyOf(line), count - 1);
-      return count <= 0;
-    });
-  });
 }
 
 function readLines(template: string, assumedNames: ReadonlySet<string>): readonly TemplateLine[] {

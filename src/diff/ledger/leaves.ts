@@ -50,14 +50,6 @@ export function readKeyword(
   return flatten(scope, [key], value, isName ? 'plumbing' : 'value');
 }
 
-export function readArgument(
-  module: string,
-  argument: Pick<Entry, 'key' | 'value'>,
-): readonly Leaf[] {
-  const { key, value } = argument;
-  return key === 'that' ? readKeyword(module, argument) : flatten(module, [key], value, 'value');
-}
-
 /** For a keyword that takes one scalar or a list of them, in which a position means nothing. */
 function readEach(scope: string, key: string, value: Node, role: Leaf['role']): readonly Leaf[] {
   return listItems(value).flatMap((item) =>

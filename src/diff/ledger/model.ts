@@ -49,6 +49,14 @@ export type Fate =
       readonly isOfGitVariables?: boolean;
     };
 
+/** An edit with its fate. */
+export interface Judged {
+  readonly fate: Fate;
+  readonly span: Span;
+  /** Empty for a whole file. */
+  readonly key: string;
+}
+
 export const shown: Fate = { kind: 'shown' };
 export const harmless: Fate = { kind: 'harmless' };
 export const rewritten: Fate = { kind: 'rewritten' };

@@ -59,10 +59,11 @@ export function openEvidence(
     isLoaded: (path) => all.some(({ loaded }) => loaded.has(path)),
     isChoice: (path) => all.some(({ listChoices }) => listChoices().has(path)),
     isNested: (path) => all.some(({ nested }) => nested.has(path)),
-    ofStep: (unit) => join(({ steps }) => steps[unit.side].get(placeOf(unit))),
+    ofStep: (unit) => join(({ steps }) => steps[unit.side].findings.get(placeOf(unit))),
     isInLoneStep: ({ side, path, span, task, play }) =>
       [span, task, play].some(
-        (part) => part && all.some(({ lone }) => lone[side].has(keyOfPlace(path, part.start))),
+        (part) =>
+          part && all.some(({ steps }) => steps[side].lone.has(keyOfPlace(path, part.start))),
       ),
     ofVariable: (name) => join(({ variables }) => variables.get(name)),
     feedsDifference: oncePerObject(({ leaves }: PlacedUnit) =>
@@ -74,7 +75,7 @@ export function openEvidence(
     ),
     ofFile: (path) => join(({ files }) => files.get(path)),
     listSurroundings: (unit) =>
-      all.flatMap(({ surroundings }) => [...(surroundings[unit.side].get(placeOf(unit)) ?? [])]),
+      all.flatMap(({ steps }) => [...(steps[unit.side].surroundings.get(placeOf(unit)) ?? [])]),
     renderingOf(side, path) {
       const texts = all.flatMap(({ renderings }) => renderings[side].get(path) ?? []);
       return texts.length === 0 ? undefined : texts.join('\n');

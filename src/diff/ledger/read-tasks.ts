@@ -10,7 +10,6 @@ import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import {
   flatten,
   listItems,
-  readArgument,
   readKeyword,
   readVariables,
   shortName,
@@ -103,7 +102,8 @@ function readArgumentOf(module: string, scope: string, argument: Entry): readonl
   // The value of a fact is a unit of its own.
   if (module === 'set_fact' && isFact(argument))
     return flatten(module, [key], textAt(argument, ''), 'plumbing');
-  if (!includes.test(module)) return readArgument(module, argument);
+  if (!includes.test(module))
+    return key === 'that' ? readKeyword(module, argument) : flatten(module, [key], value, 'value');
   if (key === 'apply' && value.kind === 'map')
     return value.entries.flatMap((entry) => readKeyword(scope, entry));
   const isTarget = /^(?:cmd|file|name|tasks_from)$/.test(key);

@@ -11,7 +11,14 @@ import type { Node } from '../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { listUnits, type PlacedUnit } from './find-edits.js';
-import { strayTemplate, unexplained, withoutEffect, type Fate } from './model.js';
+import {
+  strayTemplate,
+  unexplained,
+  withoutEffect,
+  type Fate,
+  shown,
+  type Judged,
+} from './model.js';
 import type { JoinedEvidence } from './open-evidence.js';
 import { spell } from './spelling.js';
 
@@ -29,14 +36,15 @@ export function withoutHosts(fate: Fate): Fate {
 }
 
 /**
- * The units that keep their text but not their place, and that the review does not show. Elsewhere, a variable has
+ * Doubts the units that keep their text but not their place, and that the review does not show. Elsewhere, a variable has
  * another precedence, and a task other conditions. `pairs` are those of one file, or with `changesFile` those that leave one for another.
  */
-export function listDisplaced(
+export function judgeDisplaced(
+  evidence: JoinedEvidence,
   pairs: readonly Both<PlacedUnit>[],
   changesFile: boolean,
-  evidence: JoinedEvidence,
-): readonly { readonly pair: Both<PlacedUnit>; readonly fate: Fate }[] {
+): readonly Judged[] {
+  if (evidence.areHostsKnown) return [];
   const keptBlocks = mapBoth(
     { old: pairs, new: pairs },
     (list, side) =>
@@ -54,17 +62,20 @@ export function listDisplaced(
   };
   return pairs.flatMap((pair) => {
     const unit = pair.new;
-    if (unit.kind === 'variable' && unit.task === undefined)
-      return changesFile && evidence.ofVariable(unit.name)?.stage !== 'differs'
-        ? { pair, fate: unexplained('moved-variable') }
-        : [];
-    const isQuiet =
-      unit.kind === 'task' &&
-      evidence.ofStep(unit)?.stage !== 'differs' &&
-      !evidence.feedsDifference(unit);
-    return isQuiet && (changesFile || changesBlock(pair))
-      ? { pair, fate: unexplained('moved-task') }
-      : [];
+    const isVariable = unit.kind === 'variable';
+    const isQuiet = isVariable
+      ? unit.task === undefined && evidence.ofVariable(unit.name)?.stage !== 'differs'
+      : unit.kind === 'task' &&
+        evidence.ofStep(unit)?.stage !== 'differs' &&
+        !evidence.feedsDifference(unit);
+    const hasMoved = (): boolean => changesFile || (!isVariable && changesBlock(pair));
+    if (!isQuiet || !hasMoved()) return [];
+    const fate = unexplained(isVariable ? 'moved-variable' : 'moved-task');
+    // The unit is listed at its new place, which also accounts for the old one.
+    return [
+      { fate, span: unit.span, key: unit.name || unit.kind },
+      { fate: shown, span: pair.old.span, key: '' },
+    ];
   });
 }
 
@@ -73,10 +84,12 @@ export function isSameByText(files: Both<Files>, file: ChangedFile): boolean {
   const { old, new: current } = mapBoth(file, (path, side) => {
     const source = files[side].read(path, maxLength);
     const root = source.ok ? files[side].parse(source.value) : undefined;
-    const units = listUnits(files[side], side, path) ?? [];
-    const spellings = units.flatMap((unit) => (root?.ok ? spellUnit(root.value, unit) : []));
+    if (!root?.ok) return '';
+    const spellings = (listUnits(files[side], side, path) ?? []).flatMap((unit) =>
+      spellUnit(root.value, unit),
+    );
     // The order of the variables in a file means nothing.
-    return (root?.ok && root.value.kind === 'map' ? spellings.sort() : spellings).join('\n');
+    return (root.value.kind === 'map' ? spellings.sort() : spellings).join('\n');
   });
   return old === current;
 }

@@ -48,6 +48,7 @@ import { sharedRules } from '../../lint/share-rules.js';
 import { withDisabledHosts } from '../../lint/with-disabled.js';
 import { mergeOtherSources } from '../../lint/other-sources.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { listSourcePaths, areHostsKnown } from '../plays/play-side.js';
 
 /** What the rules get for a side. */
 interface OpenedSide {
@@ -109,11 +110,11 @@ async function openSide(side: SideToLint, reading: OpenOptions): Promise<OpenedS
   const choice = {
     playbooks: isNamed ? playbooks.map(({ path }) => path) : [],
     playbookDir: reading.playbookDir,
-    opened: { root, inventoryFiles: inventory.sourceFiles.map(({ path }) => path) },
+    opened: { root, inventoryFiles: listSourcePaths(side) },
   };
   const settings = readConfiguredLevels(files.system);
   // If made-up hosts stand in for unknown ones, the rules that need hosts do not run.
-  if (inventory.unknownHosts !== undefined || environment === undefined) {
+  if (!areHostsKnown(side) || environment === undefined) {
     const { inventoryFolders } = inventory.readSettings(undefined);
     const folder = inventoryFolders.find((path) => isWithin(root, path)) ?? root;
     const project = openLintedProject(files, [folder], choice);

@@ -4,12 +4,10 @@
  * files that are no part of the repository.
  * Loads late: only `--fail-on warning` needs it.
  */
-import { join } from 'node:path';
 import type { Files } from '../../ansible/files/files.js';
 import { maxEntries } from '../../analysis/playbooks/project-files.js';
 import { walkProject } from '../../analysis/playbooks/project-walk.js';
 import { hasWord } from '../../analysis/playbooks/word-search.js';
-import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { once } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isNowhere } from '../../base/source/source.js';
@@ -23,6 +21,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import type { LintFinding, OpenLinter, SideLinter } from './side-linter.js';
 import type { LoadedSide, SideOrigin } from '../sides/side.js';
 import { listProjectWarnings } from '../warnings/project-warnings.js';
+import { varsFoldersIn } from '../../analysis/vars-use/vars-paths.js';
 
 export interface WarningRequest {
   readonly openLinter: OpenLinter;
@@ -116,9 +115,7 @@ function createIgnoredTest(
 ): (name: string) => boolean {
   const listTexts = once(() => {
     const { files, varsParents } = walkProject(machine, root);
-    const varsFolders = varsParents.flatMap((parent) =>
-      varsKinds.map((kind) => join(parent, kind)),
-    );
+    const varsFolders = varsParents.flatMap(varsFoldersIn);
     return [...files, ...machine.walk(varsFolders, { maxEntries }).files].flatMap((path) => {
       if (isIgnored?.(path) !== true || isInstalled(path) || !mayHoldVariables.test(path))
         return [];

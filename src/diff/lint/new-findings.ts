@@ -6,13 +6,14 @@
 import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { textAt } from '../../base/source/source.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { otherOf, type Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import { differs } from '../plays/changed-files.js';
 import { pairBy } from '../plays/pair-plays.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { type PlaySide, filesOfSides } from '../plays/play-side.js';
 import type { LintedSide, LintFinding, SideLinter } from './side-linter.js';
 import { movePath } from '../sides/move-path.js';
+import { listUnpaired } from '../inventory/pair-lists.js';
 
 /**
  * Returns the new ones among `candidates`. The old side is first linted with only the rules that have found these,
@@ -79,7 +80,7 @@ function listUnmatched(
     (finding, key) =>
       [finding.code, keptFileOf(finding, key), finding.isName ? finding.text : ''].join('\0'),
   ]);
-  return pairs.flatMap(({ old, new: current }) => (old === undefined && current ? current : []));
+  return listUnpaired(pairs, 'new');
 }
 
 /** The line of a finding up to its place, and the line before it. */
@@ -100,7 +101,7 @@ function createHiddenTest(
   sides: Both<PlaySide>,
   linted: Both<LintedSide>,
 ): (path: string) => boolean {
-  const files = mapBoth(sides, ({ inventory }) => inventory.files);
+  const files = filesOfSides(sides);
   const repairsFile = [...linted.old.unreadable].some(
     (path) => !linted.new.unreadable.has(toOtherSide(sides, 'old', path)),
   );

@@ -32,6 +32,22 @@ export function keepUnshared<T>(
   );
 }
 
+/** Like `keepUnshared`, but each item cancels only one of the other side: `[a, a, b]` and `[a]` leave `[a, b]` and `[]`. */
+export function keepSurplus<T>(
+  lists: Both<readonly T[]>,
+  keyOf = (item: T): unknown => item,
+): Both<readonly T[]> {
+  return mapBoth(lists, (items, side) => {
+    const spare = new Map<unknown, number>();
+    for (const key of lists[otherOf(side)].map(keyOf)) spare.set(key, (spare.get(key) ?? 0) + 1);
+    return items.filter((item) => {
+      const count = spare.get(keyOf(item)) ?? 0;
+      spare.set(keyOf(item), count - 1);
+      return count <= 0;
+    });
+  });
+}
+
 /** The values of the sides that have one, the old one first. */
 export function listPresent<T>({ old, new: current }: Both<T | undefined>): readonly T[] {
   return [old, current].filter((item) => item !== undefined);

@@ -28,8 +28,8 @@ export interface Remainder {
   /** False if only the inventories and their variables were compared. */
   readonly comparesTasks: boolean;
   readonly doubts: readonly Doubt[];
-  /** The edits that reach no host, for a known reason. */
-  readonly idleEdits: readonly Edit[];
+  /** The edits that reach no host, for a known reason. They are found once for all inventories, so no `Comparison` has any. */
+  readonly idleEdits?: readonly Edit[];
 }
 
 export interface Comparison extends Diff, Remainder {
@@ -78,6 +78,8 @@ export interface Entries {
   readonly redactedSides: Diff['exposedSides'];
   /** The words of the printed lines. By them, `ledger/` checks that each edit shows up in the review. */
   readonly printedWords: ReadonlySet<string>;
+  /** The hosts of the compared `tasks`. Made-up hosts still have the names under which they were compared. */
+  readonly namedHosts: ReadonlySet<string>;
 }
 
 export const noEntries: Entries = {
@@ -86,6 +88,7 @@ export const noEntries: Entries = {
   taskNotices: [],
   redactedSides: [],
   printedWords: new Set(),
+  namedHosts: new Set(),
 };
 
 /**
@@ -201,7 +204,6 @@ export function toComparison(diff: Diff, names: Both<SideName>): Comparison {
     notices: [],
     loadFailures: [],
     doubts: [],
-    idleEdits: [],
     comparesTasks: false,
     isSecret: () => false,
   };

@@ -30,6 +30,16 @@ export interface Finding {
   readonly assumedNames: ReadonlySet<string>;
 }
 
+/** What is known of the tasks, blocks, role entries and plays of one side. */
+interface StepEvidence {
+  /** The tasks, blocks, role entries and plays of the changed files, by `keyOfPlace`. */
+  readonly findings: ReadonlyMap<string, Finding>;
+  /** The tasks and plays that a host runs only on this side, and the `vars` of the imports of those plays, by `keyOfPlace`. */
+  readonly lone: ReadonlySet<string>;
+  /** For the tasks and blocks of `findings`: the blocks, role entries and plays whose keywords they inherit. */
+  readonly surroundings: ReadonlyMap<string, ReadonlySet<Node>>;
+}
+
 export interface Evidence {
   readonly projects: Both<Project>;
   /** False if stand-ins were compared. */
@@ -48,12 +58,7 @@ export interface Evidence {
   readonly renamed: readonly Both<string>[];
   /** The files of tasks that a playbook runs only on this side. */
   readonly gained: Both<ReadonlySet<string>>;
-  /** The tasks, blocks, role entries and plays of the changed files, by `keyOfPlace`. */
-  readonly steps: Both<ReadonlyMap<string, Finding>>;
-  /** The tasks and plays that a host runs only on this side, and the `vars` of the imports of those plays, by `keyOfPlace`. */
-  readonly lone: Both<ReadonlySet<string>>;
-  /** For the tasks and blocks of `steps`: the blocks, role entries and plays whose keywords they inherit. */
-  readonly surroundings: Both<ReadonlyMap<string, ReadonlySet<Node>>>;
+  readonly steps: Both<StepEvidence>;
   readonly variables: ReadonlyMap<string, Finding>;
   readonly files: ReadonlyMap<string, Finding>;
   /** For the changed templates: the known text of all files that were rendered with them. */

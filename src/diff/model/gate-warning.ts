@@ -15,7 +15,7 @@ export interface GateWarning {
   /** Set if the mistake lies elsewhere, such as in the template of the task at `span`. */
   readonly cause?: Span | undefined;
   /** The name that it is about, such as that of a variable or a role. */
-  readonly subject: string | undefined;
+  readonly subject?: string | undefined;
   /** The written file that it is about. Its path may hold a secret, and becomes the subject only when it is published. */
   readonly write?: FileWrite;
   /** The name that was probably meant. */

@@ -2,7 +2,6 @@
  * Words a list of hosts. If the real hosts are not known, the list has *stand-ins*: made-up hosts whose names say
  * which groups they are in, such as `⟦web:&prod⟧`. These are described by their groups, and never counted.
  */
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted } from '../../base/text/counted.js';
 import { namesText } from '../../base/text/fold-ranges.js';
 import {
@@ -11,6 +10,7 @@ import {
   isStandInName,
   readStandInName,
 } from '../../base/text/stand-in-names.js';
+import { splitBy } from './lists.js';
 
 /** Such as "48 hosts: web[01:48]", or "a host of web that is also in prod". */
 export function describeHosts(hosts: readonly string[], maxNames = 3): string {
@@ -50,18 +50,18 @@ function describeStandIns(
     host: host && quote(host),
     also: others.map(quote).join(' and '),
   }));
-  const byRest = groupedBy(standIns, ({ also, host }) => `${also}\n${host}`);
-  const phrases = Array.from(byRest.values(), (alike) => ({
+  const byRest = splitBy(standIns, ({ also, host }) => `${also}\n${host}`);
+  const phrases = byRest.map((alike) => ({
     ...alike[0],
     firstGroups: joinWithOr(
       alike.map(({ first }) => first),
       maxNames,
     ),
   }));
-  const byFirstGroups = groupedBy(phrases, ({ firstGroups, also, host }) =>
+  const byFirstGroups = splitBy(phrases, ({ firstGroups, also, host }) =>
     [firstGroups, host === '' ? also === '' : also].join('\n'),
   );
-  return Array.from(byFirstGroups.values(), (alike) => {
+  return byFirstGroups.map((alike) => {
     const [{ firstGroups, also, host }] = alike;
     const list = (key: 'also' | 'host'): string =>
       joinWithOr(

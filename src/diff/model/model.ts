@@ -123,7 +123,7 @@ export interface Aspect<Value = ComparedValue> {
   /** For an export that was added or removed. */
   readonly type?: Value | undefined;
   readonly value?: Value | undefined;
-  readonly span: Span | undefined;
+  readonly span?: Span | undefined;
 }
 
 /** The reason why a value changed for some hosts. */
@@ -138,7 +138,7 @@ export interface Cause {
    * previous winner (`over`).
    */
   readonly reason: 'edited' | 'joined' | 'left' | 'silent' | 'wins';
-  readonly over: string | undefined;
+  readonly over?: string | undefined;
 
   /** The plays and roles that see the change, if the inventory alone does not show it. */
   readonly plays?: readonly string[];
@@ -175,8 +175,8 @@ export interface Change<Value = ComparedValue> {
   readonly old: Aspect<Value> | undefined;
   readonly new: Aspect<Value> | undefined;
   /** The affected hosts, in the order of the newer side; undefined if the change does not affect hosts directly. */
-  readonly hosts: readonly string[] | undefined;
-  readonly cause: Cause | undefined;
+  readonly hosts?: readonly string[] | undefined;
+  readonly cause?: Cause | undefined;
   /** Set if the keys of a map have `moved`: of the one at the path, or of one inside it. The values are lists of keys. */
   readonly reorders?: 'keys' | 'inside' | undefined;
   /** For a variable: whether the same layer sets it on both sides. */
@@ -198,6 +198,11 @@ export interface Change<Value = ComparedValue> {
   readonly derived?: readonly DerivedValue[] | undefined;
 }
 
+/** The hosts that any of the changes affects. */
+export function collectHosts(changes: readonly Change[]): ReadonlySet<string> {
+  return new Set(changes.flatMap(({ hosts }) => hosts ?? []));
+}
+
 /** A value whose template reads a change. */
 export interface DerivedValue {
   /** The path of the value. */
@@ -214,7 +219,7 @@ export interface DerivedValue {
 
 export type Note = ResultNote & {
   /** A name in its text that was computed from a value, and so may be a secret. */
-  readonly computedName: string | undefined;
+  readonly computedName?: string | undefined;
 };
 
 /** The hosts on which a template has the same old and new result. */
@@ -287,25 +292,6 @@ export interface ChangeIndex {
   readonly memberships: ReadonlyMap<string, readonly Change[]>;
 }
 
-/** Creates the change for a definition that exists on one side only. */
-export function addedOrRemoved(
-  subject: Change['subject'],
-  name: string,
-  oldSpan: Span | undefined,
-  newSpan: Span | undefined,
-): Change {
-  return {
-    subject,
-    action: actionOf(oldSpan, newSpan),
-    name,
-    keys: [],
-    old: oldSpan && { span: oldSpan },
-    new: newSpan && { span: newSpan },
-    hosts: undefined,
-    cause: undefined,
-  };
-}
-
 /** A changed file that a play or the inventory reaches, and whose effect is not known. */
 export interface UncomparedFile<Why = FileReason> {
   /** The display name. */
@@ -313,7 +299,7 @@ export interface UncomparedFile<Why = FileReason> {
   readonly action: 'added' | 'removed' | 'changed';
   readonly kind: FileUse['kind'] | 'source';
   /** The display name of the folder of its role. */
-  readonly role: string | undefined;
+  readonly role?: string | undefined;
   /** The display name of a file in use whose names may lead to it. */
   readonly namedIn?: string | undefined;
   readonly hosts: readonly string[];

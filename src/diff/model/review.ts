@@ -7,7 +7,13 @@
 import type { Runs } from './runs.js';
 import type { UpstreamJson } from '../../query/explain/explain-json.js';
 import type { Both } from './both.js';
-import type { Doubt, Edit, InventoryEntry, LoadFailure } from './comparison.js';
+import {
+  type Doubt,
+  type Edit,
+  type InventoryEntry,
+  type LoadFailure,
+  mapResult,
+} from './comparison.js';
 import type { FileChange } from './file-changes.js';
 import type { DescribedWarning } from './gate-warning.js';
 import type {
@@ -30,15 +36,9 @@ export {
   startsOrStops,
   type MissingName,
 } from './task-changes.js';
-export {
-  areSourcesSkipped,
-  isAffected,
-  isLacking,
-  listResults,
-  mapResult,
-  resultOf,
-} from './comparison.js';
-export { isNewFailure } from './verdict.js';
+export { isAffected, isLacking, listResults, resultOf } from './comparison.js';
+export { splitBy, unite, type Group } from './lists.js';
+export { isNewFailure, lacksSource } from './verdict.js';
 export type { Run, Trap } from './runs.js';
 export type { VersionChange } from './version-changes.js';
 export type { RoleOffPath, UnreadSource } from './comparison.js';
@@ -79,9 +79,8 @@ export type WordedDoubt =
   | Exclude<Doubt, { readonly kind: 'uncompared-file' | 'unexplained-edit' | 'left-out-source' }>
   | { readonly kind: 'uncompared-file'; readonly uncompared: UncomparedFile }
   | ({ readonly kind: 'unexplained-edit' } & ShownEdit)
-  /** `sentence` is the `reason` with the name of the file. */
   | ({ readonly kind: 'left-out-source'; readonly help?: string | undefined } & Readonly<
-      Record<'file' | 'reason' | 'sentence', string>
+      Record<'file' | 'reason', string>
     >);
 
 /**
@@ -107,7 +106,7 @@ export interface InventoryReview<Changes = ChangesForPeople>
   readonly taskNotices: readonly ShownNotice[];
   readonly runs: Runs;
   /** True if arguments of tasks or lines of files are left out, which `--tasks` would show. */
-  readonly omitsLines: boolean;
+  readonly omitsLines?: boolean;
   /** True if the tasks are too many to be compared unasked. */
   readonly omitsTasks: boolean;
   /** The hosts of `files` and `tasks` that neither inventory has, such as the target of a `delegate_to`. */
@@ -190,7 +189,7 @@ export interface ItemChanges {
 }
 
 /** An item or a key in it, with its words on the sides that have it. */
-export interface ItemChange extends Both<string | undefined> {
+export interface ItemChange extends Partial<Both<string | undefined>> {
   /** Such as `[name=anna].shell`, or `[2].port` if the items have no names. */
   readonly path: string;
 }
@@ -232,18 +231,25 @@ export interface ListedChange extends ChangeHead {
   readonly derived: readonly ListedDerived[] | undefined;
 }
 
+/** A value that changes through its template, with the fields that it has in JSON. */
 export interface ListedDerived {
   readonly name: string;
   readonly keys: readonly string[];
-  readonly isConnection: boolean;
+  readonly connection: boolean;
   readonly notes: readonly string[];
   readonly results: readonly (Both<ListedResult> & { readonly hosts: readonly string[] })[];
 }
 
-export type ListedResult =
-  | { readonly kind: 'value'; readonly json: string }
-  | { readonly kind: 'unknown'; readonly reason: string }
-  | { readonly kind: 'too-large' | 'omit' | 'secret' };
+/** The result of a template, with the fields that it has in JSON. */
+export interface ListedResult {
+  /** JSON text. */
+  readonly value?: string;
+  readonly redacted?: true;
+  /** Why there is no value. */
+  readonly unknown?: string;
+  readonly too_large?: true;
+  readonly omitted?: true;
+}
 
 /**
  * The review of a change: one for each inventory, the `rest` for the changed files that no inventory uses, and the
@@ -253,4 +259,12 @@ export interface Review<Changes = ChangesForPeople> {
   readonly inventories: readonly InventoryEntry<InventoryReview<Changes>>[];
   readonly rest: ShownRemainder;
   readonly verdict: Verdict;
+}
+
+/** Rewrites the review of each compared inventory. */
+export function mapInventories(
+  review: Review,
+  convert: (result: InventoryReview) => InventoryReview,
+): Review {
+  return { ...review, inventories: review.inventories.map((entry) => mapResult(entry, convert)) };
 }

@@ -9,6 +9,7 @@ import { isBooleanWord } from '../../base/secrecy/secret-names.js';
 import { findSecretFallbacks, holderBelow, isSecretAt } from '../../base/secrecy/secret-places.js';
 import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import type { Change } from './model.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** A variable, or a part of one, that is written after the label of a secret. */
 export interface SecretPath {
@@ -33,8 +34,8 @@ export function anyOf(tests: readonly SecretTest[]): SecretTest {
  * name after `private_key =` is no secret.
  */
 export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {
-  const distinct = new Map(secrets.map((secret) => [JSON.stringify(secret), secret]));
-  const byName = groupedBy([...distinct.values()], ({ keys }) => keys[0]);
+  const distinct = firstOfEach(secrets, (secret) => JSON.stringify(secret));
+  const byName = groupedBy(distinct, ({ keys }) => keys[0]);
   return (path, scalar) =>
     byName.get(String(path[0]))?.some(({ keys, label }) => {
       if (keys.length > path.length || !overlap(keys, path)) return false;

@@ -60,7 +60,7 @@ interface StartOrStop {
 interface Failing {
   readonly status: 'fails';
   /** The name that is not defined, if that is why it fails. */
-  readonly missingName: MissingName | undefined;
+  readonly missingName?: MissingName | undefined;
   /** True if it stops `--fail-on failure`. Only `failures/` decides that. */
   readonly isNewFailure: boolean;
 }
@@ -168,15 +168,13 @@ export function mayChangeBecause(reason: string): Finding {
   return { ...mayChange, lines: [], reason };
 }
 
-/** An entry that no call stands behind, such as that of a file which was not read. */
-export function toEntry(
-  what: Subject & Outcome,
-  part: Pick<CallChange, 'span' | 'name' | 'reason' | 'hosts'>,
-): CallChange {
-  return {
-    ...what,
-    ...part,
+/** What is said of an entry that no call stands behind. The fields that it lacks are empty. */
+type EntryParts = Pick<CallChange, 'span' | 'hosts'> &
+  Partial<Written & Conditions & Recipients & Pick<Finding, 'lines' | 'reason'>>;
 
+/** An entry that no call stands behind, such as that of a file which was not read. */
+export function toEntry(parts: Subject & Outcome & EntryParts): CallChange {
+  return {
     isHandler: false,
     isEdited: false,
     notifies: [],
@@ -190,12 +188,13 @@ export function toEntry(
 
     causes: [],
     readers: [],
+    ...parts,
   };
 }
 
 /** The entry for something that was not read or compared. */
-export function toUnreadChange(part: Parameters<typeof toEntry>[1]): CallChange {
-  return toEntry({ kind: 'unread', ...mayChange }, part);
+export function toUnreadChange(parts: EntryParts): CallChange {
+  return toEntry({ kind: 'unread', ...mayChange, ...parts });
 }
 
 /** The module of a task, or else a word for what the entry stands for. JSON has this as `module`. */

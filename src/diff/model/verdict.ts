@@ -39,8 +39,6 @@ export interface Verdict {
   readonly gate?: 'passes' | 'fails' | undefined;
   readonly failOn?: GateLevel | undefined;
   readonly areHostsKnown: boolean;
-  /** True if the lack of differences would hold only for what could be read. */
-  readonly restsOnAssumption: boolean;
   /** False if a run may change in a way that the differences do not show. */
   readonly isExhaustive: boolean;
 }
@@ -106,26 +104,41 @@ export function judge(comparison: Remainder & Findings, failOn?: GateLevel): Ver
     (comparesTasks || notices.length === 0) &&
     !mayPassOn &&
     comparison.mayReachCreatedHosts !== true;
-  const withoutDifferences = isNoteworthy ? 'noteworthy' : 'equal';
   const unknownHosts = doubts.find((doubt) => doubt.kind === 'unknown-hosts');
-  // A source of hosts is missing, and `--without-hosts` has not accepted that.
-  const lacksSource =
-    unknownHosts?.isAccepted === false && !areSourcesSkipped(unknownHosts.sources);
-  const diffExitCode = isDifferent ? 1 : 0;
   const givesUp = tasks.some((task) => findUncertainty(task, 'over limit')?.gate === 'gave up');
+  const hasErrors = givesUp || (unknownHosts !== undefined && lacksSource(unknownHosts));
   const fails =
     [...tasks, ...files].some(isNewFailure) ||
     doubts.some(({ kind }) => kind === 'lost-role') ||
     comparison.loadFailures.length + (comparison.warnings?.length ?? 0) > 0;
   return {
-    outcome: isDifferent ? 'different' : withoutDifferences,
-    failOn,
-    gate: failOn && (fails ? 'fails' : 'passes'),
-    exitCode: givesUp || lacksSource ? 2 : diffExitCode,
+    ...conclude({ isDifferent, isNoteworthy, hasErrors, fails }, failOn),
     areHostsKnown: unknownHosts === undefined,
-    restsOnAssumption: weights.has('assumption'),
     isExhaustive,
   };
+}
+
+/** The outcome, the exit code and the gate. `fails` says that there is something for which a gate fails. */
+function conclude(
+  facts: Record<'isDifferent' | 'isNoteworthy' | 'hasErrors' | 'fails', boolean>,
+  failOn: GateLevel | undefined,
+): Pick<Verdict, 'outcome' | 'exitCode' | 'failOn' | 'gate'> {
+  const withoutDifferences = facts.isNoteworthy ? 'noteworthy' : 'equal';
+  const diffExitCode = facts.isDifferent ? 1 : 0;
+  return {
+    outcome: facts.isDifferent ? 'different' : withoutDifferences,
+    exitCode: facts.hasErrors ? 2 : diffExitCode,
+    failOn,
+    gate: failOn && (facts.fails ? 'fails' : 'passes'),
+  };
+}
+
+/** Whether a source of hosts is missing, and `--without-hosts` has not accepted that. */
+export function lacksSource({
+  isAccepted,
+  sources,
+}: Extract<Doubt, { kind: 'unknown-hosts' }>): boolean {
+  return !isAccepted && !areSourcesSkipped(sources);
 }
 
 export function areHostsKnown({ doubts }: Remainder): boolean {
@@ -161,19 +174,14 @@ export function joinVerdicts(
   const isDifferent =
     verdicts.some(({ outcome }) => outcome === 'different') ||
     lacking.some((entry) => entry.isReached || (rest.comparesTasks && isAffected(entry)));
-  const isEqual = lacking.length === 0 && verdicts.every(({ outcome }) => outcome === 'equal');
+  const isNoteworthy = lacking.length > 0 || verdicts.some(({ outcome }) => outcome !== 'equal');
   const hasErrors =
     lacking.some(({ outcome }) => outcome.status === 'errors') ||
     verdicts.some(({ exitCode }) => exitCode === 2);
-  const withoutDifferences = isEqual ? 'equal' : 'noteworthy';
-  const diffExitCode = isDifferent ? 1 : 0;
+  const fails = verdicts.some(({ gate }) => gate === 'fails');
   return {
-    outcome: isDifferent ? 'different' : withoutDifferences,
-    exitCode: hasErrors ? 2 : diffExitCode,
-    failOn,
-    gate: failOn && (verdicts.some(({ gate }) => gate === 'fails') ? 'fails' : 'passes'),
+    ...conclude({ isDifferent, isNoteworthy, hasErrors, fails }, failOn),
     areHostsKnown: verdicts.every((verdict) => verdict.areHostsKnown),
-    restsOnAssumption: verdicts.some(({ restsOnAssumption }) => restsOnAssumption),
     isExhaustive: lacking.length === 0 && verdicts.every(({ isExhaustive }) => isExhaustive),
   };
 }

@@ -6,9 +6,15 @@
 import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { listSome } from '../model/change-line.js';
-import type { RoleOffPath, ShownDoubt, ShownRemainder, UnreadSource } from '../model/review.js';
+import {
+  type RoleOffPath,
+  type ShownDoubt,
+  type ShownRemainder,
+  type UnreadSource,
+  unite,
+} from '../model/review.js';
 import type { Quote } from '../model/host-words.js';
-import { selectDoubts, unite, listNames } from './merged-review.js';
+import { selectDoubts, listNames } from './merged-review.js';
 import { plural } from '../../base/text/counted.js';
 
 type Kind = ShownDoubt['kind'];

@@ -4,11 +4,11 @@
  */
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import type { Cause } from '../model/review.js';
+import { nameSome } from './page.js';
 
 /** Names the plays that see the change, such as ", in site.yml and 3 more". Empty if the inventory alone shows it. */
 export function reachText({ plays = [] }: Cause): string {
-  const named = plays.length > 2 ? [plays[0], `${plays.length - 1} more`] : plays;
-  return plays.length === 0 ? '' : `, in ${named.join(' and ')}`;
+  return plays.length === 0 ? '' : `, in ${nameSome(plays, plays.length > 2 ? 1 : 2)}`;
 }
 
 /** A source `sets` a variable, and `gives` the membership of a group. "They" are the hosts. */

@@ -2,7 +2,6 @@
  * Turns one change of an inventory into its object in the JSON of `diff` and `apply`. A secret is `"<redacted>"`,
  * and is marked with `redacted`.
  */
-import { redacted } from '../../base/secrecy/secrecy.js';
 import type {
   Cause,
   ListedChange,
@@ -56,16 +55,10 @@ function causeData({ kind, name, order, reason, over, plays }: Cause): object {
   return { kind, name, order, how: reason, over, plays };
 }
 
-function derivedData(
-  { name, keys, isConnection, results, notes }: ListedDerived,
-  hostFields: HostFields | undefined,
-): object {
+function derivedData(value: ListedDerived, hostFields: HostFields | undefined): object {
   return {
-    name,
-    keys,
-    connection: isConnection,
-    notes,
-    results: results.map(({ old, new: current, hosts }) => ({
+    ...value,
+    results: value.results.map(({ old, new: current, hosts }) => ({
       old: resultData(old),
       new: resultData(current),
       ...hostFields?.(hosts),
@@ -74,21 +67,7 @@ function derivedData(
 }
 
 function resultData(result: ListedResult): object {
-  switch (result.kind) {
-    case 'value':
-      return { value: written(result.json) };
-    case 'unknown':
-      return { unknown: result.reason };
-    case 'too-large':
-      return {
-        unknown: 'omitted, because the results exceed the limit on their size',
-        too_large: true,
-      };
-    case 'omit':
-      return { omitted: true };
-    case 'secret':
-      return { value: redacted, redacted: true };
-  }
+  return { ...result, value: written(result.value) };
 }
 
 export function placeData({ path, line, column }: Place): object {

@@ -6,10 +6,10 @@
  */
 import { counted } from '../../base/text/counted.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
-import type { SideName } from '../model/review.js';
+import { type SideName, unite } from '../model/review.js';
 import { wordAssumption } from './assumptions.js';
 import { nameSome, joinSentences } from './page.js';
-import { selectDoubts, unite, type MergedReview, listNames } from './merged-review.js';
+import { selectDoubts, type MergedReview, listNames } from './merged-review.js';
 import type { Quote } from '../model/host-words.js';
 
 export function describeRest(merged: MergedReview, quote: Quote): string {

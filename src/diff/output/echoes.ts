@@ -45,7 +45,8 @@ export function withoutEchoes(whole: MergedReview): MergedReview {
     reviews: merged.reviews.map((review) => ({
       ...review,
       changes: {
-        ...withoutRemovals(review.changes, undefinedNames, unloadedFiles),
+        ...review.changes,
+        variables: withoutRemovals(review.changes.variables, undefinedNames, unloadedFiles),
         hosts: review.changes.hosts.map(withoutDerived),
         others: withoutBareGroups(review.changes.others)
           .filter(({ subject, name }) => subject !== 'file' || !unreadNames.has(name))
@@ -79,16 +80,15 @@ function isSpecCheck(task: ShownTask): boolean {
 
 /** Drops the variables that "Fails" covers: the removed `names`, and those of the `files` that no longer load. */
 function withoutRemovals(
-  changes: InventoryReview['changes'],
+  variables: InventoryReview['changes']['variables'],
   names: ReadonlySet<string | undefined>,
   files: ReadonlySet<string | undefined>,
-): InventoryReview['changes'] {
+): InventoryReview['changes']['variables'] {
   const isNews = ({ action, name, old, keys: [variable = name] }: ShownChange): boolean =>
     !files.has(old?.place?.file) && (action !== 'removed' || !names.has(variable));
-  const variables = changes.variables
+  return variables
     .map((group) => ({ ...group, changes: group.changes.filter(isNews) }))
     .filter((group) => group.changes.length > 0);
-  return { ...changes, variables };
 }
 
 /** Returns a test for the entries of plays that only repeat the change of a variable such as `ansible_host`. */
@@ -120,7 +120,7 @@ function foldAddedHosts(merged: MergedReview): MergedReview {
       .map(({ name }) => name),
   );
   if (addedOrRemoved.size === 0) return merged;
-  const keepOtherHosts = <Item extends { readonly hosts: readonly string[] | undefined }>(
+  const keepOtherHosts = <Item extends { readonly hosts?: readonly string[] | undefined }>(
     item: Item,
   ): readonly Item[] => {
     const hosts = item.hosts?.filter((host) => !addedOrRemoved.has(host));

@@ -3,9 +3,9 @@
  * *idle* ones, which reach no host for a known reason. An entry names the edited key and its place, but no value.
  */
 import { shorten } from '../../base/text/shorten.js';
-import type { ShownEdit } from '../model/review.js';
+import { type ShownEdit, splitBy, unite } from '../model/review.js';
 import { at, nameSome, row, type Entry } from './page.js';
-import { selectDoubts, unite, type MergedReview, splitBy } from './merged-review.js';
+import { selectDoubts, type MergedReview } from './merged-review.js';
 
 /**
  * Edited keys share an entry if they are in one file. Whole files, which have no key, share one if they have the

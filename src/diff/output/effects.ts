@@ -5,7 +5,8 @@
  */
 import { counted } from '../../base/text/counted.js';
 import { aside, nameSome, row, extendEntry, type Entry, type Sign } from './page.js';
-import { joinScopes, unite, type Group, type Scope, splitBy } from './merged-review.js';
+import { joinScopes, type Scope } from './merged-review.js';
+import { splitBy, unite, type Group } from '../model/review.js';
 
 /** An entry of the page, with the hosts that get it. */
 export interface Effect extends Scope {

@@ -16,6 +16,9 @@ import {
   type MissingName,
   type ShownFile,
   type ShownTask,
+  splitBy,
+  unite,
+  type Group,
 } from '../model/review.js';
 import { describeWays } from './conditions.js';
 import { at, detail, nameSome, remark, row, showLine, type Entry } from './page.js';
@@ -23,11 +26,8 @@ import {
   describeScope,
   joinScopes,
   selectDoubts,
-  unite,
-  type Group,
   type MergedReview,
   type WithInventories,
-  splitBy,
   listNames,
 } from './merged-review.js';
 import { countPlaces, titleOf } from './task-entries.js';

@@ -6,18 +6,11 @@
  *         - dim=30
  *         + dim=40
  */
-import type { ShownFile } from '../model/review.js';
+import { type ShownFile, splitBy, unite, type Group } from '../model/review.js';
 import { describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, type Effect } from './effects.js';
 import { aside, detail, nameSome, remark, row, showLine, type Entry, signs } from './page.js';
-import {
-  joinScopes,
-  unite,
-  type Group,
-  type MergedReview,
-  type WithInventories,
-  splitBy,
-} from './merged-review.js';
+import { joinScopes, type MergedReview, type WithInventories } from './merged-review.js';
 import { describeExpected } from './task-entries.js';
 import { showsHole } from '../../analysis/host-files/model.js';
 

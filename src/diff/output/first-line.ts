@@ -9,7 +9,7 @@ import { counted, plural } from '../../base/text/counted.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
 import type { Quote } from '../model/host-words.js';
-import { findUncertainty, isCertain, isNewFailure, type Verdict } from '../model/review.js';
+import { findUncertainty, isCertain, isNewFailure, type Verdict, unite } from '../model/review.js';
 import { describeUnreadSources } from './assumptions.js';
 import { listFailing } from './failures.js';
 import { listEffects } from './host-sections.js';
@@ -17,7 +17,6 @@ import { nameSome, joinSentences } from './page.js';
 import {
   describeScope,
   selectDoubts,
-  unite,
   joinScopes,
   gather,
   type MergedReview,
@@ -73,7 +72,7 @@ export function describeVerdict(
       `${nameSome(uncompared.map(quote))} ${plural(uncompared.length, 'was', 'were')} not compared`,
   ];
   if (verdict.outcome === 'equal' && !passes && warnings === 0) {
-    const same = verdict.restsOnAssumption
+    const same = merged.doubts.some(({ weight }) => weight === 'assumption')
       ? 'no differences in what could be read'
       : 'no differences';
     return gaps.some(Boolean) ? joinSentences([same, ...gaps]) : same;
@@ -102,12 +101,9 @@ function describeFailures(merged: MergedReview, quote: Quote): readonly string[]
     ...selectDoubts(merged, 'lost-role').map(({ name }) => ({ name, isRole: true })),
     ...merged.loadFailures,
   ];
-  const byNoun = groupedBy(unloaded, ({ isRole }) => (isRole ? 'role' : 'file'));
+  const byNoun = countNames(unloaded, ({ isRole }) => (isRole ? 'role' : 'file'));
   return [
-    ...Array.from(byNoun, ([noun, alike]) => {
-      const count = listNames(alike).length;
-      return `${counted(count, `${noun} fails`, `${noun}s fail`)} to load`;
-    }),
+    ...byNoun.map(([noun, count]) => `${counted(count, `${noun} fails`, `${noun}s fail`)} to load`),
     failing.length > 0 ? `${verb} on ${countHosts(merged, joinScopes(failing), quote)}` : '',
   ];
 }
@@ -130,14 +126,14 @@ function comparesAllTasks({ comparesTasks, reviews }: MergedReview): boolean {
 
 /** Such as "2 hosts are added and 1 host is disabled". */
 function describeHostChanges(merged: MergedReview): string {
-  const byWord = groupedBy(
+  const byWord = countNames(
     listHostChanges(merged),
     ({ action, switched }) => switched?.to ?? action,
   );
-  const counts = Array.from(byWord, ([word, alike]) =>
+  const counts = byWord.map(([word, count]) =>
     word === 'moved'
       ? 'the order of hosts changes'
-      : `${counted(listNames(alike).length, 'host is', 'hosts are')} ${word}`,
+      : `${counted(count, 'host is', 'hosts are')} ${word}`,
   );
   return joinWithAnd(counts).replace(/^t/, 'T');
 }
@@ -184,10 +180,7 @@ function describeInventoryChanges(
     })),
   ];
   if (named.length === 0) return '';
-  const counts = Array.from(
-    groupedBy(named, ({ noun }) => noun),
-    ([noun, alike]) => counted(listNames(alike).length, noun),
-  );
+  const counts = countNames(named, ({ noun }) => noun).map(([noun, count]) => counted(count, noun));
   const scope = joinScopes(changes.map(({ hosts = [], inventories }) => ({ hosts, inventories })));
   const where = scope.hosts.length === 0 ? '' : ` on ${countHosts(merged, scope, quote)}`;
   const changesNoTask =
@@ -218,4 +211,12 @@ function countHosts(merged: MergedReview, scope: Scope, quote: Quote): string {
       ? `${length} of ${counted(Math.max(review.hosts.old, review.hosts.new, length), 'host')}`
       : counted(length, 'host');
   return names.startsWith('all ') ? names : `${count} (${names})`;
+}
+
+/** For each word that `wordOf` gives, how many different names its items have. */
+function countNames<Item extends { readonly name: string }>(
+  items: readonly Item[],
+  wordOf: (item: Item) => string,
+): readonly (readonly [word: string, count: number])[] {
+  return Array.from(groupedBy(items, wordOf), ([word, alike]) => [word, listNames(alike).length]);
 }

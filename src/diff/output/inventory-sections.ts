@@ -6,7 +6,14 @@ import { namesText } from '../../base/text/fold-ranges.js';
 import { pathText } from '../../base/text/path-text.js';
 import { contrast } from '../model/change-line.js';
 import { describeHosts } from '../model/host-words.js';
-import type { ChangeHead, ShownChange, Subject, ChangesForPeople } from '../model/review.js';
+import {
+  type ChangeHead,
+  type ShownChange,
+  type Subject,
+  type ChangesForPeople,
+  splitBy,
+  type Group,
+} from '../model/review.js';
 import { causeText } from './cause-text.js';
 import { derivedRows } from './derived-rows.js';
 import { listPlayEntries } from './notice-entries.js';
@@ -25,14 +32,7 @@ import {
   type Row,
   signs,
 } from './page.js';
-import {
-  gather,
-  type Group,
-  type MergedReview,
-  type WithInventories,
-  splitBy,
-  inInventories,
-} from './merged-review.js';
+import { gather, type MergedReview, type WithInventories, inInventories } from './merged-review.js';
 import { pairRows } from './part-rows.js';
 import { valueRows, valueText } from './value-rows.js';
 

@@ -3,7 +3,7 @@
  * `production/site.yml` for `site.yml`. The findings get the name of the file itself, which is the one that Git
  * shows, so that the page has one entry for each edit.
  */
-import { mapResult } from '../model/review.js';
+import { splitBy, unite, mapInventories } from '../model/review.js';
 import {
   listResults,
   type ChangeHead,
@@ -11,7 +11,6 @@ import {
   type Place,
   type Review,
 } from '../model/review.js';
-import { unite, splitBy } from './merged-review.js';
 
 /**
  * Returns the reviews with one name for each linked file. `follow` gives the absolute path and the display name of the
@@ -30,10 +29,7 @@ export function joinLinkedFiles(
       .map((name) => [name, follow(name)]),
   );
   if (targets.size === 0) return whole;
-  const inventories = whole.inventories.map((entry) =>
-    mapResult(entry, (review) => rename(review, targets)),
-  );
-  return { ...whole, inventories };
+  return mapInventories(whole, (review) => rename(review, targets));
 }
 
 function listFiles({ tasks, files, taskNotices, warnings }: InventoryReview): readonly string[] {

@@ -3,25 +3,23 @@
  * and production both have becomes one finding that names both. This file also says in words to which hosts a
  * finding applies.
  */
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { nameHosts, type Quote } from '../model/host-words.js';
-import type {
-  InventoryReview,
-  ShownDoubt,
-  ShownFile,
-  ShownNotice,
-  ShownRemainder,
-  ShownTask,
-  ShownWarning,
-  ChangeHead,
+import {
+  type InventoryReview,
+  type ShownDoubt,
+  type ShownFile,
+  type ShownNotice,
+  type ShownRemainder,
+  type ShownTask,
+  type ShownWarning,
+  type ChangeHead,
+  splitBy,
+  unite,
 } from '../model/review.js';
 import { nameSome } from './page.js';
 
 /** A finding with the names of the inventories that have it. The list is empty if only one inventory is compared. */
 export type WithInventories<Finding> = Finding & { readonly inventories: readonly string[] };
-
-/** A list with at least one item. */
-export type Group<Item> = readonly [Item, ...Item[]];
 
 export interface MergedReview extends Pick<ShownRemainder, 'idleEdits'> {
   /** True if the tasks of any inventory were compared. */
@@ -45,15 +43,21 @@ export function mergeReviews(
   isVerbose: boolean,
 ): MergedReview {
   const remainders = [...reviews, ...(rest ? [{ ...rest, inventories: [] }] : [])];
+  const gatherField = <
+    Field extends 'tasks' | 'files' | 'taskNotices' | 'loadFailures' | 'warnings',
+  >(
+    field: Field,
+  ): readonly WithInventories<InventoryReview[Field][number]>[] =>
+    gather<InventoryReview, InventoryReview[Field][number]>(reviews, (review) => review[field]);
   return {
     reviews,
     comparesTasks: remainders.some(({ comparesTasks }) => comparesTasks),
-    idleEdits: remainders.flatMap(({ idleEdits }) => idleEdits),
-    tasks: gather(reviews, ({ tasks }) => tasks),
-    files: gather(reviews, ({ files }) => files),
-    taskNotices: gather(reviews, ({ taskNotices }) => taskNotices),
-    loadFailures: gather(reviews, ({ loadFailures }) => loadFailures),
-    warnings: gather(reviews, ({ warnings }) => warnings),
+    idleEdits: rest?.idleEdits ?? [],
+    tasks: gatherField('tasks'),
+    files: gatherField('files'),
+    taskNotices: gatherField('taskNotices'),
+    loadFailures: gatherField('loadFailures'),
+    warnings: gatherField('warnings'),
     doubts: gather(remainders, ({ doubts }) => doubts),
     areHostsKnown: reviews.every(({ verdict }) => verdict.areHostsKnown),
     isVerbose,
@@ -116,27 +120,11 @@ export interface Scope {
   readonly standIn?: string | undefined;
 }
 
-/** The names that any of the items has, each once. */
-export function unite<Item>(
-  items: readonly Item[],
-  namesOf: (item: Item) => string | readonly string[],
-): readonly string[] {
-  return [...new Set(items.flatMap(namesOf))];
-}
-
 /** The `name` of each item, without repetitions. */
 export function listNames(
   items: readonly { readonly name?: string | undefined }[],
 ): readonly string[] {
   return unite(items, ({ name = '' }) => name);
-}
-
-/** Splits items into the groups that have the same key. */
-export function splitBy<Item>(
-  items: readonly Item[],
-  keyOf: (item: Item) => unknown,
-): Group<Item>[] {
-  return [...groupedBy(items, keyOf).values()];
 }
 
 /** The changes that add, remove, rename or move a host. */

@@ -5,9 +5,9 @@
 import { plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { describeHosts } from '../model/host-words.js';
-import { type ChangeHead, type ShownTask, startsOrStops } from '../model/review.js';
+import { type ChangeHead, type ShownTask, startsOrStops, splitBy } from '../model/review.js';
 import { at, nameSome, row, type Entry } from './page.js';
-import { type MergedReview, splitBy, listNames } from './merged-review.js';
+import { type MergedReview, listNames } from './merged-review.js';
 
 /** Plays that gain or lose the same hosts share an entry. */
 export function listPlayEntries(changes: readonly ChangeHead[]): readonly Entry[] {

@@ -24,13 +24,16 @@ import {
   type ShownRemainder,
   type ShownTask,
   type ShownFile,
+  splitBy,
+  unite,
 } from '../model/review.js';
 import { wordAssumptions } from './assumptions.js';
 import { changeData, placeData, type HostFields } from './change-json.js';
 import { statusOf, explainStatus } from './inventories.js';
 import { written, jsonLines, jsonLine, unlessEmpty } from './json-text.js';
-import { selectDoubts, unite, splitBy } from './merged-review.js';
+import { selectDoubts } from './merged-review.js';
 import { oncePerObject } from '../../base/data/memo.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 type JsonReview = InventoryReview<ChangesForPrograms>;
 
@@ -42,9 +45,7 @@ export function renderReviewJson(
   const reviews = listResults(inventories);
   const [main] = listResults(inventories.filter(({ isMain }) => isMain));
   const whole = { ...rest, doubts: [...reviews, rest].flatMap(({ doubts }) => doubts) };
-  const uncomparedByName = new Map(
-    selectDoubts(whole, 'uncompared-file').map(({ uncompared }) => [uncompared.file, uncompared]),
-  );
+  const uncompared = selectDoubts(whole, 'uncompared-file').map((doubt) => doubt.uncompared);
   const fields = {
     ...(main && inventoryFields(listsInventories ? main : { ...main, doubts: whole.doubts })),
     ...verdictFields(verdict, reviews),
@@ -53,7 +54,7 @@ export function renderReviewJson(
     unexplained: rest.comparesTasks ? listUnexplained(rest) : undefined,
     ...(listsInventories
       ? {
-          not_compared: Array.from(uncomparedByName.values(), uncomparedData),
+          not_compared: lastOfEach(uncompared, ({ file }) => file).map(uncomparedData),
           inventories: inventories.map((entry) => written(jsonLines(entryFields(entry), '    '))),
         }
       : { left_out: listLeftOut(whole) }),
@@ -165,10 +166,11 @@ function listWarnings({ warnings }: JsonReview): readonly object[] {
   }));
 }
 
-function listFailures({ tasks, files, loadFailures, doubts }: JsonReview): readonly object[] {
+function listFailures(review: JsonReview): readonly object[] {
+  const { tasks, files, loadFailures } = review;
   return [
     ...loadFailures.map(({ place, reason }) => ({ place: place.text, reason })),
-    ...selectDoubts({ doubts }, 'lost-role').map(({ name }) => ({
+    ...selectDoubts(review, 'lost-role').map(({ name }) => ({
       reason: `Ansible does not find the role \`${name}\``,
     })),
     ...[...tasks, ...files].filter(isNewFailure).map((entry) => {
@@ -214,13 +216,19 @@ function nameTasks(tasks: readonly ShownTask[], hostFields: HostFields): readonl
   });
 }
 
+function statusFields(entry: (ShownFile | ShownTask) & Pick<ShownFile, 'bumped'>): object {
+  return {
+    status: entry.status.replaceAll(' ', '_'),
+    certain: isCertain(entry),
+    bumped: entry.bumped,
+  };
+}
+
 function fileData(file: ShownFile, hostFields: HostFields): object {
-  const { path, status, bumped, source, conditions, notifies, remarks, lines } = file;
+  const { path, source, conditions, notifies, remarks, lines } = file;
   return {
     path,
-    status: status.replaceAll(' ', '_'),
-    certain: isCertain(file),
-    bumped,
+    ...statusFields(file),
     source,
     task: file.place.text,
     ...hostFields(file.hosts),
@@ -232,21 +240,9 @@ function fileData(file: ShownFile, hostFields: HostFields): object {
 }
 
 function taskData(task: ShownTask, hostFields: HostFields): object {
-  const {
-    status,
-    name = null,
-    role,
-    place,
-    playbooks,
-    conditions,
-    notifies,
-    reason,
-    readers,
-  } = task;
+  const { name = null, role, place, playbooks, conditions, notifies, reason, readers } = task;
   return {
-    status: status.replaceAll(' ', '_'),
-    certain: isCertain(task),
-    bumped: task.status === 'may change' ? task.bumped : undefined,
+    ...statusFields(task),
     module: nameModule(task),
     name,
     role,

@@ -15,6 +15,9 @@ import {
   nameModule,
   startsOrStops,
   type ShownTask,
+  splitBy,
+  unite,
+  type Group,
 } from '../model/review.js';
 import { listLabels, describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, maxAddedRows, type Effect } from './effects.js';
@@ -34,11 +37,8 @@ import {
 import {
   describeScope,
   joinScopes,
-  unite,
-  type Group,
   type MergedReview,
   type WithInventories,
-  splitBy,
 } from './merged-review.js';
 import { keepShared } from '../../query/render/describe-conditions.js';
 

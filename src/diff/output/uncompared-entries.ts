@@ -2,16 +2,14 @@
  * The entries of "Not known" for changed files whose effect could not be worked out, such as "library/probe.py
  * cannot tell what this changes on web1".
  */
-import type { UncomparedFile } from '../model/review.js';
+import { type UncomparedFile, splitBy, type Group } from '../model/review.js';
 import { aside, nameSome, row, type Entry, type Cells } from './page.js';
 import {
   describeScope,
   joinScopes,
   selectDoubts,
-  type Group,
   type MergedReview,
   type WithInventories,
-  splitBy,
 } from './merged-review.js';
 
 type File = WithInventories<UncomparedFile>;

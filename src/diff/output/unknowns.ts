@@ -7,10 +7,13 @@
 import { plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import {
-  areSourcesSkipped,
   findUncertainty,
   type ShownDoubt,
   type ShownTask,
+  splitBy,
+  unite,
+  type Group,
+  lacksSource,
 } from '../model/review.js';
 import { wordAssumption } from './assumptions.js';
 import { listUnexplainedEdits } from './edit-entries.js';
@@ -19,11 +22,8 @@ import {
   describeScope,
   joinScopes,
   selectDoubts,
-  unite,
-  type Group,
   type MergedReview,
   type WithInventories,
-  splitBy,
   listNames,
 } from './merged-review.js';
 import { countPlaces, titleOf } from './task-entries.js';
@@ -32,36 +32,39 @@ import { listUnreadVersions } from './version-entries.js';
 
 type Task = WithInventories<ShownTask>;
 
-/**
- * Where each kind of doubt is printed, in the order of the output. A function makes its entries in this section. An
- * `assumption` is one sentence here with `-v`. The kinds marked `elsewhere` are under "Fails" or "Roles", or in the
- * first or the closing line.
- */
-const places: Readonly<
+/** The kinds of doubts that are one sentence each in this section, and only with `-v`. In the order of the output. */
+const assumptions = [
+  'guessed-role',
+  'private-source',
+  'other-repository',
+  'missing-code',
+  'unread-reader',
+  'assumed-undefined',
+  'unread-vault',
+  'other-playbook',
+] as const;
+
+/** The kinds that are under "Fails" or "Roles", or in the first or the closing line. */
+type PrintedElsewhere =
+  | 'left-out-source'
+  | 'own-lookup'
+  | 'lost-role'
+  | 'regained-role'
+  | 'other-file';
+
+/** Makes the entries for each other kind, in the order of the output. Its type sees to it that no kind lacks a place. */
+const entriesByKind: Readonly<
   Record<
-    ShownDoubt['kind'],
-    ((merged: MergedReview) => readonly Entry[]) | 'assumption' | 'elsewhere'
+    Exclude<ShownDoubt['kind'], (typeof assumptions)[number] | PrintedElsewhere>,
+    (merged: MergedReview) => readonly Entry[]
   >
 > = {
   'version-change': listUnreadVersions,
   'uncompared-file': listUncomparedFiles,
   'unexplained-edit': listUnexplainedEdits,
-  'left-out-source': 'elsewhere',
   'unread-values': (merged) => listUnreadValues(merged, true),
   'left-out-guest': (merged) => listAssumption(merged, 'left-out-guest'),
   'unknown-hosts': listMissingSources,
-  'guessed-role': 'assumption',
-  'private-source': 'assumption',
-  'other-repository': 'assumption',
-  'own-lookup': 'elsewhere',
-  'missing-code': 'assumption',
-  'unread-reader': 'assumption',
-  'assumed-undefined': 'assumption',
-  'unread-vault': 'assumption',
-  'other-playbook': 'assumption',
-  'lost-role': 'elsewhere',
-  'regained-role': 'elsewhere',
-  'other-file': 'elsewhere',
 };
 
 export function listUnknowns(merged: MergedReview): readonly Entry[] {
@@ -74,19 +77,21 @@ export function listUnknowns(merged: MergedReview): readonly Entry[] {
   return [
     ...byCause.map((group) => describeUnknownTasks(merged, group)),
     ...listAddedRoles(merged),
-    ...Object.values(places).flatMap((place) => (typeof place === 'function' ? place(merged) : [])),
+    ...Object.values(entriesByKind).flatMap((listEntries) => listEntries(merged)),
   ];
 }
 
 /** The gaps that every review of the project has, and that only `-v` lists. */
 export function listAssumptions(merged: MergedReview): readonly Entry[] {
-  const kinds = Object.keys(places) as readonly ShownDoubt['kind'][];
   return [
-    ...kinds.flatMap((kind) => (places[kind] === 'assumption' ? listAssumption(merged, kind) : [])),
+    ...assumptions.flatMap((kind) => listAssumption(merged, kind)),
     ...listOwnLookups(merged),
     ...listUnreadValues(merged, false),
-    ...selectDoubts(merged, 'left-out-source').map(({ sentence, help }) => [
-      row('?', [sentence, toFindOut(help)]),
+    ...selectDoubts(merged, 'left-out-source').map(({ file, reason, help }) => [
+      row('?', [
+        reason.includes(file) ? reason : `${file} is not compared: ${reason}`,
+        toFindOut(help),
+      ]),
     ]),
   ];
 }
@@ -192,9 +197,7 @@ function listOwnLookups(merged: MergedReview): readonly Entry[] {
  * source.
  */
 function listMissingSources(merged: MergedReview): readonly Entry[] {
-  const open = selectDoubts(merged, 'unknown-hosts').filter(
-    ({ isAccepted, sources }) => !isAccepted && !areSourcesSkipped(sources),
-  );
+  const open = selectDoubts(merged, 'unknown-hosts').filter(lacksSource);
   if (open.length === 0) return [];
   const causes = new Set(open.flatMap(({ sources }) => sources.map(({ cause }) => cause)));
   const forMissing = causes.has('submodule')

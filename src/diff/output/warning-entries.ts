@@ -2,15 +2,9 @@
  * The section "Warnings" of `--fail-on warning`. Warnings with the same code, subject and description are one entry,
  * with all their places.
  */
-import type { ShownWarning } from '../model/review.js';
+import { type ShownWarning, splitBy, unite, type Group } from '../model/review.js';
 import { aside, at, keepFirst, nameSome, remark, row, type Entry } from './page.js';
-import {
-  unite,
-  type Group,
-  type MergedReview,
-  type WithInventories,
-  splitBy,
-} from './merged-review.js';
+import type { MergedReview, WithInventories } from './merged-review.js';
 
 /** Without `-v`, the section has at most this many entries. */
 const maxEntries = 20;

@@ -4,7 +4,7 @@
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { findExposure } from '../inventory/exposed-sides.js';
-import { keyOfCompared } from '../inventory/compared-values.js';
+import { keyOfValues } from '../inventory/compared-values.js';
 import { splitReorders } from '../inventory/key-order.js';
 import type { Change, Diff, Side, SideKey } from '../model/model.js';
 import type { Difference } from '../../inventory/resolve/node-differences.js';
@@ -24,7 +24,7 @@ export function amendDiff(
   // If the new side cannot read a file, it may have encrypted a value that the old side has in plain text, and the
   // other way round.
   const unread = changes.filter(({ subject }) => subject === 'file');
-  const exposure = findExposure(sides.old, sides.new, differences);
+  const exposure = findExposure(sides, differences);
   const exposed = new Set([
     ...diff.exposedSides,
     ...exposure.exposedSides,
@@ -37,10 +37,6 @@ export function amendDiff(
     exposedSides: [...exposed],
     replacedTexts: [...diff.replacedTexts, ...exposure.replacedTexts],
   };
-}
-
-function keyOfValues({ name, old, new: current }: Change): string {
-  return [name, keyOfCompared(old?.value), keyOfCompared(current?.value)].join('\n');
 }
 
 /** Drops the unreadable files that are `listed` already, and the hosts for which the same change of a variable is. */

@@ -24,7 +24,8 @@ import { historyFolder } from '../../inventory/state/file-history.js';
 import { haveSameSettings, type IgnoredLine } from '../model/settings-text.js';
 import { mapBoth, type Both, sideKeys } from '../model/both.js';
 import type { OwnerFiles } from './changed-folders.js';
-import { type PlaySide, existsOn, listSourcePaths, realPathOn } from './play-side.js';
+import { type PlaySide, existsOn, listSourcePaths, realPathOn, filesOfSides } from './play-side.js';
+import { unite } from '../model/lists.js';
 
 /** The path on each side, where it need not exist. */
 export type ChangedFile = Both<string>;
@@ -51,7 +52,7 @@ export function joinRenamed(
 ): readonly ChangedFile[] {
   const byOld = new Map(renamed.map((file) => [file.old, file]));
   const byNew = new Map(renamed.map((file) => [file.new, file]));
-  return [...new Set(files.map((file) => byOld.get(file.old) ?? byNew.get(file.new) ?? file))];
+  return unite(files, (file) => byOld.get(file.old) ?? byNew.get(file.new) ?? file);
 }
 
 /** `owners` has the changed `group_vars` and `host_vars`, which count as covered if their values were compared. */
@@ -78,7 +79,7 @@ export function listCandidates(
  */
 function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolean {
   if (!file.new.endsWith('.cfg')) return false;
-  const files = mapBoth(sides, ({ inventory }) => inventory.files);
+  const files = filesOfSides(sides);
   const isTyped = sides.new.inventory.format === 'typed';
   const isIgnored: IgnoredLine = (line, section) =>
     section === '[inventory]' ? isTyped && setUpLines.has(line) : /^inventory\s*[=:]/.test(line);
@@ -99,12 +100,12 @@ function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolea
 /** All files of two copies of a project. Without any play, only those in the folders of the inventories count. */
 function pairCopies(sides: Both<PlaySide>): readonly ChangedFile[] {
   const hasPlays = [sides.old, sides.new].some((side) => side.plays().project.plays.length > 0);
-  const names = [sides.old, sides.new].flatMap(({ inventory, root }) => {
+  const names = unite([sides.old, sides.new], ({ inventory, root }) => {
     const folder = hasPlays ? root : inventory.files.system.realPath(dirname(inventory.path));
     const paths = isWithin(root, folder) ? listAllFiles(inventory.files.system, folder) : [];
     return [...paths.map((path) => relativePath(root, path)), 'ansible.cfg'];
   });
-  return [...new Set(names)]
+  return names
     .map((name) => mapBoth(sides, ({ root }) => join(root, name)))
     .filter((file) => !leadsToSameFolder(sides, file));
 }

@@ -4,7 +4,6 @@
  */
 import { describePlay, type Play } from '../../analysis/playbooks/model.js';
 import { warnOfGaps } from '../../analysis/playbooks/gap-messages.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import type { Change, Diff } from '../model/model.js';
@@ -18,6 +17,7 @@ import { keyOfCompared } from '../inventory/compared-values.js';
 import { amendDiff } from './amend-diff.js';
 import { joinDerived } from '../derived/collect.js';
 import { readVariables } from './read-variables.js';
+import { splitBy, unite } from '../model/lists.js';
 
 export interface PlayChanges {
   /** Takes the changes that the inventory shows, and returns them with those of the plays. */
@@ -78,9 +78,9 @@ function keyOfChange({ name, old, new: current, cause }: Change): string {
 
 /** Joins the changes that the plays of several folders see alike, with all their hosts and plays. */
 function mergeChanges(side: PlaySide, all: readonly ChangeInPlays[]): readonly Change[] {
-  return Array.from(groupedBy(all, ({ change }) => keyOfChange(change)).values(), (alike) => {
+  return splitBy(all, ({ change }) => keyOfChange(change)).map((alike) => {
     const [{ change }, ...others] = alike;
-    const plays = new Set(alike.flatMap((member) => member.plays));
+    const plays = unite(alike, (member) => member.plays);
     return {
       ...change,
       ...(others.some((member) => member.change.derived) && {
@@ -90,7 +90,7 @@ function mergeChanges(side: PlaySide, all: readonly ChangeInPlays[]): readonly C
         side,
         alike.flatMap((member) => member.change.hosts ?? []),
       ),
-      cause: change.cause && { ...change.cause, plays: [...new Set([...plays].map(describePlay))] },
+      cause: change.cause && { ...change.cause, plays: unite(plays, describePlay) },
     };
   });
 }
@@ -98,7 +98,7 @@ function mergeChanges(side: PlaySide, all: readonly ChangeInPlays[]): readonly C
 /** Reads each file once. If links give a file several paths, it takes the one that the inventory has parsed already. */
 function readMaps(side: PlaySide, paths: readonly string[]): readonly MapNode[] {
   const { varsFiles } = side.inventory;
-  return [...groupedBy(paths, (path) => realPathOn(side, path)).values()].flatMap(
+  return splitBy(paths, (path) => realPathOn(side, path)).flatMap(
     (same) => readVariables(side, same.find((path) => varsFiles.has(path)) ?? same[0]) ?? [],
   );
 }

@@ -5,8 +5,7 @@
 import type { Play } from '../../analysis/playbooks/model.js';
 import type { ParsedTemplates } from '../../analysis/templates/parse-template.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject, once } from '../../base/data/memo.js';
+import { oncePerObject, once } from '../../base/data/memo.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { addDerivedValues } from '../derived/add-derived.js';
@@ -19,6 +18,7 @@ import type { PlaySide } from './play-side.js';
 import { createAllowance } from '../derived/allowance.js';
 import { findTagRenames } from '../inventory/match-tags.js';
 import { matchHosts } from '../inventory/match-hosts.js';
+import { splitBy, unite, indexBy } from '../model/lists.js';
 
 /** A change of some hosts, with the plays that see it. */
 export interface ChangeInPlays {
@@ -38,16 +38,16 @@ export function compareFolders(
   isCompared: (play: Play) => boolean,
 ): readonly FolderChanges[] {
   const inventories = mapBoth(sides, ({ side }) => side.resolved);
-  const renames = findTagRenames(inventories.old, inventories.new);
-  const allRuns = pairRuns(sides, matchHosts(inventories.old, inventories.new).pairs, isCompared);
+  const renames = findTagRenames(inventories);
+  const allRuns = pairRuns(sides, matchHosts(inventories).pairs, isCompared);
   // All folders share the limit on the evaluation of templates, and the parsed templates.
   const allowance = createAllowance();
   const parsed: ParsedTemplates = { trees: new Map(), paths: new Map() };
-  const byFolder = groupedBy(allRuns, ({ folders }) => `${folders.old}\n${folders.new}`);
-  return Array.from(byFolder.values(), (runs) => {
+  const byFolder = splitBy(allRuns, ({ folders }) => `${folders.old}\n${folders.new}`);
+  return byFolder.map((runs) => {
     const view = (inventory: ResolvedInventory, key: SideKey): ResolvedInventory =>
       viewAsPlay(sides[key].inventory, inventory, { playbookDir: runs[0].folders[key] }).value;
-    const hosts = [...new Set(runs.flatMap((run) => run.hosts))];
+    const hosts = unite(runs, (run) => run.hosts);
     const views = mapBoth(sides, ({ side }, key) => ({
       ...side,
       resolved: view({ ...side.resolved, hosts: hosts.map((pair) => pair[key]) }, key),
@@ -55,13 +55,13 @@ export function compareFolders(
     const pairs = hosts.map((pair, index) =>
       mapBoth(views, ({ resolved }, key) => resolved.hosts[index] ?? pair[key]),
     );
-    const { changes, differences } = compareVariables(views.old, views.new, pairs, renames);
+    const { changes, differences } = compareVariables(views, pairs, renames);
     const viewsOfAllHosts = mapBoth(inventories, (inventory, key) =>
       once(() => view(inventory, key)),
     );
     const viewAll = (key: SideKey): ResolvedInventory => viewsOfAllHosts[key]();
     const all = [
-      ...compareUnreadFiles(views.old, views.new),
+      ...compareUnreadFiles(views),
       ...(changes.length === 0
         ? []
         : addDerivedValues(changes, { ...views, pairs, viewAll, allowance, parsed }).map(
@@ -80,11 +80,9 @@ function markDerived(change: Change): Change {
 
 /** Gives each change the plays that run on one of its hosts. */
 function addPlays(changes: readonly Change[], runs: readonly RunPair[]): readonly ChangeInPlays[] {
-  const byHost = new Map<string, Play[]>();
-  for (const { play, hosts } of runs)
-    for (const pair of hosts) memo(byHost, pair.new.host.name, () => []).push(play);
-  const listPlays = oncePerObject((hosts: readonly string[]) => [
-    ...new Set(hosts.flatMap((host) => byHost.get(host) ?? [])),
-  ]);
+  const byHost = indexBy(runs, ({ hosts }) => hosts.map((pair) => pair.new.host.name));
+  const listPlays = oncePerObject((hosts: readonly string[]) =>
+    unite(hosts, (host) => byHost.get(host)?.map(({ play }) => play) ?? []),
+  );
   return changes.map((change) => ({ change, plays: listPlays(change.hosts ?? []) }));
 }

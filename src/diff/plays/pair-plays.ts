@@ -1,10 +1,9 @@
 /** Finds the counterpart of each item of the new side among those of the old side: for any two lists, and for plays. */
 import { type Play, patternOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { mapBoth, type Both, listPresent } from '../model/both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from './play-side.js';
 import type { SideKey } from '../model/model.js';
-import { itemAt } from '../../base/data/arrays.js';
 
 /** An item and its counterpart. One of them is missing if the item is added or removed. */
 type Pair<T> = Both<T | undefined>;
@@ -35,11 +34,6 @@ export function pairBy<T>(
     ...items.new.map((item) => ({ old: counterparts.get(item), new: item })),
     ...[...unpaired].map((old) => ({ old, new: undefined })),
   ];
-}
-
-/** The new item of a pair, or else the old one. The pair must have one. */
-export function latestOf<T>(pair: Pair<T>): T {
-  return pair.new ?? itemAt(listPresent(pair), 0);
 }
 
 /** Two plays are the same if they agree in at least two of these: the file, the `name` and the `hosts`. */

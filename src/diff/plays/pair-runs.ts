@@ -8,8 +8,9 @@ import type { Play } from '../../analysis/playbooks/model.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { HostPair } from '../inventory/match-hosts.js';
-import { pairPlays, latestOf } from './pair-plays.js';
+import { pairPlays } from './pair-plays.js';
 import type { PlaySide } from './play-side.js';
+import { latestOf } from '../inventory/pair-lists.js';
 
 export interface RunPair {
   /** The new version of the play, or the old one if it is removed. */

@@ -2,13 +2,13 @@
  * One side of `diff`, old or new, with the project around its inventory: the root folder, the plays, and names for its
  * files that are the same on both sides. The sides are two revisions of one folder, or two copies of a project.
  */
-import { resolve, join, basename } from 'node:path';
+import { resolve, basename } from 'node:path';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { findRoot } from '../../analysis/playbooks/find-playbooks.js';
 import { openPlays, openProjectOf, type Plays } from '../../analysis/traces/open-plays.js';
 import { readBack } from '../../ansible/output/read-back.js';
 import { type Play, patternOf } from '../../analysis/playbooks/model.js';
-import { once, oncePerObject, memo } from '../../base/data/memo.js';
+import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { RevisionTree } from '../../base/git/revision-tree.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import { overlay, type System } from '../../base/platform/system.js';
@@ -18,6 +18,9 @@ import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { Side, SideKey } from '../model/model.js';
 import { itemAt } from '../../base/data/arrays.js';
 import { varsFoldersIn, withRealFolder } from '../../analysis/vars-use/vars-paths.js';
+import { displayName } from '../../base/source/display-name.js';
+import { movePath } from '../sides/move-path.js';
+import type { Node } from '../../formats/yaml/node.js';
 
 /** A side whose inventory is loaded, and whose project has not been looked for yet. */
 export interface OpenSide {
@@ -68,9 +71,7 @@ export function openPlaySides(
     const root = roots[key];
     const otherRoot = roots[otherOf(key)];
     const toThisRoot = (path: string): string =>
-      !isWithin(root, path) && isWithin(otherRoot, path)
-        ? join(root, relativePath(otherRoot, path))
-        : path;
+      isWithin(root, path) ? path : movePath(path, otherRoot, root);
     const renames = new Map(
       renamedPlaybooks.flatMap((paths) =>
         [paths.old, paths.new].map((path) => [toThisRoot(path), paths] as const),
@@ -89,7 +90,6 @@ export function openPlaySides(
       const latest = renamed ? toThisRoot(renamed.new) : path;
       return isWithin(root, latest) ? relativePath(root, latest) : latest;
     };
-    const names = new Map<string, string>();
     const opener = (paths: readonly string[]): (() => Plays) =>
       once(() => {
         const project = openProjectOf(inventory, { root, within: borrower, playbooks: paths });
@@ -106,7 +106,7 @@ export function openPlaySides(
       plays,
       allPlays: namedOnSide.length === 0 ? plays : opener([]),
       isCompared,
-      identify: (path) => memo(names, path, identify),
+      identify: oncePerKey(identify),
       renamedPlaybooks,
     };
   });
@@ -190,4 +190,19 @@ export function inHostOrder(side: PlaySide, hosts: readonly string[]): readonly 
   return [...new Set(hosts)].sort(
     (a, b) => (ranks.get(a) ?? ranks.size) - (ranks.get(b) ?? ranks.size),
   );
+}
+
+/** The name by which the review calls a file of this side. */
+export function nameOn({ inventory }: OpenSide, path: string): string {
+  return displayName(inventory.files.system, path);
+}
+
+/** The files from which each side is read. */
+export function filesOfSides(sides: Both<OpenSide>): Both<OpenInventory['files']> {
+  return mapBoth(sides, ({ inventory }) => inventory.files);
+}
+
+/** The YAML in a file of this side's project. Undefined if it cannot be read or parsed. */
+export function parseOn({ plays }: PlaySide, path: string): Node | undefined {
+  return plays().project.files.parseIf(path).root;
 }

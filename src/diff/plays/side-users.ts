@@ -13,12 +13,16 @@ import { readInventory, targetsLocalhost, type PlaySide, existsOn } from './play
 import type { Play } from '../../analysis/playbooks/model.js';
 
 /** The files in which the names of a side are looked for. */
-export function toNameScope({ project, inventory }: Plays): NameScope {
+export function toNameScope(side: PlaySide): NameScope {
+  return scopeOfPlays(side.plays());
+}
+
+function scopeOfPlays({ project, inventory }: Plays): NameScope {
   return { project, sources: inventory.sourceFiles };
 }
 
 export function findUse(plays: Plays, path: string): FileUse | undefined {
-  return findFileUse(toNameScope(plays), path);
+  return findFileUse(scopeOfPlays(plays), path);
 }
 
 const hostsOfPlays = oncePerObject((plays: Plays) =>
@@ -26,10 +30,18 @@ const hostsOfPlays = oncePerObject((plays: Plays) =>
 );
 
 /**
- * The hosts of a user. They include `localhost` if a play names it, although the inventory need not have it, and the
- * hosts that a task may add to a group.
+ * The hosts of these users, perhaps several times. They include `localhost` if a play names it, although the inventory
+ * need not have it, and the hosts that a task may add to a group.
  */
-export function listReachedHosts(side: PlaySide, plays: Plays, user: FileUser): readonly string[] {
+export function listReachedHosts(
+  side: PlaySide,
+  plays: Plays,
+  users: readonly FileUser[],
+): readonly string[] {
+  return users.flatMap((user) => listHostsOfUser(side, plays, user));
+}
+
+function listHostsOfUser(side: PlaySide, plays: Plays, user: FileUser): readonly string[] {
   if (user === 'all') return plays.inventory.listHosts();
   if (isPlay(user))
     return [...hostsOfPlays(plays)(user), ...(targetsLocalhost(user) ? ['localhost'] : [])];
@@ -52,8 +64,9 @@ const allHosts = oncePerObject(({ inventory }: PlaySide) => [
 /**
  * Sorts hosts into the order of the inventory, and drops those that it lacks. Only `localhost` is kept, as the last.
  */
-export function sortHosts(side: PlaySide, hosts: ReadonlySet<string>): readonly string[] {
-  return allHosts(side).filter((host) => hosts.has(host));
+export function sortHosts(side: PlaySide, hosts: readonly string[]): readonly string[] {
+  const wanted = new Set(hosts);
+  return allHosts(side).filter((host) => wanted.has(host));
 }
 
 /** The users of a file on one side. */

@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { createAnalysis } from '../../analysis/analysis.js';
 import { isIgnoredByGit } from '../../ansible/files/ignore-rules.js';
 import { overlay, type System } from '../../base/platform/system.js';
-import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { UncomparedFile, SideKey } from '../model/model.js';
@@ -15,7 +14,7 @@ import { readThrough, joinNames } from '../sides/mixed-files.js';
 import type { Origins } from '../sides/side-environments.js';
 import type { SideOrigin } from '../sides/side.js';
 import { onBothSides } from './changed-files.js';
-import { type PlaySide, listSourcePaths } from './play-side.js';
+import { type PlaySide, listSourcePaths, nameOn } from './play-side.js';
 import { findReaches, listReachedHosts, sortHosts } from './side-users.js';
 
 /**
@@ -70,16 +69,15 @@ function hasLeftGit(system: System, origins: Both<SideOrigin>, path: string): bo
 
 /** Undefined for a file that nothing used, such as a log that was committed by mistake. */
 function describeFile(sides: Both<PlaySide>, path: string): UncomparedFile | undefined {
-  const { system } = sides.new.inventory.files;
   const [reach] = findReaches(sides, onBothSides(path), 'old');
   if (reach === undefined) return undefined;
-  const hosts = reach.users.flatMap((user) => listReachedHosts(sides.old, reach.plays, user));
+  const hosts = listReachedHosts(sides.old, reach.plays, reach.users);
   return {
-    file: displayName(system, path),
+    file: nameOn(sides.new, path),
     action: 'removed',
     kind: reach.kind,
-    role: reach.role && displayName(system, reach.role),
-    hosts: sortHosts(sides.new, new Set(hosts)),
+    role: reach.role && nameOn(sides.new, reach.role),
+    hosts: sortHosts(sides.new, hosts),
     reason: { kind: 'left-git' },
   };
 }

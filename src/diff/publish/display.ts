@@ -10,7 +10,7 @@ import { holdsRedacted, isRedacted, redacted, secrecyOf } from '../../base/secre
 import type { Node } from '../../formats/yaml/node.js';
 import { holdsUnlogged } from '../../analysis/templates/origin.js';
 import { mayBeSecret, mirrorSecrets } from './mirror-secrets.js';
-import { holdsPlainText, jsonOfNode } from '../inventory/compared-values.js';
+import { holdsPlainText, jsonOfNode, oneLine } from '../inventory/compared-values.js';
 import type { Change, ComparedValue } from '../model/model.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { pathText } from '../../base/text/path-text.js';
@@ -41,8 +41,7 @@ export interface DisplayValue {
 
 export type DisplayedChange = Change<DisplayValue>;
 
-const json: JsonStyle = { unit: '', redact: true, markTemplates: false };
-const words: JsonStyle = { ...json, inWords: true, showsKeyTypes: true };
+const words: JsonStyle = { ...oneLine, inWords: true, showsKeyTypes: true };
 
 /** The text for redacted values. */
 export const redactedDisplay: DisplayValue = {
@@ -140,7 +139,7 @@ function displayPart({
 function displayData(data: Data): DisplayValue {
   if (isSpecial(data)) return displayNode(data.special);
   return {
-    json: dataToJson(data, json, ''),
+    json: dataToJson(data, oneLine, ''),
     words: dataToJson(data, words, ''),
     isSecret: false,
     text: typeof data === 'string' ? data : undefined,

@@ -86,14 +86,14 @@ const maxEditLength = 2000;
  * that both sides have equally often is left out, since it has only moved.
  */
 export function compareLines(
-  { old, new: current }: Both<readonly FileLine[]>,
+  lines: Both<readonly FileLine[]>,
   skipsMoved: boolean,
 ): readonly ChangedLine[] {
-  const texts = { old: old.map(({ text }) => text), new: current.map(({ text }) => text) };
+  const texts = mapBoth(lines, (ofSide) => ofSide.map(({ text }) => text));
   const aligned = diffArrays(texts.old, texts.new, { maxEditLength });
   const parts = aligned ?? [
-    { added: false, removed: true, count: old.length },
-    { added: true, removed: false, count: current.length },
+    { added: false, removed: true, count: lines.old.length },
+    { added: true, removed: false, count: lines.new.length },
   ];
   const changed: ChangedLine[] = [];
   const next = { old: 0, new: 0 };

@@ -16,6 +16,7 @@ import { compareItems, listItems } from './item-differences.js';
 import { partDifference } from './part-differences.js';
 import { headOf } from './places.js';
 import { showDerived } from './show-derived.js';
+import { splitBy } from '../model/lists.js';
 
 /** `isSecret` tests for the values that are hidden because of their use or origin. */
 export function showChanges(
@@ -26,7 +27,7 @@ export function showChanges(
   const bySubject = groupedBy(changes, ({ subject }) =>
     subject === 'host' || subject === 'variable' ? subject : 'other',
   );
-  const similarHosts = groupedBy(
+  const similarHosts = splitBy(
     bySubject.get('host') ?? [],
     ({ action, name, switched, tags = [] }) =>
       action === 'renamed' ? `renamed ${name}` : JSON.stringify([action, switched, tags]),
@@ -34,7 +35,7 @@ export function showChanges(
   const show = (change: DisplayedChange): ShownChange =>
     showChange(hideVariable(change, isSecret), isSecret);
   return {
-    hosts: [...similarHosts.values()].map(([first, ...others]) => ({
+    hosts: similarHosts.map(([first, ...others]) => ({
       changes: [headOf(first, 'words'), ...others.map((change) => headOf(change, 'words'))],
       derived: showDerived([first, ...others], isSecret),
     })),

@@ -14,7 +14,7 @@ import type {
   ListedDerived,
   ListedResult,
 } from '../model/review.js';
-import type { DisplayedChange } from './display.js';
+import { type DisplayedChange, redactedDisplay } from './display.js';
 import { headOf } from './places.js';
 import { listNotes } from './word-reasons.js';
 
@@ -37,7 +37,7 @@ function listDerived(value: DerivedValue, allowance: Allowance): ListedDerived {
   return {
     name,
     keys,
-    isConnection,
+    connection: isConnection,
     notes: listNotes(value).map(({ text }) => text),
     results: (joinResults(results) ?? []).map((result) => {
       const [old, current] = allowance(result.old, result.new);
@@ -47,9 +47,19 @@ function listDerived(value: DerivedValue, allowance: Allowance): ListedDerived {
 }
 
 function listResult(result: TemplateResult): ListedResult {
-  if (result.kind === 'value')
-    return { kind: 'value', json: jsonOfNode(withoutUnsafeMarks(result.node)) };
-  return result.kind === 'unknown'
-    ? { kind: 'unknown', reason: result.reason }
-    : { kind: result.kind };
+  switch (result.kind) {
+    case 'value':
+      return { value: jsonOfNode(withoutUnsafeMarks(result.node)) };
+    case 'unknown':
+      return { unknown: result.reason };
+    case 'too-large':
+      return {
+        unknown: 'omitted, because the results exceed the limit on their size',
+        too_large: true,
+      };
+    case 'omit':
+      return { omitted: true };
+    case 'secret':
+      return { value: redactedDisplay.json, redacted: true };
+  }
 }

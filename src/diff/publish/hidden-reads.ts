@@ -4,8 +4,7 @@
  */
 import { createEvaluator } from '../../analysis/templates/evaluator.js';
 import type { HostVariables } from '../../analysis/templates/template-inventory.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { Node } from '../../formats/yaml/node.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { EvaluatedSide, ResultOrigin } from '../model/model.js';
 import type { SecretTest } from '../model/secret-paths.js';
 import { hideNode } from './hide-variables.js';
@@ -38,10 +37,9 @@ const markedEvaluator = oncePerObject(({ evaluator }: EvaluatedSide) =>
 );
 
 function markSecrets(variables: HostVariables, isSecret: SecretTest): HostVariables {
-  const marked = new Map<string, Node | undefined>();
-  const markVariable = (name: string): Node | undefined => {
+  const get = oncePerKey((name) => {
     const node = variables.get(name);
     return node && hideNode(node, [name], isSecret);
-  };
-  return { ...variables, get: (name) => memo(marked, name, markVariable) };
+  });
+  return { ...variables, get };
 }

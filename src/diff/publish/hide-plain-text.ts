@@ -17,7 +17,7 @@ import {
   type DisplayedChange,
   type DisplayValue,
 } from './display.js';
-import { isCutFrom, mayBePlainSecret } from './lost-words.js';
+import { isCutFrom, mayBePlainSecret, suspectTexts } from './lost-words.js';
 import { otherOf, sideKeys } from '../model/both.js';
 import type {
   Diff,
@@ -88,9 +88,8 @@ export function listSuspectedTexts(diff: Diff): readonly ReplacedText[] {
     diff.exposedSides.flatMap((side) => {
       const value = change[side]?.value;
       if (value?.kind !== 'node' || hidden[index]?.[side]?.value?.isSecret !== true) return [];
-      return textsIn(value.node)
-        .filter((text) => !holdsTemplate(text) && mayBePlainSecret(text))
-        .map((text): ReplacedText => ({ text, side, isSuspected: true }));
+      const literals = textsIn(value.node).filter((text) => !holdsTemplate(text));
+      return suspectTexts(literals, side);
     }),
   );
 }

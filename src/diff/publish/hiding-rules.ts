@@ -9,7 +9,7 @@ import type { Input } from '../../formats/jinja/template-files.js';
 import type { Both } from '../model/both.js';
 import type { Comparison } from '../model/comparison.js';
 import type { SideKey } from '../model/model.js';
-import { readInventory, type PlaySide } from '../plays/play-side.js';
+import { readInventory, type PlaySide, areHostsKnown } from '../plays/play-side.js';
 import { pathOf } from './rendered-secrets.js';
 import { createCopyHiders, type HideCopies } from './replaced-text.js';
 
@@ -68,6 +68,6 @@ export function createHidingRules(
     hideCopies,
     noteHidden: (key) => noted.add(key),
 
-    namesBranches: sides.new.inventory.unknownHosts !== undefined,
+    namesBranches: !areHostsKnown(sides.new),
   };
 }

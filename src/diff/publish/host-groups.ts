@@ -8,9 +8,9 @@ import type { SideKey } from '../model/model.js';
 import type { HostGroup } from '../model/review.js';
 import { causeKey } from '../inventory/variables.js';
 import { memo } from '../../base/data/memo.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { hostSets } from '../model/host-sets.js';
 import type { DisplayedChange as Change } from './display.js';
+import { splitBy } from '../model/lists.js';
 
 type Group = HostGroup<Change>;
 
@@ -19,11 +19,11 @@ const minGroupsToFold = 4;
 
 export function groupByHosts(changes: readonly Change[]): readonly Group[] {
   const setOf = hostSets();
-  const groups = groupedBy(
+  const groups = splitBy(
     changes,
     (change) => `${setOf(change.hosts ?? [])} ${causeKey(change.cause)}`,
   );
-  const hostGroups = [...groups.values()].map((groupedChanges): Group => ({
+  const hostGroups = groups.map((groupedChanges): Group => ({
     hosts: groupedChanges[0].hosts ?? [],
     cause: groupedChanges[0].cause,
     changes: groupedChanges,
@@ -73,13 +73,13 @@ function fold(
   differ: Group['differ'],
   valueOf: (change: Change) => string,
 ): readonly Group[] {
-  const groupsByChanges = groupedBy(groups, ({ cause, changes }) =>
+  const groupsByChanges = splitBy(groups, ({ cause, changes }) =>
     [
       causeKey(cause),
       ...changes.map((change) => `${change.action} ${change.name} ${valueOf(change)}`),
     ].join('\n'),
   );
-  return [...groupsByChanges.values()].flatMap((similar) =>
+  return groupsByChanges.flatMap((similar) =>
     similar.length < minGroups
       ? similar
       : [

@@ -14,6 +14,7 @@ import { differences, nameOfDifference } from '../../inventory/resolve/node-diff
 import { pairBy } from '../plays/pair-plays.js';
 import { maxOf } from '../../base/data/arrays.js';
 import type { Both } from '../model/both.js';
+import { listUnpaired } from '../inventory/pair-lists.js';
 
 interface Item {
   readonly index: number;
@@ -42,9 +43,9 @@ function compareLists(before: readonly Item[], after: readonly Item[]): ItemChan
   const paired = new Set(partners.values());
   const removed = before
     .filter((item) => !paired.has(item))
-    .map((item) => ({ path: label(item), old: wordsOf(item.shown), new: undefined }));
+    .map((item) => ({ path: label(item), old: wordsOf(item.shown) }));
   const others = after.flatMap(
-    (item) => edits.get(item) ?? { path: label(item), old: undefined, new: wordsOf(item.shown) },
+    (item) => edits.get(item) ?? { path: label(item), new: wordsOf(item.shown) },
   );
   const order = after.flatMap((item) => partners.get(item)?.index ?? []);
   const isReordered = order.some((index, place) => index < (order[place - 1] ?? 0));
@@ -100,7 +101,7 @@ function findPartners(
     items,
     nameKey === undefined ? [byContent] : [(item) => nameOf(item, nameKey) ?? '', byContent],
   );
-  const unpaired = pairs.flatMap((pair) => (pair.new ? [] : (pair.old ?? [])));
+  const unpaired = listUnpaired(pairs, 'old');
   let next = 0;
   /** Takes the most similar of the next unpaired old items, if at least half of its keys have equal values. */
   const takeSimilar = (item: Item): Item | undefined => {

@@ -4,6 +4,7 @@
  * quantities such as `720h` are harmless. For a change that removes a secret, the sides change places.
  */
 import { secretHint } from '../../base/secrecy/secret-names.js';
+import type { ReplacedText, SideKey } from '../model/model.js';
 
 /** The text that a value or a line has become. */
 export interface Successor {
@@ -31,6 +32,11 @@ function successorOf(text: string): Successor {
 /** For a text that the other side lacks altogether. */
 export function mayBePlainSecret(text: string): boolean {
   return losesSecret(text, successorOf(''));
+}
+
+/** Keeps the texts of one side that may be the plain text of a secret, and marks them to be hidden there. */
+export function suspectTexts(texts: readonly string[], side: SideKey): readonly ReplacedText[] {
+  return texts.filter(mayBePlainSecret).map((text) => ({ text, side, isSuspected: true }));
 }
 
 /** Whether a word of `text` may be a secret that its successor has replaced. */

@@ -12,6 +12,7 @@ import {
 import { exactJson } from '../../inventory/state/changes.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { mapParts, listParts } from '../../formats/yaml/walk.js';
+import { unite } from '../model/lists.js';
 
 /** A scalar, or a collection that is redacted as a whole. */
 interface ComparedLeaf {
@@ -32,7 +33,7 @@ export function mirrorSecrets(node: Node, counterpart: Node | undefined): Node {
   const changedSecrets = counterpartLeaves.filter(
     (leaf) => isRedacted(leaf.node) && !ownIds.has(idOf(leaf)),
   );
-  const secretPaths = [...new Set(changedSecrets.map(({ path }) => path))];
+  const secretPaths = unite(changedSecrets, ({ path }) => path);
   const mirror = (value: Node, path: string): Node => {
     if (isRedacted(value) || value.kind === 'unknown') return value;
     if (!secretPaths.some((secretPath) => secretPath.startsWith(path))) return value;

@@ -5,6 +5,7 @@
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import type { PartDifference } from '../model/review.js';
 import { wordsOf, type DisplayValue } from './display.js';
+import { keepSurplus } from '../model/both.js';
 
 /** Undefined for values of different kinds, and for those that have too little in common. */
 export function partDifference(
@@ -17,7 +18,7 @@ export function partDifference(
   const [before, after] = [oldParts.texts, newParts.texts];
   if (before.length === after.length && before.every((text, index) => text === after[index]))
     return undefined;
-  const [removed, added] = [without(before, after), without(after, before)];
+  const { old: removed, new: added } = keepSurplus({ old: before, new: after });
   const isAlike = removed.length + added.length <= (before.length + after.length) / 2;
   return isAlike ? { unit: oldParts.unit, oldCount: before.length, removed, added } : undefined;
 }
@@ -37,15 +38,4 @@ function splitValue({
   return whole?.trimEnd().includes('\n')
     ? { unit: 'lines', texts: whole.replace(/\n$/, '').split('\n') }
     : undefined;
-}
-
-/** Multiset difference: removes one occurrence from `texts` for each item of `excluded`. */
-function without(texts: readonly string[], excluded: readonly string[]): readonly string[] {
-  const counts = new Map<string, number>();
-  for (const text of excluded) counts.set(text, (counts.get(text) ?? 0) + 1);
-  return texts.filter((text) => {
-    const count = counts.get(text) ?? 0;
-    if (count > 0) counts.set(text, count - 1);
-    return count === 0;
-  });
 }

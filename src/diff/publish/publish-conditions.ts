@@ -10,6 +10,7 @@ import { contrast, line, type ChangeLine } from '../model/change-line.js';
 import type { SideKey } from '../model/model.js';
 import type { HidingRules } from './hiding-rules.js';
 import type { OpenCondition } from '../../analysis/host-files/model.js';
+import { unite } from '../model/lists.js';
 
 const maxLength = 160;
 
@@ -125,7 +126,7 @@ export function publishGuards(
   return {
     conditions: showConditions(conditions),
     guards: showConditions(conditions.filter(({ when, kind }) => when ?? kind === 'when')),
-    labels: [...new Set(conditions.flatMap(({ kind }) => (kind && labels[kind]) ?? []))],
+    labels: unite(conditions, ({ kind }) => (kind && labels[kind]) ?? []),
   };
 }
 

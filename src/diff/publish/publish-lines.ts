@@ -11,7 +11,6 @@
  */
 import type { Segment } from '../../analysis/host-files/model.js';
 import { pushAll, addIfNew, itemAt } from '../../base/data/arrays.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { inputsOf, listInputs } from '../../formats/jinja/template-files.js';
@@ -30,6 +29,7 @@ import {
   type FileSide,
   type ValueTest,
 } from './hide-lines.js';
+import { splitBy } from '../model/lists.js';
 
 interface Published {
   readonly lines: readonly ChangeLine[];
@@ -70,7 +70,7 @@ export function publishLines(
   let previous: Context = { text: '', isInBranch: false };
   let shownCount = 0;
   // A hunk is a run of changed lines with no unchanged line between them.
-  for (const hunk of groupedBy(changed, (edited) => edited.hunk).values()) {
+  for (const hunk of splitBy(changed, (edited) => edited.hunk)) {
     if (lines.length >= maxLines) break;
     const context = findContext[hunk[0].key](hunk[0].index);
     // An ellipsis ends a branch, so that the lines after it do not seem to be in it.

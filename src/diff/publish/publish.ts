@@ -97,21 +97,19 @@ function publishInventory<Reader extends Audience>(
       (key) => redactedSides.includes(key) || comparison.redactedSides.includes(key),
     ),
     changes: publisher(changes, comparison.notices.map(displayChange)),
-    files: files
-      .map(withoutCopies)
-      .map((file) => ({
-        ...file,
+    files: files.map((file) =>
+      withPlace({
+        ...withoutCopies(file),
         path: hideCopies(file.path),
         remarks: file.remarks.map(hideCopies),
-      }))
-      .map(withPlace),
+      }),
+    ),
     tasks: tasks.map(withoutCopies).map(withPlace),
     loadFailures: comparison.loadFailures.map((failure) =>
       withPlace({ ...failure, reason: wordReason(failure.reason) }),
     ),
     warnings: comparison.warnings?.map(withPlace) ?? [],
     taskNotices: taskNotices.map(withPlace),
-    omitsLines: false,
     omitsTasks: comparison.omitsTasks === true,
     outsideHosts: listOutsideHosts(comparison),
   };
@@ -160,7 +158,7 @@ export function publishChanges<Reader extends Audience>(
 }
 
 function publishRemainder(remainder: Remainder, verdict: Verdict): ShownRemainder {
-  const { comparesTasks, doubts, idleEdits } = remainder;
+  const { comparesTasks, doubts, idleEdits = [] } = remainder;
   return {
     comparesTasks,
     verdict,
@@ -180,11 +178,8 @@ function publishDoubt(doubt: Doubt): WordedDoubt {
       const { reason, ...file } = doubt.uncompared;
       return { ...doubt, uncompared: { ...file, reason: reason && wordReason(reason) } };
     }
-    case 'left-out-source': {
-      const reason = wordReason(doubt.reason);
-      const lead = reason.includes(doubt.file) ? '' : `${doubt.file} is not compared: `;
-      return { ...doubt, reason, sentence: lead + reason };
-    }
+    case 'left-out-source':
+      return { ...doubt, reason: wordReason(doubt.reason) };
     case 'version-change': {
       const { versions, copy } = doubt;
       const shown = 'version' in copy ? { ...copy, version: showVersion(copy.version) } : copy;

@@ -7,7 +7,7 @@ import { holdsSecret, type Input, type Segment } from '../../analysis/host-files
 import { inputsOf, listInputs, type Inputs } from '../../formats/jinja/template-files.js';
 import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
-import { splitWords, mayBePlainSecret } from './lost-words.js';
+import { splitWords, suspectTexts } from './lost-words.js';
 
 /** The sides that lack a secret which the other one reads. */
 export function listExposedSides(inputs: Both<Inputs>): readonly SideKey[] {
@@ -41,9 +41,8 @@ export function listReplacedTexts(contents: Both<readonly Segment[]>): readonly 
     const words = contents[side]
       .flatMap(listWords)
       .filter((_word, index, all) => labels.has(all[index - 1] ?? ''));
-    return [...values, ...words]
-      .filter((text) => !kept.has(text) && mayBePlainSecret(text))
-      .map((text) => ({ text, side, isSuspected: true }));
+    const lost = [...values, ...words].filter((text) => !kept.has(text));
+    return suspectTexts(lost, side);
   });
 }
 

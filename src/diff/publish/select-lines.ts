@@ -3,19 +3,15 @@
  * changes. `omitsLines` then tells the reader that `--tasks` shows more.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { mapResult } from '../model/comparison.js';
 import { distinctLines, type ChangeLine } from '../model/change-line.js';
-import type { InventoryReview, Review } from '../model/review.js';
+import { type InventoryReview, type Review, mapInventories } from '../model/review.js';
 
 /** Whose lines a review shows: those of tasks and files, only those of files, or none. */
 export type ShownLines = 'all' | 'files' | 'none';
 
 export function selectLines(review: Review, shown: ShownLines): Review {
   if (shown === 'all') return review;
-  const inventories = review.inventories.map((entry) =>
-    mapResult(entry, (result) => selectOfInventory(result, shown)),
-  );
-  return { ...review, inventories };
+  return mapInventories(review, (result) => selectOfInventory(result, shown));
 }
 
 function selectOfInventory(review: InventoryReview, shown: ShownLines): InventoryReview {

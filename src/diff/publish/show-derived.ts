@@ -22,6 +22,7 @@ import { hideNode } from './hide-variables.js';
 import { readsHiddenValue } from './hidden-reads.js';
 import { listNotes } from './word-reasons.js';
 import { itemAt } from '../../base/data/arrays.js';
+import { unite } from '../model/lists.js';
 
 /** With more different results than this, one of them is shown as an example. */
 const maxResults = 3;
@@ -39,7 +40,7 @@ export function showDerived(
     isInPlays,
 
     results: values.flatMap((value) => showResults(value, isInPlays, isSecret)),
-    notes: [...new Set(notes.map(hideComputedName))],
+    notes: unite(notes, hideComputedName),
   };
 }
 

@@ -13,9 +13,9 @@ import type { Node } from '../../formats/yaml/node.js';
 import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import { editsVault, hasOwn, type PlacedSecret } from '../inventory/exposed-sides.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { type PlaySide, parseOn } from '../plays/play-side.js';
 import type { FileUse } from '../../analysis/file-users/file-users.js';
-import { mayBePlainSecret } from './lost-words.js';
+import { suspectTexts } from './lost-words.js';
 
 interface EditedFile extends Pick<FileUse, 'kind'> {
   readonly paths: Both<string>;
@@ -53,11 +53,7 @@ export function findSuspectedValues(
         ? leaves
         : keepReplacedByReference(leaves, ofPlays[otherOf(side)], sides[otherOf(side)]);
     if (suspects.length === 0) return [];
-    return listUnsharedValues(suspects, readAll()[otherOf(side)]).map((text): ReplacedText => ({
-      text,
-      side,
-      isSuspected: true,
-    }));
+    return suspectTexts(listUnsharedValues(suspects, readAll()[otherOf(side)]), side);
   });
 }
 
@@ -74,7 +70,7 @@ function lacksEncrypted(leaves: Both<readonly Leaf[]>, side: SideKey): boolean {
 }
 
 /**
- * The values of the variables that `others` lack. It leaves out quantities, and the ordinary edits, which replace
+ * The values of the variables that `others` lack. It leaves out templates, and the ordinary edits, which replace
  * one literal with another.
  */
 function listUnsharedValues(leaves: readonly Leaf[], others: readonly Leaf[]): readonly string[] {
@@ -87,14 +83,14 @@ function listUnsharedValues(leaves: readonly Leaf[], others: readonly Leaf[]): r
   return leaves
     .filter((leaf) => leaf.kind === 'variable' && !kept.has(leaf.identity) && !isPlainEdit(leaf))
     .map(({ identity }) => identity)
-    .filter((text) => !holdsTemplate(text) && mayBePlainSecret(text));
+    .filter((text) => !holdsTemplate(text));
 }
 
 function readLeaves(side: PlaySide, path: string, use: FileUse['kind']): readonly Leaf[] {
   if (path === '' || !(use === 'variables' || use === 'tasks' || use === 'playbook')) return [];
   const source = side.inventory.files.read(path);
   if (!source.ok) return [];
-  const { root } = side.plays().project.files.parseIf(path);
+  const root = parseOn(side, path);
   if (root !== undefined) return listLeaves(root, '', use === 'variables');
   const { text } = source.value;
   return isVaultText(text) ? [{ kind: 'encrypted', path: '', identity: text }] : [];

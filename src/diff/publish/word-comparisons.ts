@@ -9,30 +9,22 @@ import { type Hidden, collectSecrets } from './entries/collect-secrets.js';
 import { describeUncomparedTasks } from './entries/unread-changes.js';
 import { wordCalls } from './entries/word-calls.js';
 
-interface Worded {
-  readonly comparison: WordedComparison;
-  /** The hosts that its entries for tasks name. */
-  readonly namedHosts: ReadonlySet<string>;
-}
-
 /** Returns a function that words one of `compared`. */
-export function openWording(compared: readonly Findings[]): (findings: Findings) => Worded {
+export function openWording(
+  compared: readonly Findings[],
+): (findings: Findings) => WordedComparison {
   const secrets = compared.map(collectSecrets);
   const hidden: Hidden = {
     isSecret: anyOf(secrets.map(({ isSecret }) => isSecret)),
     replacedTexts: secrets.flatMap(({ replacedTexts }) => replacedTexts),
   };
   return ({ comparison, calls, warnings: aboutPlays }) => {
+    const { uncomparedTasks, warnings = [] } = comparison;
     if (calls === undefined) {
-      const { uncomparedTasks } = comparison;
       const tasks = uncomparedTasks ? [describeUncomparedTasks(uncomparedTasks)] : [];
-      return {
-        comparison: { ...comparison, ...hidden, ...noEntries, tasks },
-        namedHosts: new Set(),
-      };
+      return { ...comparison, ...hidden, ...noEntries, tasks };
     }
-    const { namedHosts, ...entries } = wordCalls(calls, aboutPlays, hidden);
-    const warnings = [...(comparison.warnings ?? []), ...entries.warnings];
-    return { comparison: { ...comparison, ...hidden, ...entries, warnings }, namedHosts };
+    const entries = wordCalls(calls, aboutPlays, hidden);
+    return { ...comparison, ...hidden, ...entries, warnings: [...warnings, ...entries.warnings] };
   };
 }

@@ -46,7 +46,7 @@ const sentences: Readonly<Record<EditReason, string>> = {
 };
 
 export function wordEdit(edit: Edit): ShownEdit {
-  const { span, key, guard, isBare = false } = edit;
+  const { span, key, guard, isBare } = edit;
   const lead = edit.isOfGitVariables ? 'with the variables in Git, ' : '';
   const condition = guard === undefined ? '' : `, depending on \`${showCondition(guard)}\``;
   const reason = lead + sentences[edit.reason] + condition;

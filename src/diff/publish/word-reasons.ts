@@ -20,10 +20,13 @@ const sentences: { readonly [Kind in keyof ByKind]: (reason: ByKind[Kind]) => st
 
   'unfound-role': ({ role, needs, isNeighbour }) =>
     `${isNeighbour ? 'it may be needed, but ' : ''}the role \`${role}\` is not found; ${adviseOnSettings([needs])}`,
-  'unnamed-role': ({ roles, needs }) =>
-    roles.length === 1
-      ? `the role \`${roles.join()}\` is not found; if it is the role that has this file, ${adviseOnSettings([needs])}`
-      : `the roles ${someNames(roles)} are not found; if one is the role that has this file, ${adviseOnSettings([needs])}`,
+  'unnamed-role': ({ roles, needs }) => {
+    const lead =
+      roles.length === 1
+        ? `the role ${someNames(roles)} is not found; if it`
+        : `the roles ${someNames(roles)} are not found; if one`;
+    return `${lead} is the role that has this file, ${adviseOnSettings([needs])}`;
+  },
   'created-host': ({ owner }) =>
     `the variables of ${owner} change, and add_host may create a host that gets them`,
   'open-name': ({ variable, at }) =>
@@ -75,8 +78,14 @@ function describeSetters(kinds: NameReason['setters']): string {
   return `${setters.charAt(0).toUpperCase()}${setters.slice(1)} or \`-e\` may still set it.`;
 }
 
-export function wordMissingName({ missingName }: Failure): MissingName | undefined {
-  return missingName && { ...missingName, loss: missingName.loss && wordReason(missingName.loss) };
+/** The fields of the entry for a task or file that fails. */
+export function wordFailure({ missingName, isNewFailure }: Failure): {
+  readonly status: 'fails';
+  readonly missingName: MissingName | undefined;
+  readonly isNewFailure: boolean;
+} {
+  const loss = missingName?.loss && wordReason(missingName.loss);
+  return { status: 'fails', missingName: missingName && { ...missingName, loss }, isNewFailure };
 }
 
 /**
@@ -85,7 +94,5 @@ export function wordMissingName({ missingName }: Failure): MissingName | undefin
  */
 export function listNotes({ notes, lacksPlayVariables }: DerivedValue): readonly Note[] {
   const text = "evaluated with the inventory's values, which a play may override";
-  return lacksPlayVariables
-    ? [{ kind: 'run-time', text, computedName: undefined }, ...notes]
-    : notes;
+  return lacksPlayVariables ? [{ kind: 'run-time', text }, ...notes] : notes;
 }

@@ -17,7 +17,7 @@ import type { WordedComparison } from '../model/comparison.js';
 import type { Difference } from '../tasks/differences.js';
 import { areHostsKnown, existsOn } from '../plays/play-side.js';
 import { hasNeverTag } from '../files/call-parts.js';
-import { latestOf } from '../plays/pair-plays.js';
+import { latestOf } from '../inventory/pair-lists.js';
 
 /** The playbook of our collection that applies the services of a typed inventory. */
 export const deployPlaybook = 'inventory_script.core.deploy';

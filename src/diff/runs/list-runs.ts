@@ -4,7 +4,6 @@
  */
 import { otherHost } from '../../analysis/traces/steps.js';
 import type { Files } from '../../ansible/files/files.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { listExtraFiles, listExtraVars } from '../../ansible/vars-files/extra-vars.js';
@@ -21,6 +20,7 @@ import { deployPlaybook, listAffected, type AffectedPlaybook } from './affected-
 import { chooseLimit } from './choose-limit.js';
 import { narrowPlaybooks } from './narrow-playbooks.js';
 import type { SideOrigin } from '../sides/side.js';
+import { splitBy, unite } from '../model/lists.js';
 
 /**
  * `system` is this machine, and `worded` is the review as it is shown. Its doubts can make the list incomplete too,
@@ -71,13 +71,13 @@ export function listRuns(
         ...(limit ? ['--limit', limit] : []),
       ],
       trap,
-      needs: [...new Set(group.flatMap(({ needs }) => [...needs]))],
+      needs: unite(group, ({ needs }) => [...needs]),
       lacksValues,
     };
   };
   // The playbooks of `--playbook` run one after the other, so they are one command.
   const commands = isNamed
-    ? [...groupedBy(affected, ({ path }) => path === deployPlaybook).values()]
+    ? splitBy(affected, ({ path }) => path === deployPlaybook)
     : narrowPlaybooks(calls, affected).map((playbook) => [playbook] as const);
   const isUnread = worded.tasks.some(
     ({ kind, status }) => status === 'may change' && kind !== 'task' && kind !== 'play',

@@ -7,7 +7,7 @@ import { basename } from 'node:path';
 import { wordSearcher } from '../../analysis/playbooks/word-search.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import { readFlows, splitFile, traceBack, type Flow } from './file-flows.js';
 import { createSecretTest, type SecretPath, type SecretTest } from '../model/secret-paths.js';
@@ -17,10 +17,8 @@ import { listTags } from './template-outputs.js';
 /** `listTemplates` is called when the first value is judged. */
 export function createLabelTest(listTemplates: () => readonly Source[]): SecretTest {
   const index = once(() => indexTemplates(listTemplates()));
-  const tests = new Map<string, SecretTest>();
-  const testOf = (name: string): SecretTest => createSecretTest(findLabelled(name, index()));
-  return (path, scalar, file) =>
-    path.length > 0 && memo(tests, String(path[0]), testOf)(path, scalar, file);
+  const testOf = oncePerKey((name) => createSecretTest(findLabelled(name, index())));
+  return (path, scalar, file) => path.length > 0 && testOf(String(path[0]))(path, scalar, file);
 }
 
 interface TemplateIndex {

@@ -10,7 +10,7 @@ import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import type { Source } from '../../base/source/source.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { TemplatedFile } from './file-flows.js';
-import type { Both } from '../model/both.js';
+import { type Both, mapBoth } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { liesIn, type ProjectPlace } from '../../ansible/files/path-kind.js';
 
@@ -19,20 +19,18 @@ export function listTemplates(
   sides: Both<PlaySide>,
   changed: readonly ChangedFile[],
 ): readonly TemplatedFile[] {
-  const {
-    inventory: { files },
-    root,
-  } = sides.new;
+  const places = mapBoth(sides, ({ inventory, root }) => ({ files: inventory.files, root }));
+  const { files, root } = places.new;
   const ofInventories = [sides.old, sides.new].flatMap(({ side, inventory }) => [
     ...inventory.sourceFiles,
     ...[...side.documents, ...(side.templates?.values() ?? [])].map(({ source }) => source),
   ]);
   return [
     ...new Set([
-      ...ofInventories.map((source) => markTemplate({ files, root }, source)),
-      ...files.keep(listPaths, root, () => readAll({ files, root }, listPaths(files, root))),
+      ...ofInventories.map((source) => markTemplate(places.new, source)),
+      ...files.keep(listPaths, root, () => readAll(places.new, listPaths(files, root))),
       ...readAll(
-        { files: sides.old.inventory.files, root: sides.old.root },
+        places.old,
         changed.map(({ old }) => old),
       ),
     ]),

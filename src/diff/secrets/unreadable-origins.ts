@@ -17,17 +17,14 @@ import type { PlaySide } from '../plays/play-side.js';
 import type { LoadedSide } from '../sides/side.js';
 import type { Snapshot } from '../sides/snapshots.js';
 
-/** With `isPublished`, the values of a file that is not yet added to Git are hidden too. */
+/** `project` is the new side. With `isPublished`, the values of a file that is not yet added to Git are hidden too. */
 export function createOriginTest(
   system: System,
-  origins: Both<Snapshot>,
-  {
-    loaded,
-    projects,
-  }: { readonly loaded: Both<LoadedSide>; readonly projects: Both<PlaySide> | undefined },
+  { origins, loaded }: { readonly origins: Both<Snapshot>; readonly loaded: Both<LoadedSide> },
+  project: PlaySide,
   isPublished: boolean,
 ): SecretTest {
-  const isUnreadable = createFileTest(system, origins, projects, isPublished);
+  const isUnreadable = createFileTest(system, origins, project, isPublished);
   // A value that comes from an upstream inventory has the place of its reference, so it can only be recognised by
   // its text.
   const listOfUpstreams = once(() =>
@@ -58,15 +55,14 @@ function hasCopy(value: string, text: string): boolean {
 function createFileTest(
   system: System,
   origins: Both<Snapshot>,
-  projects: Both<PlaySide> | undefined,
+  project: PlaySide,
   isPublished: boolean,
 ): (file: string) => boolean {
   const sides = [origins.new, origins.old];
   const { repository, isForeign, analysis } = origins.new;
   const extraFiles = once(() => new Set(listExtraFiles(analysis.files)));
   const isInstalled = (path: string): boolean =>
-    sides.some((side) => side.isInstalled(path)) ||
-    (projects !== undefined && isInstalledContent(projects.new, path));
+    sides.some((side) => side.isInstalled(path)) || isInstalledContent(project, path);
   const test = (file: string): boolean => {
     // The text of `-e`, or a state that is kept on a server.
     if (!isAbsolute(file)) return /^-e|:\/\//.test(file);

@@ -72,7 +72,6 @@ export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning |
   const warn = (description: string): DescribedWarning => ({
     code,
     span: locateSetting(current, path, after.file),
-    subject: undefined,
     description,
   });
   if (dropped.length > 0 && named.length === 0)

@@ -12,6 +12,7 @@ import { hasGroupVars } from '../../ansible/environments/find-environments.js';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import type { Files } from '../../ansible/files/files.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
+import { unite } from '../model/lists.js';
 
 /**
  * Returns the inventories to compare in place of `member`, which is just that one unless it has the layout above. If
@@ -30,7 +31,7 @@ export function splitFolder(
     environment.typed.length === 0 &&
     secondSource === undefined;
   if (!isOneFolder) return [member];
-  const folders = [...new Set(listSourceFiles(system, [source]).map(dirname))];
+  const folders = unite(listSourceFiles(system, [source]), dirname);
   const hasEnvironments =
     !folders.includes(source) && folders.filter((folder) => hasGroupVars(files, folder)).length > 1;
   if (!hasEnvironments) return [member];

@@ -18,7 +18,7 @@ import {
   listReachable,
   type ChangedFile,
 } from '../plays/changed-files.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { type PlaySide, filesOfSides } from '../plays/play-side.js';
 import type { Owner } from './owners.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 
@@ -43,7 +43,7 @@ export function readEditedText(
   inGit: readonly string[],
   owners: readonly Owner[],
 ): EditedText {
-  const filesOf = mapBoth(sides, ({ inventory }) => inventory.files);
+  const filesOf = filesOfSides(sides);
   const variablesFiles = new Set(owners.flatMap(({ paths }) => [...paths.old, ...paths.new]));
   const files = listReachable(
     sides,

@@ -14,7 +14,7 @@ import {
   standInSource,
 } from '../../base/text/stand-in-names.js';
 import type { Comparison, Doubt } from '../model/comparison.js';
-import type { Change } from '../model/model.js';
+import { type Change, collectHosts } from '../model/model.js';
 
 /** `allHosts` are those of the new side. The counts of hosts leave out the stand-ins. */
 export function foldStandIns(
@@ -40,7 +40,7 @@ export function foldStandIns(
       : doubt;
   };
   const standInNames = new Set(standIns.map(({ name }) => name));
-  const touched = new Set(comparison.changes.flatMap(({ hosts }) => hosts ?? []));
+  const touched = collectHosts(comparison.changes);
   return {
     ...comparison,
     hosts: {

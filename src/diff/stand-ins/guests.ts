@@ -20,6 +20,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import { createTextTest } from '../tasks/reach/pair-playbooks.js';
 import { listCode, listIdentifiers, type EditedText } from './edited-text.js';
 import { type Owner, listEntriesOfAll } from './owners.js';
+import { indexBy, unite } from '../model/lists.js';
 
 interface GuestRequest {
   /** The groups and hosts that have variables. */
@@ -89,21 +90,20 @@ function listConcernedNames(owner: Owner, { readWords, roles }: EditedText): rea
 
 /** Returns the names, together with those of the variables whose templates read one of them, directly or not. */
 function addReaders(names: readonly string[], entries: readonly Entry[]): readonly string[] {
-  const readers = new Map<string, string[]>();
-  for (const { key, value } of entries) {
-    const code = stringsIn([value]).flatMap((text) => listCode(text));
-    for (const word of code.flatMap(listIdentifiers)) memo(readers, word, () => []).push(key);
-  }
-  return [...reachableFrom(names, (name) => readers.get(name))].sort();
+  const readers = indexBy(entries, ({ value }) =>
+    stringsIn([value])
+      .flatMap((text) => listCode(text))
+      .flatMap(listIdentifiers),
+  );
+  return [...reachableFrom(names, (name) => readers.get(name)?.map(({ key }) => key))].sort();
 }
 
 /** The `hosts` patterns of the plays that have one of the names in any of their files. */
 function listReadingPatterns(sides: Both<PlaySide>, names: readonly string[]): readonly string[] {
   if (names.length === 0) return [];
-  const patterns = [sides.new, sides.old].flatMap((side) => {
+  return unite([sides.new, sides.old], (side) => {
     const { project } = side.plays();
     const reads = createTextTest(project, (text) => names.some((name) => hasWord(text, name)));
     return project.plays.filter(reads).map(patternOf);
   });
-  return [...new Set(patterns)];
 }

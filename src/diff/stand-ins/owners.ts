@@ -11,7 +11,7 @@ import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { haveSameText } from '../plays/changed-folders.js';
 import { findChangedInMaps } from '../plays/changed-names.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { type PlaySide, parseOn } from '../plays/play-side.js';
 import { listInlineVariables } from '../plays/inline-variables.js';
 
 export interface Owner {
@@ -56,7 +56,7 @@ export function listOwners(sides: Both<PlaySide>): readonly Owner[] {
     const listMaps = mapBoth(paths, (ofSide, side) =>
       once(() => [
         ...inlineMaps[side],
-        ...ofSide.flatMap((path) => mapsOf(sides[side].plays().project.files.parseIf(path).root)),
+        ...ofSide.flatMap((path) => mapsOf(parseOn(sides[side], path))),
       ]),
     );
     const hasChanged = !haveSameText(sides, paths) || findChangedInMaps(inlineMaps).length > 0;

@@ -9,7 +9,6 @@ import type { StandInHost, UnknownHosts } from '../../ansible/layers/unknown-hos
 import { compileGlob } from '../../inventory/patterns/glob.js';
 import { patternOf } from '../../analysis/playbooks/model.js';
 import { canCreate, listCreated } from '../../analysis/playbooks/run-time.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { hostOfNoGroup, isStandInName, nameStandIn } from '../../base/text/stand-in-names.js';
@@ -20,6 +19,7 @@ import { inviteGuests } from './guests.js';
 import { listOwners, type Owner } from './owners.js';
 import { findSwitches } from './switches.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { splitBy } from '../model/lists.js';
 
 interface StandInPlan extends UnknownHosts {
   /** The groups and hosts that would be guests, if there were not too many. */
@@ -97,12 +97,12 @@ function joinAlike(
   standIns: readonly StandInHost[],
   keyOfPlays: (group: string) => string | undefined,
 ): readonly StandInHost[] {
-  const alike = groupedBy(standIns, (standIn) => {
+  const alike = splitBy(standIns, (standIn) => {
     const [group = '', otherGroup] = standIn.groups;
     const isPlain = isStandInName(standIn.name) && otherGroup === undefined;
     return (isPlain ? keyOfPlays(group) : undefined) ?? standIn;
   });
-  return Array.from(alike.values(), ([first, ...absorbed]) => ({
+  return alike.map(([first, ...absorbed]) => ({
     ...first,
     groups: [first, ...absorbed].flatMap(({ groups }) => groups),
     absorbed: absorbed.map(({ name }) => name),

@@ -13,7 +13,6 @@ import { findMoves, pairCalls } from './pair/pair-calls.js';
 import { findOldStep, noteFaultyCall } from './pair/faulty-calls.js';
 import { findSuspects } from './pair/doubts.js';
 import { isIdleHandler, keepIfSwitched } from './pair/idle-handlers.js';
-import { latestOf } from '../plays/pair-plays.js';
 import { itemAt, pushAll } from '../../base/data/arrays.js';
 import { listCallsAt } from '../../analysis/catalog/stops.js';
 import { memo } from '../../base/data/memo.js';
@@ -21,7 +20,7 @@ import { noCauses } from './reach/causes.js';
 import { openLoneCalls } from './pair/lone-calls.js';
 import { withoutIdleRefusals } from './pair/refusals.js';
 import { compareSwitchedCalls } from './pair/switched-calls.js';
-import { isOnBothSides, areSameLists } from '../inventory/pair-lists.js';
+import { isOnBothSides, areSameLists, latestOf } from '../inventory/pair-lists.js';
 
 /** `wanted` has the indexes of the rows to compare, in ascending order. */
 export function compareHost(

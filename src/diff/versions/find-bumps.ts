@@ -12,7 +12,7 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { UncomparedFile } from '../model/model.js';
 import type { ChangedFile } from '../plays/changed-files.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { type PlaySide, nameOn } from '../plays/play-side.js';
 import type { CopyStatus, VersionChange } from '../model/version-changes.js';
 import { isCollectionName, listAllCollections, listCopies, type Copy } from './find-copy.js';
 import { findUsers } from './find-users.js';
@@ -37,9 +37,7 @@ export function findBumps(
   changed: readonly ChangedFile[],
   uncompared: readonly UncomparedFile[],
 ): { readonly bumps: readonly Bump[]; readonly uncompared: readonly UncomparedFile[] } {
-  const byName = new Map(
-    changed.map((file) => [displayName(sides.new.inventory.files.system, file.new), file]),
-  );
+  const byName = new Map(changed.map((file) => [nameOn(sides.new, file.new), file]));
   const all: Bump[] = [];
   const remaining = uncompared.flatMap((entry): UncomparedFile | [] => {
     const file = byName.get(entry.file);

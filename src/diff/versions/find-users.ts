@@ -3,13 +3,14 @@
  */
 import { basename } from 'node:path';
 import { stringsIn } from '../../analysis/playbooks/fields.js';
-import type { Play, Project } from '../../analysis/playbooks/model.js';
+import type { Project } from '../../analysis/playbooks/model.js';
 import { listFilesOfScope } from '../../analysis/playbooks/reads.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
-import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { listReachedHosts, sortHosts } from '../plays/side-users.js';
 import type { VersionChange } from '../model/version-changes.js';
+import { indexBy, unite } from '../model/lists.js';
 
 export function findUsers(
   side: PlaySide,
@@ -19,9 +20,9 @@ export function findUsers(
   const { project } = plays;
   const byRole = indexRoles(project).get(`${type} ${name}`) ?? [];
   const byText = type === 'collection' ? (indexMentions(project).get(name) ?? []) : [];
-  const hosts = [...byRole, ...byText].flatMap((play) => listReachedHosts(side, plays, play));
+  const hosts = listReachedHosts(side, plays, [...byRole, ...byText]);
   return {
-    hosts: sortHosts(side, new Set(hosts)),
+    hosts: sortHosts(side, hosts),
     // A collection whose roles no play uses is there for its plugins, which may have short names such as `ufw`.
     mayHaveMoreHosts: byRole.length === 0 || hasComputedRoles(project),
   };
@@ -33,18 +34,9 @@ const hasComputedRoles = oncePerObject((project: Project): boolean =>
   ),
 );
 
-type PlayIndex = ReadonlyMap<string, readonly Play[]>;
-
-function indexPlays(project: Project, listKeys: (play: Play) => readonly string[]): PlayIndex {
-  const index = new Map<string, Play[]>();
-  for (const play of project.plays)
-    for (const key of new Set(listKeys(play))) memo(index, key, () => []).push(play);
-  return index;
-}
-
 /** The keys are `role NAME`, and `collection NAME` for the roles of a collection. */
 const indexRoles = oncePerObject((project: Project) =>
-  indexPlays(project, (play) => {
+  indexBy(project.plays, (play) => {
     const { scopes, gaps } = contentsOf(project, play);
     const present = scopes.flatMap(({ use }) => use?.role ?? []);
     const missing = gaps
@@ -62,9 +54,9 @@ const indexMentions = oncePerObject((project: Project) => {
   const listInFile = oncePerKey((path): readonly string[] =>
     listWords(project.files.readIf(path, () => true)?.text ?? ''),
   );
-  return indexPlays(project, (play) => {
+  return indexBy(project.plays, (play) => {
     const { scopes } = contentsOf(project, play);
-    const paths = new Set(scopes.flatMap((scope) => listFilesOfScope(project, scope)));
-    return [...stringsIn([play.node], true).flatMap(listWords), ...[...paths].flatMap(listInFile)];
+    const paths = unite(scopes, (scope) => listFilesOfScope(project, scope));
+    return [...stringsIn([play.node], true).flatMap(listWords), ...paths.flatMap(listInFile)];
   });
 });

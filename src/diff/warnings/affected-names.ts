@@ -14,7 +14,7 @@ import { listFilesOfScope } from '../../analysis/playbooks/reads.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, sideKeys, type Both } from '../model/both.js';
+import { mapBoth, sideKeys, type Both, keepUnshared } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { findUse, toNameScope } from '../plays/side-users.js';
@@ -29,9 +29,10 @@ export function listAffectedNames(
     const read = mapBoth(sides, (side, key) => listReadNames(side, file[key]));
     const set = mapBoth(sides, (side, key) => listSetNames(side, file[key]));
     return [
-      ...without(read.new, [...read.old, ...listSeemingReads(sides.old, file.old)]),
-      ...without(set.old.keys, set.new.keys),
-      ...without(set.old.defined, set.new.defined),
+      ...keepUnshared({ ...read, old: [...read.old, ...listSeemingReads(sides.old, file.old)] })
+        .new,
+      ...keepUnshared(mapBoth(set, ({ keys }) => keys)).old,
+      ...keepUnshared(mapBoth(set, ({ defined }) => defined)).old,
     ];
   });
   const mayUseOtherFiles = edited.some((file) =>
@@ -43,13 +44,8 @@ export function listAffectedNames(
   return new Set([...inEdited, ...(mayUseOtherFiles ? listNamesOfOtherFiles(sides) : [])]);
 }
 
-function without(names: Iterable<string>, others: Iterable<string>): readonly string[] {
-  const excluded = new Set(others);
-  return [...names].filter((name) => !excluded.has(name));
-}
-
 function listReadNames(side: PlaySide, path: string): readonly string[] {
-  const scope = toNameScope(side.plays());
+  const scope = toNameScope(side);
   if (!isEvaluated(scope, path)) return [];
   return listReadsOfFile(scope.project, path).flatMap(({ name, through }) =>
     through === 'name' ? name : [],
@@ -76,7 +72,7 @@ function readEvaluatedFile(
 ): { readonly source: Source; readonly root: Node | undefined } | undefined {
   const { project } = side.plays();
   const source = project.files.readIf(path, () => true);
-  if (source === undefined || !isEvaluated(toNameScope(side.plays()), path)) return undefined;
+  if (source === undefined || !isEvaluated(toNameScope(side), path)) return undefined;
   return {
     source,
     root: isTemplateFile(project, path) ? undefined : project.files.parseIf(path).root,

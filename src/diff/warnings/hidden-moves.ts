@@ -23,7 +23,7 @@ export function mayHideNames(sides: Both<PlaySide>, edited: readonly ChangedFile
 }
 
 function isUnreadable(side: PlaySide, path: string): boolean {
-  return side.unreadSources.includes(path) || hidesSetters(toNameScope(side.plays()), path);
+  return side.unreadSources.includes(path) || hidesSetters(toNameScope(side), path);
 }
 
 /** Whether the change edits a `.gitignore` and deletes a file of variables, which may then stay on the disk. */

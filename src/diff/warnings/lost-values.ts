@@ -13,7 +13,7 @@ import { listSetters } from '../../analysis/names/setters.js';
 import { findGivenValue } from '../../analysis/traces/given-value.js';
 import { isGuest } from '../../analysis/traces/steps.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import type { Both } from '../model/both.js';
 import { hasNeverTag } from '../files/call-parts.js';
@@ -29,20 +29,14 @@ export function listLostValues(
   differences: readonly Difference[],
 ): readonly GateWarning[] {
   const callsByName = new Map<string, Call>();
-  const hasSetterByName = new Map<string, boolean>();
   // A name that has lost all its definitions is left to `undefined-names.ts`.
-  const hasSetter = (name: string): boolean =>
-    listSetters(toNameScope(sides.new.plays()), name).length > 0;
+  const hasSetter = oncePerKey((name) => listSetters(toNameScope(sides.new), name).length > 0);
   for (const difference of differences) {
     const call = difference.calls.new;
     if (call === undefined || difference.failure || difference.standIn || difference.switches)
       continue;
     for (const name of listNeededNames(call))
-      if (
-        !callsByName.has(name) &&
-        memo(hasSetterByName, name, hasSetter) &&
-        isLostOnHost(difference, call, name)
-      )
+      if (!callsByName.has(name) && hasSetter(name) && isLostOnHost(difference, call, name))
         callsByName.set(name, call);
   }
   return [...callsByName].flatMap(([name, call]) => toWarning(sides, name, call) ?? []);
@@ -83,7 +77,7 @@ function toWarning(sides: Both<PlaySide>, name: string, { span }: Call): GateWar
   if (isIntended(sides, name, span)) return undefined;
   const unseen = listUnseenOnSide(sides.new, name, span);
   if (unseen.some(({ isLikely }) => isLikely)) return undefined;
-  const { project, sources } = toNameScope(sides.new.plays());
+  const { project, sources } = toNameScope(sides.new);
   const read = findReads(project, name, sources).find((candidate) =>
     encloses(span, candidate.span),
   );

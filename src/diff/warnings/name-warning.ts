@@ -21,9 +21,8 @@ import type { GateWarning } from '../model/gate-warning.js';
 
 /** Whether it is on purpose that the new side has no visible definition of the name at this read. */
 export function isIntended(sides: Both<PlaySide>, name: string, read: Span): boolean {
-  const plays = sides.new.plays();
-  const scope = toNameScope(plays);
-  const oldScope = toNameScope(sides.old.plays());
+  const scope = toNameScope(sides.new);
+  const oldScope = toNameScope(sides.old);
   const oldDefiningFiles = new Set(
     listSetters(oldScope, name).map(({ span }) => sides.old.identify(span.source.path)),
   );
@@ -47,7 +46,7 @@ export function isIntended(sides: Both<PlaySide>, name: string, read: Span): boo
   return (
     listExpectations(scope, name).some(showsIntent) ||
     isPassed(scope.project, name) ||
-    findComputedSetting(plays, listUsers(scope, read).filter(isPlay), name) !== 'no'
+    findComputedSetting(sides.new.plays(), listUsers(scope, read).filter(isPlay), name) !== 'no'
   );
 }
 
@@ -57,7 +56,7 @@ export function listUnseenOnSide(
   name: string,
   read: Span,
 ): readonly UnseenSetter[] {
-  return listUnseenSetters(toNameScope(side.plays()), {
+  return listUnseenSetters(toNameScope(side), {
     name,
     read,
     isInventoryRead: isInventoryRead(side),

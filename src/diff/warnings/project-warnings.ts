@@ -9,7 +9,7 @@ import type { ChangedFiles } from '../account/unclaimed-files.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { GateWarning } from '../model/gate-warning.js';
 import { differs } from '../plays/changed-files.js';
-import { readInventory, type PlaySide, areHostsKnown } from '../plays/play-side.js';
+import { readInventory, type PlaySide, areHostsKnown, filesOfSides } from '../plays/play-side.js';
 import { mayHideNames } from './hidden-moves.js';
 import { listUncommittedRoles } from '../failures/uncommitted-roles.js';
 import { listUndefinedNames } from './undefined-names.js';
@@ -22,7 +22,7 @@ export function listProjectWarnings(
     ofCalls,
   }: { readonly changed: ChangedFiles; readonly ofCalls: readonly GateWarning[] },
 ): readonly GateWarning[] {
-  const files = mapBoth(sides, ({ inventory }) => inventory.files);
+  const files = filesOfSides(sides);
   const edited = changed.all.filter((file) => differs(files, file));
   if (sides.new.plays().project.plays.length === 0) return ofCalls;
   const renamed = listRenamedTargets(sides);

@@ -40,7 +40,7 @@ export function listUndefinedNames(
   sides: Both<PlaySide>,
   edited: readonly ChangedFile[],
 ): readonly GateWarning[] {
-  const scope = toNameScope(sides.new.plays());
+  const scope = toNameScope(sides.new);
   const editedPaths = new Set(edited.map((file) => file.new));
   const unset = [...listAffectedNames(sides, edited)].flatMap(
     (name) => findNewlyUnset(sides, name, editedPaths) ?? [],
@@ -78,8 +78,8 @@ function findNewlyUnset(
 ): UnsetName | undefined {
   if ((isGiven(name) && !isDoubtfulAnsibleName(name)) || isModuleFact(name)) return undefined;
   const side = sides.new;
-  const scope = toNameScope(side.plays());
-  const oldScope = toNameScope(sides.old.plays());
+  const scope = toNameScope(side);
+  const oldScope = toNameScope(sides.old);
   const reads = listUnsetReads(scope, name).filter(({ guard }) => guard.kind !== 'optional');
   // The inventory also sets names through `compose`, a host source or a service, which no search of the text finds.
   if (reads.length === 0 || side.side.resolved.names.includes(name)) return undefined;
@@ -98,7 +98,7 @@ function findNewlyUnset(
 /** Whether the same file read the name on the old side, where a play reached it. */
 function wasRead({ old, new: current }: Both<PlaySide>, name: string, read: Span): boolean {
   const file = current.identify(read.source.path);
-  const scope = toNameScope(old.plays());
+  const scope = toNameScope(old);
   return findReads(scope.project, name, scope.sources).some(
     ({ through, span: { source } }) =>
       through === 'name' && old.identify(source.path) === file && isEvaluated(scope, source.path),

@@ -36,7 +36,6 @@ export function listUnparsableFiles(
     warnings.set(origin, {
       code: 'lint/unparsable-output',
       span,
-      subject: undefined,
       write: current,
     });
   }

@@ -9,8 +9,9 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { withoutStandIn } from '../../../base/text/stand-in-names.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import { mapBoth, type Both, keepUnshared } from '../../model/both.js';
 import { listSome } from '../../model/change-line.js';
+import { unite } from '../../model/lists.js';
 
 export function describeReason(inputs: Both<Inputs>): string {
   return `${listSome(listChangedInputs(inputs)) || 'a part that only a run knows'} changed`;
@@ -42,29 +43,17 @@ function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
       ({ kind, name }) => name !== '' && name !== givenName && !namelessKinds.has(kind),
     ),
   );
-  const texts = mapBoth(all, (ofSide) => {
-    const byName = new Map<string, Set<string>>();
-    for (const { name, text } of ofSide) memo(byName, name, () => new Set()).add(text);
-    return byName;
-  });
-  const fileNames = new Set(
-    [...all.new, ...all.old].flatMap(({ kind, name }) =>
+  const lone = keepUnshared(all, ({ name }) => name);
+  const loneFiles = new Set(
+    [...lone.new, ...lone.old].flatMap(({ kind, name }) =>
       kind === 'unread' || kind === 'file' ? name : [],
     ),
   );
-  const hasChanged = ({ name, text }: Input): boolean => {
-    const old = texts.old.get(name);
-    const current = texts.new.get(name);
-    return old && current ? !old.has(text) || !current.has(text) : !fileNames.has(name);
-  };
-  const changed = [...all.new, ...all.old].filter(hasChanged);
+  const differing = keepUnshared(all, ({ name, text }) => `${name}\n${text}`);
+  const changed = [...differing.new, ...differing.old].filter(({ name }) => !loneFiles.has(name));
   // The labels of unknown code and of unread files are named only if no written value differs.
   const written = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
-  return [
-    ...new Set(
-      (written.length > 0 ? written : changed).map(({ name }) =>
-        shorten(withoutStandIn(name).replace(/\[\d+\].*/s, ''), 60),
-      ),
-    ),
-  ];
+  return unite(written.length > 0 ? written : changed, ({ name }) =>
+    shorten(withoutStandIn(name).replace(/\[\d+\].*/s, ''), 60),
+  );
 }

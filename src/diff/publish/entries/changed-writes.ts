@@ -12,7 +12,7 @@ import { byCodePoint } from '../../../base/data/order.js';
 import { displayName } from '../../../base/source/display-name.js';
 import type { Both } from '../../model/both.js';
 import type { PlaySide } from '../../plays/play-side.js';
-import { describeChange, type Description } from './describe-change.js';
+import { describeChange, type Description, withoutLines } from './describe-change.js';
 import type { FileChange } from '../../model/file-changes.js';
 import type { WritePair } from '../../files/pair-files.js';
 import type { HidingRules } from '../hiding-rules.js';
@@ -26,9 +26,12 @@ import {
 } from '../../tasks/differences.js';
 import { publishGuards } from '../publish-conditions.js';
 import { hostOf } from '../../tasks/context/pair-writes.js';
-import { wordMissingName } from '../word-reasons.js';
+import { wordFailure } from '../word-reasons.js';
 import type { Presentation } from './list-changes.js';
 import { orderRecipients } from './name-causes.js';
+import { memoizePairs } from '../../inventory/host-sets.js';
+import { indexBy } from '../../model/lists.js';
+import { latestOf } from '../../inventory/pair-lists.js';
 
 /**
  * Returns a function that says whether the file of a changed call is among the `pairs`, so that its task need not
@@ -38,9 +41,7 @@ export function createFileTest(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
 ): (difference: Difference) => boolean {
-  const shown = new Set(
-    pairs.map(({ host, writes }) => `${host}\n${(writes.new ?? writes.old)?.path ?? ''}`),
-  );
+  const shown = new Set(pairs.map(({ host, writes }) => `${host}\n${latestOf(writes).path}`));
   return (difference) =>
     !difference.switches &&
     listWrites(difference).some((write) =>
@@ -70,8 +71,8 @@ export function describeWrites(
   for (const pair of pairs) {
     const { host, writes } = pair;
     const description = describe(pair);
-    const write = writes.new ?? writes.old;
-    if (description === undefined || write === undefined) continue;
+    if (description === undefined) continue;
+    const write = latestOf(writes);
     const { span, source, notifies } = write;
     const writers = findWriters(host, write);
     const failures =
@@ -94,7 +95,7 @@ export function describeWrites(
     const key = JSON.stringify([change, showsHole(change.path) && source, keyOfFailure(failure)]);
     const entry = memo(changes, key, () => ({
       ...change,
-      ...(failure && { missingName: wordMissingName(failure), isNewFailure: failure.isNewFailure }),
+      ...(failure && wordFailure(failure)),
       span,
       source: source && displayName(system, source),
       hosts: [],
@@ -123,19 +124,13 @@ function asOldFault(description: Description): Description {
 function createDescriber(
   tools: Parameters<typeof describeChange>[1],
 ): (pair: WritePair) => Description | undefined {
-  const described = new Map<
-    FileWrite | undefined,
-    Map<FileWrite | undefined, Description | undefined>
-  >();
+  const describe = memoizePairs((old: FileWrite | undefined, current: FileWrite | undefined) =>
+    describeChange({ old, new: current }, tools),
+  );
   return ({ writes, hasRivals, mayStay }) => {
     if (mayStay)
-      return {
-        status: 'may change',
-        remarks: ['only a run knows whether its task still writes it'],
-        lines: [],
-      };
-    const byNew = memo(described, writes.old, () => new Map());
-    const description = memo(byNew, writes.new, () => describeChange(writes, tools));
+      return withoutLines('may change', ['only a run knows whether its task still writes it']);
+    const description = describe(writes.old, writes.new);
     if (!description || !hasRivals || description.status === 'fails') return description;
     // Another task writes the same file, and may do so after this one.
     const remarks =
@@ -156,11 +151,8 @@ function indexWriters(
 ): (host: string, write: FileWrite) => readonly Difference[] {
   const keyOf = (host: string, { span, source }: FileWrite): string =>
     `${host} ${keyOfSpan(span)} ${source ?? ''}`;
-  const byWrite = new Map<string, Set<Difference>>();
-  for (const difference of differences)
-    for (const write of (difference.calls.new ?? difference.calls.old)?.files ?? [])
-      memo(byWrite, keyOf(hostOf(sides, difference, write), write), () => new Set()).add(
-        difference,
-      );
-  return (host, write) => [...(byWrite.get(keyOf(host, write)) ?? [])];
+  const byWrite = indexBy(differences, (difference) =>
+    latestOf(difference.calls).files.map((write) => keyOf(hostOf(sides, difference, write), write)),
+  );
+  return (host, write) => byWrite.get(keyOf(host, write)) ?? [];
 }

@@ -5,7 +5,6 @@
  */
 import type { Call } from '../../../analysis/catalog/model.js';
 import { listLeaves } from '../../../analysis/host-files/arguments.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Segment } from '../../../formats/jinja/template-files.js';
 import type { Findings } from '../../compare/compare-sides.js';
 import type { ComparedCalls } from '../../compare/compare-calls.js';
@@ -22,6 +21,7 @@ import type { FileWrite } from '../../../analysis/host-files/model.js';
 import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { listRenderedSecrets, listSecretsOfSecretFile } from '../rendered-secrets.js';
 import { firstOfEach } from '../../../base/data/distinct.js';
+import { splitBy, unite } from '../../model/lists.js';
 
 /** What must be hidden in the whole review. */
 export type Hidden = Pick<Comparison, 'isSecret' | 'replacedTexts'>;
@@ -61,7 +61,7 @@ function joinArguments(call: Call | undefined): readonly Segment[] {
 
 /** Lists each pair of objects once, since many hosts have the same calls and contents. */
 function keepDistinctPairs<T>(pairs: readonly Both<T>[]): readonly Both<T>[] {
-  return [...groupedBy(pairs, ({ old }) => old ?? null).values()].flatMap((sameOld) =>
+  return splitBy(pairs, ({ old }) => old ?? null).flatMap((sameOld) =>
     firstOfEach(sameOld, (pair) => pair.new ?? null),
   );
 }
@@ -75,13 +75,12 @@ function listPrintedSecrets(
   const ofCalls = compared.differences.filter(
     (difference) => !difference.suspects && !isInFiles(difference),
   );
-  const calls = new Set(pairs.flatMap(listPresent));
   return [
     ...listSecretsOfFiles([
       ...writes.flatMap((pair) => listPresent(pair.writes)),
       ...ofCalls.flatMap(listWrites),
     ]),
-    ...[...calls].flatMap(listSecretsOfCall),
+    ...unite(pairs, listPresent).flatMap(listSecretsOfCall),
   ];
 }
 
@@ -92,7 +91,7 @@ function listSecretsOfFiles(writes: readonly FileWrite[]): readonly SecretPath[]
       !isSensitive && isSecretFile(path) ? content : [],
     ),
   );
-  return [...new Set(writes.map(({ content }) => content))].flatMap((content) => {
+  return unite(writes, ({ content }) => content).flatMap((content) => {
     if (!('segments' in content) || content.kind === 'copy') return [];
     return [
       ...listRenderedSecrets(content.segments),

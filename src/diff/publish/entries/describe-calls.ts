@@ -48,7 +48,7 @@ import { mayRenameFile } from '../../tasks/pair/renamed-sources.js';
 import { hasUnread } from '../../../analysis/host-files/unread.js';
 import { describeReason } from './changed-inputs.js';
 import { signLines, describeLone } from './describe-lone.js';
-import { wordMissingName, wordReason } from '../word-reasons.js';
+import { wordFailure, wordReason } from '../word-reasons.js';
 import { isStepEdited, listNotifiedBy, nameOfCall } from './call-facts.js';
 import { actionOf } from '../../model/model.js';
 
@@ -85,9 +85,7 @@ function withFailure(
   // `withRefusal` has already worded the failure of a condition that gives no boolean.
   if (calls.new?.fault?.kind === 'no boolean' && finding?.status === 'fails') return finding;
   return {
-    status: 'fails',
-    missingName: wordMissingName(failure),
-    isNewFailure: failure.isNewFailure,
+    ...wordFailure(failure),
     lines: finding?.lines ?? [],
     reason: wordReason(failure.reason),
   };

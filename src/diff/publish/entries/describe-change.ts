@@ -45,24 +45,18 @@ export function describeChange(
   { old, new: current }: Both<FileWrite | undefined>,
   tools: Tools,
 ): Description | undefined {
-  if (current === undefined) return { status: 'no longer written', remarks: [], lines: [] };
+  if (current === undefined) return withoutLines('no longer written', []);
   const { content } = current;
   // A content without segments is one that cannot be rendered.
   if (!('segments' in content) && (old === undefined || 'segments' in old.content))
-    return {
-      status: 'fails',
-      remarks: [`${formatLocation(content.span ?? current.span)}: ${describeSourceFault(content)}`],
-      lines: [],
-    };
+    return withoutLines('fails', [
+      `${formatLocation(content.span ?? current.span)}: ${describeSourceFault(content)}`,
+    ]);
   // If both sides lack the same names, `pairFiles` has turned these into holes. So here the new side lacks another
   // one.
   if ([old?.content, content].every((version) => version?.kind === 'fails' && version.withHoles))
-    return {
-      status: 'fails',
-      remarks: ['it now reads another name that is not defined'],
-      lines: [],
-    };
-  if (old === undefined) return { status: 'added', remarks: describeSize(content), lines: [] };
+    return withoutLines('fails', ['it now reads another name that is not defined']);
+  if (old === undefined) return withoutLines('added', describeSize(content));
   const writes = { old, new: current };
   const ofContent = compareContents(writes, tools);
   const all = [
@@ -81,6 +75,14 @@ export function describeChange(
   };
 }
 
+/** A description that shows no line of the file. */
+export function withoutLines(
+  status: Description['status'],
+  remarks: readonly string[],
+): Description {
+  return { status, remarks, lines: [] };
+}
+
 /** One aspect of the change, such as the content or the mode. */
 interface Finding extends Description {
   /** True if it is about whether or where the file is written. */
@@ -88,7 +90,7 @@ interface Finding extends Description {
 }
 
 function remark(isCertain: boolean, text: string): Finding {
-  return { status: isCertain ? 'changed' : 'may change', remarks: [text], lines: [] };
+  return withoutLines(isCertain ? 'changed' : 'may change', [text]);
 }
 
 /**

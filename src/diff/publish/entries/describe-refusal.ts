@@ -12,7 +12,7 @@ import type { HidingRules } from '../hiding-rules.js';
 import { mayChange, type Finding } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
 import { areRefusedAlike } from '../../files/call-parts.js';
-import { wordMissingName } from '../word-reasons.js';
+import { wordFailure } from '../word-reasons.js';
 
 /**
  * Adds a remark on the refused condition to a finding, and adjusts its status. Undefined if nothing is left to say.
@@ -36,9 +36,7 @@ export function withRefusal(
   const failsNow = key === 'new' && call.fault?.kind === 'no boolean';
   if (failsNow && failure?.isShown)
     return {
-      status: 'fails',
-      missingName: wordMissingName(failure),
-      isNewFailure: failure.isNewFailure,
+      ...wordFailure(failure),
       ...(isOfRole ? withRemark : { lines, reason: remark }),
     };
   if (isOnlyStartOrStop(difference, call)) return call.isIdle ? undefined : finding;

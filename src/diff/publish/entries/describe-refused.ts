@@ -4,12 +4,12 @@
  */
 import { otherHost } from '../../../analysis/traces/steps.js';
 import { describeRefusal } from '../../../analysis/playbooks/refusals/judge.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import { toEntry, toUnreadChange, type CallChange } from '../../model/task-changes.js';
 import { judgeRefusal } from '../../failures/judge-call.js';
 import { publishGuards, showConditions } from '../publish-conditions.js';
 import type { RefusedChanges, RefusedLoading } from '../../failures/refused-changes.js';
+import { splitBy } from '../../model/lists.js';
 
 export function describeRefusedChanges(
   side: PlaySide,
@@ -31,27 +31,22 @@ function describeLoading(
   const subject = { playbook: 'the playbook', include_role: 'the role' }[module] ?? 'the file';
   const places = count === 1 ? 'one more place' : `${count} more places, such as this one`;
   const onNewSide = isFurther ? `${subject} at ${places}` : subject;
-  const byConditions = groupedBy(reached, ({ conditions }) =>
-    showConditions(conditions).join('\n'),
-  );
+  const byConditions = splitBy(reached, ({ conditions }) => showConditions(conditions).join('\n'));
   const reason = describeRefusal(
     refusal,
     side === 'new' ? onNewSide : `${subject} on the old side`,
   );
-  return (module === 'playbook' ? [reached] : [...byConditions.values()]).map((entries) => {
+  return (module === 'playbook' ? [reached] : byConditions).map((entries) => {
     const conditions = entries.at(0)?.conditions ?? [];
-    const outcome = judgeRefusal(refusal, side, conditions);
     const hosts = entries.flatMap(({ host }) => (host === otherHost ? [] : host));
-    return {
-      ...toEntry(
-        module === 'playbook'
-          ? { kind: 'playbook', ...outcome }
-          : { kind: 'task', module, ...outcome },
-        { span: refusal.span, reason, hosts: inHostOrder(current, hosts) },
-      ),
-      playbooks,
-
+    return toEntry({
+      ...(module === 'playbook' ? { kind: 'playbook' } : { kind: 'task', module }),
+      ...judgeRefusal(refusal, side, conditions),
       ...publishGuards(conditions),
-    };
+      span: refusal.span,
+      reason,
+      hosts: inHostOrder(current, hosts),
+      playbooks,
+    });
   });
 }

@@ -3,39 +3,34 @@
  * old name no longer works.
  */
 import type { Play } from '../../../analysis/playbooks/model.js';
-import { displayName } from '../../../base/source/display-name.js';
 import { startOf } from '../../../base/source/source.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { remarkLine, line } from '../../model/change-line.js';
-import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
+import { inHostOrder, type PlaySide, nameOn } from '../../plays/play-side.js';
 import { listReachedHosts } from '../../plays/side-users.js';
 import { toEntry, type CallChange } from '../../model/task-changes.js';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { relativePath } from '../../../base/source/relative-path.js';
-import { varsKinds } from '../../../inventory/vars-files/vars-folder.js';
+import { varsFoldersIn } from '../../../analysis/vars-use/vars-paths.js';
 
 /** One entry for each renamed playbook that is compared, with the hosts of its plays. */
 export function describeRenames(sides: Both<PlaySide>): readonly CallChange[] {
   return sides.new.renamedPlaybooks.flatMap((paths): CallChange | [] => {
     const plays = mapBoth(sides, (side, key) => listPlays(side, paths[key]));
     if (plays.old.length + plays.new.length === 0) return [];
-    const names = mapBoth(paths, (path) => displayName(sides.new.inventory.files.system, path));
-    const hosts = plays.new.flatMap((play) => listReachedHosts(sides.new, sides.new.plays(), play));
-    return {
-      ...toEntry(
-        { kind: 'playbook', status: 'changed' },
-        {
-          span: startOf({ path: paths.new, name: names.new, text: '' }),
-
-          hosts: inHostOrder(sides.new, hosts),
-        },
-      ),
+    const names = mapBoth(paths, (path) => nameOn(sides.new, path));
+    const hosts = listReachedHosts(sides.new, sides.new.plays(), plays.new);
+    return toEntry({
+      kind: 'playbook',
+      status: 'changed',
+      span: startOf({ path: paths.new, name: names.new, text: '' }),
+      hosts: inHostOrder(sides.new, hosts),
       playbooks: [names.new],
       lines: [
         line(' ', ['renamed', `${names.old} → ${names.new}`]),
         ...describeVarsFolders(sides, paths).map(remarkLine),
       ],
-    };
+    });
   });
 }
 
@@ -50,9 +45,7 @@ function describeVarsFolders(sides: Both<PlaySide>, paths: Both<string>): readon
       const path = resolve(root, folder);
       return files.system.kindOf(path) === 'folder' && !inventoryFolders.includes(dirname(path));
     });
-  const folders = mapBoth(parents, (parent) =>
-    varsKinds.map((kind) => join(parent, kind)).filter(staysOutsideInventory),
-  );
+  const folders = mapBoth(parents, (parent) => varsFoldersIn(parent).filter(staysOutsideInventory));
   return [
     ...folders.old.map(
       (folder) => `it has moved away from ${folder}/, which Ansible reads beside a playbook`,

@@ -7,7 +7,7 @@ import { findFalseCondition } from '../../../analysis/catalog/skips.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import { showCode, showCondition } from '../../../query/render/show-content.js';
-import { inHostOrder } from '../../plays/play-side.js';
+import { inHostOrder, areHostsKnown } from '../../plays/play-side.js';
 import {
   toEntry,
   mayChange,
@@ -19,6 +19,7 @@ import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import { namePlaybook } from '../../tasks/context/name-playbook.js';
 import type { ComparedCalls } from '../../compare/compare-calls.js';
 import type { EditedStep } from '../../tasks/context/skipped-tasks.js';
+import { unite } from '../../model/lists.js';
 
 const reason = 'it is edited, and may run if a missing role or an unread file sets its variable';
 
@@ -28,7 +29,7 @@ export function describeSkippedTasks({ sides, skipped }: ComparedCalls): {
 } {
   const notices: TaskNotice[] = [];
   const changes: CallChange[] = [];
-  const areHostsKnown = sides.new.inventory.unknownHosts === undefined;
+  const hasHosts = areHostsKnown(sides.new);
   for (const { steps, doubtful } of skipped) {
     const { step } = steps.at(-1) ?? steps[0];
     const name = showCode(writtenName(step), false) || undefined;
@@ -38,21 +39,20 @@ export function describeSkippedTasks({ sides, skipped }: ComparedCalls): {
       doubtful.flatMap((edited) => edited.hosts),
     );
     if (hosts.length > 0)
-      changes.push({
-        ...toEntry(
-          {
-            ...classifyStep(step),
-            ...mayChange,
-          },
-          { name, span, hosts, reason: areHostsKnown ? reason : describeGuard(doubtful) },
-        ),
-        role: step.use?.role.name,
-        isEdited: true,
-        playbooks: [
-          ...new Set(doubtful.flatMap((edited) => namePlaybook(sides, edited.step.run) || [])),
-        ],
-      });
-    else if (areHostsKnown)
+      changes.push(
+        toEntry({
+          ...classifyStep(step),
+          ...mayChange,
+          name,
+          span,
+          hosts,
+          reason: hasHosts ? reason : describeGuard(doubtful),
+          role: step.use?.role.name,
+          isEdited: true,
+          playbooks: unite(doubtful, (edited) => namePlaybook(sides, edited.step.run) || []),
+        }),
+      );
+    else if (hasHosts)
       notices.push({
         name: name ?? 'a task',
         span,

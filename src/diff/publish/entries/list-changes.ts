@@ -37,6 +37,9 @@ import { mayBeAnyItem } from '../../tasks/pair/pair-items.js';
 import { namePlaybook } from '../../tasks/context/name-playbook.js';
 import { orderRecipients } from './name-causes.js';
 import { nameOfCall } from './call-facts.js';
+import { splitBy, unite } from '../../model/lists.js';
+import { latestOf } from '../../inventory/pair-lists.js';
+import { memoizePairs } from '../../inventory/host-sets.js';
 
 /** What is needed to describe the differences of one inventory. */
 export interface Presentation {
@@ -65,7 +68,7 @@ export function listCallChanges(
     CallChange & Record<'hosts' | 'playbooks' | 'causes', string[]>
   >();
   const playbookOf = oncePerObject((run: PlayRun) => namePlaybook(sides, run));
-  const placeOf = ({ calls }: Difference): Node | undefined => (calls.new ?? calls.old)?.step.node;
+  const placeOf = ({ calls }: Difference): Node => latestOf(calls).step.node;
   const onRealHosts = new Set(differences.filter(({ host }) => host !== otherHost).map(placeOf));
   // A play without hosts is compared for the made-up `otherHost`, which is needless where a real host has the task.
   const shown = differences.filter(
@@ -91,7 +94,7 @@ export function listCallChanges(
       const { span, ...description } = joinDescriptions(items);
       const change = {
         ...description,
-        readers: [...new Set(items.flatMap(({ call }) => [...(readers.get(call.step) ?? [])]))],
+        readers: unite(items, ({ call }) => [...(readers.get(call.step) ?? [])]),
         standIn: host === otherHost ? (standIn ?? patternOf(step.play)) : undefined,
       };
       const missingName = change.status === 'fails' && keyOfFailure(change);
@@ -117,12 +120,12 @@ function groupByTask(
   all: readonly Described[],
   playbookOf: (run: PlayRun) => string,
 ): readonly (readonly [Described, ...Described[]])[] {
-  const byTask = groupedBy(all, ({ call }) => (call.step.task ? call.step.node : call));
-  return [...byTask.values()].flatMap((ofTask) => [
-    ...groupedBy(ofTask, ({ call, description: { status, onlyWith, role } }) =>
+  const byTask = splitBy(all, ({ call }) => (call.step.task ? call.step.node : call));
+  return byTask.flatMap((ofTask) =>
+    splitBy(ofTask, ({ call, description: { status, onlyWith, role } }) =>
       JSON.stringify([playbookOf(call.step.run), status, onlyWith, role]),
-    ).values(),
-  ]);
+    ),
+  );
 }
 
 /** An entry lists at most this many reasons. Each item of a loop may have a file of its own that cannot be read. */
@@ -144,7 +147,7 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
     conditions: joinConditions(all.map(({ conditions }) => conditions)),
     guards: joinConditions(all.map(({ guards }) => guards)),
     labels: keepShared(all.map(({ labels }) => labels)),
-    notifies: [...new Set(all.flatMap(({ notifies }) => notifies))],
+    notifies: unite(all, ({ notifies }) => notifies),
   };
 }
 
@@ -154,15 +157,12 @@ function createDescriber({
   isInFiles,
   shownFailures,
 }: Presentation): (difference: Difference) => Described | [] {
-  const descriptions = oncePerObject((_call: Call) =>
-    oncePerObject((_other: Call) => new Map<string, CallDescription | undefined>()),
-  );
+  const descriptions = memoizePairs(() => new Map<string, CallDescription | undefined>());
   return (given) => {
     const difference =
       given.failure && shownFailures.has(given.failure) ? { ...given, failure: undefined } : given;
     const { calls, hasMoved, suspects, isOfRole, editedCondition } = difference;
-    const call = calls.new ?? calls.old;
-    if (call === undefined) return [];
+    const call = latestOf(calls);
     const describe = (): CallDescription | undefined =>
       describeDifference(difference, call, isInFiles(difference), hiding);
     // Hosts share a call, so the key has all else that its description depends on.
@@ -181,7 +181,7 @@ function createDescriber({
     ];
     const description = difference.move
       ? describe()
-      : memo(descriptions(call)(calls.old ?? call), traits.join(), describe);
+      : memo(descriptions(call, calls.old ?? call), traits.join(), describe);
     return description === undefined ? [] : { difference, call, description };
   };
 }

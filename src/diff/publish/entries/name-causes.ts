@@ -13,6 +13,8 @@ import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import type { Difference } from '../../tasks/differences.js';
 import type { Causes, Origin } from '../../tasks/reach/causes.js';
 import type { Edits } from '../../tasks/reach/edits.js';
+import { unite } from '../../model/lists.js';
+import { latestOf, isOnBothSides } from '../../inventory/pair-lists.js';
 
 /** Returns a function that gives the names of the causes. Many hosts have the same pair of calls. */
 export function createCauseFinder({
@@ -23,15 +25,15 @@ export function createCauseFinder({
   const pathsByName = new Map(files.map(({ name, paths }) => [name, [paths.old, paths.new]]));
   const ofInventory = new Set(changedVariables);
   const byCauses = new Map<Causes, readonly Origin[]>();
-  return ({ calls: { old, new: current }, causes, fellow }) => {
+  return ({ calls, causes, fellow }) => {
     const reaching = memo(byCauses, causes, () => origins.list(causes));
-    const call = current ?? old;
-    if (call === undefined || reaching.length === 0) return [];
-    const read = listDiffering(call)(old ?? call);
+    if (reaching.length === 0) return [];
+    const call = latestOf(calls);
+    const read = listDiffering(call)(calls.old ?? call);
     // Whether the task starts or stops. An item that a loop gains or loses does not count, if the loop reads one of
     // the edits.
     const startsOrStops =
-      (!old || !current) && !(fellow && reaching.some(({ name }) => read.has(name)));
+      !isOnBothSides(calls) && !(fellow && reaching.some(({ name }) => read.has(name)));
     // Whether it starts or stops because its task or its host is added or removed.
     const comesWithEdit =
       startsOrStops && !fellow && reaching.some(({ kind }) => kind === 'task' || kind === 'host');
@@ -43,7 +45,7 @@ export function createCauseFinder({
       // A variable may start or stop a task through a condition, which leaves no trace in the call.
       return startsOrStops || read.has(name);
     };
-    return [...new Set(reaching.filter(isCause).map(({ name }) => name))];
+    return unite(reaching.filter(isCause), ({ name }) => name);
   };
 }
 

@@ -28,7 +28,7 @@ export function withoutOfferedSlip(
   const { code, subject, suggestion, remark = '' } = warning;
   if (!aboutVariables.has(code) || subject === undefined || suggestion === undefined)
     return warning;
-  const scopes = mapBoth(sides, (side) => toNameScope(side.plays()));
+  const scopes = mapBoth(sides, toNameScope);
   if (!isIntroducedSlip(scopes, suggestion, subject)) return warning;
   const sentence = `The change introduces \`${suggestion}\`, which may be a slip for \`${subject}\`.`;
   return { ...warning, suggestion: undefined, remark: `${sentence} ${remark}`.trim() };

@@ -75,7 +75,7 @@ function listUnreadFiles(
         ),
         ...differences.flatMap(({ hiddenBy, host }) => (hiddenBy === name ? host : [])),
       ];
-      return toEntry({ kind, ...mayChange }, { span, name, reason, hosts });
+      return toEntry({ kind, ...mayChange, span, name, reason, hosts });
     });
 }
 
@@ -107,19 +107,22 @@ const limitReasons: Readonly<Record<WorkLimit | 'unasked', string>> = {
     'too many groups and hosts may be in too many plays to compare; give the real hosts with -i or --run-sources, or split the change',
 };
 
-/** For each limit: whether `--fail-on` has still checked the hosts that were left out. */
-const ofGate = { calls: undefined, guests: undefined, shown: 'checked', gate: 'gave up' } as const;
+/** For the limits that only `--fail-on` has: whether it has still checked the hosts that were left out. */
+const ofGate: Partial<Record<WorkLimit, 'checked' | 'gave up'>> = {
+  shown: 'checked',
+  gate: 'gave up',
+};
 
 function listLimits({ leftOut, lookupReaders, work }: CatalogDiff): readonly CallChange[] {
   const ofWork = Array.from(leftOut, ([limit, { step, hosts }]) =>
-    toEntry(
-      { kind: 'unread', status: 'may change', why: { kind: 'over limit', gate: ofGate[limit] } },
-      {
-        span: step.node,
-        reason: limitReasons[limit === 'calls' && work.limit === 'unasked' ? 'unasked' : limit],
-        hosts: [...hosts],
-      },
-    ),
+    toEntry({
+      kind: 'unread',
+      status: 'may change',
+      why: { kind: 'over limit', gate: ofGate[limit] },
+      span: step.node,
+      reason: limitReasons[limit === 'calls' && work.limit === 'unasked' ? 'unasked' : limit],
+      hosts: [...hosts],
+    }),
   );
   const [step] = lookupReaders.values();
   if (step === undefined) return ofWork;
@@ -146,7 +149,9 @@ const listHostvarsReaders = oncePerObject((side: PlaySide): readonly string[] =>
   );
   return isInInventory
     ? side.inventory.listHosts()
-    : plays.project.plays
-        .filter(createTextTest(plays.project, reads))
-        .flatMap((play) => listReachedHosts(side, plays, play));
+    : listReachedHosts(
+        side,
+        plays,
+        plays.project.plays.filter(createTextTest(plays.project, reads)),
+      );
 });

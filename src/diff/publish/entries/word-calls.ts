@@ -25,8 +25,6 @@ import type { CallChange } from '../../model/task-changes.js';
 
 interface WordedCalls extends Entries {
   readonly warnings: readonly DescribedWarning[];
-  /** The hosts of the `tasks`. Made-up hosts still have the names under which they were compared. */
-  readonly namedHosts: ReadonlySet<string>;
 }
 
 export function wordCalls(

@@ -12,12 +12,13 @@ import { once, oncePerObject } from '../../../base/data/memo.js';
 import { positionAt } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
-import { type Both, mapBoth, otherOf } from '../../model/both.js';
-import { type PlaySide, realPathOn } from '../../plays/play-side.js';
+import { type Both, mapBoth, otherOf, listPresent } from '../../model/both.js';
+import { type PlaySide, realPathOn, parseOn } from '../../plays/play-side.js';
 import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
 import type { CatalogDiff } from '../differences.js';
 import type { Edits } from '../reach/edits.js';
 import type { CallComparer } from '../pair/call-comparer.js';
+import { pairEqualGroups } from '../../inventory/pair-lists.js';
 
 /** A task is edited if one side has its text more often, both in its own file and in all edited files together. */
 export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallComparer['isEdited'] {
@@ -30,7 +31,7 @@ export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallCom
             ({ paths, kind }) =>
               kind === 'tasks' || (kind !== 'variables' && /\.ya?ml$/.test(paths[key])),
           )
-          .flatMap(({ paths }) => side.plays().project.files.parseIf(paths[key]).root ?? []);
+          .flatMap(({ paths }) => parseOn(side, paths[key]) ?? []);
         const maps = collectFromNodes(roots, (node, entry) =>
           node.kind === 'map' && !entry ? node : undefined,
         );
@@ -72,15 +73,8 @@ export const findEdited = oncePerObject(
 
 /** The edited steps that are only spelled differently: both sides have their task equally often, by `keyOfTask`. */
 export const findRespelled = oncePerObject((compared: CatalogDiff): ReadonlySet<Step> => {
-  const byTask = mapBoth(findEdited(compared), (byStep) =>
-    groupedBy([...byStep.keys()], keyOfTask),
-  );
-  return new Set(
-    [...byTask.old].flatMap(([task, old]) => {
-      const current = byTask.new.get(task) ?? [];
-      return current.length === old.length ? [...old, ...current] : [];
-    }),
-  );
+  const steps = mapBoth(findEdited(compared), (byStep) => [...byStep.keys()]);
+  return new Set(pairEqualGroups(steps, keyOfTask).flat().flatMap(listPresent));
 });
 
 /**

@@ -1,8 +1,7 @@
 /** Gives a playbook one name in the review, whichever side a task comes from, and even if the change renames it. */
-import { displayName } from '../../../base/source/display-name.js';
 import type { PlayRun } from '../../../analysis/traces/steps.js';
 import type { Both } from '../../model/both.js';
-import type { PlaySide } from '../../plays/play-side.js';
+import { type PlaySide, nameOn } from '../../plays/play-side.js';
 import { resolve } from 'node:path';
 
 /**
@@ -15,11 +14,5 @@ export function namePlaybook(
 ): string {
   const path = playbook || (play.service ? '' : play.node.source.path);
   const isOld = interpreter.project === old.plays().project;
-  return (
-    path &&
-    displayName(
-      current.inventory.files.system,
-      isOld ? resolve(current.root, old.identify(path)) : path,
-    )
-  );
+  return path && nameOn(current, isOld ? resolve(current.root, old.identify(path)) : path);
 }

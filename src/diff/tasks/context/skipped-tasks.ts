@@ -4,7 +4,6 @@
  */
 import { isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js';
 import { isGuest, otherHost, type Step } from '../../../analysis/traces/steps.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { sideKeys, type Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
@@ -12,6 +11,7 @@ import { type PlaySide, areHostsKnown } from '../../plays/play-side.js';
 import type { CatalogDiff } from '../differences.js';
 import { findEdited, findRespelled, identifyTask } from './edited-tasks.js';
 import { isRunAt } from '../evidence/visits.js';
+import { splitBy } from '../../model/lists.js';
 
 export interface EditedStep {
   readonly step: Step;
@@ -35,7 +35,7 @@ export function findSkippedTasks(
   sides: Both<PlaySide>,
   compared: CatalogDiff,
 ): readonly SkippedTask[] {
-  const byTask = groupedBy(listEditedSteps(compared), ({ key, step }) =>
+  const byTask = splitBy(listEditedSteps(compared), ({ key, step }) =>
     identifyTask(sides[key], step),
   );
   const respelled = findRespelled(compared);
@@ -45,7 +45,7 @@ export function findSkippedTasks(
     // An inventory that is not known can override any default, so the task may run on each host that its play names.
     return !isGuest(step, host) && step.run.appliesTo(host) !== 'no';
   };
-  return [...byTask.values()]
+  return byTask
     .filter((steps) => !steps.some(({ runs }) => runs))
     .map((steps) => ({
       steps,

@@ -15,7 +15,7 @@ import { listParts } from '../../../formats/yaml/walk.js';
 import { mapBoth, sideKeys, type Both } from '../../model/both.js';
 import type { Evidence, Finding } from '../../model/evidence.js';
 import type { Change } from '../../model/model.js';
-import { type PlaySide, areHostsKnown, realPathOn } from '../../plays/play-side.js';
+import { type PlaySide, areHostsKnown, realPathOn, parseOn } from '../../plays/play-side.js';
 import { type Causes, type Origin, unionOf } from '../reach/causes.js';
 import { findUnfollowed, type CatalogDiff } from '../differences.js';
 import { type EditedFile, type Edits, listVariableNames } from '../reach/edits.js';
@@ -126,7 +126,7 @@ function setsDifferingVariable(
     sideKeys.some(
       (key) =>
         paths[key] !== '' &&
-        entriesOf(sides[key].plays().project.files.parseIf(paths[key]).root).some(
+        entriesOf(parseOn(sides[key], paths[key])).some(
           (entry) => variables.get(entry.key)?.stage === 'differs',
         ),
     )

@@ -11,7 +11,6 @@ import { entryOf, listGiven } from '../../../analysis/catalog/stops.js';
 import { isWork, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { listNamedFiles } from '../../../analysis/playbooks/loaded-files.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
-import { inheritedKeywords } from '../../../analysis/playbooks/written-call.js';
 import { findExtraValue } from '../../../ansible/vars-files/extra-vars.js';
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
@@ -24,15 +23,17 @@ import type { OwnerFiles } from '../../plays/changed-folders.js';
 import type { ChangedFile } from '../../plays/changed-files.js';
 import { findChangedInMaps } from '../../plays/changed-names.js';
 import { isOnlyOfPlays } from '../../plays/created-owners.js';
-import { type PlaySide, areHostsKnown, realPathOn } from '../../plays/play-side.js';
+import { type PlaySide, areHostsKnown, realPathOn, parseOn } from '../../plays/play-side.js';
 import type { CatalogDiff } from '../differences.js';
 import type { EditedFile, Edits } from '../reach/edits.js';
 import { findingOf } from './visits.js';
 import { followCauses } from './follow-causes.js';
 import type { FileUse } from '../../../analysis/file-users/loaded-places.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
-import { isOnBothSides } from '../../inventory/pair-lists.js';
+import { listUnpaired } from '../../inventory/pair-lists.js';
 import { judgeNodes } from './judge-nodes.js';
+import { unite } from '../../model/lists.js';
+import { inheritedKeywords } from '../../../analysis/playbooks/written-call.js';
 
 interface EvidenceRequest {
   readonly edits: Edits;
@@ -93,15 +94,13 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     kinds,
     loaded: collectRealPaths((key) => [
       ...[...ofPlays].flatMap(({ paths }) => paths[key]),
-      ...allSteps[key].flatMap(listFilesOfStep),
+      ...allSteps[key].flatMap((step) => [step.node.source.path, ...listLoadedBy(step)]),
     ]),
     listChoices: once(() => listChoices(sides.new)),
     nested: collectRealPaths((key) => allSteps[key].flatMap(listNestedFiles)),
     renamed: sides.new.renamedPlaybooks,
     gained: findGained(sides, compared),
-    steps: mapBoth(judged, ({ findings }) => findings),
-    lone: mapBoth(judged, ({ lone }) => lone),
-    surroundings: mapBoth(judged, ({ surroundings }) => surroundings),
+    steps: judged,
     assumingRoles: findAssumingRoles(compared, edits),
     comparedKeywords: new Set(inheritedKeywords.filter((keyword) => keyword !== 'collections')),
     showsMove: compared.differences.some(({ hasMoved }) => hasMoved !== 'no'),
@@ -127,10 +126,10 @@ function isOnlyEncryptedAgain(sides: Both<PlaySide>, { kind, paths, hidden }: Ed
   if (kind !== 'variables' || hidden !== undefined || paths.old === '' || paths.new === '')
     return false;
   const { old, new: current } = mapBoth(paths, (path, key) => {
-    const { inventory, plays } = sides[key];
+    const { inventory } = sides[key];
     const source = inventory.files.read(path);
     if (!source.ok || !isVaultText(source.value.text)) return undefined;
-    return inventory.varsFiles.get(path)?.vars ?? plays().project.files.parseIf(path).root;
+    return inventory.varsFiles.get(path)?.vars ?? parseOn(sides[key], path);
   });
   if (old?.kind !== 'map' || current?.kind !== 'map') return false;
   return findChangedInMaps({ old: [old], new: [current] }).length === 0;
@@ -138,10 +137,11 @@ function isOnlyEncryptedAgain(sides: Both<PlaySide>, { kind, paths, hidden }: Ed
 
 /** The tasks and plays whose calls only this side makes, and the variables that imports give those plays. */
 function listLoneNodes({ differences }: CatalogDiff, key: SideKey): readonly Span[] {
-  const steps = new Set(
-    differences.flatMap(({ calls }) => (isOnBothSides(calls) ? [] : (calls[key]?.step ?? []))),
+  const lone = listUnpaired(
+    differences.map(({ calls }) => calls),
+    key,
   );
-  return [...steps].flatMap(({ node, task, play }): readonly Span[] =>
+  return unite(lone, ({ step }) => step).flatMap(({ node, task, play }): readonly Span[] =>
     task ? [node] : [node, ...play.importVars.flatMap(entriesOf)],
   );
 }
@@ -151,19 +151,10 @@ function listLoneNodes({ differences }: CatalogDiff, key: SideKey): readonly Spa
  * given.
  */
 function findMissingRoleInputs({ differences }: CatalogDiff): readonly [string, Finding][] {
-  const calls = new Set(differences.flatMap((difference) => listPresent(difference.calls)));
-  return [...calls]
+  const calls = unite(differences, (difference) => listPresent(difference.calls));
+  return calls
     .flatMap((call) => (call.gap?.isRole ? listGiven(call.step, entryOf(call.gap, call.step)) : []))
     .map(({ key }) => [key, findingOf('differs')]);
-}
-
-/** The file in which a step is written, the one that it includes, and the files of variables that it loads. */
-function listFilesOfStep(step: Step): readonly string[] {
-  return [
-    step.node.source.path,
-    step.path ?? [],
-    isWork(step) ? [] : listLoadedPaths(step).all,
-  ].flat();
 }
 
 /**
@@ -224,4 +215,9 @@ function findAssumingRoles(
         for (const role of targets) assuming.add(role);
     }
   return assuming;
+}
+
+/** The file that a step includes, and the files of variables that it loads. */
+export function listLoadedBy(step: Step): readonly string[] {
+  return [step.path ?? [], isWork(step) ? [] : listLoadedPaths(step).all].flat();
 }

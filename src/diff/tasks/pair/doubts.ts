@@ -32,6 +32,7 @@ import type { PlaybookComparison } from '../playbook-comparison.js';
 import { isGuest } from '../../../analysis/traces/steps.js';
 import { leaveOut } from '../differences.js';
 import { pushAll } from '../../../base/data/arrays.js';
+import { unite } from '../../model/lists.js';
 
 /**
  * The search for a variable that differs evaluates at most this many. Beyond that, the edited ones count as suspects.
@@ -182,8 +183,7 @@ function isHandedFile(
     // The words of a value that may compute the path, as `files/{{ inventory_hostname }}.conf` does.
     const words = [...listComputedWords('near', path), folderWord(basename(dirname(path)))];
     return (
-      file.kind === 'content' &&
-      [...new Set(words.flatMap(listReaders))].some((name) => namesFile(name) === 'yes')
+      file.kind === 'content' && unite(words, listReaders).some((name) => namesFile(name) === 'yes')
     );
   }
   const hasPath = (node: Node | undefined): boolean =>

@@ -18,6 +18,7 @@ import { patternOf } from '../../../analysis/playbooks/model.js';
 import type { PlaybookComparison } from '../playbook-comparison.js';
 import type { SideKey } from '../../model/model.js';
 import { isOnBothSides } from '../../inventory/pair-lists.js';
+import { unite } from '../../model/lists.js';
 
 /** `called` is a task that the host runs only on the side `key`. */
 export function findEditedCondition(
@@ -87,5 +88,5 @@ export const listConditions = oncePerObject((step: Step): readonly string[] => {
     ...scope.conditions.flatMap(({ when = [] }) => when),
     ...itemsOf(nodeAt(task?.node, 'when')),
   ]);
-  return [...new Set(nodes.map((node) => fromWhen(node, step).written))];
+  return unite(nodes, (node) => fromWhen(node, step).written);
 });

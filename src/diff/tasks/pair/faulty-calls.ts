@@ -6,15 +6,14 @@
 import type { Stop } from '../../../analysis/catalog/stops.js';
 import { getsTo, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { writtenName } from '../../../analysis/catalog/picked-handlers.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { CallPair } from './call-comparer.js';
 import type { Difference } from '../differences.js';
 import type { PlaybookComparison } from '../playbook-comparison.js';
 import { isIdleHandler } from './idle-handlers.js';
-import { latestOf } from '../../plays/pair-plays.js';
 import { itemAt } from '../../../base/data/arrays.js';
-import { isOnBothSides } from '../../inventory/pair-lists.js';
+import { isOnBothSides, latestOf } from '../../inventory/pair-lists.js';
+import { splitBy } from '../../model/lists.js';
 
 /**
  * Adds the new call of a pair to `faulty`, unless the change leaves the call and its fault as they are. A handler that
@@ -54,14 +53,14 @@ export function noteFaultyCall(
  * counterparts. If no host runs both versions, it is the only other edited task with the same role and name.
  */
 const indexEditedStops = oncePerObject(({ rows, displaced }: PlaybookComparison) => {
-  const byName = groupedBy(rows.keys(), (index) => {
+  const byName = splitBy(rows.keys(), (index) => {
     const row = itemAt(rows, index);
     const { step } = latestOf(row);
     const name = !isOnBothSides(row) && step.task && writtenName(step);
     return name ? `${step.use?.role.name ?? ''} : ${name}` : undefined;
   });
   const stops = new Map<number, Stop | undefined>();
-  for (const [first, second, third] of byName.values())
+  for (const [first, second, third] of byName)
     if (second !== undefined && third === undefined)
       stops.set(first, rows[second]?.old).set(second, rows[first]?.old);
   for (const pair of displaced) stops.set(pair.new.row, rows[pair.old.row]?.old);

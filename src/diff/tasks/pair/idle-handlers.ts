@@ -12,7 +12,7 @@ import { otherOf, sideKeys, listPresent } from '../../model/both.js';
 import type { CallPair } from './call-comparer.js';
 import type { Difference } from '../differences.js';
 import type { PlaybookComparison } from '../playbook-comparison.js';
-import { latestOf } from '../../plays/pair-plays.js';
+import { latestOf } from '../../inventory/pair-lists.js';
 
 /**
  * Keeps the difference of an idle handler if the handler is edited, and a run can switch on a task that notifies it, as

@@ -15,8 +15,7 @@ import type { Call } from '../../../analysis/catalog/model.js';
 import type { PlaybookComparison } from '../playbook-comparison.js';
 import type { Stop } from '../../../analysis/catalog/stops.js';
 import { findEditedCondition } from './edited-conditions.js';
-import { latestOf } from '../../plays/pair-plays.js';
-import { isOnBothSides } from '../../inventory/pair-lists.js';
+import { isOnBothSides, listUnpaired, latestOf } from '../../inventory/pair-lists.js';
 
 type Explanation = Pick<
   Difference,
@@ -30,7 +29,7 @@ export function openLoneCalls(
   pairs: readonly CallPair[],
 ): (calls: Difference['calls']) => Explanation {
   const bySide = mapBoth(playbook.catalogs, (catalog, key) => {
-    const lone = pairs.flatMap((pair) => (isOnBothSides(pair) ? [] : (pair[key]?.call ?? [])));
+    const lone = listUnpaired(pairs, key).map(({ call }) => call);
     const isRoleOfHost = ({ step }: Stop): boolean =>
       step.kind === 'role' && catalog.hasHost(host) && getsTo(step, host) !== 'no';
     return {

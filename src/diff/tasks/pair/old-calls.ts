@@ -10,6 +10,7 @@ import { getsTo } from '../../../analysis/traces/steps.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { PlaybookPair } from '../reach/pair-playbooks.js';
 import type { WorkCounter } from '../reach/work-limit.js';
+import { indexBy } from '../../model/lists.js';
 
 export interface OldCalls {
   /**
@@ -52,10 +53,6 @@ export function openOldCalls(
 }
 
 /** Maps each variable or other word to the tasks that may read it. */
-const indexTasks = oncePerObject((stops: readonly Stop[]) => {
-  const byWord = new Map<string, Stop[]>();
-  for (const stop of stops.filter(({ step }) => step.task !== undefined))
-    for (const word of new Set(listReads(stop.step).flat()))
-      memo(byWord, word, () => []).push(stop);
-  return byWord;
-});
+const indexTasks = oncePerObject((stops: readonly Stop[]) =>
+  indexBy(stops, ({ step }) => (step.task ? listReads(step).flat() : [])),
+);

@@ -20,6 +20,7 @@ import type { Catalog } from '../../../analysis/catalog/catalog.js';
 import type { PlaybookComparison } from '../playbook-comparison.js';
 import type { SideKey } from '../../model/model.js';
 import { stepsOfRow } from '../reach/align-stops.js';
+import { splitBy } from '../../model/lists.js';
 
 /** A task that both sides have, or the start of such a play. */
 interface PairedStep {
@@ -49,7 +50,7 @@ export function listMovesBetweenHosts(
   const moves = [
     ...plays.flatMap(compareBatches),
     ...[...passings].flatMap(([run, ofRun]) =>
-      Array.from(groupedBy(ofRun, ({ passed }) => passed).values(), (group) =>
+      splitBy(ofRun, ({ passed }) => passed).map((group) =>
         toMove(playbook, group, tasksByRun.get(run) ?? []),
       ),
     ),
@@ -93,8 +94,7 @@ function listPairedSteps({
     return { rows: { old: row, new: row }, steps, callsByHost };
   });
   const pairs = displaced.filter((pair) => !rows[pair.old.row]?.new && !rows[pair.new.row]?.old);
-  const elsewhere = Array.from(
-    groupedBy(pairs, (pair) => `${pair.old.row} ${pair.new.row}`).values(),
+  const elsewhere = splitBy(pairs, (pair) => `${pair.old.row} ${pair.new.row}`).map(
     (group): PairedStep => {
       const calls = new Map<string, Both<Call>>();
       for (const pair of group) memo(calls, pair.host, () => mapBoth(pair, ({ call }) => call));

@@ -18,9 +18,9 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import { mapBoth, otherOf, sideKeys, type Both, listPresent } from '../../model/both.js';
 import { digestArgument, partsOfCall, subjectOf } from '../../files/call-parts.js';
 import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
-import { itemAt } from '../../../base/data/arrays.js';
 import { segmentsOf } from '../../../analysis/host-files/arguments.js';
-import { isOnBothSides } from '../../inventory/pair-lists.js';
+import { isOnBothSides, pairEqualGroups } from '../../inventory/pair-lists.js';
+import { splitBy } from '../../model/lists.js';
 
 type Items = Both<readonly PlacedCall[]>;
 
@@ -44,7 +44,7 @@ export function pairItems(
   paired.forEach(join);
   const byTask = mapBoth(calls, (list) => groupedBy(list, taskOf));
   const fellows = new Map<PlacedCall, Call>();
-  for (const ofTask of groupedBy(edited, (pair) => taskOf(pair.new)).values()) {
+  for (const ofTask of splitBy(edited, (pair) => taskOf(pair.new))) {
     const [first] = ofTask;
     // If the items come from several old tasks, their pairs stay.
     if (ofTask.some(({ old }) => taskOf(old) !== taskOf(first.old))) continue;
@@ -110,27 +110,13 @@ function taskOf({ call: { step } }: PlacedCall): object {
   return tasksBelow(findOutermostLoop(step) ?? step)(step.node);
 }
 
-/** Groups the items by a key, and keeps the groups that both sides have equally often. */
-function matchGroups(
-  items: Items,
-  keyOf: (call: Call) => string | undefined,
-): readonly (readonly Both<PlacedCall>[])[] {
-  const groups = mapBoth(items, (list) => groupedBy(list, ({ call }) => keyOf(call)));
-  return Array.from(groups.new, ([key, group]) => {
-    const others = groups.old.get(key) ?? [];
-    return others.length === group.length
-      ? group.map((placed, index) => ({ old: itemAt(others, index), new: placed }))
-      : [];
-  });
-}
-
 /** Pairs the items with a name, such as their `path`, that no other has. */
 function pairByName(
   digests: Digests,
   items: Items,
   nameOf: (call: Call) => Call['item'],
 ): readonly Both<PlacedCall>[] {
-  const groups = matchGroups(items, (call) => {
+  const groups = pairEqualGroups(items, ({ call }) => {
     const name = nameOf(call);
     return name && digestArgument(digests, name);
   });
@@ -153,7 +139,7 @@ function pairByArguments(digests: Digests, items: Items, all: Items): readonly B
     const before = new Set(items.old.map(({ call }) => valueOf(call, name)));
     return items.new.some(({ call }) => before.has(valueOf(call, name)));
   });
-  const groups = matchGroups(items, (call) =>
+  const groups = pairEqualGroups(items, ({ call }) =>
     JSON.stringify(kept.map((name) => valueOf(call, name))),
   );
   if (groups.length > 1 || names.size - kept.length < 2) return groups.flat();

@@ -13,7 +13,6 @@ import { mayRunTask } from '../../../analysis/catalog/stops.js';
 import { findSwitchedOff, listSkippedCalls } from '../../../analysis/catalog/switched-off.js';
 import { isWork, otherHost, type Step } from '../../../analysis/traces/steps.js';
 import { pushAll } from '../../../base/data/arrays.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
 import { mapBoth, type Both, sideKeys } from '../../model/both.js';
 import { commonOf, noCauses, type Causes, type Origins, unionOf } from '../reach/causes.js';
 import {
@@ -26,6 +25,7 @@ import { pairCalls } from './pair-calls.js';
 import type { Catalog } from '../../../analysis/catalog/catalog.js';
 import { callsOfPair } from './call-comparer.js';
 import { stepsOfRow } from '../reach/align-stops.js';
+import { splitBy } from '../../model/lists.js';
 
 /** An unedited task that a cause reaches, at one place of a playbook. */
 interface Reader {
@@ -51,7 +51,7 @@ export function compareSkippedReaders(compared: CatalogDiff, origins: Origins): 
         mayRunTask(catalogs.new, steps.new, host) || mayRunTask(catalogs.old, steps.old, host),
     );
   const isSpent = work.startStage();
-  for (const ofTask of groupedBy(readers, ({ steps }) => steps.new.node).values()) {
+  for (const ofTask of splitBy(readers, ({ steps }) => steps.new.node)) {
     const isLeftOut = isSpent();
     if (!isLeftOut && ofTask.some(isRun)) continue;
     for (const reader of ofTask) {

@@ -13,8 +13,7 @@ import { type CallComparer, type CallPair, type PlacedCall, callsOfPair } from '
 import type { Difference } from '../differences.js';
 import { type PlaybookComparison, toDifference } from '../playbook-comparison.js';
 import { areHostsKnown } from '../../plays/play-side.js';
-import { latestOf } from '../../plays/pair-plays.js';
-import { isOnBothSides } from '../../inventory/pair-lists.js';
+import { isOnBothSides, listUnpaired, latestOf } from '../../inventory/pair-lists.js';
 
 /**
  * `indexes` are the rows of the playbook that the change reaches on the host, and `pairs` the calls that differ in
@@ -44,10 +43,7 @@ export function compareSwitchedCalls(
   // Beyond the limit on the work, a call may lack its counterpart.
   if (first === undefined || !mayEvaluate(first.step, host)) return [];
   // A task that gains or loses its switch is already listed as one that stops or starts running.
-  const all = mapBoth(switched, (calls, key) => [
-    ...calls,
-    ...pairs.flatMap((pair) => (isOnBothSides(pair) ? [] : (pair[key] ?? []))),
-  ]);
+  const all = mapBoth(switched, (calls, key) => [...calls, ...listUnpaired(pairs, key)]);
   return pairCalls(comparer, all).flatMap((pair) => {
     const names = listPresent(pair).map(({ call }) => switches.get(call));
     return names.includes(undefined) || !isEdit(comparer, pair)

@@ -29,6 +29,7 @@ import type { PlaySide } from '../../plays/play-side.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
 import { createStepKeys, type StepKey } from './step-keys.js';
 import { isOnBothSides } from '../../inventory/pair-lists.js';
+import { unite } from '../../model/lists.js';
 
 /** A stop on both sides, or on one. */
 export type Row = Both<Stop | undefined>;
@@ -151,7 +152,7 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
   return ({ run }, names) =>
     names.length === 0
       ? ''
-      : [...new Set(names.flatMap((name) => memo(answers(run), name, () => resolveOne(run, name))))]
+      : unite(names, (name) => memo(answers(run), name, () => resolveOne(run, name)))
           .sort()
           .join('\n');
 }

@@ -21,8 +21,7 @@ import { patternOf } from '../../../analysis/playbooks/model.js';
 import { liesIn } from '../../../ansible/files/path-kind.js';
 import type { PlayCauses } from './play-causes.js';
 import { hostsOfRuns } from './play-runs.js';
-import { latestOf } from '../../plays/pair-plays.js';
-import { isOnBothSides } from '../../inventory/pair-lists.js';
+import { isOnBothSides, latestOf } from '../../inventory/pair-lists.js';
 
 /** What the search for the reached rows of one playbook has found so far. */
 export interface ReachSearch {

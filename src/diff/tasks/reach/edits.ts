@@ -12,7 +12,6 @@ import { containsTemplate } from '../../../analysis/templates/convert-value.js';
 import { listExtraVars } from '../../../ansible/vars-files/extra-vars.js';
 import { memo, once } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
-import { displayName } from '../../../base/source/display-name.js';
 import type { MapNode, Entry, Node } from '../../../formats/yaml/node.js';
 import { listLoadedParents, type Play } from '../../../analysis/playbooks/model.js';
 import { otherHost } from '../../../analysis/traces/steps.js';
@@ -35,7 +34,13 @@ import {
 } from './causes.js';
 import { isPlay, type FileUse } from '../../../analysis/file-users/file-users.js';
 import type { Change, SideKey } from '../../model/model.js';
-import { readInventory, type PlaySide, existsOn, realPathOn } from '../../plays/play-side.js';
+import {
+  readInventory,
+  type PlaySide,
+  existsOn,
+  realPathOn,
+  nameOn,
+} from '../../plays/play-side.js';
 import { listEditedGroups } from '../../plays/inline-variables.js';
 import { addFile } from './file-causes.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
@@ -195,11 +200,9 @@ function listEditedFiles(
       ...use,
       users: uses.flatMap(({ users }) => users),
       paths,
-      name: displayName(sides.new.inventory.files.system, file[latest]),
+      name: nameOn(sides.new, file[latest]),
       listHosts: once(() =>
-        uses.flatMap(({ users, key, plays }) =>
-          users.flatMap((user) => listReachedHosts(sides[key], plays, user)),
-        ),
+        uses.flatMap(({ users, key, plays }) => listReachedHosts(sides[key], plays, users)),
       ),
       hasVariables: maps.length > 0,
       hidden: maps.includes(undefined)

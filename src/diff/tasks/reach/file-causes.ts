@@ -16,6 +16,7 @@ import { isWithin } from '../../../base/source/relative-path.js';
 import { type Both, sideKeys } from '../../model/both.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import type { Origins, Spread } from './causes.js';
+import { unite } from '../../model/lists.js';
 
 interface ReachingFile extends Pick<FileUse, 'kind' | 'role'> {
   /** The real paths. A side that lacks the file has an empty one. */
@@ -69,10 +70,9 @@ function listFolderWords(project: Project, folders: readonly string[]): readonly
 
 /** The paths of a file on both sides, with those that symbolic links give it. */
 function listAliases(sides: Both<PlaySide>, paths: Both<string>): readonly string[] {
-  const aliases = sideKeys.flatMap((key) => {
+  return unite(sideKeys, (key) => {
     const path = paths[key];
     const { files, root } = sides[key].plays().project;
     return path === '' ? [] : [path, ...listLinkedPaths(files.all, root, path)];
   });
-  return [...new Set(aliases)];
 }

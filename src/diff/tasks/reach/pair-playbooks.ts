@@ -20,10 +20,10 @@ import { listDistinctScopes, keyOfFiles } from '../../../analysis/playbooks/scop
 import { hasWord } from '../../../analysis/playbooks/word-search.js';
 import { addIfImplicit } from '../../../ansible/ordinary/implicit-localhost.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { memo, oncePerObject, oncePerKey } from '../../../base/data/memo.js';
 import { mapBoth, type Both, sideKeys, listPresent } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
-import { pairPlays, pairBy, latestOf } from '../../plays/pair-plays.js';
+import { pairPlays, pairBy } from '../../plays/pair-plays.js';
 import { targetsLocalhost, type PlaySide, areHostsKnown } from '../../plays/play-side.js';
 import { listCreatedBefore, selectsCreated } from './created-hosts.js';
 import type { Edits } from './edits.js';
@@ -37,6 +37,8 @@ import {
 import { appliesTo, openPlays } from '../../../analysis/traces/open-plays.js';
 import { hostsOfRuns } from './play-runs.js';
 import { titleOfPlay } from './align-stops.js';
+import { splitBy, unite } from '../../model/lists.js';
+import { latestOf } from '../../inventory/pair-lists.js';
 
 /**
  * The two sides of what is compared as one sequence: a playbook, all playbooks that the user has named, or a service.
@@ -168,12 +170,12 @@ function pairPlanned(
     if (play.service) return `service ${play.name ?? ''}`;
     return sides[key].plays().project.isNamed ? '' : sides[key].identify(playbook);
   };
-  const lists = mapBoth(catalogs, ({ planned }, key) => [
-    ...groupedBy(
+  const lists = mapBoth(catalogs, ({ planned }, key) =>
+    splitBy(
       planned.filter(({ play }) => !isDeploy(play)),
       (play) => nameOf(play, key),
-    ).values(),
-  ]);
+    ),
+  );
   const pairs = pairBy(lists, [
     ([first], key) => nameOf(first, key),
     (list) => list.map(({ play }) => keyOfValue(play.node)).join(),
@@ -185,11 +187,9 @@ function pairPlanned(
 /** The binaries, configs and processes of all services are one stop. */
 function pairComponents(sides: Both<PlaySide>): PlaybookPair {
   const catalogs = mapBoth(sides, openPlainCatalog);
-  const hosts = [
-    ...new Set(
-      [catalogs.new, catalogs.old].flatMap((catalog) => [...listAssignedServices(catalog).keys()]),
-    ),
-  ];
+  const hosts = unite([catalogs.new, catalogs.old], (catalog) => [
+    ...listAssignedServices(catalog).keys(),
+  ]);
   const stops = mapBoth(catalogs, (catalog): readonly Stop[] =>
     hosts.length === 0 ? [] : [{ kind: 'components', step: writerOf(catalog).step }],
   );
@@ -239,11 +239,11 @@ export function createTextTest(
   project: Project,
   test: (text: string) => boolean,
 ): (play: Play) => boolean {
-  const answers = new Map<string, boolean>();
   const ofScopes = new Map<unknown, boolean>();
   const hasText = (path: string): boolean => project.files.readIf(path, test) !== undefined;
-  const passes = (path: string): boolean =>
-    memo(answers, path, () => hasText(path) || wordsIn(project).listIncluded(path).some(hasText));
+  const passes = oncePerKey(
+    (path) => hasText(path) || wordsIn(project).listIncluded(path).some(hasText),
+  );
   return (play) =>
     passes(play.node.source.path) ||
     listDistinctScopes(project, [play]).some((scope) =>

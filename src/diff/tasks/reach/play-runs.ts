@@ -4,9 +4,10 @@
  */
 import type { PlayRun } from '../../../analysis/traces/steps.js';
 import type { Stop } from '../../../analysis/catalog/stops.js';
+import { unite } from '../../model/lists.js';
 
 export function listPlayRuns(stops: readonly Stop[]): readonly PlayRun[] {
-  return [...new Set(stops.map(({ step }) => step.run))];
+  return unite(stops, ({ step }) => step.run);
 }
 
 export function hostsOfRuns(runs: readonly PlayRun[]): ReadonlySet<string> {

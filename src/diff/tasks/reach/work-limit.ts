@@ -10,6 +10,7 @@ import type { Catalog } from '../../../analysis/catalog/catalog.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { isGuest, type Step } from '../../../analysis/traces/steps.js';
 import { effortOf } from '../../../analysis/host-files/effort.js';
+import { unite } from '../../model/lists.js';
 
 /**
  * - `calls`: the limit on the work for all hosts.
@@ -147,8 +148,8 @@ export function createWorkCounter(catalogs: readonly Catalog[], ofReview: Review
 
 /** Returns a function that weighs all that has been evaluated for the catalogs so far. */
 function openEfforts(catalogs: readonly Catalog[]): () => number {
-  const efforts = [...new Set(catalogs.map(({ plays }) => effortOf(plays.project)))];
-  const runners = [...new Set(catalogs.map(({ interpreter }) => interpreter.templates))];
+  const efforts = unite(catalogs, ({ plays }) => effortOf(plays.project));
+  const runners = unite(catalogs, ({ interpreter }) => interpreter.templates);
   return () =>
     efforts.reduce(
       (sum, { expressions, reads, traces }) =>
