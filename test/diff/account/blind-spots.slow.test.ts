@@ -45,7 +45,7 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
   'the type of a variable': {
     patches: [
       ['files/call-parts.ts', "const value = only?.kind === 'value'", "return 'text';"],
-      ['plays/changed-names.ts', 'const [left = [], right = []]', 'return false;'],
+      ['plays/changed-names.ts', 'const listEntries = (maps', 'return [];'],
     ],
     files: {
       'roles/app/tasks/main.yml': '- uri: {url: /api, body: {size: "{{ size }}"}}',
