@@ -20,6 +20,7 @@ import type { Answer, Result } from '../answer-model/model.js';
 import type { Keys } from './origins.js';
 import { evaluateTemplate, evaluateUnset, findTemplate, type Secrecy } from './results.js';
 import { lookThroughHostvars } from './through-hostvars.js';
+import { createNumbering } from '../playbooks/numbering.js';
 
 export type { Subject };
 
@@ -141,16 +142,14 @@ export function toAnswers(
   looks: readonly Look[],
   resultOf?: (look: Look) => Result | undefined,
 ): readonly Answer[] {
-  const numbers = new Map<unknown, number>();
+  const numberOf = createNumbering();
   const answers = new Map<string, Answer & { readonly hosts: string[] }>();
   for (const look of looks) {
     const { place, origin, uncertainty, reads = [], isUsed = true } = look;
     const result = resultOf?.(look);
     const ofResult = [result?.value, result?.obstacles[0]?.message, ...(result?.notes ?? [])];
     // Equal parts are the same objects, so their numbers make a key.
-    const key = [place, origin, uncertainty, look.reads, ...ofResult]
-      .map((part) => memo(numbers, part, () => numbers.size))
-      .join();
+    const key = [place, origin, uncertainty, look.reads, ...ofResult].map(numberOf).join();
     const { hosts } = memo(answers, key, () => ({
       ...origin,
       hosts: [],

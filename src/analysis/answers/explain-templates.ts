@@ -24,6 +24,7 @@ import { memo, once } from '../../base/data/memo.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { openPlaysOf } from '../traces/named-plays.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 export interface ExplainedResult extends EvaluatedValue {
   /** Undefined if they were not asked for, or are explained elsewhere in the same tree. */
@@ -43,7 +44,7 @@ export interface ExplainedRead {
 const maxDepth = 200;
 
 /** The text of a sensitive value is secret, and so is whether it is a template. */
-function hasPublicTemplate(node: Node | undefined): node is Node {
+export function hasPublicTemplate(node: Node | undefined): node is Node {
   return node !== undefined && !isSensitive(node) && containsTemplate(node);
 }
 
@@ -122,7 +123,8 @@ function findOrigins({ scope, path }: Read): ExplainedRead['origins'] {
     : spelledKeys(layers, []).find((spelling) => safeName(spelling) === name);
   const keys = [key ?? name, ...below];
   const winners = explainLeaves(layers, keys).flatMap((leaf) => leaf.winners);
-  return [...new Map(winners.map((winner) => [winner.layer, winner])).values()].map(
-    ({ layer, span }) => ({ layer, span: nodeAt(layer.vars, ...keys) ?? span }),
-  );
+  return lastOfEach(winners, ({ layer }) => layer).map(({ layer, span }) => ({
+    layer,
+    span: nodeAt(layer.vars, ...keys) ?? span,
+  }));
 }

@@ -6,16 +6,16 @@
 import { listDistinct } from '../answer-model/agree.js';
 import type { Subject } from './ask-variable.js';
 import { withTasks, type Task, evaluateInEach } from '../traces/with-tasks.js';
-import { containsTemplate, type Path } from '../templates/convert-value.js';
+import type { Path } from '../templates/convert-value.js';
 import { evaluateValue, unknownAt, type EvaluatedValue } from '../templates/evaluate-value.js';
 import { listReads, type Read } from '../templates/reads.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import type { Evaluation, Obstacle } from '../templates/template-inventory.js';
 import { memo } from '../../base/data/memo.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { addIfNew, pushAll } from '../../base/data/arrays.js';
+import { hasPublicTemplate } from './explain-templates.js';
 
 /** Each function takes the value at a path in the variables of the host. */
 export interface HostTemplates {
@@ -87,8 +87,7 @@ function listAllReads({ evaluator, scope }: Task, node: Node, path: Path): reado
   const followed = new Map<TemplateScope, Set<Node>>();
   // Iterating over an array includes the items that are added meanwhile.
   for (const read of reads) {
-    if (read.kind !== 'variable' || isSensitive(read.node) || !containsTemplate(read.node))
-      continue;
+    if (read.kind !== 'variable' || !hasPublicTemplate(read.node)) continue;
     const nodes = memo(followed, read.scope, () => new Set<Node>());
     if (addIfNew(nodes, read.node)) pushAll(reads, listReads(evaluator, read.scope, read));
   }

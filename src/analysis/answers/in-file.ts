@@ -12,7 +12,6 @@ import type { Play, Project } from '../playbooks/model.js';
 import { type Plays, appliesTo } from '../traces/open-plays.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { Source, Span } from '../../base/source/source.js';
-import { contentsOf } from '../playbooks/scopes.js';
 import { endOf, getsTo, startOf, type Step, type PlayRun } from '../traces/steps.js';
 import { findDirectUse, type FileUse } from '../file-users/loaded-places.js';
 import { isPlay, openFileUses } from '../file-users/file-users.js';
@@ -23,6 +22,7 @@ import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { findReaders } from '../traces/find-readers.js';
 import { classifyPath, liesIn, findVarsParent } from '../../ansible/files/path-kind.js';
 import { type Subject, openPlaysOf } from '../traces/named-plays.js';
+import { listScopes } from '../playbooks/scope-files.js';
 
 /** A place in a file, or with only a `source` the whole file. */
 export interface FilePosition {
@@ -66,9 +66,9 @@ const foldersOfRole = ['defaults', 'vars', 'tasks', 'handlers', 'meta', 'templat
 export function findUse(project: Project, path: string): FileUse | undefined {
   const target = project.files.system.realPath(path);
   // This is the usual case, and needs no walk of the project.
-  const inRoles = project.plays
-    .flatMap((play) => contentsOf(project, play).scopes)
-    .filter(({ use }) => use !== undefined && target.startsWith(use.role.path + sep));
+  const inRoles = listScopes(project).filter(
+    ({ use }) => use !== undefined && target.startsWith(use.role.path + sep),
+  );
   const [role] = inRoles.map(({ use }) => use?.role.path ?? '').sort((a, b) => b.length - a.length);
   if (role !== undefined && liesIn({ files: project.files, root: role }, target, ...foldersOfRole))
     return { users: [...new Set(inRoles.map(({ play }) => play))], kind: 'content', role };

@@ -8,6 +8,7 @@ import type { Span } from '../../base/source/source.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import { keyOfValue } from '../playbooks/nodes.js';
 import type { Answer, PlayPlace, PossibleValue } from '../answer-model/model.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** A joined answer has no `result`, since each of its reads has its own. */
 export function joinAnswers(answers: readonly Answer[]): readonly Answer[] {
@@ -17,7 +18,7 @@ export function joinAnswers(answers: readonly Answer[]): readonly Answer[] {
       ...alike[0],
       places: withoutCovered(alike.flatMap(({ places }) => places)),
       playLayers: [...new Set(alike.flatMap(({ playLayers }) => playLayers))],
-      possible: [...new Map(possible.map((value) => [keyOfPossible(value), value])).values()],
+      possible: lastOfEach(possible, keyOfPossible),
       gaps: [...new Set(alike.flatMap(({ gaps }) => gaps))],
       reads: alike.flatMap(({ reads }) => reads),
       result: undefined,

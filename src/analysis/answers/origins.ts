@@ -14,6 +14,7 @@ import {
 } from '../../ansible/layers/fold.js';
 import type { Origin } from '../answer-model/model.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import { createNumbering } from '../playbooks/numbering.js';
 
 /** A variable, and the keys that lead to a part of it. */
 export type Keys = readonly [string, ...string[]];
@@ -25,14 +26,14 @@ type Surroundings = Pick<Origin, 'playLayers' | 'warnings'>;
 export function createOriginFinder(
   keys: Keys,
 ): (layers: readonly Layer[], around: Surroundings) => Origin {
-  const numbers = new Map<object, number>();
+  const numberOf = createNumbering();
   const origins = new Map<string, Origin>();
   return (layers, around) => {
     const relevant = layers.filter(
       ({ vars, isUnread }) => isUnread === true || findEntry(vars, keys[0]),
     );
     const parts = [...relevant.map(({ vars }) => vars), around.playLayers];
-    const key = parts.map((part) => memo(numbers, part, () => numbers.size)).join();
+    const key = parts.map(numberOf).join();
     return memo(origins, key, () => ({
       ...around,
       ...foldLayers(relevant, keys),

@@ -23,6 +23,7 @@ import { haveSameValue } from '../answer-model/agree.js';
 import { askVariable, type Subject } from './ask-variable.js';
 import { keyOfSpan } from './join-answers.js';
 import type { Answer } from '../answer-model/model.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export interface PreferredAlias {
   readonly variable: string;
@@ -59,16 +60,16 @@ export async function findPreferredAliases(
   const playOf = ({ places }: Answer): Play | undefined => places[0]?.play;
   const plays = new Set((await ask('ansible_connection', 'starts')).map(playOf));
   const skipsInventory = subject.play.playbooks.length > 0 && plays.size > 0;
-  const aliases = new Map<string, PreferredAlias>();
+  const aliases: PreferredAlias[] = [];
   for (const play of skipsInventory ? plays : [undefined, ...plays]) {
     const read: Reader = async (variable) =>
       (await ask(variable, play ? 'starts' : 'inventory')).find(
         (answer) => playOf(answer) === play,
       );
     const alias = await findAlias(name, read, play);
-    if (alias !== undefined) memo(aliases, keyOfSpan(alias.winner.span), () => alias);
+    if (alias !== undefined) aliases.push(alias);
   }
-  return [...aliases.values()];
+  return firstOfEach(aliases, ({ winner }) => keyOfSpan(winner.span));
 }
 
 /** The strongest alias of `name` that is set at one point, unless it has the same value. */

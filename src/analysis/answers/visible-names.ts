@@ -2,13 +2,13 @@
  * For completion in the editor: the maps of variables that hosts have at a position in a file, and the plays that use a
  * variables file. Nothing is evaluated.
  */
-import { memo } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { Play } from '../playbooks/model.js';
 import type { Subject } from './ask-variable.js';
 import { findPlaces, type FilePosition } from './in-file.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 /** Only so many steps are asked, since those of one role mostly have the same names. */
 const maxSteps = 10;
@@ -16,19 +16,17 @@ const maxSteps = 10;
 /** The layers that may apply there, each map once. If no host gets there, those of the inventory. */
 export function listLayersInFile(subject: Subject, position: FilePosition): readonly Layer[] {
   const { plays, shown, hostsByStep } = findPlaces(subject, position);
-  const layers = new Map<Layer['vars'], Layer>();
   const places = hostsByStep.size === 0 ? [[undefined, shown.hosts] as const] : [...hostsByStep];
-  for (const [step, hosts] of places.slice(0, maxSteps)) {
+  const layers = places.slice(0, maxSteps).flatMap(([step, hosts]) => {
     const view = step ? plays.view(step, hosts).value : { ...shown, hosts };
-    for (const host of view.hosts) {
+    return view.hosts.flatMap((host) => {
       const { below = [], above = [] } = step
         ? plays.listLayers(step, host.host.name).possible
         : {};
-      for (const layer of [...layersOf(host, view.inventory), ...below, ...above])
-        memo(layers, layer.vars, () => layer);
-    }
-  }
-  return [...layers.values()];
+      return [...layersOf(host, view.inventory), ...below, ...above];
+    });
+  });
+  return firstOfEach(layers, ({ vars }) => vars);
 }
 
 /** The plays that may apply to a host which gets the variables of a file. */

@@ -10,7 +10,7 @@ import { keyOf, nodeOf, notSet } from '../playbooks/value.js';
 import { ansibleNamesIn, noHost } from '../plays/hosts.js';
 import { askView } from '../plays/membership.js';
 import { listGivenFacts } from '../plays/play-vars.js';
-import { listWrittenLayers, read as readVariable } from '../plays/read.js';
+import { listWrittenLayers, read as readVariable, listAllLayers } from '../plays/read.js';
 import type { PlayRun, Step, Viewpoint } from '../plays/trace.js';
 import type { Stack } from '../plays/written-layers.js';
 import type { ArgumentReader } from '../host-files/arguments.js';
@@ -83,10 +83,9 @@ function listChangedSinceStart(viewpoint: Viewpoint): string {
  */
 function listNames(viewpoint: Viewpoint): readonly string[] {
   const { step, host } = viewpoint;
-  const { below, above } = listWrittenLayers(step, host).possible;
   const names = new Set([
     ...askView(viewpoint, (view) => view.listAnsibleNames()).split(' '),
-    ...[...below, ...above].flatMap(({ vars }) => ansibleNamesIn(vars)),
+    ...listAllLayers(listWrittenLayers(step, host)).flatMap(({ vars }) => ansibleNamesIn(vars)),
     ...listSetByTasks(step.run),
   ]);
   const facts = listGivenFacts(step);
@@ -117,7 +116,7 @@ function namesInStack(
   stack: Stack,
 ): readonly string[] {
   const search = (path: string): readonly string[] =>
-    project.files.readIf(path, () => true)?.text.match(/\bansible_\w+(?=["']? *:)/g) ?? [];
+    project.files.readIf(path)?.text.match(/\bansible_\w+(?=["']? *:)/g) ?? [];
   return keep(
     stack,
     namesInStack,

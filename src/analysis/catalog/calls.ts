@@ -10,7 +10,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Raw } from '../../formats/jinja/expressions.js';
 import { isInclude, listLoopVariables, nameOfFile } from '../playbooks/tasks.js';
-import { hasFlag } from '../plays/conditions.js';
+import { hasFlag, mayReach } from '../plays/conditions.js';
 import { findTaskDoubts, type Pass } from '../plays/loops.js';
 import { describeDoubts, fromWhen, type Doubt } from '../plays/open-conditions.js';
 import type { Step } from '../plays/trace.js';
@@ -37,7 +37,7 @@ import {
 } from './faults/failing-conditions.js';
 import type { Fault } from './faults/model.js';
 import { findUnknownModule } from './faults/wrong-words.js';
-import { type TaskJob, getsTo, nameStep } from './job.js';
+import { type TaskJob, nameStep } from './job.js';
 
 export interface CallOptions extends Pick<CallJob, 'isWanted' | 'onlyArguments'> {
   /** True to look up the values of the conditions that skip a task. */
@@ -70,7 +70,7 @@ export function listCalls(
   { isWanted, onlyArguments, explainsSkips }: CallOptions,
 ): readonly Entry[] {
   const { step, host, engine } = taskJob;
-  if (step.task.action.startsWith('import_') || !getsTo(step, host)) return [];
+  if (step.task.action.startsWith('import_') || !mayReach(step, host)) return [];
   const job: Job = { ...taskJob, isWanted, onlyArguments, explainsSkips, named: nameTask(taskJob) };
   const evaluate = (list: () => readonly Entry[]): readonly Entry[] =>
     engine.evaluate(list) ?? [
@@ -297,7 +297,7 @@ function describePass({ doubt, locals }: Pass<Raw>, inputs: Inputs): readonly Op
   if (doubt === undefined) return [];
   return [
     typeof path === 'string'
-      ? { kind: 'choice', written: `it finds ${basename(path)} firstCall`, inputs }
+      ? { kind: 'choice', written: `it finds ${basename(path)} first`, inputs }
       : { kind: 'loop', written: 'its loop has items', inputs },
   ];
 }

@@ -37,8 +37,9 @@ import {
   listVarsGaps,
   listLongPlay,
 } from './unknown.js';
-import { type StepJob, getsTo } from './job.js';
+import type { StepJob } from './job.js';
 import { findSpec } from './role-arguments.js';
+import { mayReach } from '../plays/conditions.js';
 
 export interface CatalogQuestion extends SecretOptions, CallOptions {
   /** Without them, any tags may be selected. */
@@ -103,7 +104,7 @@ export function listStepsOf(
 ): readonly Step[] {
   return listSteps(
     run.steps,
-    (source, step) => isWanted(source, step) && getsTo(step, host),
+    (source, step) => isWanted(source, step) && mayReach(step, host),
   ).filter(isListed);
 }
 
@@ -190,7 +191,7 @@ export function listUnreadVaults(catalog: Catalog, host: string): readonly strin
   const listVaults = (step: Step): readonly Gap[] => {
     const vaults = listVarsGaps(step, host).filter(({ kind }) => kind === 'encrypted');
     // Asked last, since deciding whether a role has run before takes the tasks of that role.
-    return vaults.length > 0 && getsTo(step, host) ? vaults : [];
+    return vaults.length > 0 && mayReach(step, host) ? vaults : [];
   };
   const gaps = listRuns(catalog, host).flatMap((run) => run.steps.flatMap(listVaults));
   return [...new Set(gaps.map(({ span }) => span.source.path))];

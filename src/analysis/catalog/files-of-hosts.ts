@@ -21,7 +21,7 @@ import { basename, posix } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import type { Project } from '../playbooks/model.js';
-import { listDistinctScopes, listTaskFiles } from '../playbooks/scope-files.js';
+import { mayHaveTask } from '../playbooks/scope-files.js';
 import { findKeyword } from '../plays/conditions.js';
 import { otherHost } from '../plays/hosts.js';
 import type { TaskStep, Step } from '../plays/trace.js';
@@ -217,13 +217,10 @@ function mayDelegate(project: Project, { play }: PlannedPlay, host: string): boo
   const delegation = controllerNames.has(host)
     ? /delegate_to|local_action/
     : /delegate_to: *(?![ "']*(?:localhost|127\.0\.0\.1))/;
-  const delegates = (text: string): boolean =>
-    delegation.test(text) && /\b(?:template|copy)\b/.test(text);
-  return (
-    delegates(play.node.source.text) ||
-    listDistinctScopes(project, [play]).some((scope) =>
-      listTaskFiles(project, scope).some((path) => project.files.readIf(path, delegates)),
-    )
+  return mayHaveTask(
+    project,
+    play,
+    (text) => delegation.test(text) && /\b(?:template|copy)\b/.test(text),
   );
 }
 

@@ -10,11 +10,12 @@ import { mayNamePath } from '../jinja/name-pattern.js';
 import { templateAt } from '../playbooks/nodes.js';
 import type { Verdict } from '../playbooks/value.js';
 import type { Viewpoint } from '../plays/trace.js';
-import { listLeaves, openArguments } from '../host-files/arguments.js';
+import { listLeaves } from '../host-files/arguments.js';
 import { nameOf } from '../host-files/contents.js';
 import type { Catalog } from './catalog.js';
 import { askShared } from '../host-files/ask-shared.js';
 import { locateFile } from './named-files.js';
+import { readKeyOfStep } from './keywords.js';
 
 /**
  * Says whether the variable `name` names the file at the real path `path` on a host. The answer is `no` only if the
@@ -27,11 +28,9 @@ export function judgeHanding(
   path: string,
 ): Verdict {
   const { step } = viewpoint;
-  const value = askShared(viewpoint, `value of ${name}`, ({ host }) => {
-    const job = openJob(step, host);
-    const template = templateAt(nowhere, `{{ ${name} }}`);
-    return job.engine.evaluate(() => openArguments(job, job.openScope()).read(template, [name]));
-  });
+  const value = askShared(viewpoint, `value of ${name}`, ({ host }) =>
+    readKeyOfStep(openJob(step, host), name, templateAt(nowhere, `{{ ${name} }}`)),
+  );
   const leaves = value ? listLeaves(value) : [];
   // The texts in the value that have the name of the file.
   const namesakes = leaves

@@ -1,7 +1,6 @@
 /** A *job* is one step of a play on one host, together with all that is needed to evaluate its templates there. */
 import type { Raw } from '../../formats/jinja/expressions.js';
 import type { Renderer } from '../host-files/renderer.js';
-import { findEntryDoubts } from '../plays/conditions.js';
 import { listTags } from '../plays/tags.js';
 import type { Step, TaskStep } from '../plays/trace.js';
 import type { TemplateScope } from '../templates/scopes.js';
@@ -15,11 +14,6 @@ export interface StepJob<Kind extends Step = Step> extends Renderer {
 }
 
 export type TaskJob = StepJob<TaskStep>;
-
-/** Whether a host may get into the play and the includes around a step. The step's own `when` may still skip it. */
-export function getsTo(step: Step, host: string): boolean {
-  return findEntryDoubts(step, host) !== undefined;
-}
 
 /** The fields that say where an entry of the catalog comes from, for one that has no name of its own. */
 export function nameStep(step: Step, module: string): Named {

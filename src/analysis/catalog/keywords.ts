@@ -6,7 +6,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node, MapNode } from '../../formats/yaml/node.js';
-import { itemsOf, mapsOf } from '../playbooks/fields.js';
+import { itemsOf, entriesIn } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { textAt } from '../playbooks/nodes.js';
 import { listRegistered, type Task } from '../playbooks/tasks.js';
@@ -30,6 +30,7 @@ import { nameOf } from '../host-files/contents.js';
 import { type Argument, definedEntries } from '../host-files/model.js';
 import type { StepJob } from './job.js';
 import { countWrites } from '../plays/state.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 type ReadArgument = ArgumentReader['read'];
 
@@ -61,7 +62,7 @@ export function readArguments(
     if (value?.kind !== 'map' || (node === freeForm && takesCommand(module))) add(key, value);
     else for (const [name, part] of value.entries) add(name, part);
   };
-  for (const [key, value] of new Map(entries.map((entry) => [entry.key, entry.value])))
+  for (const { key, value } of lastOfEach(entries, (entry) => entry.key))
     add(key, read(value, [key]));
   addAll('_raw_params', freeForm);
   addAll('_variable_params', nodeAt(step.node, 'args'));
@@ -84,16 +85,14 @@ function shortNameOf(module: string): string | undefined {
 }
 
 /** All values of a keyword that adds up, outermost first. */
-function listInheritedValues({ scope, node, task }: Step, key: string): readonly Node[] {
+export function listInheritedValues({ scope, node, task }: Step, key: string): readonly Node[] {
   return [...scope.keywords, ...(task ? [node] : [])].flatMap((owner) =>
     itemsOf(nodeAt(owner, key)),
   );
 }
 
 function listDefaults(step: Step): MapNode['entries'] {
-  return listInheritedValues(step, 'module_defaults')
-    .flatMap(mapsOf)
-    .flatMap(({ entries }) => entries);
+  return listInheritedValues(step, 'module_defaults').flatMap(entriesIn);
 }
 
 const plainKeywords = [
@@ -173,9 +172,12 @@ function toMapArgument(entries: ArgumentEntries): Argument | undefined {
   return entries.length === 0 ? undefined : { kind: 'map', entries: new Map(entries) };
 }
 
-/** Evaluates a key that is written on a step itself, such as its `name`. */
-export function readKeyOfStep(job: StepJob, key: string): Argument | undefined {
-  const node = nodeAt(job.step.node, key);
+/** Evaluates a key that is written on a step itself, such as its `name`, or another `node` as if it were that key. */
+export function readKeyOfStep(
+  job: StepJob,
+  key: string,
+  node = nodeAt(job.step.node, key),
+): Argument | undefined {
   return node && job.engine.evaluate(() => openArguments(job, job.openScope()).read(node, [key]));
 }
 

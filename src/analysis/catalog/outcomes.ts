@@ -9,23 +9,23 @@ import { listWrites } from './step-writes.js';
 import { anything, decisive, type Inputs } from '../../formats/jinja/template-files.js';
 import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
 import { traceShared } from '../host-files/renderer.js';
-import { itemsOf } from '../playbooks/fields.js';
 import { findLoop } from '../playbooks/tasks.js';
-import { hasFlag } from '../plays/conditions.js';
+import { hasFlag, mayReach } from '../plays/conditions.js';
 import { listLoopNames } from '../plays/loops.js';
 import type { Step, TaskStep } from '../plays/trace.js';
 import { unknownFor } from '../templates/convert-value.js';
 import { steers } from './calls.js';
 import type { Catalog } from './catalog.js';
 import { wordsOfLookup } from './words.js';
-import { type TaskJob, getsTo } from './job.js';
+import type { TaskJob } from './job.js';
 import { askShared } from '../host-files/ask-shared.js';
+import { listInheritedValues } from './keywords.js';
 
 /** Undefined if the host does not get to the task. Hosts with the same outcome often share the list. */
 export function traceOutcome(catalog: Catalog, step: Step, host: string): Inputs | undefined {
   if (!catalog.hasHost(host)) return undefined;
   return askShared({ step, host }, catalog, (asked) => {
-    if (!getsTo(step, asked.host)) return undefined;
+    if (!mayReach(step, asked.host)) return undefined;
     const job = catalog.openJob(step as TaskStep, asked.host);
     // The task as a whole, and each name that a map in `register` gives a part of the result.
     const names = [undefined, ...entriesOf(nodeAt(step.node, 'register')).map(({ key }) => key)];
@@ -46,9 +46,7 @@ function traceAnyItem({ scopes, step, openScope }: TaskJob): Inputs {
   if (!hasNoHiddenReads && wordsOfLookup(plugin, false).length > 0) return [anything];
   const item = unknownFor('run-time', 'it stands for each item');
   const scope = openScope(new Map(listLoopNames(task).map((name) => [name, item])));
-  const conditions = [...step.scope.keywords, task.node].flatMap((node) =>
-    itemsOf(nodeAt(node, 'when')),
-  );
+  const conditions = listInheritedValues(step, 'when');
   return [
     scopes.traceValue(scope, '', task.args),
     ...conditions.map((node) => {

@@ -7,7 +7,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { inputsOf, listInputs, type Segment } from '../../formats/jinja/template-files.js';
-import { stringsIn, itemsOf, textOf } from '../playbooks/fields.js';
+import { textOf, stringsAt } from '../playbooks/fields.js';
 import { mayBe, isTemplated } from '../jinja/name-pattern.js';
 import { describeCachedRole } from '../playbooks/role-entries.js';
 import { resolveOne } from '../playbooks/resolve-name.js';
@@ -53,7 +53,7 @@ export const resolveHandlerName = oncePerObject((step: Step): string => {
 
 /** The topics in the `listen` of a handler and of the blocks around it. */
 export const listTopics = oncePerObject(({ scope, node }: Step) =>
-  [...scope.keywords, node].flatMap((owner) => stringsIn(itemsOf(nodeAt(owner, 'listen')))),
+  [...scope.keywords, node].flatMap((owner) => stringsAt(owner, 'listen')),
 );
 
 /**

@@ -8,7 +8,7 @@ import { readsOfTemplate } from '../../formats/jinja/read-variables.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { templateAt } from '../playbooks/nodes.js';
 import { verdictOf, type Verdict } from '../playbooks/value.js';
-import { hasFlag, toVerdict, findEntryDoubts } from '../plays/conditions.js';
+import { hasFlag, toVerdict, findEntryDoubts, mayReach } from '../plays/conditions.js';
 import { findTaskDoubts, withAnyItem } from '../plays/loops.js';
 import { fromWhen, listChain } from '../plays/open-conditions.js';
 import { variablesAt } from '../plays/read.js';
@@ -21,7 +21,7 @@ import { globalNames, type TemplateScope } from '../templates/scopes.js';
 import { openArguments } from '../host-files/arguments.js';
 import type { Skipped, SkipReason } from './model.js';
 import { listWhens } from './refused-conditions.js';
-import { type TaskJob, getsTo, nameStep } from './job.js';
+import { type TaskJob, nameStep } from './job.js';
 import type { Argument } from '../host-files/model.js';
 
 /** The reason for a task that the interpreter of plays has found to be skipped, or else the `when` that is false. */
@@ -40,7 +40,7 @@ function findFalseWhen(step: TaskStep, host: string): Node | undefined {
 
 /** The last step on the way to a task that the host gets to, if that step is a task or an include. */
 export function findLastReached(step: Step, host: string): TaskStep | undefined {
-  const last = listChain(step).findLast((outer) => getsTo(outer, host));
+  const last = listChain(step).findLast((outer) => mayReach(outer, host));
   return last?.task && (last as TaskStep);
 }
 

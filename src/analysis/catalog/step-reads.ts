@@ -43,6 +43,8 @@ import {
 import { basename } from 'node:path';
 import { nearFile, wordOfComputed } from './computed-files.js';
 import { trimmed } from '../../base/data/arrays.js';
+import { keyOfRoles } from '../plays/role-scope.js';
+import { anyOf } from '../plays/spellings.js';
 
 /**
  * The word for which hosts run which plays. Every step reads it, and tasks that change the groups or end a play write
@@ -215,11 +217,7 @@ function listSourceWords(step: Step, task: Task): Words {
     return paths?.flatMap(ofPath) ?? unknownTemplate;
   }
   // The same task finds other files in another playbook or role.
-  const place = [
-    step.play.folder.path,
-    ...[step.use, ...step.parents].map((use) => use?.role.path),
-  ].join();
-  return keep(task, `words ${place}`, () =>
+  return keep(task, `words ${step.play.folder.path} ${keyOfRoles(step)}`, () =>
     // Each word may name a file, as in `script: setup.sh --force`.
     [...new Set(names.flatMap((name) => [name, ...name.split(/\s+/)]))]
       .flatMap((name) => (name === '' ? [] : locateFile(step, name)))
@@ -241,8 +239,7 @@ function resolveSources(step: Step): readonly string[] | undefined {
 /** Joins what `list` gives for each host that gets to a step. Undefined if it gives undefined for any. */
 function joinForHosts(step: Step, list: (host: string) => Words | undefined): Words | undefined {
   const { share, classify } = step.run.interpreter.sharing;
-  const lists = [...classify(share(list), () => listArriving(step)).keys()];
-  return lists.every((names) => names !== undefined) ? [...new Set(lists.flat())] : undefined;
+  return anyOf([...classify(share(list), () => listArriving(step)).keys()]);
 }
 
 /** For a `set_fact` that loops over a map: the keys that this may have, and the variables that are made from them. */

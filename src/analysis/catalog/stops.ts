@@ -9,13 +9,13 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { decisive, listInputs, anything, type Inputs } from '../../formats/jinja/template-files.js';
-import { mapsOf, itemsOf, stringsIn } from '../playbooks/fields.js';
+import { itemsOf, stringsIn, entriesIn } from '../playbooks/fields.js';
 import type { Play } from '../playbooks/model.js';
 import { keyOfValue } from '../playbooks/nodes.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { listParameters } from '../playbooks/roles.js';
 import { findLoop, needsTags } from '../playbooks/tasks.js';
-import { withKeywords, findDoubts, findKeyword } from '../plays/conditions.js';
+import { withKeywords, findDoubts, findKeyword, mayReach } from '../plays/conditions.js';
 import { isAlwaysLoaded } from '../plays/handler-loads.js';
 import { noMembership } from '../plays/joins.js';
 import { listSteps, isWork } from '../plays/list-steps.js';
@@ -46,7 +46,7 @@ import { listComponents, listAssignedServices } from './services.js';
 import { indexGaps, listBroken, listLongPlay, mayMeetGap } from './unknown.js';
 import { otherHost, type Hosts } from '../plays/hosts.js';
 import { findMissingPart } from './faults/missing-parts.js';
-import { type StepJob, getsTo, nameStep } from './job.js';
+import { type StepJob, nameStep } from './job.js';
 import { askShared } from '../host-files/ask-shared.js';
 
 export interface Stop {
@@ -140,7 +140,7 @@ export function listCallsAt(
     return (servicesOf(catalog).get(host) ?? []).flatMap((service) =>
       listComponents(catalog, service, host),
     );
-  if (isReplaced === true || !catalog.hasHost(host) || !getsTo(step, host)) return [];
+  if (isReplaced === true || !catalog.hasHost(host) || !mayReach(step, host)) return [];
   if (kind === 'flush') return [flushAt(step)];
   const toGapCall = ({ gap }: { readonly gap: Gap }): Call =>
     askShared({ step, host }, gap, (asked) => makeGapCall(catalog.openJob(step, asked.host), gap));
@@ -176,7 +176,7 @@ export function listGiven({ task }: Step, entry: Node | undefined): MapNode['ent
   const args = (task?.args.entries ?? []).filter(({ key }) => key !== 'name' && key !== 'role');
   return [
     ...(entry ? listParameters(entry) : args),
-    ...mapsOf(nodeAt(entry ?? task?.node, 'vars')).flatMap(({ entries }) => entries),
+    ...entriesIn(nodeAt(entry ?? task?.node, 'vars')),
     ...[(task && findLoop(task)) ?? []].flat(),
   ];
 }

@@ -11,7 +11,7 @@ import { readsOfTemplate } from '../../formats/jinja/read-variables.js';
 import { inputsOf, listInputs } from '../../formats/jinja/template-files.js';
 import { stringsIn } from '../playbooks/fields.js';
 import { findLoop, listRegistered } from '../playbooks/tasks.js';
-import { hasFlag } from '../plays/conditions.js';
+import { hasFlag, mayReach } from '../plays/conditions.js';
 import { noHost } from '../plays/hosts.js';
 import { listSteps, type FileTest } from '../plays/list-steps.js';
 import { listChain } from '../plays/open-conditions.js';
@@ -24,7 +24,6 @@ import { inputsOfContent, type Input } from '../host-files/model.js';
 import { listRuns, type Catalog } from './catalog.js';
 import { findGathering } from './implicit-calls.js';
 import type { Call, Entry, Named, PlayEntries } from './model.js';
-import { getsTo } from './job.js';
 import { listWhens } from './refused-conditions.js';
 import { addIfNew } from '../../base/data/arrays.js';
 
@@ -110,7 +109,7 @@ function findIncludes(flags: RunFlags, steps: readonly Step[], host: string): re
   const tasks = steps.filter(({ task }) => task?.action.startsWith('import_') === false);
   return [...groupedBy(tasks, (step) => listChain(step).slice(0, -1).findLast(isDynamic))].flatMap(
     ([include, inner]): Trap | [] => {
-      if (!getsTo(include, host)) return [];
+      if (!mayReach(include, host)) return [];
       if (isAskedFor(include) && inner.every((step) => isSelected(step) === 'no'))
         return { kind: 'empty include', span: include.node };
       const isLeftOut =

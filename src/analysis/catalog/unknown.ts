@@ -20,10 +20,10 @@ import { nameOf } from '../host-files/contents.js';
 import type { Call, Unknown } from './model.js';
 import { isAbsentOption } from './optional-includes.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
-import { getsTo } from './job.js';
 import { maxSteps } from '../plays/list-steps.js';
 import { listWhens } from './refused-conditions.js';
 import { listUnreadInInventory } from '../host-files/unread.js';
+import { mayReach } from '../plays/conditions.js';
 
 export function toUnknown(gap: Gap, step: Step | undefined): Unknown {
   return { kind: 'unknown', gap, step, span: gap.span, role: step?.use?.role.name };
@@ -137,7 +137,7 @@ export function mayMeetGap({ gap, step, isMetBy }: GapWrite, host: string): bool
 export function listBroken(step: Step, host: string): readonly Unknown[] {
   const isLoading =
     step.kind === 'task' ? step.task?.action === 'include_vars' : step.kind !== 'end';
-  if (!isLoading || !getsTo(step, host)) return [];
+  if (!isLoading || !mayReach(step, host)) return [];
   const isReported = (gap: Gap): boolean =>
     gap.kind !== 'encrypted' && !isAbsentOption(gap, step, host);
   const gaps =
@@ -150,7 +150,7 @@ export function listBroken(step: Step, host: string): readonly Unknown[] {
 /** The gap of a file of tasks that cannot be parsed, or that is no list of maps. */
 export function checkTasks({ run, path = '', postponed }: Step): readonly Gap[] {
   const { files } = run.interpreter.project;
-  if (isEncrypted(files, path) || files.readIf(path, () => true) === undefined) return [];
+  if (isEncrypted(files, path) || files.readIf(path) === undefined) return [];
   const { root, gap } = files.parseIf(path);
   // The interpreter has noted the gap itself, unless it has put off parsing the file.
   if (root === undefined) return gap && postponed ? [gap] : [];

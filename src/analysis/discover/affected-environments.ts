@@ -21,6 +21,7 @@ import { listTypedDependencies } from './typed-dependencies.js';
 import { isNeverInventory } from '../../ansible/files/file-kind.js';
 import { environmentOf } from './member.js';
 import { varsFoldersIn } from '../vars-use/vars-paths.js';
+import { listInFolder } from '../playbooks/collections.js';
 
 /** A changed file, by its display name. */
 export interface AffectingFile {
@@ -138,7 +139,7 @@ function listRemovedSiblings(
 ): readonly string[] {
   if (!hasRemovals || source === undefined || origin !== 'found' || typed.length > 0) return [];
   const folder = dirname(source);
-  const paths = (system.listFolder(folder) ?? []).map((name) => join(folder, name));
+  const paths = listInFolder(system, folder);
   return paths.filter(
     (path) => isRemoved(path) && system.kindOf(path) === 'file' && !isNeverInventory(path),
   );

@@ -7,11 +7,10 @@ import { isPlaybook, mayBeReached } from '../file-users/may-be-reached.js';
 import { findRoot } from '../playbooks/find-playbooks.js';
 import { isSkippedFolder, walkOutsideRoles } from '../playbooks/project-walk.js';
 import { listLoadedFiles } from '../playbooks/loaded-files.js';
-import type { Project } from '../playbooks/model.js';
+import { type Project, listPlaybookFiles } from '../playbooks/model.js';
 import { openProject } from '../playbooks/project.js';
-import { contentsOf } from '../playbooks/scopes.js';
 import { describeServices } from '../playbooks/service-plays.js';
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerKey } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -24,6 +23,7 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 import { varsFoldersIn, withRealFolder } from '../vars-use/vars-paths.js';
+import { listScopes } from '../playbooks/scope-files.js';
 
 interface PlayDependencies {
   /** The variables folders beside the playbooks, and the files of such folders that plays load by name. */
@@ -63,14 +63,13 @@ export function playDependencyLister(
     locateProject(all, environment, machine, machineConfig);
   return {
     among(paths) {
-      const byRoot = new Map<string, readonly string[]>();
-      const listIn = (root: string): readonly string[] =>
+      const listIn = oncePerKey((root) =>
         paths.filter((path) => {
           const file = withRealFolder(system, path);
           return isWithin(root, file) && mayBeReached(all, root, [], file);
-        });
-      return (environment) =>
-        paths.length === 0 ? [] : memo(byRoot, locate(environment).root, listIn);
+        }),
+      );
+      return (environment) => (paths.length === 0 ? [] : listIn(locate(environment).root));
     },
     ofPlaybooks(environment) {
       const { sources, config } = environment;
@@ -143,13 +142,11 @@ function listVariables(project: Project): readonly string[] {
 }
 
 function listPlayFiles(project: Project): readonly string[] {
-  const scopes = project.plays.flatMap((play) => contentsOf(project, play).scopes);
+  const scopes = listScopes(project);
   return [
     ...new Set([
       ...project.playbooks.map(({ path }) => path),
-      ...project.plays.flatMap(({ node, importVars, service }) =>
-        service ? [] : [node, ...importVars].map(({ source }) => source.path),
-      ),
+      ...project.plays.flatMap(listPlaybookFiles),
       ...scopes.flatMap(({ use, taskFiles }) => [...taskFiles, ...(use ? [use.role.path] : [])]),
       ...scopes.flatMap((scope) => (scope.play.service ? listOwnFiles(project, scope) : [])),
       ...listLoadedFiles(project).flatMap(({ how, paths }) => (how === 'lookup' ? [] : paths)),

@@ -6,7 +6,7 @@
  *     src: keys/{{ item }}.pub    a *source*: the key says that it names a file, and in which subfolders
  *     motd_file: motd.txt         a *mere word*: any other value, which a variable may pass on to a task
  */
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, dirname, sep } from 'node:path';
 import { memo, oncePerObject, once, oncePerKey } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -30,6 +30,7 @@ import {
   testForName,
   testForCopiedFolder,
 } from './path-tests.js';
+import { listInFolder } from '../playbooks/collections.js';
 
 /** One place that may name a path. */
 export interface Namer extends Pick<FileName, 'range'> {
@@ -74,13 +75,11 @@ export function openNamers(
       indexNamers(all, root, others),
     ];
   });
-  const byFolder = new Map<string, NamerSearch>();
-  const searchNear = (folder: string): NamerSearch =>
-    indexNamers(all, root, listTemplatesAround(all, root, folder));
+  const searchNear = oncePerKey((folder) =>
+    indexNamers(all, root, listTemplatesAround(all, root, folder)),
+  );
   return oncePerKey((path) =>
-    [...searches(), memo(byFolder, dirname(path), searchNear)].flatMap((search) =>
-      search(path, originsOf),
-    ),
+    [...searches(), searchNear(dirname(path))].flatMap((search) => search(path, originsOf)),
   );
 }
 
@@ -118,7 +117,7 @@ function listTemplatesAround(all: Files, root: string, folder: string): readonly
     system.kindOf(path) === 'file' &&
     includesTemplate.test(readSource(all, path)?.text ?? '');
   const listIn = (parent: string): readonly string[] =>
-    (system.listFolder(parent) ?? []).map((name) => join(parent, name)).filter(isMissedTemplate);
+    listInFolder(system, parent).filter(isMissedTemplate);
   return pathAndParents(folder)
     .filter((parent) => isWithin(root, parent))
     .flatMap((parent) => all.keep(listTemplatesAround, parent, () => listIn(parent)));
@@ -146,14 +145,14 @@ function indexNames(all: Files, root: string, searchedFiles: readonly string[]):
   const literal = new Map<string, WrittenName[]>();
   const templated = new Map<string, WrittenName[]>();
   // A cache: most words recur in many files, and a large project has hundreds of thousands.
-  const specific = new Map<string, boolean>();
+  const isSpecificWord = oncePerKey(isSpecific);
   const climbing = new Set<string>();
   for (const file of searchedFiles) {
     const source = readSource(all, file);
     if (source === undefined) continue;
     for (const { path, folders, range } of listNames({ files: all, root }, source)) {
       if (path.startsWith('../')) climbing.add(path);
-      if (folders === undefined && !memo(specific, path, isSpecific)) continue;
+      if (folders === undefined && !isSpecificWord(path)) continue;
       const last = lastPartOf(path, folders);
       const index = last.includes(wildcard) ? templated : literal;
       memo(index, last, () => []).push({ path, folders, range, file });
@@ -166,13 +165,12 @@ function indexNames(all: Files, root: string, searchedFiles: readonly string[]):
 function indexNamers(all: Files, root: string, searchedFiles: readonly string[]): NamerSearch {
   const { literal, templated, climbing } = indexNames(all, root, searchedFiles);
   const project = { files: all, root };
-  const candidates = new Map<string, readonly WrittenName[]>();
-  const listCandidates = (name: string): readonly WrittenName[] => [
+  const listCandidates = oncePerKey((name) => [
     ...(literal.get(name) ?? []),
     ...[...templated].flatMap(([last, names]) =>
       fitsPattern(last.split(wildcard), name) ? names : [],
     ),
-  ];
+  ]);
   const isMereWord = (path: string): boolean =>
     literal.get(basename(path))?.some(({ folders }) => folders === undefined) === true;
   // The source `{{ folder }}/{{ file }}` may give a path whose folder and file are both mere words somewhere.
@@ -211,7 +209,7 @@ function indexNamers(all: Files, root: string, searchedFiles: readonly string[])
       !targets.some(testOf(name));
     return targets
       .flatMap((target) =>
-        memo(candidates, basename(target), listCandidates).filter(
+        listCandidates(basename(target)).filter(
           (name) => name.file !== path && leadsTo(name, target) && !isFarFetched(name),
         ),
       )

@@ -8,7 +8,7 @@
  *     site.yml  ->  roles/web/defaults/main.yml (`banner: motd.txt`)  ->  motd.txt
  */
 import { basename, join } from 'node:path';
-import { memo, once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
+import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { type Play, type Project, listLoadedParents } from '../playbooks/model.js';
 import { isUnreadCode, listFilesOfScope } from '../playbooks/reads.js';
@@ -45,7 +45,7 @@ export function openFileUses(
   ];
   const findDirect = oncePerKey((path): FileUse | undefined =>
     inventoryFiles.has(path)
-      ? { users: ['all'], kind: 'variables', role: undefined }
+      ? { users: ['all'], kind: 'variables' }
       : joinUses(listPaths(path).flatMap((alias) => findDirectUse(project, alias) ?? [])),
   );
   const listLoaded = (): readonly string[] => [
@@ -81,7 +81,7 @@ export function openFileUses(
     if (direct)
       return narrowReadme(project, path, { ...direct, users: [...users], kind }, listComputed);
     for (const play of listRivalReaders(project, namers)) users.add(play);
-    return { users: [...users], kind, role: undefined, namedIn, computedNamers: listComputed() };
+    return { users: [...users], kind, namedIn, computedNamers: listComputed() };
   };
   return oncePerKey(find);
 }
@@ -181,8 +181,7 @@ function openOrigins(
 ): (file: string) => Origins {
   const { root, inventoryFolders } = project;
   const everywhere = once(() => [...new Set([root, ...listLoadedParents(project)])]);
-  const origins = new Map<string, Origins>();
-  const findOrigins = (file: string): Origins => {
+  return oncePerKey((file): Origins => {
     const { users = [], role } = findDirect(file) ?? {};
     const folders = users.flatMap((user) => (isPlay(user) ? user.folder.path : []));
     const isOfPlays = folders.length > 0 && folders.length === users.length;
@@ -191,8 +190,7 @@ function openOrigins(
       outerRoles: role === undefined ? [] : listOuterRoles(project, role),
       folders: isOfPlays ? [...new Set([...folders, ...inventoryFolders])] : everywhere(),
     };
-  };
-  return (file) => memo(origins, file, findOrigins);
+  });
 }
 
 /**

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import type { Files } from '../../ansible/files/files.js';
 import { maxEntries } from '../playbooks/project-files.js';
+import { listInFolder } from '../playbooks/collections.js';
 
 interface Link {
   readonly path: string;
@@ -35,7 +36,7 @@ function listLinks(all: Files, root: string): readonly Link[] {
   };
   all.walk([root], { maxEntries, skipsFolder });
   return folders
-    .flatMap((folder) => (system.listFolder(folder) ?? []).map((name) => join(folder, name)))
+    .flatMap((folder) => listInFolder(system, folder))
     .map((path) => ({ path, target: system.realPath(path) }))
     .filter(({ path, target }) => path !== target && !isWithin(target, path));
 }

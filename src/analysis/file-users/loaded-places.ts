@@ -20,6 +20,7 @@ import {
   type RoleUse,
   type Playbook,
   listPlayFolders,
+  listPlaybookFiles,
 } from '../playbooks/model.js';
 import { fitsPattern, toPattern, wildcard } from '../jinja/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
@@ -29,6 +30,7 @@ import { contentsOf, linksOf, listLinkedRoles } from '../playbooks/scopes.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { Namer } from './file-namers.js';
 import { listPluginsBeside, listPluginFolders } from './plugin-folders.js';
+import { hasVariablesName } from '../playbooks/all-files.js';
 
 /** A play, the hosts that have the variables of a group or host, or all hosts. */
 export type FileUser = Play | { readonly kind: VarsKind; readonly owner: string } | 'all';
@@ -38,7 +40,7 @@ export interface FileUse {
   /** What the file is to Ansible. `content` is copied, rendered or run as it is, so its layout matters too. */
   readonly kind: 'playbook' | 'tasks' | 'variables' | 'settings' | 'content';
   /** The folder of the role that has it. */
-  readonly role: string | undefined;
+  readonly role?: string | undefined;
   /** If no play loads it: a file in use whose names may lead to it. */
   readonly namedIn?: string | undefined;
   /** The places that name the file, if all of them compute the name. Its users may then all pick other files. */
@@ -64,12 +66,12 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
   const all = [...around, ...inside];
   const users = [...new Set(all.flatMap((place) => [...place.users]))];
   const owner = findVarsOwner(project, path);
-  if (owner !== undefined) return { users: [owner, ...users], kind: 'variables', role: undefined };
+  if (owner !== undefined) return { users: [owner, ...users], kind: 'variables' };
   const [first] = all;
   if (first === undefined) return isUnreadPlaybook(project, path) ? unreadPlaybook : undefined;
   // A name such as `{{ os }}-{{ release }}.yml` fits `galaxy-requirements.yml`, but does not mean it.
   if (around.some(({ kind }) => kind === 'settings') && readRequired(files, path).size > 0)
-    return { users, kind: 'settings', role: undefined };
+    return { users, kind: 'settings' };
   const isContent = inside.length > 0 || all.some(({ kind }) => kind === 'content');
   const role = all.find((place) => place.role !== undefined)?.role;
   return { users, kind: isContent ? 'content' : first.kind, role };
@@ -117,14 +119,11 @@ export function listLoadedPaths(project: Project): readonly string[] {
   return [...listPlaces(project).places].flatMap(([path, uses]) => {
     if (uses.every(({ kind }) => kind === 'content' || kind === 'settings')) return [];
     if (files.system.kindOf(path) !== 'folder') return path;
-    return files.listFiles(path).filter((file) => variablesName.test(basename(file)));
+    return files.listFiles(path).filter(hasVariablesName);
   });
 }
 
-/** Matches the names of the files that Ansible loads from a folder of variables. */
-const variablesName = /^[^.]+$|\.(?:ya?ml|json)$/;
-
-const unreadPlaybook: FileUse = { users: ['all'], kind: 'playbook', role: undefined };
+const unreadPlaybook: FileUse = { users: ['all'], kind: 'playbook' };
 
 /** Whether a file is a playbook that could not be read, or whose imports all lead nowhere. */
 function isUnreadPlaybook({ gaps, files }: Project, path: string): boolean {
@@ -137,7 +136,7 @@ function findVarsOwner(project: Project, path: string): FileUser | undefined {
   const { kind, home, inner } = classifyPath(project, path);
   if (kind !== 'group_vars' && kind !== 'host_vars') return undefined;
   const [entry = ''] = inner.split(/[/\\]/);
-  const isLoadedName = basename(path) === entry || variablesName.test(basename(path));
+  const isLoadedName = basename(path) === entry || hasVariablesName(path);
   const isInLoadedFolder =
     inventoryFolders.some((folder) => files.system.realPath(folder) === home) ||
     plays.some(({ folder }) => folder.path === home);
@@ -171,8 +170,7 @@ const listPlaces = oncePerObject((project: Project) => {
   const playsOfRoles = new Map<string, Set<Play>>();
   for (const { path, plays } of project.playbooks) add(path, 'playbook', plays);
   for (const play of project.plays) {
-    for (const { source } of play.service ? [] : [play.node, ...play.importVars])
-      add(source.path, 'playbook', [play]);
+    for (const path of listPlaybookFiles(play)) add(path, 'playbook', [play]);
     const { scopes, gaps } = contentsOf(project, play);
     for (const path of scopes.flatMap(({ taskFiles }) => taskFiles)) add(path, 'tasks', [play]);
     const roles = [
@@ -211,9 +209,7 @@ function followNamesakes(project: Project, play: Play): ReadonlySet<string> {
       role,
       how: 'roles',
       node: play.node,
-      params: undefined,
       vars: [],
-      args: undefined,
     }));
   const paths = new Set<string>();
   const uses = contentsOf(project, play).gaps.flatMap(toUses);

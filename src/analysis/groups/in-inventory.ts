@@ -2,7 +2,6 @@
  * Lists the places at which an inventory defines a group or ties it to a parent or child, and the files in `group_vars`
  * for it. Each is a `GroupUse` for `explain --group`.
  */
-import { basename, dirname, join } from 'node:path';
 import type { Source, Span } from '../../base/source/source.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { readWrittenTerms } from '../../inventory/patterns/written-terms.js';
@@ -18,6 +17,9 @@ import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
 import { itemsOf, textOf } from '../playbooks/fields.js';
 import type { Project } from '../playbooks/model.js';
 import type { GroupUse, GroupUseKind } from './model.js';
+import { lastOfEach } from '../../base/data/distinct.js';
+import { withRealFolder } from '../vars-use/vars-paths.js';
+import { parseQuietly } from '../playbooks/read-yaml.js';
 
 function use(kind: GroupUseKind, span: Span, name?: string): GroupUse {
   return { kind, span, how: 'name', name };
@@ -100,12 +102,9 @@ function listInPlugin(
   source: Source,
   names: readonly string[],
 ): readonly GroupUse[] {
-  const parsed = files.parse(source);
-  if (!parsed.ok) return [];
-  const defining = entriesOf(nodeAt(parsed.value, 'groups')).filter(({ key }) =>
-    names.includes(key),
-  );
-  const parents = itemsOf(nodeAt(parsed.value, 'keyed_groups'))
+  const root = parseQuietly(files, source);
+  const defining = entriesOf(nodeAt(root, 'groups')).filter(({ key }) => names.includes(key));
+  const parents = itemsOf(nodeAt(root, 'keyed_groups'))
     .flatMap((item) => nodeAt(item, 'parent_group') ?? [])
     .filter((parent) => names.includes(textOf(parent) ?? ''));
   return [
@@ -127,8 +126,6 @@ export function listVarsFiles(
     .filter(({ kind }) => kind === 'group_vars')
     .flatMap((folder) => names.flatMap((name) => folder.findFiles(name)));
   // A link has a name of its own to change, so only the links among folders are resolved.
-  const distinct = new Map(
-    paths.map((path) => [join(system.realPath(dirname(path)), basename(path)), path]),
-  );
-  return [...distinct.values()].map((path) => use('vars_file', fileStart(system, path)));
+  const distinct = lastOfEach(paths, (path) => withRealFolder(system, path));
+  return distinct.map((path) => use('vars_file', fileStart(system, path)));
 }

@@ -27,6 +27,7 @@ import {
 import { listNameSources } from './name-sources.js';
 import { matchTerms, splitTerms } from './terms.js';
 import type { ValueFinder } from './variable-values.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** A place at which the name is written, or a wildcard that fits it. */
 interface Origin {
@@ -83,16 +84,14 @@ function traceOnce(
   return memo(byKeys, id, () => {
     byKeys.set(id, []);
     search.depth++;
-    const findings = distinct(trace());
+    const findings = lastOfEach(trace(), keyOfFinding);
     search.depth--;
     return findings;
   });
 }
 
-function distinct(findings: readonly Finding[]): readonly Finding[] {
-  const idOf = (finding: Finding): string =>
-    finding === 'open' ? finding : `${finding.span.start} ${finding.span.source.path}`;
-  return [...new Map(findings.map((finding) => [idOf(finding), finding])).values()];
+function keyOfFinding(finding: Finding): string {
+  return finding === 'open' ? finding : `${finding.span.start} ${finding.span.source.path}`;
 }
 
 /** A list stands for each of its items. `key` and `value` of a map are those that `dict2items` and `with_dict` give. */
@@ -119,7 +118,7 @@ function traceText(search: NameTrace, node: Node, keys: ValueKeys): readonly Fin
   // A text has no named keys, but any item of it may be a term that `split` gives.
   const isWanted = keys.every((key) => key === null);
   if (!isTemplated(value)) return isWanted ? matchTerms(code, search.names) : [];
-  const terms = splitTerms(replaceTemplates(value, () => wildcard));
+  const terms = splitTerms(replaceTemplates(value));
   const termsWithText = terms.map((term) => term.split(wildcard)).filter(hasFixedText);
   const inText = termsWithText.flatMap((pattern): readonly Finding[] => {
     if (!isWanted || !search.names.some((name) => fitsPattern(pattern, name))) return [];

@@ -2,7 +2,7 @@
  * Finds the values that a variable may have at a place in a project, as they are written: the loop or `vars` around that
  * place, or else all its definitions. It needs no hosts and no plays, so every definition counts, whichever would win.
  */
-import { memo } from '../../base/data/memo.js';
+import { oncePerKey } from '../../base/data/memo.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import type { Item } from '../../formats/inventory-text/item.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -16,6 +16,7 @@ import type { Project } from '../playbooks/model.js';
 import { unquote } from '../playbooks/split-arguments.js';
 import { findDefinitions, type Definition } from '../search/definitions.js';
 import { listEntrances } from '../names/read-surroundings.js';
+import { parseUnlessTemplate } from '../playbooks/read-yaml.js';
 
 /** An undefined item stands for a value that is not written down, such as a fact or one of `-e`. */
 export type ValueFinder = (variable: string, place: Span) => readonly (Node | undefined)[];
@@ -25,16 +26,12 @@ export function openValueFinder(project: Project, inventory: OpenInventory): Val
   const ordinary = listOrdinaryFiles(inventory);
   const isUsable = ({ kind, span }: Definition): boolean =>
     kind === 'inventory' ? ordinary.includes(span.source) : kind !== 'file';
-  const byVariable = new Map<string, readonly { span: Span; value: Node | undefined }[]>();
-  const listWritten = (variable: string) =>
-    memo(byVariable, variable, () => [
-      ...typed
-        .flatMap((map) => nodeAt(map, variable) ?? [])
-        .map((value) => ({ span: value, value })),
-      ...findDefinitions(project, variable, ordinary)
-        .definitions.filter(isUsable)
-        .map((definition) => ({ span: definition.span, value: readValue(project, definition) })),
-    ]);
+  const listWritten = oncePerKey((variable) => [
+    ...typed.flatMap((map) => nodeAt(map, variable) ?? []).map((value) => ({ span: value, value })),
+    ...findDefinitions(project, variable, ordinary)
+      .definitions.filter(isUsable)
+      .map((definition) => ({ span: definition.span, value: readValue(project, definition) })),
+  ]);
   const roleOf = ({ source }: Span): string | undefined => classifyPath(project, source.path).role;
   return (variable, place) => {
     const around = findAround(project, variable, place);
@@ -52,8 +49,8 @@ export function openValueFinder(project: Project, inventory: OpenInventory): Val
 
 /** The keys that lead to a place in a YAML file. Empty for any other file. */
 export function listStepsTo(project: Project, { source, start }: Span): readonly PathStep[] {
-  const parsed = isTemplateFile(project, source.path) ? undefined : project.files.all.parse(source);
-  return parsed?.ok === true ? pathAt(parsed.value, start) : [];
+  const root = parseUnlessTemplate(project, source);
+  return root ? pathAt(root, start) : [];
 }
 
 export function isLoopKey(key: string | number): boolean {

@@ -1,5 +1,6 @@
 /** Caches what is computed for a step, and shares it among the hosts that are alike. */
 import type { Viewpoint } from '../plays/trace.js';
+import { sharedAt } from '../plays/shared-at.js';
 
 /**
  * The result of `compute` for a host. Only the first `compute` for each step and `key` is kept, and it may be called
@@ -10,6 +11,5 @@ export function askShared<T>(
   key: unknown,
   compute: (viewpoint: Viewpoint) => T,
 ): T {
-  const { keep, sharing } = step.run.interpreter;
-  return keep(step, key, () => sharing.share((anyHost) => compute({ step, host: anyHost })))(host);
+  return sharedAt(step, key, (anyHost) => compute({ step, host: anyHost }))(host);
 }

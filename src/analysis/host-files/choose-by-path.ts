@@ -33,7 +33,7 @@ export function chooseByPath(paths: readonly string[]): TaskChoice {
   const mayName = (text: string): boolean =>
     !text.includes('dest') ||
     text.includes('<<') ||
-    [...replaceTemplates(text, () => wildcard).matchAll(pathArgument)].some(fits);
+    [...replaceTemplates(text).matchAll(pathArgument)].some(fits);
   return {
     hasFile: ({ text }) => mayName(text),
     hasStep: ({ node }) => mayName(textAt(node)),

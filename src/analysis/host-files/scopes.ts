@@ -3,7 +3,7 @@
  * of plays, so they include the variables of plays and roles, and what earlier tasks have set. A value that only a run
  * decides becomes a hole (`undecided.ts`), and each name that nothing sets is recorded.
  */
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { rawOfNode } from '../../inventory/expr/convert.js';
 import type { Raw } from '../../formats/jinja/expressions.js';
 import { decisive } from '../../formats/jinja/template-files.js';
@@ -97,11 +97,9 @@ interface WrittenValues {
 }
 
 function openLookups(viewpoint: Viewpoint): WrittenValues {
-  const values = new Map<string, Value>();
-  const magic = new Map<string, Value | undefined>();
   return {
-    valueOf: (name) => memo(values, name, () => read(viewpoint, name)),
-    magicOf: (name) => memo(magic, name, () => readMagic(viewpoint, name)),
+    valueOf: oncePerKey((name) => read(viewpoint, name)),
+    magicOf: oncePerKey((name) => readMagic(viewpoint, name)),
   };
 }
 
@@ -112,15 +110,14 @@ function openTask(
   { valueOf, magicOf }: WrittenValues,
 ): TemplateScope {
   const { engine, scopes } = context;
-  const raws = new Map<string, Raw | undefined>();
-  const findRaw = (name: string): Raw | undefined => {
+  const findRaw = oncePerKey((name): Raw | undefined => {
     const magic = findMagic(engine, viewpoint, name, magicOf(name));
     if (magic !== undefined) return magic;
     const value = valueOf(name);
     if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
 
     return value.node === undefined ? findDefault(engine, viewpoint, name) : undefined;
-  };
+  });
   const { step } = viewpoint;
   const scope: TemplateScope = engine.openScope('', {
     members: membersAt(step),
@@ -133,7 +130,7 @@ function openTask(
     getRaw(name) {
       // The evaluator builds these two itself.
       if (name === 'groups' || name === 'hostvars') return locals.get(name);
-      const raw = locals.has(name) ? locals.get(name) : memo(raws, name, findRaw);
+      const raw = locals.has(name) ? locals.get(name) : findRaw(name);
       if (raw !== undefined || nodeOf(valueOf(name)) !== undefined) return raw;
       scopes.unsetAt(step).add(name);
       // A file that was not read is not taken to set a fact such as `ansible_os_family`.
@@ -229,7 +226,7 @@ function openHostvars(
   const members = membersAt(step);
   const variablesOf = (host: string): HostVariables => {
     const viewpoint = { step, host };
-    const findRaw = (name: string): Raw | undefined => {
+    const findRaw = oncePerKey((name): Raw | undefined => {
       const magic = findMagic(engine, viewpoint, name, readMagicOfHost(step, host, name));
       if (magic !== undefined) return magic;
       const fact = listGivenFacts(step).get(name);
@@ -237,8 +234,7 @@ function openHostvars(
       if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
       const scope = engine.scopeInHostvars(host, reader);
       return value.node && engine.convert(value.node, ['hostvars', host, name], scope);
-    };
-    const raws = new Map<string, Raw | undefined>();
+    });
     return {
       members,
       get: () => undefined,
@@ -246,7 +242,7 @@ function openHostvars(
       openFinder: finderOf(outsideRoles(step)),
       getRaw(name) {
         if (name === 'groups') return undefined;
-        const raw = memo(raws, name, findRaw);
+        const raw = findRaw(name);
         if (raw === undefined)
           noteUnset(engine, name, host, () => listUnread(viewpoint, name, false));
         return raw;

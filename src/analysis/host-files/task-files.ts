@@ -19,7 +19,7 @@ import { listBases, locate, leavesCheckout } from '../playbooks/locate-files.js'
 import { hasFixedText, mayNamePath, toPattern } from '../jinja/name-pattern.js';
 import { findNearPath } from '../playbooks/near-paths.js';
 import { readsOnlyFacts } from '../playbooks/resolve-name.js';
-import { placeOf } from '../plays/find-files.js';
+import { placeOf, subfolderOf } from '../plays/find-files.js';
 import { listPossibleSources } from '../plays/possible-sources.js';
 import type { Step, TaskStep } from '../plays/trace.js';
 import { unknownFor } from '../templates/convert-value.js';
@@ -231,10 +231,6 @@ function guessSources(
   if (possible !== undefined)
     return possible.filter((path) => mayNamePath(name, path, (folder) => folder));
   return isWorthSearching(src, name) ? locateSource(step, name) : [];
-}
-
-function subfolderOf({ task }: TaskStep): string {
-  return task.action === 'template' ? 'templates' : 'files';
 }
 
 /** The files that fit a name are its candidates only if it has fixed text, or if a fact is all that it lacks. */

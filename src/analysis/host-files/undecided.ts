@@ -23,12 +23,10 @@ import type { Step, Viewpoint } from '../plays/trace.js';
 import { deferred, unknownFor, containsTemplate, isTemplate } from '../templates/convert-value.js';
 import {
   decideCondition,
-  dependsOnTypes,
   parseWhen,
   negationOf,
+  mayChangeOutcome,
 } from '../templates/decide-condition.js';
-import { isOldCoreNote } from '../templates/notes.js';
-import { dependsOnGroupOrder, findUnorderedGroup } from '../templates/result-order.js';
 import { asUnlogged } from '../templates/origin.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import type { Engine } from './engine.js';
@@ -168,12 +166,7 @@ function decide(
     if ('kind' in result) return undefined;
     if (result.unknown) return result.inputs;
     const { value, inputs } = result;
-    // A real run may decide otherwise, through the order of a group or the types of an older Ansible.
-    const mayDiffer = [...notes.values()].some((note) => {
-      const group = findUnorderedGroup(note);
-      if (group !== undefined) return dependsOnGroupOrder(expression.node, group);
-      return isOldCoreNote(note) && dependsOnTypes(expression.node);
-    });
+    const mayDiffer = [...notes.values()].some((note) => mayChangeOutcome(note, expression.node));
     if (typeof value === 'boolean' && !mayDiffer) return value;
     return [
       inputs,

@@ -19,10 +19,11 @@ import type { Gap } from '../playbooks/project-files.js';
 import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
 import { listAssigned } from '../playbooks/tasks.js';
 import { askView } from '../plays/membership.js';
-import { listLayers } from '../plays/read.js';
+import { listLayers, listAllLayers } from '../plays/read.js';
 import type { Inputs } from './model.js';
 import { askShared } from './ask-shared.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { listOwnGaps } from '../traces/values.js';
 
 /** Stands for a possible setter whose text we do not have. */
 const unseen: Input = { kind: 'unread', name: '', text: '' };
@@ -78,17 +79,15 @@ function listMetGaps(run: PlayRun, host: string): readonly Gap[] {
   return keep(run.gaps, count, () =>
     sharing.share((asked) =>
       // A play may have hundreds of gaps, and each undefined name keeps the list. So one stands for all that are not encrypted.
-      firstOfEach(
-        listGapsUpTo(run).flatMap(({ isMetBy, gap }) => (isMetBy(asked) ? gap : [])),
-        (gap) => (gap.kind === 'encrypted' ? gap : 'other'),
+      firstOfEach(listOwnGaps({ gaps: listGapsUpTo(run) }, asked), (gap) =>
+        gap.kind === 'encrypted' ? gap : 'other',
       ),
     ),
   )(host);
 }
 
 function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
-  const { below, above } = listLayers(step, host, [noName]).possible;
-  return [...below, ...above].flatMap(({ gap }) => gap ?? []);
+  return listAllLayers(listLayers(step, host, [noName])).flatMap(({ gap }) => gap ?? []);
 }
 
 /** No variable has this name, so only the layers that cannot be read may set it. */

@@ -16,9 +16,12 @@ export function isTemplated(text: string): boolean {
 
 /**
  * Replaces each `{{ code }}` with `replace(code)`. All from the first `{%` to the last `%}` is replaced as one, with
- * `replace('')`.
+ * `replace('')`. By default each template becomes a `wildcard`.
  */
-export function replaceTemplates(text: string, replace: (code: string) => string): string {
+export function replaceTemplates(
+  text: string,
+  replace: (code: string) => string = () => wildcard,
+): string {
   const [open, close] = [text.indexOf('{%'), text.lastIndexOf('%}')];
   const plain =
     open < 0 ? text : `${text.slice(0, open)}{{}}${text.slice(Math.max(open, close) + 2)}`;
@@ -37,7 +40,7 @@ export function replaceTemplates(text: string, replace: (code: string) => string
 export const wildcard = '\0';
 
 export function toPattern(text: string): NamePattern {
-  return replaceTemplates(text, () => wildcard).split(wildcard);
+  return replaceTemplates(text).split(wildcard);
 }
 
 /** Whether a pattern has a letter or digit. */
@@ -72,7 +75,7 @@ export function mayNamePath(
   path: string,
   realPath: (folder: string) => string,
 ): boolean {
-  const text = posix.normalize(replaceTemplates(name, () => wildcard)).replace(/\/$/, '');
+  const text = posix.normalize(replaceTemplates(name)).replace(/\/$/, '');
   if (!text.startsWith('/')) {
     // A leading `~`, `.` or `..` says nothing about the end of the path.
     const end = text.replace(/^(?:(?:~[^/]*|\.\.?)(?:\/|$))+/, '');

@@ -27,10 +27,12 @@ import { mapsOf, textOf, entriesIn } from '../playbooks/fields.js';
 import { listSpellings, locate, type SearchStart } from '../playbooks/locate-files.js';
 import type { Project, TaskScope } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
-import { keyOfFiles, listTasks, type PlacedTask, listScopes } from '../playbooks/scope-files.js';
+import { keyOfFiles, listTasks, type PlacedTask, indexScopes } from '../playbooks/scope-files.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { findLookup } from '../jinja/read-access.js';
 import { listBoundNames } from '../jinja/read-statements.js';
+import { lastOfEach } from '../../base/data/distinct.js';
+import { listUses } from '../plays/role-scope.js';
 
 /** One way in which a file is rendered. */
 export interface Rendering {
@@ -78,16 +80,6 @@ export function findRenderings(project: Project, path: string): readonly Renderi
   return undefined;
 }
 
-/**
- * Maps the real path of each role to its scopes, which are its uses in plays. The scopes of tasks outside roles have
- * the empty path.
- */
-export const indexScopes = oncePerObject((project: Project) =>
-  groupedBy(listScopes(project), ({ use }) =>
-    use ? project.files.system.realPath(use.role.path) : '',
-  ),
-);
-
 /** For each project, the indexes of single roles by their paths, and that of the whole project under `undefined`. */
 const indexesOf = oncePerObject((_project: Project) => new Map<string | undefined, NamingIndex>());
 
@@ -101,11 +93,9 @@ function indexNamings(project: Project, role: string | undefined): NamingIndex {
   const scopes = role === undefined ? [...byRole.values()].flat() : (byRole.get(role) ?? []);
   for (const alike of groupedBy(scopes, keyOfFiles).values()) {
     // Scopes with the same files are read once, but each may inherit other `module_defaults`.
-    const inherited = new Map(
-      alike.map(findInheritedDefaults).map((defaults) => [defaults?.start, defaults] as const),
-    );
+    const inherited = lastOfEach(alike.map(findInheritedDefaults), (defaults) => defaults?.start);
     for (const task of listTasks(project, alike[0], mayNameFile)) {
-      for (const defaults of inherited.values()) addTask(index, task, defaults);
+      for (const defaults of inherited) addTask(index, task, defaults);
       addLookups(index, task);
     }
   }
@@ -115,11 +105,10 @@ function indexNamings(project: Project, role: string | undefined): NamingIndex {
 /**
  * The arguments for `template` that a scope inherits from the `module_defaults` of its play and of the roles around it.
  */
-function findInheritedDefaults({ play, parents, use }: TaskScope): Node | undefined {
-  const entries = [...parents, ...(use ? [use] : [])];
+function findInheritedDefaults(scope: TaskScope): Node | undefined {
   return findTemplateDefaults([
-    play.node,
-    ...entries.flatMap(({ node, args }) => [node, ...mapsOf(nodeAt(args, 'apply'))]),
+    scope.play.node,
+    ...listUses(scope).flatMap(({ node, args }) => [node, ...mapsOf(nodeAt(args, 'apply'))]),
   ]);
 }
 

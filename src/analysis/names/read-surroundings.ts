@@ -14,10 +14,10 @@ import type { Node } from '../../formats/yaml/node.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { locateForTask } from '../playbooks/locate-files.js';
 import type { Project } from '../playbooks/model.js';
-import { listDistinctScopes, listTasks } from '../playbooks/scope-files.js';
+import { listDistinctScopes, listTasks, indexScopes } from '../playbooks/scope-files.js';
 import { includesTasks, nameOfFile } from '../playbooks/tasks.js';
 import { holds } from '../jinja/read-conditions.js';
-import { findRenderings, indexScopes } from './read-renderings.js';
+import { findRenderings } from './read-renderings.js';
 import { readTaskFile } from '../playbooks/task-reads.js';
 
 /** Whether every way into a file has a `when` that tests `tested`, which is a name or a path such as `groups.web`. */

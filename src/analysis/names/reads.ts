@@ -13,7 +13,7 @@ import { codeOfFile } from '../jinja/parse-code.js';
 import { listInventoryExpressions } from '../playbooks/jinja-codes.js';
 import { mayHaveName } from '../playbooks/word-search.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { findKind } from '../../ansible/files/file-kind.js';
@@ -29,6 +29,7 @@ import { listReadsOfCondition, listReadsOfValue, readTaskFile } from '../playboo
 import { isLoadedAsYaml } from './scope.js';
 import { isPlainText } from '../playbooks/project-files.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { parseInventoryMap } from '../playbooks/read-yaml.js';
 
 export { expectsUnset };
 export type { Guard, KeyRead, NameRead } from '../jinja/read-model.js';
@@ -66,13 +67,15 @@ export function findReads(
 
 /** Lists the reads of all names in a file. A place that aliases or several tasks lead to is listed once. */
 export function listReadsOfFile(project: Project, path: string): readonly NameRead[] {
-  return memo(readsByPath(project), path, () => {
-    const source = project.files.readIf(path, isPlainText);
-    return source === undefined ? [] : distinct(readFile(project, source));
-  });
+  return readsOfFiles(project)(path);
 }
 
-const readsByPath = oncePerObject((_project: Project) => new Map<string, readonly NameRead[]>());
+const readsOfFiles = oncePerObject((project: Project) =>
+  oncePerKey((path) => {
+    const source = project.files.readIf(path, isPlainText);
+    return source === undefined ? [] : distinct(readFile(project, source));
+  }),
+);
 
 const groupByName = oncePerObject((reads: readonly NameRead[]) =>
   groupedBy(reads, ({ name }) => name),
@@ -135,10 +138,8 @@ function readRendered(source: Source, renderings: readonly Rendering[]): readonl
 
 /** The reads in an inventory, or in the configuration of an inventory plugin. */
 function readInventory({ files }: Project, source: Source): readonly NameRead[] {
-  const root = ['typed', 'dynamic', 'other'].includes(findKind(source))
-    ? files.all.texts.parseTyped(source).value.root
-    : undefined;
-  return root?.kind === 'map' ? readYamlInventory(root) : readLines(source);
+  const root = parseInventoryMap(files.all, source);
+  return root ? readYamlInventory(root) : readLines(source);
 }
 
 const readYamlInventory = oncePerObject((root: Node) =>

@@ -3,7 +3,6 @@
  * unread inventory, or `-e`. `lint` and `diff` ask this before they call a variable undefined, and each decides which
  * of these keep it quiet.
  */
-import { basename, join } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import { classifySpelledName } from '../../base/secrecy/secret-names.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
@@ -11,16 +10,15 @@ import type { Span } from '../../base/source/source.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { listPlaybooks } from '../file-users/loaded-places.js';
 import { findKind } from '../../ansible/files/file-kind.js';
-import { listRoles } from '../playbooks/all-files.js';
+import { listRoles, listLoadedVarsFiles, hasVariablesName } from '../playbooks/all-files.js';
 import { listNamedFiles, type FileReference } from '../playbooks/loaded-files.js';
-import { listLoadedParents, type Project } from '../playbooks/model.js';
+import type { Project } from '../playbooks/model.js';
 import { isEncrypted } from '../playbooks/project-files.js';
 import { isRequirements } from '../playbooks/requirements.js';
 import { findExtraValue } from '../../ansible/vars-files/extra-vars.js';
-import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { findDefinitions } from '../search/definitions.js';
 import { isPlay } from '../file-users/file-users.js';
-import { listMentions } from '../search/mentions.js';
+import { listMentions, isAssigned, textBefore } from '../search/mentions.js';
 import { listMissing } from '../search/project-gaps.js';
 import { isEvaluated, isInUse, isTemplate, listUsers, type NameScope } from './scope.js';
 
@@ -71,9 +69,7 @@ export function listUnseenSetters(
 
 /** Whether a project has files in `group_vars` or `host_vars`. Without any, its users bring their own variables. */
 const hasVarsFiles = oncePerObject((project: Project): boolean =>
-  listLoadedParents(project)
-    .flatMap((folder) => varsKinds.flatMap((kind) => project.files.listFiles(join(folder, kind))))
-    .some((path) => /^[^.]+$|\.(?:ya?ml|json)$/.test(basename(path))),
+  listLoadedVarsFiles(project).some(hasVariablesName),
 );
 
 /** The entries of `vars_files` and `include_vars` that lead to no file of the project, under any of their names. */
@@ -157,8 +153,6 @@ function prefixOf(name: string): string {
 
 /** Matches from `-e` or `extra-vars` to the end of a text, in one line or in lines that end with a backslash. */
 const afterFlag = /(?:(?<![\w-])-e|extra[-_]vars)(?:.|\\\r?\n)*$/;
-/** Matches what follows the name in `release=1` and `{"release": 1}`. */
-const isAssigned = /^(?:=|\\?["']?:)/;
 /** How many characters before a name are searched for `-e`. */
 const maxCommandLength = 300;
 
@@ -169,9 +163,7 @@ const maxCommandLength = 300;
 export function isPassed(project: Project, name: string): boolean {
   if (findExtraValue(project.files.all, name) !== undefined) return true;
   return listMentions(project, name).some(
-    ({ source: { text }, start, end }) =>
-      isAssigned.test(text.slice(end, end + 3)) &&
-      afterFlag.test(text.slice(Math.max(0, start - maxCommandLength), start)),
+    (span) => isAssigned(span) && afterFlag.test(textBefore(span, maxCommandLength)),
   );
 }
 

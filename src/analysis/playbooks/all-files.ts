@@ -2,9 +2,8 @@
  * Lists all roles and files of a project, for questions about the whole of it, such as "does anything read this
  * variable?". Unlike the readers of single plays, this walks the entire tree, and includes roles that no play uses.
  */
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { decodeLeniently } from '../../base/source/decode.js';
 import { isReport } from '../../base/text/report-mark.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
@@ -15,6 +14,7 @@ import { walkProject } from './project-walk.js';
 import { findRoleFiles, listPart } from './roles.js';
 import { contentsOf } from './scopes.js';
 import type { ProjectFiles } from './project-files.js';
+import { readStart } from './collections.js';
 
 interface ProjectRoles {
   /** The roles that a play uses, and the others in the project's folders of roles. */
@@ -40,7 +40,7 @@ export const listRoles = oncePerObject((project: Project): ProjectRoles => {
       const path = join(parent, name);
       if (files.system.kindOf(path) !== 'folder' || !files.admits(path)) continue;
       if (files.listNames(path).length === 0) missing.add(name);
-      else add({ name, path, collection: undefined });
+      else add({ name, path });
     }
   return { installed: [...installed.values()], missing: [...missing] };
 });
@@ -67,10 +67,9 @@ const binary =
  * to be in use.
  */
 function isOwnReport({ files }: Project, path: string): boolean {
-  if (!path.endsWith('.html') || !files.admits(path)) return false;
-  if (files.system.kindOf(path) !== 'file') return false;
-  const read = files.system.readFile(path);
-  return 'bytes' in read && isReport(decodeLeniently(read.bytes.subarray(0, 600)));
+  return (
+    path.endsWith('.html') && files.admits(path) && isReport(readStart(files.system, path, 600))
+  );
 }
 
 /** The files of the project, with its variables folders, and those of the installed roles that it uses. */
@@ -99,4 +98,16 @@ export function listVarsFolders(
   return parents
     .flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
     .filter(files.admits);
+}
+
+/** The files in the `group_vars` and `host_vars` beside the inventory and the playbooks. */
+export function listLoadedVarsFiles(project: Project): readonly string[] {
+  return listLoadedParents(project).flatMap((parent) =>
+    varsKinds.flatMap((kind) => project.files.listFiles(join(parent, kind))),
+  );
+}
+
+/** Whether a file has a name that Ansible loads from a folder of variables, such as `main`, `db.yml` or `db.json`. */
+export function hasVariablesName(path: string): boolean {
+  return /^[^.]+$|\.(?:ya?ml|json)$/.test(basename(path));
 }

@@ -4,7 +4,7 @@
  * - *source collections*: folders with a `galaxy.yml`, such as the repository that holds the playbook;
  * - those among Ansible's Python packages.
  */
-import { dirname, join, resolve, sep } from 'node:path';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
@@ -44,11 +44,14 @@ const listCollectionFolders = oncePerFolder((system, { path, config, run }) =>
   ].map((folder) => join(folder, 'ansible_collections')),
 );
 
+/** The paths in a folder, with hidden ones. */
+export function listInFolder(system: System, folder: string): readonly string[] {
+  return (system.listFolder(folder) ?? []).map((name) => join(folder, name));
+}
+
 /** The paths in a folder, without hidden ones. */
 export function listVisible(system: System, folder: string): readonly string[] {
-  return (system.listFolder(folder) ?? []).flatMap((name) =>
-    name.startsWith('.') ? [] : join(folder, name),
-  );
+  return listInFolder(system, folder).filter((path) => !basename(path).startsWith('.'));
 }
 
 /** Paths such as `…/ansible_collections/acme/web`. */
@@ -75,7 +78,7 @@ export const listCollections = oncePerFolder((system, folder) => [
 export const listSourceCollections = oncePerFolder(
   (system, { path }): ReadonlyMap<string, string> => {
     const start = runFolder(system);
-    const inside = (system.listFolder(start) ?? []).map((name) => join(start, name));
+    const inside = listInFolder(system, start);
     const folders = new Set([...pathAndParents(path), ...pathAndParents(start), ...inside]);
     const collections = new Map<string, string>();
     for (const folder of folders) {
@@ -89,12 +92,15 @@ export const listSourceCollections = oncePerFolder(
 /** Enough for the keys, which come first in every `galaxy.yml`. */
 const maxStart = 64 * 1024;
 
+/** The text of the first bytes of a file. It is empty if the file cannot be read. */
+export function readStart(system: System, path: string, length: number): string {
+  const read = system.kindOf(path) === 'file' ? system.readFile(path) : undefined;
+  return read && 'bytes' in read ? decodeLeniently(read.bytes.subarray(0, length)) : '';
+}
+
 /** The name in the `galaxy.yml` of a folder, such as `acme.web`. */
 export function readCollectionName(system: System, folder: string): string | undefined {
-  const path = join(folder, 'galaxy.yml');
-  const read = system.kindOf(path) === 'file' ? system.readFile(path) : undefined;
-  if (read === undefined || !('bytes' in read)) return undefined;
-  const text = decodeLeniently(read.bytes.subarray(0, maxStart));
+  const text = readStart(system, join(folder, 'galaxy.yml'), maxStart);
   const [namespace, name] = [/^namespace: *["']?(\w+)/m, /^name: *["']?(\w+)/m].map(
     (key) => key.exec(text)?.[1],
   );

@@ -8,7 +8,6 @@
  * Each part also gets its *origin*: the values that it was computed from, and whether one of them is hidden as a
  * secret.
  */
-import { spanOf } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { stopAt, type Raw } from '../../formats/jinja/expressions.js';
 import type { LoopItem } from '../../formats/jinja/template-files.js';
@@ -26,7 +25,7 @@ import { withOwnOrigin, withOrigin, type Origin } from '../templates/origin.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { isOrderNote } from '../templates/result-order.js';
 import type { Evaluation } from '../templates/template-inventory.js';
-import { mapAt, textAt, undecidedAt, hasUnknownPart } from './nodes.js';
+import { mapAt, textAt, undecidedAt, hasUnknownPart, listOf } from './nodes.js';
 import { knownValue, unknownValue, type Value, type UnknownValue } from './value.js';
 
 /** One value to evaluate. */
@@ -90,10 +89,7 @@ export function computeItems(job: Job, plugin: string | undefined): Value {
       ? textAt(written, templateOf(raw))
       : (node ?? []);
   });
-  return conclude(
-    progress,
-    withOwnOrigin({ ...spanOf(written), kind: 'list', items: nodes }, origin),
-  );
+  return conclude(progress, withOwnOrigin(listOf(written, nodes), origin));
 }
 
 /** The value of the whole: known if all parts are, and otherwise unknown with the parts attached. */
@@ -146,7 +142,10 @@ function computeContainer(
   const node: Node =
     container.kind === 'map'
       ? mapAt(written, entries)
-      : { ...spanOf(written), kind: 'list', items: entries.map(([, item]) => item) };
+      : listOf(
+          written,
+          entries.map(([, item]) => item),
+        );
   return withOwnOrigin(node, origin);
 }
 

@@ -74,7 +74,7 @@ const listInProject = oncePerObject((project: Project): readonly GroupRead[] => 
 
 function listInFile(project: Project, source: Source): readonly GroupRead[] {
   const inventory = ['typed', 'dynamic'].includes(findKind(source))
-    ? parseQuietly(project.files, source)
+    ? parseQuietly(project.files.all, source)
     : undefined;
   const codes = inventory ? listCodesOfInventory(inventory) : listCodesOfFile(project, source);
   const inCodes = codes.flatMap((code) =>

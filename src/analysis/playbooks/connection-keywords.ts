@@ -4,7 +4,7 @@
  *     - command: psql
  *       become_user: postgres    # has no effect on a host with `ansible_become_user`
  */
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { shortConnectionName } from '../../inventory/model/connection.js';
@@ -23,9 +23,9 @@ export const keywordOfVariable: ReadonlyMap<string, string> = new Map([
   ['ansible_become_method', 'become_method'],
 ]);
 
-/** Maps each keyword to a function that lists the tasks of the files that have this keyword. */
-const listers = oncePerObject(
-  (_project: Project) => new Map<string, ReturnType<typeof taskLister>>(),
+/** Gives, for a keyword, a function that lists the tasks of the files that have this keyword. */
+const listers = oncePerObject((project: Project) =>
+  oncePerKey((keyword) => taskLister(project, (text) => text.includes(`${keyword}:`))),
 );
 
 /**
@@ -39,9 +39,7 @@ export function listKeywords(project: Project, play: Play, variable: string): re
       nodeAt(owner, 'delegate_to') ??
       nodeAt(owner, 'local_action')) !== undefined;
   if (keyword === undefined || isExempt(play.node)) return [];
-  const listTasks = memo(listers(project), keyword, () =>
-    taskLister(project, (text) => text.includes(`${keyword}:`)),
-  );
+  const listTasks = listers(project)(keyword);
   // A chain is a play, an entry of a role, or a task with the blocks around it.
   const chains = listDistinctScopes(project, [play]).flatMap((scope): (readonly MapNode[])[] => [
     mapsOf(scope.use?.node ?? play.node),

@@ -164,7 +164,7 @@ function isLonePlaybook(
 ): boolean {
   const { files } = finder;
   if (liesIn({ files, root }, source.path, ...dataFolders)) return false;
-  const content = parseQuietly(files, source);
+  const content = parseQuietly(files.all, source);
   return content !== undefined && hasPlayWithMisspelledHosts(finder, content);
 }
 

@@ -93,7 +93,7 @@ export function readHandlers(
     ? findRoleFiles(files, use.role, 'handlers', use.args)
     : role && listPart(files, role, 'handlers').filter(isTaskFile);
   const paths = new Set(inRole ?? (play ? [] : [file]));
-  const resolve = play && linksOf(project, play, undefined).search.resolve;
+  const resolve = play && linksOf(project, play).search.resolve;
   const names: Node[] = [];
   let isComplete = true;
   const add = (list: Node | undefined): void => {

@@ -6,7 +6,7 @@
  * `galaxy.yml` or `MANIFEST.json`.
  */
 import { basename, dirname, join, sep } from 'node:path';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -39,13 +39,13 @@ export function installedContentTest(
     const linkedRoles = outsideRoleFolders(folder)
       .flatMap((parent) => listVisible(system, parent))
       .filter((path) => !isWithin(system.realPath(dirname(path)), system.realPath(path)))
-      .filter((path) => hasRoleFiles(system, path));
+      .filter(hasFilesOfRole);
     return new Set([...collections, ...linkedRoles].map((path) => system.realPath(path)));
   });
-  const roles = new Map<string, boolean>();
+  const hasFilesOfRole = oncePerKey((path) => hasRoleFiles(system, path));
   const isRole = (folder: PlaybookFolder, path: string): boolean =>
     outsideRoleFolders(folder).some((parent) => isWithin(system.realPath(parent), dirname(path))) &&
-    memo(roles, path, () => hasRoleFiles(system, path));
+    hasFilesOfRole(path);
   return (folder, path) => {
     const parents = pathAndParents(path);
     return (

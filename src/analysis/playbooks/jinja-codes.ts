@@ -2,7 +2,6 @@
  * Lists the pieces of Jinja in a file or value: the strings with templates, and the expressions without braces under
  * keys such as `when`. Only the key decides what is an expression, so a variable named `when` is listed too.
  */
-import { isTemplateFile } from '../../ansible/files/path-kind.js';
 import { pushAll } from '../../base/data/arrays.js';
 import type { Source } from '../../base/source/source.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
@@ -12,7 +11,7 @@ import { walkNodes } from '../../formats/yaml/walk.js';
 import { codeOfFile, maskTemplates, type JinjaCode } from '../jinja/parse-code.js';
 import { itemsOf } from './fields.js';
 import type { Project } from './model.js';
-import { parseQuietly } from './read-yaml.js';
+import { parseUnlessTemplate } from './read-yaml.js';
 /**
  * The expressions without braces in `compose`, `groups` and `keyed_groups`. A plugin such as `constructed` has these
  * keys at the top, and a typed inventory under `ansible`.
@@ -44,9 +43,7 @@ function listBareCode(node: Node, key: string): readonly Node[] {
 
 /** A file that is a template, or is not valid YAML, is one text. */
 export function listCodesOfFile(project: Project, source: Source): readonly JinjaCode[] {
-  const root = isTemplateFile(project, source.path)
-    ? undefined
-    : parseQuietly(project.files, source);
+  const root = parseUnlessTemplate(project, source);
   return root ? listCodes(root) : [codeOfFile(source)];
 }
 

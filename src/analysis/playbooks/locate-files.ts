@@ -203,7 +203,7 @@ function listNestedPaths(place: SearchStart, subfolder: string, name: string): r
  */
 function listBeside(place: SearchStart, subfolder: string, name: string): readonly string[] {
   const { project, folder, role, file } = place;
-  const path = replaceTemplates(name, () => wildcard);
+  const path = replaceTemplates(name);
   if (!lacksFixedName(path)) return [];
   const hasRightContent = (text: string): boolean =>
     subfolder === 'vars' ? !/^- /m.test(text) : /^- /m.test(text) && !looksLikePlaybook(text);

@@ -140,7 +140,6 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
     return {
       name: nameOfRole(name, path),
       path: system.realPath(path),
-      collection: undefined,
       defaultCollection,
     };
   }

@@ -85,7 +85,7 @@ export interface Role {
   readonly name: string;
   readonly path: string;
   /** Such as `acme.web`, for a role of a collection. */
-  readonly collection: string | undefined;
+  readonly collection?: string | undefined;
   /** Ansible's default collection when it reads the role. */
   readonly defaultCollection?: string | undefined;
   /** Set if the role is a guess, because Ansible's search path lacks it. */
@@ -115,10 +115,10 @@ export interface RoleUse {
   /** The entry or the task. */
   readonly node: Node;
   /** The keys of an entry that are no keywords, such as `port` in `{role: web, port: 80}`. */
-  readonly params: MapNode | undefined;
+  readonly params?: MapNode | undefined;
   readonly vars: readonly MapNode[];
   /** The arguments of the task, such as `public` and `vars_from`. */
-  readonly args: MapNode | undefined;
+  readonly args?: MapNode | undefined;
   /** Set for a role of a service. It is private, but its `vars` rank like those of an entry. */
   readonly isOfService?: true;
 }
@@ -163,4 +163,9 @@ export function listPlayFolders({ plays }: Project): readonly PlaybookFolder[] {
 /** The folders of the inventory and of the playbooks, beside which Ansible reads `group_vars` and `host_vars`. */
 export function listLoadedParents({ inventoryFolders, plays }: Project): readonly string[] {
   return [...new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)])];
+}
+
+/** The paths of the playbook that has a play, and of those that import it with `vars`. A service has none. */
+export function listPlaybookFiles({ node, importVars, service }: Play): readonly string[] {
+  return service ? [] : [node, ...importVars].map(({ source }) => source.path);
 }

@@ -2,7 +2,7 @@
  * Builds YAML nodes for values that are computed and not written. Each node gets the span of the text that it comes
  * from, so that messages can point there.
  */
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
@@ -13,11 +13,11 @@ export function textAt(span: Span, value: string): Node {
   return { ...spanOf(span), kind: 'string', value };
 }
 
-const templatesAt = oncePerObject((_span: Span) => new Map<string, Node>());
+const templatesAt = oncePerObject((span: Span) => oncePerKey((value) => textAt(span, value)));
 
 /** Like `textAt`, but equal calls give the same node, so that the evaluator can reuse its result. */
 export function templateAt(span: Span, value: string): Node {
-  return memo(templatesAt(span), value, () => textAt(span, value));
+  return templatesAt(span)(value);
 }
 
 export function mapAt(span: Span, entries: Iterable<readonly [string, Node]>): MapNode {
@@ -29,8 +29,20 @@ export function mapAt(span: Span, entries: Iterable<readonly [string, Node]>): M
   };
 }
 
+/** A map with a single entry. */
+export function mapOf(span: Span, key: string, value: Node): MapNode {
+  return mapAt(span, [[key, value]]);
+}
+
+export function listOf(span: Span, items: readonly Node[]): Node {
+  return { ...spanOf(span), kind: 'list', items };
+}
+
 export function listAt(span: Span, texts: readonly string[]): Node {
-  return { ...spanOf(span), kind: 'list', items: texts.map((text) => textAt(span, text)) };
+  return listOf(
+    span,
+    texts.map((text) => textAt(span, text)),
+  );
 }
 
 /** Stands for a value that only a run decides. */

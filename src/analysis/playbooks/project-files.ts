@@ -4,7 +4,7 @@
  * file, since that may hold secrets.
  */
 import { join, sep } from 'node:path';
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerKey } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -68,6 +68,12 @@ export interface ParsedFile {
 /** Decides from its text whether a file can matter. */
 export type TextTest = (text: string) => boolean;
 
+/** A gap at the start of a file. `reason` follows the name of the file in the message, such as "is encrypted". */
+export function gapOfFile(system: System, kind: Gap['kind'], path: string, reason: string): Gap {
+  const name = displayName(system, path);
+  return { kind, name, span: startOf({ path, name, text: '' }), message: `\`${name}\` ${reason}` };
+}
+
 /** Ansible refuses a file whose content is of the wrong kind. `expected` is such as "a list of plays". */
 export function noteWrongKind(files: ProjectFiles, { source }: Node, expected: string): Gap {
   const { name, path } = source;
@@ -92,7 +98,7 @@ export function noteUnfound(
     'missing-role': 'is not installed',
   };
   const message = `${noun ? `the ${noun} ` : ''}\`${name}\` ${reasons[kind]}`;
-  return (noun === 'role' ? files.noteRole : files.note)(kind, name, span, message);
+  return files.keepGap({ kind, name, span, message, isRole: noun === 'role' });
 }
 
 /** The text of any file, also outside the project. Undefined if it is missing, too large or not text. */
@@ -129,8 +135,6 @@ export interface ProjectFiles {
   isInstalled(path: string): boolean;
   /** Records a gap. Equal calls return the same object. */
   readonly note: (kind: Gap['kind'], name: string, span: Span, message: string) => Gap;
-  /** Like `note`, for a gap whose name is that of a role. */
-  noteRole: ProjectFiles['note'];
   /** Like `note`, for a gap with further fields. */
   keepGap(gap: Gap): Gap;
   /** The gaps that were met so far. */
@@ -165,11 +169,9 @@ export function openProjectFiles(
   const encrypted = new Map<string, boolean>();
   const contentOf = (path: string): Content => memo(contents, path, () => readContent(all, path));
   const keeper = gapKeeper(gaps);
-  const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => {
-    const name = displayName(system, path);
-    const span = startOf({ path, name, text: '' });
-    return { gap: keeper.note(kind, name, span, `\`${name}\` ${reason}`) };
-  };
+  const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => ({
+    gap: keeper.keepGap(gapOfFile(system, kind, path, reason)),
+  });
   const parse = (path: string, source: Source): ParsedFile => {
     if (!places.admits(path)) return unread('outside', path, 'is outside the project');
     const result = all.parse(source);
@@ -213,16 +215,13 @@ export function openProjectFiles(
   };
 }
 
-function gapKeeper(
-  gaps: Map<string, Gap>,
-): Pick<ProjectFiles, 'note' | 'noteRole' | 'keepGap' | 'gaps'> {
+function gapKeeper(gaps: Map<string, Gap>): Pick<ProjectFiles, 'note' | 'keepGap' | 'gaps'> {
   const keep = (gap: Gap): Gap =>
     memo(gaps, keyOf(gap.kind, gap.name, gap.span.source.path, gap.span.start), () =>
       withShortName(gap),
     );
   return {
     note: (kind, name, span, message) => keep({ kind, name, span, message }),
-    noteRole: (kind, name, span, message) => keep({ kind, name, span, message, isRole: true }),
     keepGap: keep,
     gaps: () => distinctGaps(gaps.values()),
   };
@@ -280,8 +279,6 @@ function openFolders(
   system: System,
   admits: (path: string) => boolean,
 ): Pick<ProjectFiles, 'listFiles' | 'listNames'> {
-  const names = new Map<string, readonly string[]>();
-  const lists = new Map<string, readonly string[]>();
   const list = (folder: string): readonly string[] =>
     system.listFolder(folder)?.filter((name) => !name.startsWith('.')) ?? [];
   const collect = (start: string): readonly string[] => {
@@ -299,8 +296,8 @@ function openFolders(
     return files;
   };
   return {
-    listNames: (folder) => memo(names, folder, list),
-    listFiles: (folder) => memo(lists, folder, collect),
+    listNames: oncePerKey(list),
+    listFiles: oncePerKey(collect),
   };
 }
 

@@ -3,7 +3,7 @@
  * read only when a question needs them. Nothing of the project runs.
  */
 import { dirname, resolve } from 'node:path';
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerKey } from '../../base/data/memo.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -71,11 +71,10 @@ function readProject(all: Files, request: ProjectRequest): Project {
     .filter((folder) => !isWithin(root, folder))
     .map((folder) => workTreeOf(system, folder) ?? folder);
   const roots = [root, ...otherRoots, ...(request.otherRoots ?? [])];
-  const folders = new Map<string, PlaybookFolder>();
-  const openFolder = (path: string): PlaybookFolder =>
-    memo(folders, system.realPath(path), (folder) =>
-      openPlaybookFolder(all, folder, { root, inventoryFolders }),
-    );
+  const openRealFolder = oncePerKey((path) =>
+    openPlaybookFolder(all, path, { root, inventoryFolders }),
+  );
+  const openFolder = (path: string): PlaybookFolder => openRealFolder(system.realPath(path));
   /** The folders whose settings say what is installed. They are all known once the plays are read. */
   const playbookFolders = new Set(inventoryFolders.map(openFolder));
   const isUsable = installedContentTest(system, roots);

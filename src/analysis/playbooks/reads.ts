@@ -9,7 +9,7 @@ import { findWord, scanForWord } from './word-search.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { readsIn, readsInTemplate, type Reads } from './file-reads.js';
-import type { Project, TaskScope } from './model.js';
+import type { Play, Project, TaskScope } from './model.js';
 import { fitsPattern, hasFixedText } from '../jinja/name-pattern.js';
 import { type TextTest, isPlainText } from './project-files.js';
 import { listPart } from './roles.js';
@@ -70,13 +70,18 @@ function scanIf(project: Project, path: string, test?: TextTest): Reads | undefi
 }
 
 /** The playbooks, and the tasks, templates and variables of their plays and roles. */
-export const listFilesOfPlays = oncePerObject((project: Project): readonly string[] => {
-  const paths = listDistinctScopes(project).flatMap((scope) => [
+export function listFilesOf(project: Project, plays: readonly Play[]): readonly string[] {
+  const paths = listDistinctScopes(project, plays).flatMap((scope) => [
     scope.play.node.source.path,
     ...listFilesOfScope(project, scope),
   ]);
   return [...new Set(paths)];
-});
+}
+
+/** The same for all plays of the project. */
+export const listFilesOfPlays = oncePerObject((project: Project) =>
+  listFilesOf(project, project.plays),
+);
 
 /** The tasks, templates and variables files of a scope. The playbook itself is not listed. */
 export function listFilesOfScope(project: Project, scope: TaskScope): readonly string[] {

@@ -12,6 +12,7 @@ import { type PlaybookFolder, type Project, listPlayFolders } from './model.js';
 import type { Gap, ProjectFiles } from './project-files.js';
 import { readRequirements } from './requirement-entries.js';
 import { readYaml } from './read-yaml.js';
+import { listVisible } from './collections.js';
 
 /**
  * Whether a file lists requirements. Some projects list their roles in a `galaxy.yml`, which otherwise describes a
@@ -39,7 +40,7 @@ export function listRequirements(files: ProjectFiles, folder: PlaybookFolder): r
       .flatMap((home) =>
         ['', 'roles', 'collections', 'requirements'].map((name) => join(home, name)),
       )
-      .flatMap((parent) => files.listNames(parent).map((name) => join(parent, name)))
+      .flatMap((parent) => listVisible(files.system, parent))
       .filter((file) => isRequirements(files, root, file)),
   );
 }

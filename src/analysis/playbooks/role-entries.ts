@@ -36,7 +36,7 @@ const dependentsByPlay = new WeakMap<Links, ReadonlyMap<string, readonly RoleUse
 
 /** The roles of a play that depend on this entry, in the order in which they are loaded. Included roles come last. */
 export function listDependents(project: Project, play: Play, use: RoleUse): readonly RoleUse[] {
-  const index = memo(dependentsByPlay, linksOf(project, play, undefined), (ofPlay) => {
+  const index = memo(dependentsByPlay, linksOf(project, play), (ofPlay) => {
     const dependents = new Map<string, RoleUse[]>();
     const loaded = new Set<string>();
     const included = new Set<RoleUse>();

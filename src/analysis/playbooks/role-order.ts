@@ -58,7 +58,7 @@ const byVersion = 'depending on the version of Ansible';
 
 /** What the roles that are loaded with a play expose to all its tasks. */
 export function listExposed(project: Project, play: Play): RoleSources {
-  const links = linksOf(project, play, undefined);
+  const links = linksOf(project, play);
   const { defaults, vars } = joinSources([
     ...links.entries.map((use) => exposeRole(project, play, use)),
     ...listImports(project, play, links).map(({ use, isRepeated }) =>
@@ -104,9 +104,7 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
     ownSources(project, play, user, part);
   const chain = [...parents, use];
   const inherited = dependencySources(project, play, use, 0);
-  const above = listAbove(project, play, chain);
-  const handDown = (read: (user: RoleUse) => readonly VarsSource[]): readonly VarsSource[] =>
-    above.flatMap(({ user, mark }) => mark?.(read(user)) ?? read(user));
+  const handDown = handingDown(project, play, chain);
   return {
     defaults: [
       ...inherited.defaults,
@@ -125,40 +123,34 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
   };
 }
 
-interface RoleAbove {
-  readonly user: RoleUse;
-  /** Adds a condition to its sources. Without it, they apply in all versions. */
-  readonly mark?: (sources: readonly VarsSource[]) => readonly VarsSource[];
-}
+type ReadSources = (user: RoleUse) => readonly VarsSource[];
 
 /**
- * The roles that hand their values down to the last role of a chain. If a task calls one of its roles, as in
+ * Collects the sources that the roles of a chain hand down to its last one. If a task calls one of its roles, as in
  *
  *     site -> parent -> caller -> (include_role) app
  *
  * older versions give `app` only the values of `parent` and `caller`. The oldest add those of all other roles in the
  * play that depend on `caller`.
  */
-function listAbove(project: Project, play: Play, chain: readonly RoleUse[]): readonly RoleAbove[] {
-  const certain = (user: RoleUse): RoleAbove => ({ user });
-  const possible = (user: RoleUse): RoleAbove => ({
-    user,
-    mark: (sources) => onCondition(sources, byVersion),
-  });
-  const dependent = (user: RoleUse): RoleAbove => ({ user, mark: onlyMayInOldest });
+function handingDown(
+  project: Project,
+  play: Play,
+  chain: readonly RoleUse[],
+): (read: ReadSources) => readonly VarsSource[] {
   const index = chain.findLastIndex(isCall) - 1;
   const [parent, caller] = [chain[index - 1], chain[index]];
-  if (caller === undefined) return chain.slice(0, -1).map(certain);
+  if (caller === undefined) return (read) => chain.slice(0, -1).flatMap(read);
   const dependents = isCall(caller) ? [] : listDependents(project, play, caller);
   const place = parent ? dependents.map(describeEntry).indexOf(describeEntry(parent)) : -1;
   const [earlier, later] =
     place < 0 ? [dependents, []] : [dependents.slice(0, place), dependents.slice(place + 1)];
-  return [
-    ...chain.slice(0, Math.max(index - 1, 0)).map(possible),
-    ...earlier.map(dependent),
-    ...(parent ? [certain(parent)] : []),
-    ...later.map(dependent),
-    ...chain.slice(index, -1).map(certain),
+  return (read) => [
+    ...onCondition(chain.slice(0, Math.max(index - 1, 0)).flatMap(read), byVersion),
+    ...onlyMayInOldest(earlier.flatMap(read)),
+    ...(parent ? read(parent) : []),
+    ...onlyMayInOldest(later.flatMap(read)),
+    ...chain.slice(index, -1).flatMap(read),
   ];
 }
 

@@ -37,17 +37,17 @@ export function readRoleEntries(
     const name = nameOfRoleEntry(node);
     if (name === undefined) return [];
     const role = locateRole(files, search.resolve?.(name, node) ?? name, node, search);
-    if ('message' in role) return role;
-    const entries = listParameters(node);
-    return {
-      role,
-      how: search.parent === undefined ? 'roles' : 'dependency',
-      node,
-      params: node.kind === 'map' && entries.length > 0 ? { ...node, entries } : undefined,
-      vars: mapsOf(nodeAt(node, 'vars')),
-      args: undefined,
-    };
+    return 'message' in role
+      ? role
+      : useOfEntry(role, node, search.parent ? 'dependency' : 'roles');
   });
+}
+
+/** The use of a role by an entry of `roles` or `dependencies`. */
+export function useOfEntry(role: Role, node: Node, how: RoleUse['how']): RoleUse {
+  const entries = listParameters(node);
+  const params = node.kind === 'map' && entries.length > 0 ? { ...node, entries } : undefined;
+  return { role, how, node, params, vars: mapsOf(nodeAt(node, 'vars')) };
 }
 
 /** Holds the `vars` in the task that stands for a role of a service. No real task has this key. */
@@ -72,7 +72,6 @@ export function readRoleTask(
     role,
     how,
     node,
-    params: undefined,
     vars,
     args,
     ...(ofService.length > 0 && { vars: ofService, isOfService: true }),

@@ -12,6 +12,7 @@ import { listPart } from './roles.js';
 import { contentsOf } from './scopes.js';
 import { readTasks, tasksOfPlay, type Task } from './tasks.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 
 /** A task, with what is needed to find the files that it names. */
 export interface PlacedTask extends Task {
@@ -93,5 +94,25 @@ export function listPlayFiles(project: Project, scope: TaskScope): readonly stri
 export function listVarsFiles(project: Project, play: Play): readonly string[] {
   return stringsAt(play.node, 'vars_files').flatMap(
     (name) => locate(startOfPlay(project, play), 'vars', name).paths,
+  );
+}
+
+/**
+ * Maps the real path of each role to its scopes, which are its uses in plays. The scopes of tasks outside roles have
+ * the empty path.
+ */
+export const indexScopes = oncePerObject((project: Project) =>
+  groupedBy(listScopes(project), ({ use }) =>
+    use ? project.files.system.realPath(use.role.path) : '',
+  ),
+);
+
+/** Whether the playbook of a play, or any file of its tasks and roles, has a text that passes the test. */
+export function mayHaveTask(project: Project, play: Play, test: TextTest): boolean {
+  return (
+    test(play.node.source.text) ||
+    listDistinctScopes(project, [play]).some((scope) =>
+      listTaskFiles(project, scope).some((path) => project.files.readIf(path, test)),
+    )
   );
 }

@@ -162,7 +162,7 @@ const linksOfPlays = new WeakMap<Play, Links>();
 const linksOfRoles = oncePerObject((_folder: PlaybookFolder) => new Map<string, Links>());
 
 /** The links of a use of a role, or without one those of the play itself. */
-export function linksOf(project: Project, play: Play, use: RoleUse | undefined): Links {
+export function linksOf(project: Project, play: Play, use?: RoleUse): Links {
   const { folder, node } = play;
   if (use !== undefined)
     return memo(linksOfRoles(folder), keyOfLoadedFiles(use, 'tasks', 'handlers'), () =>

@@ -18,6 +18,7 @@ import { contentsOf } from './scopes.js';
 import { describeServices } from './service-plays.js';
 import type { Files } from '../../ansible/files/files.js';
 import { itemAt } from '../../base/data/arrays.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 interface ServiceCode {
   readonly service: Service;
@@ -45,15 +46,16 @@ export function findServiceCode(
   });
   return withTasks.map(({ service }, index) => {
     const { scopes } = contentsOf(project, itemAt(project.plays, index));
-    const roles = new Map(
-      scopes.flatMap(({ use }) => (use ? [[use.role.path, use.role] as const] : [])),
+    const roles = lastOfEach(
+      scopes.flatMap(({ use }) => use?.role ?? []),
+      ({ path }) => path,
     );
     const declared = [...taskFiles(service.components).values()].map(({ span, value }) =>
       pathFrom(span.source, value),
     );
     return {
       service,
-      roles: [...roles.values()].map((role) => ({
+      roles: roles.map((role) => ({
         ...role,
         files: () => project.files.listFiles(role.path),
       })),

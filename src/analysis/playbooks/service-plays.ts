@@ -8,15 +8,14 @@
  */
 import { dirname } from 'node:path';
 import { pathFrom } from '../../base/source/path-from.js';
-import { spanOf, type Span } from '../../base/source/source.js';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { ServicePlay } from './model.js';
 import { serviceVarsKey } from './roles.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
-import { textAt, mapAt } from './nodes.js';
+import { textAt, listOf, mapOf } from './nodes.js';
 
 export function listServices(inventory: OpenInventory): readonly ServicePlay[] {
   if (inventory.loaded === undefined) return [];
@@ -43,7 +42,7 @@ export function describeServices(
     if (items.length === 0) return [];
     return {
       name: service.name,
-      node: mapOf(service, 'tasks', { ...spanOf(service), kind: 'list', items }),
+      node: mapOf(service, 'tasks', listOf(service, items)),
       folder: dirname(inventoryPath),
       importVars: [],
       service: { hosts: new Set(listHosts(service.name)) },
@@ -69,8 +68,4 @@ function listTasks({ components }: Service): readonly Node[] {
     }),
     ...include(postTasks),
   ];
-}
-
-function mapOf(span: Span, key: string, value: Node): MapNode {
-  return mapAt(span, [[key, value]]);
 }

@@ -59,7 +59,7 @@ function guessEnclosingRole(
   // The key starts with a line break, unlike those of `listTrackedRoles`.
   const [role] = memo(rolesByQuestion(folder), `\n${name}`, () => {
     const needs = linkAsRole(files.system, path, name, folder.config);
-    return goesByName(files, path, name) ? [{ name, path, collection: undefined, needs }] : [];
+    return goesByName(files, path, name) ? [{ name, path, needs }] : [];
   });
   return role;
 }

@@ -6,6 +6,7 @@ import type { Cause } from '../templates/causes.js';
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { keyOfValue } from './nodes.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /**
  * In place of a node, `undefined` says that nothing sets the variable. Whether a value is a secret is marked on its
@@ -64,8 +65,7 @@ export function oneOf(values: readonly Value[], span: Span): Value {
   if (values.length < 2) return first;
   const unknown = values.find((value) => value.kind === 'unknown');
   if (unknown !== undefined) return alsoUnknown(unknown);
-  const byKey = new Map(values.flatMap(optionsOf).map((node) => [node && keyOfValue(node), node]));
-  const options = [...byKey.values()];
+  const options = lastOfEach(values.flatMap(optionsOf), (node) => node && keyOfValue(node));
   if (options.length > maxOptions) return unknownValue('limit', span);
   return options.length === 1 ? knownValue(options[0]) : { kind: 'several', options };
 }

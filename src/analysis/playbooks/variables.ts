@@ -12,7 +12,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { Expression } from '../../formats/jinja/expressions.js';
 import type { Controller } from '../templates/controller.js';
 import { containsTemplate, type Path } from '../templates/convert-value.js';
-import { dependsOnTypes, decideCondition } from '../templates/decide-condition.js';
+import { decideCondition, mayChangeOutcome } from '../templates/decide-condition.js';
 import { createEvaluator, type Evaluator } from '../templates/evaluator.js';
 import { unknownMembers } from '../templates/members.js';
 import { isOldCoreNote, type ResultNote } from '../templates/notes.js';
@@ -22,7 +22,7 @@ import {
   findLackingFilter,
 } from '../templates/parse-template.js';
 import type { TemplateScope } from '../templates/scopes.js';
-import { dependsOnGroupOrder, findUnorderedGroup, isOrderNote } from '../templates/result-order.js';
+import { findUnorderedGroup, isOrderNote } from '../templates/result-order.js';
 import type { Evaluation, TemplateInventory } from '../templates/template-inventory.js';
 import { computeItems, computeParts, type Job } from './compute-parts.js';
 import { openChoices, toVariables, type Choices, type Lookups } from './choices.js';
@@ -39,6 +39,7 @@ import {
   type Verdict,
   type UnknownValue,
 } from './value.js';
+import { addInput } from '../templates/frames.js';
 
 export interface Variables extends Lookups {
   /** The value with the results of its templates. A result that has read a secret is unknown. */
@@ -95,11 +96,7 @@ const forVisibleValues: Tolerance = {
 /** With `takesVisible`, a condition is decided unless its outcome depends on what a note leaves open. */
 function forVisibleCondition({ node }: Expression): Tolerance {
   return {
-    acceptsNote(note) {
-      const group = findUnorderedGroup(note);
-      if (group !== undefined) return !dependsOnGroupOrder(node, group);
-      return isOldCoreNote(note) ? !dependsOnTypes(node) : forVisibleValues.acceptsNote(note);
-    },
+    acceptsNote: (note) => forVisibleValues.acceptsNote(note) && !mayChangeOutcome(note, node),
     acceptsPassword: true,
   };
 }
@@ -221,7 +218,7 @@ function createLevels(
   const create = (notesReads: boolean): Evaluator => {
     const noteRead = (node: Node, path: Path, scope?: TemplateScope): void => {
       const frame = evaluator.parts.stack.at(-1);
-      if (frame) (frame.inputs ??= []).push(describeRead(node, path, scope !== undefined));
+      if (frame) addInput(frame, describeRead(node, path, scope !== undefined));
     };
     const evaluator = createEvaluator(inventory, {
       parsed,

@@ -9,6 +9,7 @@
  */
 import { itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
+import { createNumbering } from '../playbooks/numbering.js';
 
 export type ByHost<T> = (host: string) => T;
 
@@ -130,11 +131,6 @@ export function createSharing(isShared = true): Sharing {
     },
     numberOf: createNumbering(),
   };
-}
-
-export function createNumbering(): Sharing['numberOf'] {
-  const numbers = new Map<object, number>();
-  return (item) => memo(numbers, item, () => numbers.size);
 }
 
 function withEqualResults<T>(compute: ByHost<T>, keyOf: (result: T) => string): ByHost<T> {

@@ -21,7 +21,7 @@ import { nodeOf } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import type { Step } from './trace.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
-import type { Gap } from '../playbooks/project-files.js';
+import { type Gap, noteUnfound } from '../playbooks/project-files.js';
 import { keyOfRoles } from './role-scope.js';
 import { byCodeUnit } from '../../base/data/order.js';
 
@@ -36,7 +36,7 @@ export function placeOf({ run, play, use, parents, node }: Step): SearchStart {
 }
 
 /** The folder in which Ansible first looks for what the task of a step names. */
-function subfolderOf({ run, task, node }: Step): string {
+export function subfolderOf({ run, task, node }: Step): string {
   if (task?.action === 'include_vars') return 'vars';
   if (task?.action === 'template') return 'templates';
   if (task?.action === 'copy') return 'files';
@@ -205,9 +205,8 @@ function searchTerms(
 }
 
 /** The gap of a name that may lead anywhere. */
-export function noteOpenName({ run, node }: Step, written: string): Found['gap'] {
-  const name = { text: written, written, reach: 'open' } as const;
-  return noteUnlocated(run.interpreter.project, { paths: [] }, name, node);
+export function noteOpenName({ run, node }: Step, name: string): Gap {
+  return noteUnfound(run.interpreter.project.files, 'templated', { name, span: node });
 }
 
 /** The files of `include_vars` with `dir`, in the order in which Ansible loads them. */

@@ -13,7 +13,7 @@ import { isTemplated } from '../jinja/name-pattern.js';
 import { isEncrypted } from '../playbooks/project-files.js';
 import { describeCachedRole } from '../playbooks/role-entries.js';
 import { findRoleFiles } from '../playbooks/roles.js';
-import { contentsOf, linksOf, type Links } from '../playbooks/scopes.js';
+import { contentsOf, linksOf, type Links, listLinkedRoles } from '../playbooks/scopes.js';
 import { readTasks, type Task } from '../playbooks/tasks.js';
 import { withKeywords, isReachedByAll } from './conditions.js';
 import { roleScope, listUses } from './role-scope.js';
@@ -143,8 +143,7 @@ function findLoadingTime(role: Step): number {
 
 /** The position of each role that a play or role names, by the node that names it. */
 const indexUses = oncePerObject(
-  ({ entries, calls }: Links) =>
-    new Map([...entries, ...calls.map(({ use }) => use)].map(({ node }, index) => [node, index])),
+  (links: Links) => new Map(listLinkedRoles(links).map(({ node }, index) => [node, index])),
 );
 
 /**

@@ -3,7 +3,7 @@
  * (`HostView`). These variables depend on the folder of the playbook, which may have its own `group_vars`, and on the
  * groups that the host has joined through `group_by` or `add_host`.
  */
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { memo, once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { nowhere } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
@@ -26,7 +26,7 @@ import type { Joined, Membership } from './joins.js';
 import { openMatcher, type Matcher } from './match-hosts.js';
 import { listRivalLayers, openWorld, type OpenWorld } from './open-world.js';
 import { type PlayLayer, plainLayer } from './written-layers.js';
-import { createNumbering } from './by-host.js';
+import { createNumbering } from '../playbooks/numbering.js';
 
 /** Stands for the hosts that the inventory lacks, such as the implicit `localhost`. Its variables are unknown. */
 export const otherHost = '';
@@ -126,8 +126,10 @@ export function openHosts(
   const toLayers = layerMaker(inventory, takesVisible);
   const listGroupNames = groupNameLister(inventory, (host) => hosts.listGroups(host));
   const world = inventory.unknownHosts && openWorld(inventory.unknownHosts);
-  const views = oncePerObject((_folder: PlaybookFolder) =>
-    oncePerObject((_membership: Membership) => new Map<string, HostView>()),
+  const views = oncePerObject((folder: PlaybookFolder) =>
+    oncePerObject((membership: Membership) =>
+      oncePerKey((host) => openView(folder, host, membership)),
+    ),
   );
   // For each folder, whether any group but `all` may set a variable.
   const setByGroups = new Map<PlaybookFolder, NameTest>();
@@ -139,7 +141,6 @@ export function openHosts(
     const mayChange = (name: string): boolean =>
       membership.possible.length > 0 &&
       memo(setByGroups, folder, () => folders.indexJoinable(folder, host, () => true))(name);
-    const layers = new Map<string, readonly PlayLayer[]>();
     const findLayers = (name: string): readonly PlayLayer[] => {
       const { get, hasUnreadFiles } = seen().variables;
       const value = get(name);
@@ -150,7 +151,7 @@ export function openHosts(
     };
     return {
       ...describeVariables(seen, joinable),
-      listLayers: (name) => memo(layers, name, findLayers),
+      listLayers: oncePerKey(findLayers),
       readGroupNames: once(() =>
         world?.standIns.has(host) ? unknown : listGroupNames(host, membership),
       ),
@@ -167,9 +168,7 @@ export function openHosts(
     world,
     listGroups: (host) => groupsOf()(host).map(({ name }) => name),
     see: (folder, host, membership) =>
-      host === otherHost
-        ? unknownView
-        : memo(views(folder)(membership), host, () => openView(folder, host, membership)),
+      host === otherHost ? unknownView : views(folder)(membership)(host),
     indexJoinable: (folder, mayJoin) => folders.indexJoinable(folder, hosts.listAll()[0], mayJoin),
   };
   return hosts;

@@ -5,13 +5,12 @@
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import { spanOf } from '../../base/source/source.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { nodeOfResult } from '../../inventory/expr/convert.js';
 import { itemsOf, flagOf } from '../playbooks/fields.js';
-import { mapAt, undecidedAt } from '../playbooks/nodes.js';
+import { mapAt, undecidedAt, listOf } from '../playbooks/nodes.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { findLoop, listLoopVariables, type Task } from '../playbooks/tasks.js';
 import {
@@ -178,7 +177,7 @@ export function listIterations(step: TaskStep, ofTask: Variables): readonly Iter
     maxItems: maxIterations,
     anyItem: () => undecidedAt(written),
     scalar: (value) => nodeOfResult(value, written) ?? undecidedAt(written),
-    list: (items) => ({ ...spanOf(written), kind: 'list', items }),
+    list: (items) => listOf(written, items),
     map: (entries) => mapAt(written, entries),
   });
   return passes.map(({ index, locals, doubt, gap, limit }) => ({

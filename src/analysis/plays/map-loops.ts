@@ -21,6 +21,7 @@ import { listPossibleValues } from './possible-values.js';
 import { variablesAt } from './read.js';
 import type { Step } from './trace.js';
 import { sharedAt } from './shared-at.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 interface WrittenLoop {
   /** The variable that holds the map. */
@@ -95,9 +96,9 @@ export function listPossibleIterations(step: Step, host: string): readonly Itera
   if (loop === undefined) return undefined;
   const variables = variablesAt({ step, host });
   const entries = loop.maps.flatMap((map) => map.entries);
-  const distinct = new Map(entries.map((entry) => [entry.key + keyOfValue(entry.value), entry]));
+  const distinct = lastOfEach(entries, ({ key, value }) => key + keyOfValue(value));
   const mergesMaps = step.run.interpreter.layers.combines === 'merge';
-  return Array.from(distinct.values(), ({ key, value }) => {
+  return distinct.map(({ key, value }) => {
     const result =
       mergesMaps && value.kind === 'map' ? undefined : nodeOf(variables.compute(value));
     return toIteration(loop, key, result ?? undecidedAt(value));

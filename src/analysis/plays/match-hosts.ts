@@ -3,7 +3,7 @@
  * `web:&eu:!old` has three. A play only may apply if a part has a template that cannot be evaluated and its fixed text
  * fits, or if it names a group that an earlier `group_by` or `add_host` may have put the host into.
  */
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -119,29 +119,28 @@ interface Selection {
 }
 
 function hostSelector(inventory: ReadInventory): (part: string) => Selection {
-  const selections = new Map<string, Selection>();
-  return (part) =>
-    memo(selections, part, () => {
-      const { value, diagnostics } = matchHosts(inventory, [{ value: part, span: nowhere }]);
-      const isUnsupported =
-        part.startsWith('~') && diagnostics.some(({ code }) => code === 'ansible/host-pattern');
-      return { hosts: new Set(value), isUnsupported };
-    });
+  return oncePerKey((part) => {
+    const { value, diagnostics } = matchHosts(inventory, [{ value: part, span: nowhere }]);
+    const isUnsupported =
+      part.startsWith('~') && diagnostics.some(({ code }) => code === 'ansible/host-pattern');
+    return { hosts: new Set(value), isUnsupported };
+  });
 }
 
 /** Returns a function that says whether joins make a host one of those that a part of a pattern names. */
 function joinMatcher(
   leadsTo: JoinTests['leadsTo'],
 ): (part: string, joins: readonly Join[]) => Verdict {
-  const verdictsOf = oncePerObject((_joins: readonly Join[]) => new Map<string, Verdict>());
-  return (part, joins) =>
-    memo(verdictsOf(joins), part, () => {
+  const verdictsOf = oncePerObject((joins: readonly Join[]) =>
+    oncePerKey((part): Verdict => {
       const name = toTerm(part);
       const leading =
         name === 'all' || name === 'localhost' ? [] : joins.filter((join) => leadsTo(join, name));
       if (leading.length === 0) return 'no';
       return name === part && leading.some(({ isCertain }) => isCertain) ? 'yes' : 'may';
-    });
+    }),
+  );
+  return (part, joins) => verdictsOf(joins)(part);
 }
 
 /**

@@ -9,7 +9,7 @@ import { compileGlob } from '../../inventory/patterns/glob.js';
 import { findParents } from '../../inventory/vars-files/group-ranks.js';
 import { matchHosts } from '../../ansible/output/host-pattern.js';
 import { mayBeFact } from '../playbooks/locate-files.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 
@@ -52,13 +52,13 @@ export function openJoinTests(inventory: ReadInventory): JoinTests {
         join.patterns.some((texts) => compileGlob(part)(texts.join(''))))
     );
   };
-  const answers = oncePerObject((_join: Join) => new Map<string, boolean>());
+  const answers = oncePerObject((join: Join) => oncePerKey((part) => mayLeadTo(join, part)));
   return {
     fits,
     leadsTo: (join, part) =>
       join.group !== undefined && !/[~*?[]/.test(part)
         ? listKnownGroups(join).has(part)
-        : memo(answers(join), part, () => mayLeadTo(join, part)),
+        : answers(join)(part),
   };
 }
 

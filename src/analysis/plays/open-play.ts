@@ -3,7 +3,7 @@
  * its pattern, `--limit` and the groups that earlier plays have changed. The result is the first step of the play, whose
  * `run` is still empty.
  */
-import { memo, once } from '../../base/data/memo.js';
+import { memo, once, oncePerKey } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import type { Play } from '../playbooks/model.js';
@@ -69,16 +69,14 @@ export function openPlay(
   const isPossible = (host: string): boolean => verdictOf(host) !== 'no';
   const listed = once(() => sharing.apart(() => candidates.list().filter(isPossible)));
   // Inside the play, a host is in the groups without which the play would not apply to it.
-  const findMembership = (host: string): Membership => {
+  const membershipOf = oncePerKey((host): Membership => {
     const { joins } = before(host);
     const borrowed = listBorrowed(host);
     if (borrowed.length > 0) return toMembership(interpreter, joins, borrowed);
     if (joins.length === 0 || !usesPattern || verdictOf(host) !== 'may') return before(host);
     const required = match().listRequired(host, () => joins);
     return toMembership(interpreter, joins, required);
-  };
-  const memberships = new Map<string, Membership>();
-  const membershipOf = (host: string): Membership => memo(memberships, host, findMembership);
+  });
   const run: PlayRun = {
     interpreter,
     play,
@@ -168,7 +166,7 @@ function toStart(run: PlayRun, time: number, imports: readonly MapNode[]): Step 
     },
   };
   const doubts = [condition];
-  const { search, taskFiles } = linksOf(project, play, undefined);
+  const { search, taskFiles } = linksOf(project, play);
   const none = layers.stack([]);
   const stacks = { defaults: none, vars: none, params: none };
   const scope: Scope = {

@@ -13,6 +13,7 @@ import { globalNames } from '../templates/scopes.js';
 import type { SeenHost } from './host-views.js';
 import type { PatternTerms } from './match-hosts.js';
 import { listGroupsBelow } from './joins.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 export interface OpenWorld {
   /** By their names. The hosts of the sources that were read are not among them. */
@@ -64,8 +65,7 @@ export function listRivalLayers(
   if (specific.length === 0 && switches.has(name)) return undefined;
   const winner = specific.at(-1);
   if (!winner?.kind.startsWith('group')) return [];
-  const lastOfGroup = new Map(specific.map((layer) => [layer.name ?? '', layer]));
-  return [...lastOfGroup].flatMap(([group, layer]) =>
-    listGroupsBelow(inventory, group).includes(winner.name ?? '') ? [] : layer,
+  return lastOfEach(specific, (layer) => layer.name ?? '').filter(
+    (layer) => !listGroupsBelow(inventory, layer.name ?? '').includes(winner.name ?? ''),
   );
 }

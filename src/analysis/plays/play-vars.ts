@@ -7,7 +7,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { isReplaceable } from '../../ansible/layers/own-names.js';
 import { itemsOf, mapsOf, textOf, entriesIn } from '../playbooks/fields.js';
-import { locateResolved, noteUnlocated } from '../playbooks/locate-files.js';
+import { locateResolved, noteUnlocated, startOfPlay } from '../playbooks/locate-files.js';
 import { mapAt, undecidedAt } from '../playbooks/nodes.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { resolveName } from '../playbooks/resolve-name.js';
@@ -154,7 +154,7 @@ function findFirstOf(
   variables: Variables,
   nodes: readonly Node[],
 ): readonly VarsSource[] {
-  const place = { project, folder: play.folder, file: play.node.source.path };
+  const place = startOfPlay(project, play);
   const sources: VarsSource[] = [];
   let condition: string | undefined;
   // The gap of a name that may lead anywhere counts before that of the last name tried.

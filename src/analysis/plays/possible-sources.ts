@@ -9,7 +9,7 @@ import { locate } from '../playbooks/locate-files.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { templateAt } from '../playbooks/nodes.js';
 import { findLoop, listLoopVariables } from '../playbooks/tasks.js';
-import { findSearch, follow, placeOf } from './find-files.js';
+import { findSearch, follow, placeOf, subfolderOf } from './find-files.js';
 import { variablesAt } from './read.js';
 import { anyOf, spellTemplate, type Spellings } from './spellings.js';
 import type { TaskStep } from './trace.js';
@@ -29,7 +29,6 @@ function locateAll(step: TaskStep, host: string): readonly string[] | undefined 
   const text = writtenSource(step);
   if (!isTemplated(text)) return undefined;
 
-  const subfolder = step.task.action === 'template' ? 'templates' : 'files';
   // The filter `fileglob` starts in the working directory, which is not known.
   const globs = findLoop(step.task)?.key === 'with_fileglob' ? listGlobs(step, host) : undefined;
   const paths = anyOf(
@@ -38,7 +37,7 @@ function locateAll(step: TaskStep, host: string): readonly string[] | undefined 
       host,
       (variables) =>
         findSearch(step, variables, text)?.paths ??
-        locateNames(step, subfolder, spellTemplate({ step, host, variables, text })) ??
+        locateNames(step, subfolderOf(step), spellTemplate({ step, host, variables, text })) ??
         locateNames(step, 'files', globs),
     ),
   );

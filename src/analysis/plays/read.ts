@@ -2,7 +2,7 @@
  * What a host sees at a step of a play: the value of one variable (`read`), all variables for a template (`variablesAt`),
  * or the maps of variables from which the values come, for an explanation (`listLayers`).
  */
-import { memo } from '../../base/data/memo.js';
+import { oncePerKey } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { PlayLayers } from '../../ansible/layers/play-view.js';
@@ -93,9 +93,8 @@ export function readFromKeyword(viewpoint: Viewpoint, name: string): Value | und
  */
 export function variablesAt(viewpoint: Viewpoint): Variables {
   const { step } = viewpoint;
-  const values = new Map<string, Value>();
   return step.run.interpreter.templates.open({
-    read: (name) => memo(values, name, () => read(viewpoint, name)),
+    read: oncePerKey((name) => read(viewpoint, name)),
     readMagic: (name) => readMagic(viewpoint, name),
     members: membersAt(step),
     readDefault: (name) => readDefault(viewpoint, name),
@@ -152,4 +151,9 @@ export function toScopeLayers(
     above: above.filter(isCertain),
     possible: { below, above },
   }));
+}
+
+/** The layers of a play, also those that only may apply, lowest first. */
+export function listAllLayers({ possible }: ScopeLayers): readonly PlayLayer[] {
+  return [...possible.below, ...possible.above];
 }

@@ -9,7 +9,7 @@ import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Play } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { listCreated, mayCreate } from '../playbooks/run-time.js';
-import { listDistinctScopes, listTaskFiles } from '../playbooks/scope-files.js';
+import { mayHaveTask } from '../playbooks/scope-files.js';
 import { includesSomething, isTaskFile } from '../playbooks/scopes.js';
 import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
 import type { ByHost } from './by-host.js';
@@ -20,6 +20,7 @@ import { createState } from './state.js';
 import type { Interpreter, PlayRun, Step } from './trace.js';
 import { runPlay } from './walk.js';
 import { noteGap } from './conditions.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** A play at one place of a playbook. Do not call its functions inside a computation that hosts share (`by-host.ts`). */
 export interface PlannedPlay {
@@ -45,7 +46,7 @@ export function planProject(interpreter: Interpreter): readonly PlannedPlay[] {
     `${numberOf(play)} ${interpreter.takesVisible ? imports.map(numberOf).join(' ') : imports.some(isConditional)}`;
   const distinct = isNamed
     ? [entries.flat()]
-    : new Map(entries.map((list) => [list.map(keyOfEntry).join(), list])).values();
+    : lastOfEach(entries, (list) => list.map(keyOfEntry).join());
   const ofServices = plays.flatMap((play) => (play.service ? [[{ play, playbook: '' }]] : []));
   return [...distinct, ...ofServices].flatMap((list) => planRun(interpreter, list));
 }
@@ -141,12 +142,6 @@ function mayChangeGroups({ project, keep }: Interpreter, play: Play): boolean {
     );
   return keep(play, mayChangeGroups, () => {
     if (listCreated(project, [play]).length > 0) return true;
-    const paths = listDistinctScopes(project, [play]).flatMap((scope) =>
-      listTaskFiles(project, scope),
-    );
-    const isOpen =
-      mayLeadAnywhere(play.node.source.text) ||
-      paths.some((path) => project.files.readIf(path, mayLeadAnywhere));
-    return isOpen && anyFileCreates();
+    return mayHaveTask(project, play, mayLeadAnywhere) && anyFileCreates();
   });
 }

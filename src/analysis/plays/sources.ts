@@ -31,6 +31,7 @@ import { wildcard } from '../jinja/name-pattern.js';
 import { expandPattern, locate, listBases } from '../playbooks/locate-files.js';
 import { maxLength, type ProjectFiles } from '../playbooks/project-files.js';
 import type { SecretOptions } from '../templates/read-secret.js';
+import { listInFolder } from '../playbooks/collections.js';
 
 /** What may be read for one project, and whether secrets are decrypted. */
 export interface Access extends SecretOptions {
@@ -184,9 +185,9 @@ function listGlob(access: Access, search: SourceSearch, pattern: string): readon
 /** The files and folders that may be read, also hidden ones. Links to folders are not followed. */
 function listBelow(access: Access, search: SourceSearch, folder: string): readonly string[] {
   const { system } = access.files;
-  const paths = (system.listFolder(folder) ?? [])
-    .map((name) => join(folder, name))
-    .filter((path) => isReadable(access, path, search.home));
+  const paths = listInFolder(system, folder).filter((path) =>
+    isReadable(access, path, search.home),
+  );
   const isFolder = (path: string): boolean =>
     system.kindOf(path) === 'folder' && !isLink(access, path);
   const folders = paths.filter(isFolder);

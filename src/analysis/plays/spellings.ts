@@ -9,7 +9,12 @@
  */
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
-import { shortName, type ExpressionNode, type Statement } from '../../formats/jinja/expressions.js';
+import {
+  shortName,
+  type ExpressionNode,
+  type Statement,
+  stringOf,
+} from '../../formats/jinja/expressions.js';
 import { parseVariable } from '../../formats/jinja/template-files.js';
 import { textOf } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
@@ -83,7 +88,7 @@ function spell(template: Template, node: ExpressionNode): Spellings {
 }
 
 function isText(node: ExpressionNode): boolean {
-  return node.type === 'constant' && typeof node.value === 'string';
+  return stringOf(node) !== undefined;
 }
 
 /** These filters take any value as a text. */

@@ -4,12 +4,11 @@
  * `include_tasks`, it calls the function in `actions/`. What cannot be read or followed is recorded as a *gap*.
  */
 import { once } from '../../base/data/memo.js';
-import { displayName } from '../../base/source/display-name.js';
-import { startOf, type Span } from '../../base/source/source.js';
+import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { RoleUse } from '../playbooks/model.js';
-import { isEncrypted, type Gap } from '../playbooks/project-files.js';
+import { isEncrypted, type Gap, gapOfFile } from '../playbooks/project-files.js';
 import { maxDepth } from '../playbooks/read-playbooks.js';
 import { findRoleFiles } from '../playbooks/roles.js';
 import { checkChain, checkNesting, linksOf } from '../playbooks/scopes.js';
@@ -51,7 +50,7 @@ export function runPlay(loading: Step): void {
   const { project } = run.interpreter;
   const walk = createWalk(run.steps, () => loading.time + run.steps.length);
   const start = walk.addStep(loading, loading.scope, { kind: 'play', parent: undefined });
-  const { entries, gaps } = linksOf(project, play, undefined);
+  const { entries, gaps } = linksOf(project, play);
   const missing = noteLoadingGaps(start, gaps);
   const runSection = (key: string): boolean => {
     const list = nodeAt(play.node, key);
@@ -175,15 +174,7 @@ function parseTasks(
 ): { root?: Node | undefined; gap?: Gap | undefined } {
   const { files } = run.interpreter.project;
   if (!isEncrypted(files, path) || !files.admits(path)) return files.parseIf(path);
-  const name = displayName(files.system, path);
-  return {
-    gap: files.note(
-      'encrypted',
-      name,
-      startOf({ path, name, text: '' }),
-      `\`${name}\` is encrypted`,
-    ),
-  };
+  return { gap: files.keepGap(gapOfFile(files.system, 'encrypted', path, 'is encrypted')) };
 }
 
 /**

@@ -4,7 +4,7 @@
  * names. Equal sources give the same layer.
  */
 import { itemAt } from '../../base/data/arrays.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { memo, once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { startOf, type Source } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
@@ -93,14 +93,12 @@ export function openWrittenLayers(
       result: unknownValue('limit', span),
       condition: '',
     };
-    const answers = new Map<string, PlayLayer | undefined>();
-    const giveUp = (name: string): PlayLayer | undefined =>
-      memo(answers, name, () => {
-        const having = texts.filter(
-          (source) => listTopKeys(source)?.has(name) ?? source.text.includes(name),
-        );
-        return isCostly(having) ? layer : undefined;
-      });
+    const giveUp = oncePerKey((name) => {
+      const having = texts.filter(
+        (source) => listTopKeys(source)?.has(name) ?? source.text.includes(name),
+      );
+      return isCostly(having) ? layer : undefined;
+    });
     return Object.assign(whole, { paths, giveUp });
   };
   return { combines, load, stack, stackCandidates };

@@ -5,10 +5,10 @@
  */
 import { basename, dirname, join, sep } from 'node:path';
 import { mayHaveName } from '../playbooks/word-search.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { findKind, hasIniForm } from '../../ansible/files/file-kind.js';
-import { listRoles, listVarsFolders } from '../playbooks/all-files.js';
+import { listRoles, listVarsFolders, hasVariablesName } from '../playbooks/all-files.js';
 import {
   computesDefinitions,
   definitionsIn,
@@ -101,13 +101,15 @@ const listUnindexed = oncePerObject((project: Project): readonly string[] => {
 
 const nothing: ProjectDefinitions = { definitions: [], gaps: [] };
 
-const purposes = oncePerObject((_project: Project) => new Map<string, Purpose | undefined>());
+const purposes = oncePerObject((project: Project) =>
+  oncePerKey((path) => findPurpose(project, path)),
+);
 
 const mayComputeNames = oncePerObject(({ text }: Source) => computesDefinitions(text));
 
 function searchFile(project: Project, path: string, name: string | undefined): ProjectDefinitions {
   const { files } = project;
-  const purpose = memo(purposes(project), path, () => findPurpose(project, path));
+  const purpose = purposes(project)(path);
   if (purpose === undefined) return nothing;
   const source = files.readIf(path, isPlainText);
   const lacksName =
@@ -167,7 +169,7 @@ function findPurpose(project: Project, path: string): Purpose | undefined {
   const loadedAs = listLoaded(project).kinds.get(project.files.system.realPath(path));
   const { kind: folderKind, inner } = classifyPath(project, path);
   const names = inner.split(sep);
-  const isYaml = /^[^.]+$|\.(?:ya?ml|json)$/.test(basename(path));
+  const isYaml = hasVariablesName(path);
   const isInVarsFolder = folderKind === 'group_vars' || folderKind === 'host_vars';
   if (isInVarsFolder && (isYaml || names.length === 1) && !path.endsWith('~')) {
     return { kind: folderKind, owner: names[0]?.replace(/\.(?:ya?ml|json)$/, '') };

@@ -32,8 +32,10 @@ const openOthers = oncePerObject((project: Project) => {
   }));
 });
 
-/** Matches what follows a name that gets a value, as in `-e port=80` or `"port": 80`. */
-const assigns = /^(?:=|\\?["']?:)/;
+/** Whether a value follows the name at a span, as in `-e port=80` or `"port": 80`. */
+export function isAssigned(span: Span): boolean {
+  return /^(?:=|\\?["']?:)/.test(textAfter(span));
+}
 
 const isShellScript = oncePerObject(
   ({ text }: Source) => /^#!.*sh\b/.test(text) && !isTemplated(text),
@@ -48,14 +50,14 @@ export function listMentions(project: Project, name: string): readonly Span[] {
   ].flatMap((source) =>
     findWord(source, name)
       .map((start) => ({ source, start, end: start + name.length }))
-      .filter((span) => !isShellScript(source) || assigns.test(textAfter(span))),
+      .filter((span) => !isShellScript(source) || isAssigned(span)),
   );
 }
 
 const maxContext = 200;
 
-export function textBefore({ source, start }: Span): string {
-  return source.text.slice(Math.max(0, start - maxContext), start);
+export function textBefore({ source, start }: Span, length = maxContext): string {
+  return source.text.slice(Math.max(0, start - length), start);
 }
 
 export function textAfter({ source, end }: Span): string {

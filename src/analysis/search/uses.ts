@@ -30,6 +30,8 @@ import { mayRead } from '../playbooks/reads.js';
 import { indexNames, passesNone } from './name-index.js';
 import { listMissing, mayHoldVariables } from './project-gaps.js';
 import { isTemplateFile } from '../../ansible/files/path-kind.js';
+import { lastOfEach } from '../../base/data/distinct.js';
+import { parseInventoryMap } from '../playbooks/read-yaml.js';
 
 export type { Use };
 
@@ -125,7 +127,7 @@ function* searchFiles(
 function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
   const all = reads.find(name);
   const uses = all.filter(({ how }) => how !== 'computed');
-  const open = [
+  const open: readonly Pick<Use, 'span'>[] = [
     ...all.filter(({ how }) => how === 'computed'),
     ...reads
       .listOpen()
@@ -134,13 +136,8 @@ function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
   if (open.length === 0) return uses;
   const lineOf = ({ span }: Pick<Use, 'span'>): number => positionAt(span.source, span.start).line;
   const listed = new Set(uses.map(lineOf));
-  const added = new Map(open.map((read) => [lineOf(read), read.span]));
-  return [
-    ...uses,
-    ...[...added].flatMap(([line, span]) =>
-      listed.has(line) ? [] : { how: 'computed' as const, span },
-    ),
-  ];
+  const added = lastOfEach(open, lineOf).filter((read) => !listed.has(lineOf(read)));
+  return [...uses, ...added.map(({ span }): Use => ({ how: 'computed', span }))];
 }
 
 /** A file that is not valid YAML is scanned as a template, which misses its conditions. */
@@ -159,8 +156,6 @@ function readFile(project: Project, source: Source): { reads: Reads; gap?: Gap |
 }
 
 function readInventory({ all }: ProjectFiles, source: Source): Reads {
-  const root = ['typed', 'dynamic', 'other'].includes(findKind(source))
-    ? all.texts.parseTyped(source).value.root
-    : undefined;
-  return root?.kind === 'map' ? readsInInventory(root) : readsInTemplate(source);
+  const root = parseInventoryMap(all, source);
+  return root ? readsInInventory(root) : readsInTemplate(source);
 }

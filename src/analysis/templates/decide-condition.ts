@@ -15,6 +15,8 @@ import {
 } from '../../formats/jinja/expressions.js';
 import { parseVariable } from '../../formats/jinja/template-files.js';
 import { isTemplate } from './convert-value.js';
+import { dependsOnGroupOrder, findUnorderedGroup } from './result-order.js';
+import { isOldCoreNote, type ResultNote } from './notes.js';
 
 /** Evaluates an expression. Undefined if its result is not known, or is no boolean. */
 type ExpressionTest = (expression: Expression) => boolean | undefined;
@@ -84,4 +86,11 @@ export function dependsOnTypes(node: ExpressionNode): boolean {
     return !/^(?:bool|int|float|string|defined|undefined)$/.test(shortName(node.name));
   const isOperator = node.type === 'logic' || node.type === 'unary' || node.type === 'compare';
   return isOperator ? partsOf(node).some(dependsOnTypes) : node.type !== 'constant';
+}
+
+/** Whether a real run may decide a condition otherwise, if a note is on the order of a group or on an older Ansible. */
+export function mayChangeOutcome(note: ResultNote, condition: ExpressionNode): boolean {
+  const group = findUnorderedGroup(note);
+  if (group !== undefined) return dependsOnGroupOrder(condition, group);
+  return isOldCoreNote(note) && dependsOnTypes(condition);
 }

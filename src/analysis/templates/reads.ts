@@ -16,6 +16,7 @@ import { gainedHosts } from './members.js';
 import { describeUnset, globalNames, isMagic, type TemplateScope } from './scopes.js';
 import type { Obstacle } from './template-inventory.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export type Read = {
   /** The host whose variable it is. */
@@ -38,15 +39,15 @@ export function listReads(
   scope: TemplateScope,
   value: { readonly node: Node; readonly path: Path },
 ): readonly Read[] {
-  const reads = new Map<string, Read>();
-  for (const template of listTemplates(value.node, value.path))
-    for (const read of readsOf(evaluator, scope, template)) {
-      // The template that we generate for the ssh socket of a jump host tries every alias of a setting. Most are not set.
-      if (isDerivedPath(template.node) && read.kind !== 'variable') continue;
-      const key = JSON.stringify([read.scope === scope || read.scope.host, read.path]);
-      if (!reads.has(key)) reads.set(key, read);
-    }
-  return [...reads.values()];
+  const reads = listTemplates(value.node, value.path).flatMap((template) =>
+    // The template that we generate for the ssh socket of a jump host tries every alias of a setting. Most are not set.
+    readsOf(evaluator, scope, template).filter(
+      ({ kind }) => !isDerivedPath(template.node) || kind === 'variable',
+    ),
+  );
+  return firstOfEach(reads, (read) =>
+    JSON.stringify([read.scope === scope || read.scope.host, read.path]),
+  );
 }
 
 function readsOf(

@@ -19,6 +19,7 @@ import type { HostVariables, TemplateInventory } from './template-inventory.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { adviseToOpen } from '../../inventory/vars-files/read-vars-file.js';
 import type { ResultNote } from './notes.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** Sentences about what a play may do to a variable, whose `value` is that of the host. */
 export type ListPlayNotes = (name: string, value: Node | undefined) => readonly ResultNote[];
@@ -91,12 +92,13 @@ function findInventoryUnknown(
     .flatMap((view) => gapsOfHost(view, inventory))
     .flatMap((gap) => gap.nodes)
     .filter(({ obstacle }) => obstacle === undefined);
-  const references = new Map(
-    nodes.flatMap((node) => node.references).map((reference) => [reference.name, reference]),
+  const references = lastOfEach(
+    nodes.flatMap((node) => node.references),
+    ({ name }) => name,
   );
   const [first] = nodes;
-  const text = [...references.keys()].join();
-  return first && { ...first, references: [...references.values()], text };
+  const text = references.map(({ name }) => name).join();
+  return first && { ...first, references, text };
 }
 
 /** Whether any host of `resolved` may have the variable, or at least this one. */

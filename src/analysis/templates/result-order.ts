@@ -3,7 +3,12 @@
  * such orders: that of a set filter, as in `a | union(b) | join`, and that of the hosts of nested groups, as in
  * `groups.all | first`.
  */
-import { partsOf, shortName, type ExpressionNode } from '../../formats/jinja/expressions.js';
+import {
+  partsOf,
+  shortName,
+  type ExpressionNode,
+  stringOf,
+} from '../../formats/jinja/expressions.js';
 import type { ResultNote, UnorderedGroup } from './notes.js';
 
 export const setOrderNote: ResultNote = {
@@ -108,9 +113,7 @@ function readsGroup(node: ExpressionNode, group: string): boolean {
 function readGroupName(node: ExpressionNode): { readonly name: string | undefined } | undefined {
   if (node.type !== 'attribute' && node.type !== 'item') return undefined;
   if (node.object.type !== 'name' || node.object.name !== 'groups') return undefined;
-  if (node.type === 'attribute') return { name: node.name };
-  const key = node.key.type === 'constant' ? node.key.value : undefined;
-  return { name: typeof key === 'string' ? key : undefined };
+  return { name: node.type === 'attribute' ? node.name : stringOf(node.key) };
 }
 
 /** One host that an expression takes from a group by its position. */
@@ -149,7 +152,7 @@ function isVariable(node: ExpressionNode): boolean {
   if (node.type === 'attribute') return isVariable(node.object);
   if (node.type !== 'item') return node.type === 'name';
   const { key, object } = node;
-  const isName = key.type === 'name' || (key.type === 'constant' && typeof key.value === 'string');
+  const isName = key.type === 'name' || stringOf(key) !== undefined;
   return isName && isVariable(object);
 }
 

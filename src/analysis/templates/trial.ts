@@ -3,7 +3,7 @@
  * Before 2.19, for example, `{{ db.host }}` fails if the template of `db.url` does. A second evaluator tries these
  * templates, so that their secrets, reads and work stay out of the result.
  */
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { containsTemplate, listTemplates, type Path, isListOrMap } from './convert-value.js';
 import type { TemplateScope, Scopes, Trial } from './scopes.js';
@@ -59,13 +59,15 @@ export function createTrial(
     }
     return false;
   };
-  const answers = oncePerObject((_scope: TemplateScope) => new Map<string, boolean>());
+  const answers = oncePerObject((scope: TemplateScope) =>
+    oncePerKey((name) => failsAsWhole(scope, name)),
+  );
   return {
     fails,
     failsAsWhole(scope, name) {
       const value = scope.variables.get(name);
       if (value === undefined || !isListOrMap(value)) return false;
-      return containsTemplate(value) && memo(answers(scope), name, () => failsAsWhole(scope, name));
+      return containsTemplate(value) && answers(scope)(name);
     },
   };
 }

@@ -3,17 +3,15 @@
  * `port` of `db1`, that may be `{{ hostvars[groups.db[0]].port }}` in a play for `web`. A file is parsed, and a play is
  * run, only if its text has such a read.
  */
-import { join } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import { listDocuments } from '../../ansible/layers/open-inventory.js';
 import { textOf } from '../playbooks/fields.js';
 import { readsIn } from '../playbooks/file-reads.js';
-import { listLoadedParents, type Play } from '../playbooks/model.js';
+import type { Play } from '../playbooks/model.js';
 import { templateAt } from '../playbooks/nodes.js';
-import { listFilesOfScope, readsByName } from '../playbooks/reads.js';
-import { listDistinctScopes } from '../playbooks/scope-files.js';
+import { readsByName, listFilesOf } from '../playbooks/reads.js';
 import { nodeOf, verdictOf, type Verdict } from '../playbooks/value.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { findReaders, maySee, type Reader } from './find-readers.js';
@@ -22,6 +20,7 @@ import type { Plays } from './open-plays.js';
 import { listRounds, type PlayRun, type Step } from './steps.js';
 import { readValue } from './values.js';
 import { holdsForAny } from '../plays/verdicts.js';
+import { listLoadedVarsFiles } from '../playbooks/all-files.js';
 
 interface HostvarsReader {
   readonly step: Step;
@@ -61,12 +60,9 @@ const maxAliases = 20;
 
 /** The variables of the inventory, `group_vars` and `host_vars` whose values read the name through `hostvars`. */
 function listAliases({ project, inventory }: Plays, name: string): ReadonlySet<string> {
-  const { files } = project;
-  const folders = listLoadedParents(project);
-  const roots = folders
-    .flatMap((folder) => ['group_vars', 'host_vars'].map((kind) => join(folder, kind)))
-    .flatMap((folder) => files.listFiles(folder))
-    .map((path) => files.parseIf(path, (text) => hasHostvarsRead(text, name)).root);
+  const roots = listLoadedVarsFiles(project).map(
+    (path) => project.files.parseIf(path, (text) => hasHostvarsRead(text, name)).root,
+  );
   const aliases = new Set<string>();
   for (const root of [...roots, ...listDocuments(inventory).map((document) => document.root)])
     if (root !== undefined && hasHostvarsRead(root.source.text, name))
@@ -83,14 +79,9 @@ function listSources(
   { plays: { project }, name, aliases }: ReaderSearch,
   play: Play,
 ): readonly Source[] {
-  const paths = listDistinctScopes(project, [play]).flatMap((scope) =>
-    listFilesOfScope(project, scope),
-  );
   const test = (text: string): boolean =>
     hasHostvarsRead(text, name) || [...aliases].some((alias) => text.includes(alias));
-  return [...new Set([play.node.source.path, ...paths])].flatMap(
-    (path) => project.files.readIf(path, test) ?? [],
-  );
+  return listFilesOf(project, [play]).flatMap((path) => project.files.readIf(path, test) ?? []);
 }
 
 /**

@@ -2,7 +2,6 @@
  * Reads from the text around the word `hostvars` which variable it gives, and of which hosts. In `{% for h in groups.db
  * %}{{ hostvars[h].port }}`, the variable is `port`, and the hosts are the values of `h` in that loop.
  */
-import type { Span } from '../../base/source/source.js';
 
 interface HostvarsRead {
   /** The expression that gives the host. Undefined if it cannot be told from the text. */
@@ -28,17 +27,16 @@ const extractedFrom =
 
 /** Whether `describeHostvarsRead` finds anything in a text. */
 export function hasHostvarsRead(text: string, name: string): boolean {
-  for (const { index } of text.includes(name) ? text.matchAll(/\bhostvars\b/g) : []) {
-    const after = text.slice(index, index + maxLength);
-    const [, , , property, key = property] = subscript.exec(after) ?? [];
-    if (key === name || extracted.exec(after)?.[1] === name) return true;
-  }
-  return false;
+  const words = text.includes(name) ? [...text.matchAll(/\bhostvars\b/g)] : [];
+  return words.some(({ index }) => describeHostvarsRead({ source: { text }, start: index }, name));
 }
 
 /** `span` is the word `hostvars`. Undefined if it does not visibly lead to the variable. */
 export function describeHostvarsRead(
-  { source: { text }, start }: Span,
+  {
+    source: { text },
+    start,
+  }: { readonly source: { readonly text: string }; readonly start: number },
   name: string,
 ): HostvarsRead | undefined {
   const before = text.slice(Math.max(start - maxLoopLength, 0), start);

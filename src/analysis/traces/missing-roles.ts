@@ -8,11 +8,9 @@
  */
 import { join } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
-import { mapsOf } from '../playbooks/fields.js';
 import type { RoleUse } from '../playbooks/model.js';
-import { listParameters } from '../playbooks/roles.js';
+import { useOfEntry } from '../playbooks/roles.js';
 import { withCondition, mayReach } from '../plays/conditions.js';
 import { findTaskDoubts } from '../plays/loops.js';
 import { roleScope, listUses } from '../plays/role-scope.js';
@@ -45,22 +43,14 @@ function listGiven({ params, vars }: RoleUse): readonly MapNode[] {
 function toUse({ gap: { name, span }, step: { task, play, use } }: GapWrite): RoleUse | undefined {
   // No folder has this path, so the role has no files.
   const path = join(play.folder.path, 'roles', `${encodeURIComponent(name)} (not installed)`);
-  const role = { name, path, collection: undefined };
+  const role = { name, path };
   if (task !== undefined) {
     const how = task.action === 'import_role' ? 'import_role' : 'include_role';
-    return { role, how, node: task.node, params: undefined, vars: task.vars, args: undefined };
+    return { role, how, node: task.node, vars: task.vars };
   }
-  if (!('entries' in span)) return undefined;
-  const node = span as MapNode;
-  const entries = listParameters(node);
-  return {
-    role,
-    how: use ? 'dependency' : 'roles',
-    node,
-    params: entries.length > 0 ? { ...node, entries } : undefined,
-    vars: mapsOf(nodeAt(node, 'vars')),
-    args: undefined,
-  };
+  return 'entries' in span
+    ? useOfEntry(role, span as MapNode, use ? 'dependency' : 'roles')
+    : undefined;
 }
 
 function toStart({ step, time = step.time }: GapWrite, use: RoleUse): Step {

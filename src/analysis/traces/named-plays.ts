@@ -17,6 +17,7 @@ import { startOf } from './steps.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { type UsedVariables, explainHelp, warnOfUncertainValue } from '../answer-model/warnings.js';
 import { combineViews } from './combine-views.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 export interface PlaybookOptions extends PlayOptions {
   /** The values of `--playbook`. */
@@ -109,10 +110,8 @@ export async function viewAsNamed(
     resolved,
     allViews.map((view) => view.value),
   );
-  const unread = new Map(
-    allViews.flatMap(({ diagnostics }) => diagnostics).map((warning) => [warning.message, warning]),
-  );
-  const diagnostics = [...unread.values(), ...notes];
+  const unread = allViews.flatMap(({ diagnostics }) => diagnostics);
+  const diagnostics = [...lastOfEach(unread, ({ message }) => message), ...notes];
   const missed = [...disputed].filter(used.isUsed);
   if (missed.length > 0)
     diagnostics.push(

@@ -2,7 +2,7 @@
  * Notes for the result of a template, which say what plays may do to a variable that it reads, such as "a play may set
  * `port` (site.yml:7)". Each function in `PlayNotes` takes the name of a variable, and computes its notes once.
  */
-import { memo, once } from '../../base/data/memo.js';
+import { once, oncePerKey } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
@@ -21,6 +21,7 @@ import type { ListPlayNotes } from '../templates/resolved-variables.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResultNote } from '../templates/notes.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 export interface PlayNotes {
   /** For the values of the inventory: whatever a play that applies to one of the hosts sets. */
@@ -58,9 +59,8 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
       : [{ kind: 'run-time', text: `a play changes the groups (${placesOf(spans)})` }];
   });
   const perName = (find: NoteFinder): NoteFinder => {
-    const notes = new Map<string, readonly ResultNote[]>();
-    return (name) =>
-      name === 'groups' || name === 'group_names' ? groupNotes() : memo(notes, name, find);
+    const notesOn = oncePerKey(find);
+    return (name) => (name === 'groups' || name === 'group_names' ? groupNotes() : notesOn(name));
   };
   const inAnyPlay = (withDefaults: boolean): NoteFinder =>
     perName((name) => {
@@ -124,8 +124,7 @@ function listFolderLayers(
       ]),
     );
   const inInventory = filesByPath(hosts);
-  const byFolder = new Map(applying.map((planned) => [planned.play.folder.path, planned]));
-  return [...byFolder.values()].flatMap((planned) => {
+  return lastOfEach(applying, ({ play }) => play.folder.path).flatMap((planned) => {
     const seen = plays.view(openingOf(planned), hosts, { playLayers: () => undefined }).value.hosts;
     return [...filesByPath(seen)].flatMap(([path, vars]) => (inInventory.has(path) ? [] : vars));
   });

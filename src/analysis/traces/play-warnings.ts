@@ -22,6 +22,7 @@ import {
   warnOfUncertainValue,
 } from '../answer-model/warnings.js';
 import { listNamesIn } from '../plays/written-layers.js';
+import { listAllLayers } from '../plays/read.js';
 
 /** The hosts of one play, with the variables that its tasks outside roles see. */
 export interface PlayView extends Outcome<ResolvedInventory> {
@@ -113,9 +114,8 @@ function listDoubtful(
   host: ResolvedHost,
   { used, isUsed, gaps }: Interest,
 ): ReadonlySet<string> {
-  const { below, above } = plays.listLayers(step, host.host.name).possible;
+  const layers = listAllLayers(plays.listLayers(step, host.host.name));
   const joinable = [...(viewHost(step, host.host.name).viewJoinable()?.joins.keys() ?? [])];
-  const layers = [...below, ...above];
   const keys = listNamesIn([
     ...layers.filter(({ condition }) => condition !== undefined),
     ...joinable,

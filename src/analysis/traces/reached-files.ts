@@ -3,7 +3,7 @@
  * includes, and mistakes in these break no run.
  */
 import { basename } from 'node:path';
-import { oncePerObject, memo } from '../../base/data/memo.js';
+import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { listLoadingPlays } from '../file-users/loaded-places.js';
 import type { Play, Project } from '../playbooks/model.js';
 import { listFilesOfScope } from '../playbooks/reads.js';
@@ -14,10 +14,12 @@ import { liesIn, isTemplateFile } from '../../ansible/files/path-kind.js';
 
 /** Some of the plays that reach the file. It is empty only if none does. */
 export function listReaching(project: Project, path: string): readonly Play[] {
-  return memo(reachingByPath(project), path, () => findReaching(project, path));
+  return reachingIn(project)(path);
 }
 
-const reachingByPath = oncePerObject((_project: Project) => new Map<string, readonly Play[]>());
+const reachingIn = oncePerObject((project: Project) =>
+  oncePerKey((path) => findReaching(project, path)),
+);
 
 function findReaching(project: Project, path: string): readonly Play[] {
   const plays = findPlays(project, path);

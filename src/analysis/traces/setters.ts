@@ -2,7 +2,6 @@
  * Finds the places at which some plays set a variable for some hosts, at whichever step: in their `vars`, in their roles,
  * and in tasks such as `set_fact`. Nothing is evaluated.
  */
-import { once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import type { Project } from '../playbooks/model.js';
@@ -13,6 +12,7 @@ import { listOwnItems, listTaskVars } from '../plays/ranks.js';
 import type { Log } from '../plays/trace.js';
 import { endOf, listSteps, type PlayRun } from './steps.js';
 import { listWrittenLayers, type PlayLayer } from './values.js';
+import { listAllLayers } from '../plays/read.js';
 
 interface Setters {
   readonly spans: readonly Span[];
@@ -25,9 +25,9 @@ export function openSetters(
   runs: readonly PlayRun[],
   hosts: readonly string[],
 ): (name: string, withDefaults: boolean) => Setters {
-  const listers = once(() => runs.map((run) => layerLister(run, hosts)));
+  const listers = runs.map((run) => layerLister(run, hosts));
   return (name, withDefaults) => {
-    const layers = [...new Set(listers().flatMap((list) => list(name)))].filter(
+    const layers = [...new Set(listers.flatMap((list) => list(name)))].filter(
       ({ kind }) => withDefaults || kind !== 'role_defaults',
     );
     const findValue = ({ vars }: PlayLayer): Span | undefined =>
@@ -72,7 +72,7 @@ function layerLister(
       .filter(({ task, node }) => task !== undefined && node.source.text.includes(name))
       .flatMap((step) => [...listTaskVars(step), ...listOwnItems(step)]);
     return [
-      ...[...ofPlay.keys()].flatMap(({ possible }) => [...possible.below, ...possible.above]),
+      ...[...ofPlay.keys()].flatMap(listAllLayers),
       ...[...roles].flatMap((stacks) => Object.values(stacks).flatMap((stack) => stack(names))),
       ...listWritten(added),
       ...listWritten(loaded).flatMap((stack) => stack(names)),

@@ -2,7 +2,7 @@
  * Gives the evaluator of templates the variables that a host has at a step of a play, for commands such as `explain` and
  * `get`. Each variable has its certain value, and notes on what only may replace it, such as "a play may set `port`".
  */
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { undecidedAt } from '../playbooks/nodes.js';
@@ -49,18 +49,14 @@ interface WholePlay {
 /** A variable is looked up when a template first reads it. */
 export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePlay): HostVariables {
   const hostName = host.host.name;
-  const values = new Map<string, Node | undefined>();
   const layersOf = (name: string): ScopeLayers =>
     whole ? playsOf(whole, name).listLayers(step, hostName) : listLayers(step, hostName, [name]);
-  const get = (name: string): Node | undefined =>
-    memo(
-      values,
-      name,
-      () =>
-        findParts(layersOf(name), name) ??
-        findValue(step, hostName, name, layersOf(name)) ??
-        findInKeywords(step, hostName, name),
-    );
+  const get = oncePerKey(
+    (name) =>
+      findParts(layersOf(name), name) ??
+      findValue(step, hostName, name, layersOf(name)) ??
+      findInKeywords(step, hostName, name),
+  );
   const listNotes = whole
     ? openNotes(step, hostName, whole)
     : (name: string) => noteSetter(step, hostName, name);

@@ -4,7 +4,7 @@
  * analysis gets the types and helpers of the interpreter through this file.
  */
 import { itemAt } from '../../base/data/arrays.js';
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerKey } from '../../base/data/memo.js';
 import type { VarsSource } from '../playbooks/role-order.js';
 import { nameOfFile } from '../playbooks/tasks.js';
 import type { Verdict } from '../playbooks/value.js';
@@ -64,14 +64,12 @@ function openStepFilter(steps: readonly Step[]): (host: string) => readonly Step
   const samples = new Map<Condition | undefined, Step>();
   for (const step of steps) memo(samples, gateOf(step), () => step);
   const byVerdicts = new Map<string, readonly Step[]>();
-  const find = (host: string): readonly Step[] => {
+  return oncePerKey((host) => {
     const verdicts = new Map(Array.from(samples, ([gate, step]) => [gate, getsTo(step, host)]));
     return memo(byVerdicts, [...verdicts.values()].join(), () =>
       steps.filter((step) => verdicts.get(gateOf(step)) !== 'no'),
     );
-  };
-  const byHost = new Map<string, readonly Step[]>();
-  return (host) => memo(byHost, host, find);
+  });
 }
 
 /** The innermost play or include around a step. */

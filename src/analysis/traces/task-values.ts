@@ -3,22 +3,22 @@
  * a condition only by the definitions that can win at its task.
  */
 import { dirname, relative, sep } from 'node:path';
-import { spanOf, type Span } from '../../base/source/source.js';
-import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import type { Span } from '../../base/source/source.js';
+import { findEntry, type Node } from '../../formats/yaml/node.js';
 import type { Play, Project } from '../playbooks/model.js';
-import { mapAt, textAt } from '../playbooks/nodes.js';
+import { mapAt, textAt, listOf, mapOf } from '../playbooks/nodes.js';
 import { findDoubts } from '../plays/conditions.js';
 import { otherHost } from '../plays/hosts.js';
 import { listJoinable } from '../plays/joinable-layers.js';
 import type { Condition, Interpreter, Viewpoint } from '../plays/trace.js';
-import { isPlay } from '../file-users/file-users.js';
-import { findDirectUse } from '../file-users/loaded-places.js';
+import { listLoadingPlays } from '../file-users/loaded-places.js';
 import { openWithoutInventory } from './interpreter.js';
 import type { Plays } from './open-plays.js';
 import { listStepsIn, type PlayRun, type Step } from './steps.js';
 import { listLayers, viewHost, type PlayLayer } from './values.js';
 import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
 import { runForAnyHost } from './written-scopes.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /**
  * The values that one host may have at one step, highest first. Only the last one can be certain. Two words stand for
@@ -38,19 +38,19 @@ export function listCandidates(
   owner: Node,
   name: string,
 ): readonly Candidates[] {
-  const distinct = new Map<string, Candidates>();
-  for (const { step, host } of findViewpoints(project, plays, owner)) {
+  const lists = findViewpoints(project, plays, owner).map(({ step, host }): Candidates => {
+    const places = listPlaces(step, host, name);
     const isMadeUp = !project.plays.includes(step.play);
-    const list: Candidates = [...(isMadeUp ? ['tasks' as const] : []), ...listAt(step, host, name)];
-    const key = list.map((place) =>
-      typeof place === 'string' ? place : `${place.source.path}:${place.start}`,
-    );
-    distinct.set(key.join(), list);
-  }
-  return [...distinct.values()];
+    return isMadeUp ? ['tasks', ...places] : places;
+  });
+  return lastOfEach(lists, (list) =>
+    list
+      .map((place) => (typeof place === 'string' ? place : `${place.source.path}:${place.start}`))
+      .join(),
+  );
 }
 
-function listAt(step: Step, host: string, name: string): Candidates {
+function listPlaces(step: Step, host: string, name: string): Candidates {
   const { below, above } = listLayers(step, host, [name]).possible;
   const spans: Candidates[number][] = [];
   // Adds the value of a layer, and says whether that hides all lower ones.
@@ -83,7 +83,7 @@ function findViewpoints(
   owner: Node,
 ): readonly Viewpoint[] {
   const path = project.files.system.realPath(owner.source.path);
-  const users = findDirectUse(project, path)?.users.filter(isPlay) ?? [];
+  const users = listLoadingPlays(project, path);
   const interpreter = plays?.interpreter() ?? openWithoutInventory(project);
   const runAlone = (play: Play): PlayRun => runForAnyHost(interpreter, play);
   const attempts: readonly (() => readonly PlayRun[])[] = [
@@ -128,14 +128,13 @@ function makeUpPlays({ project, keep }: Interpreter, span: Span, path: string): 
   const role = liesIn(project, path, 'tasks', 'handlers', 'meta')
     ? classifyPath(project, path).home
     : undefined;
-  const map = (key: string, value: Node): MapNode => mapAt(span, [[key, value]]);
   const toPlay = (action: string, args: Readonly<Record<string, string>>): Play =>
     keep(project, JSON.stringify(args), () => {
       const texts = Object.entries(args).map(([key, text]) => [key, textAt(span, text)] as const);
-      const items = [map(action, mapAt(span, texts))];
+      const items = [mapOf(span, action, mapAt(span, texts))];
       return {
         name: undefined,
-        node: map('tasks', { ...spanOf(span), kind: 'list', items }),
+        node: mapOf(span, 'tasks', listOf(span, items)),
         folder: project.openFolder(role === undefined ? dirname(path) : project.root),
         importVars: [],
       };

@@ -15,6 +15,7 @@ import { listStepsIn, openingOf, type PlannedPlay, type Step } from './steps.js'
 import { listWrittenLayers, type PlayLayer, type ScopeLayers } from './values.js';
 import type { Interpreter, PlayRun } from '../plays/trace.js';
 import { listVarsOf } from '../plays/written-layers.js';
+import { listAllLayers } from '../plays/read.js';
 
 /**
  * Made-up steps for the start of a play and of each role that it may lead to, with the variables that are written for
@@ -50,15 +51,14 @@ export function listPossibleVars(project: Project): ScopeLayers['possible'] {
   return interpreter.keep(project, listPossibleVars, () => {
     const all = new Set<PlayLayer>();
     for (const play of project.plays) {
-      const { below, above } = listWrittenLayers(
-        openingOf(planForAnyHost(interpreter, play)),
-        otherHost,
-      ).possible;
+      const inPlay = listAllLayers(
+        listWrittenLayers(openingOf(planForAnyHost(interpreter, play)), otherHost),
+      );
       const inRoles = contentsOf(project, play).scopes.flatMap((scope) => {
         const { defaults, vars, params } = listInside(project, scope);
         return interpreter.layers.load([...defaults, ...vars, ...params], undefined);
       });
-      for (const layer of [...below, ...above, ...inRoles]) all.add(layer);
+      for (const layer of [...inPlay, ...inRoles]) all.add(layer);
     }
     const isBelow = ({ kind }: PlayLayer): boolean => kind === 'role_defaults';
     const written = [...all].filter(({ kind }) => kind !== 'vars_prompt' && kind !== 'extra_vars');

@@ -72,10 +72,7 @@ function listMentionedPaths(
   const written = textAt(line);
   if (/^[\s-]*(?:dest|msg|name):/.test(written)) return [];
   // Templates, globs and variables of the shell or of Make all become wildcards.
-  const text = replaceTemplates(written, () => wildcard).replace(
-    /\*+|\$\{\w+\}|\$\(\w+\)|\$\w+/g,
-    wildcard,
-  );
+  const text = replaceTemplates(written).replace(/\*+|\$\{\w+\}|\$\(\w+\)|\$\w+/g, wildcard);
   return [...text.matchAll(wholePath)].flatMap(([, at, path = '', ending]) => {
     const parts = path.split('/').filter((part) => part !== '');
     if (parts.length < 2 || (at ?? ending) === undefined) return [];

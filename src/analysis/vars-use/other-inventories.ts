@@ -106,7 +106,7 @@ function listInventories(project: Project, ownPaths: readonly string[]): readonl
         );
   }
   return [...new Set([...lookalikes, ...merged.keys()])].flatMap((path) => {
-    const source = files.readIf(path, () => true);
+    const source = files.readIf(path);
     if (source === undefined || findKind(source) === 'other') return [];
     const folders = [...pathAndParents(dirname(path)), ...(merged.get(path) ?? [])];
     return { source, folders, ...readSourceNames(files.all, source) };
@@ -121,7 +121,7 @@ function lookalikeTester(project: Project, ownPaths: readonly string[]): (path: 
     const { isInRoles, isInCollections } = classifyPath(project, path);
     const isContent = liesIn(project, path, 'templates', 'files', 'group_vars', 'host_vars');
     const isForeign = (isContent || isInRoles || isInCollections) && !besideOwn.has(dirname(path));
-    const source = isForeign || isNeverInventory(path) ? undefined : files.readIf(path, () => true);
+    const source = isForeign || isNeverInventory(path) ? undefined : files.readIf(path);
     const kind = source === undefined || isPasswordFile(source) ? 'other' : findKind(source);
     return kind === 'encrypted'
       ? isNamedLikeInventory(path, besideOwn)

@@ -2,7 +2,7 @@
  * Helps to decide whether the values of a variables file matter to more hosts than the inventory lists for it: a task may
  * add hosts to its group, or it may be a link to the file of another group.
  */
-import { memo, oncePerKey } from '../../base/data/memo.js';
+import { oncePerKey } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
@@ -25,7 +25,6 @@ export function relateGroups(groups: readonly GroupLinks[], use: VarsUse): Group
   const listDescendants = oncePerKey((group): ReadonlySet<string> =>
     reachableFrom([group], (name) => children.get(name)),
   );
-  const growing = new Map<string, boolean>();
   const mayGrow = (group: string): boolean =>
     group === 'all' || group === 'ungrouped'
       ? listCreated(use.project).some(({ kind }) => kind === 'host')
@@ -33,7 +32,7 @@ export function relateGroups(groups: readonly GroupLinks[], use: VarsUse): Group
   return {
     contains: (outer, inner) =>
       outer === 'all' || listDescendants(toMain(outer)).has(toMain(inner)),
-    mayGrow: (group) => memo(growing, group, mayGrow),
+    mayGrow: oncePerKey(mayGrow),
   };
 }
 

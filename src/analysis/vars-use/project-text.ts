@@ -2,12 +2,13 @@
  * A project as plain text, for the questions that need no understanding of its files: which
  * are links, and where a path, a group or a host is mentioned. Documentation and comments do not count.
  */
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { memo, once } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Project } from '../playbooks/model.js';
 import { classifyPath, findVarsParent } from '../../ansible/files/path-kind.js';
+import { withRealFolder } from './vars-paths.js';
 
 export interface ProjectText {
   /** For each real path, the links that lead to it. The folders of a link's own path are resolved. */
@@ -49,10 +50,8 @@ export function openProjectText(project: Project): ProjectText {
     for (const path of paths)
       if (findVarsParent(project, dirname(path)) !== undefined) paths.add(dirname(path));
     const links = new Map<string, string[]>();
-    const folders = new Map<string, string>();
     for (const path of paths) {
-      const folder = memo(folders, dirname(path), (name) => system.realPath(name));
-      const place = join(folder, basename(path));
+      const place = withRealFolder(system, path);
       const target = system.realPath(path);
       if (place !== target) memo(links, target, () => []).push(place);
     }

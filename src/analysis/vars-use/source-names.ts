@@ -10,6 +10,7 @@ import { findKind } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
 import { itemsOf, textOf } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
+import { parseQuietly } from '../playbooks/read-yaml.js';
 
 export interface SourceNames {
   /** Whether the file contains the name outside comments. A source with hosts also has `all`. */
@@ -21,8 +22,7 @@ export interface SourceNames {
 export function readSourceNames(files: Files, source: Source): SourceNames {
   const kind = findKind(source);
   const mayBeConstructed = kind === 'dynamic' && source.text.includes('constructed');
-  const parsed = mayBeConstructed ? files.parse(source) : undefined;
-  const root = parsed?.ok ? parsed.value : undefined;
+  const root = mayBeConstructed ? parseQuietly(files, source) : undefined;
   if (shortPluginName(textOf(nodeAt(root, 'plugin')) ?? '') === 'constructed')
     return readConstructed(root);
   const words = once(() => listWords(source));

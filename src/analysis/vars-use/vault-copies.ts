@@ -4,7 +4,7 @@
  * the `!vault` value of the inventory that has the same plain text at the same path, so that they compare as equal.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once } from '../../base/data/memo.js';
+import { memo, once, oncePerKey } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { variableName } from '../../inventory/model/safe-name.js';
@@ -25,7 +25,7 @@ export function openVaultCopies(
     return groupedBy(entries, ({ key }) => variableName(key, ansible));
   });
   /** Maps the path and plain text of each secret in a variable to its vault text. */
-  const decrypt = async (name: string): Promise<ReadonlyMap<string, string>> => {
+  const decrypt = oncePerKey(async (name): Promise<ReadonlyMap<string, string>> => {
     const texts = new Map<string, string>();
     const secrets = (definitions().get(name) ?? []).flatMap(({ value }) => listVaultTexts(value));
     for (const [text, places] of groupedBy(secrets, (secret) => secret.text)) {
@@ -34,12 +34,11 @@ export function openVaultCopies(
       for (const { path } of places) memo(texts, `${path}\n${opened.value.plaintext}`, () => text);
     }
     return texts;
-  };
-  const byVariable = new Map<string, Promise<ReadonlyMap<string, string>>>();
+  });
   return async (file) => {
     const entries = [];
     for (const entry of file.vars.entries) {
-      const texts = await memo(byVariable, entry.key, decrypt);
+      const texts = await decrypt(entry.key);
       const value = mapLeaves(entry.value, '', (leaf, path) => {
         if (leaf.kind !== 'string' && leaf.kind !== 'unsafe') return leaf;
         const text = texts.get(`${path}\n${leaf.value}`);

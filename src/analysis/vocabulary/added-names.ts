@@ -5,7 +5,7 @@
 import { basename, join, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { listRoles } from '../playbooks/all-files.js';
-import { findCollection, isBuiltinCollection } from '../playbooks/collections.js';
+import { findCollection, isBuiltinCollection, listVisible } from '../playbooks/collections.js';
 import type { PlaybookFolder, Project } from '../playbooks/model.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import type { NameKind } from './model.js';
@@ -72,9 +72,7 @@ function listPluginFiles(project: Project, type: PluginType): readonly string[] 
     return marks.some((mark) => inner.includes(mark)) && !inner.includes('ansible_collections');
   });
   const inFolders = [...folders].flatMap((folder) =>
-    files.admits(folder)
-      ? files.listFiles(folder)
-      : files.listNames(folder).map((entry) => join(folder, entry)),
+    files.admits(folder) ? files.listFiles(folder) : listVisible(files.system, folder),
   );
   return [...inProject, ...inFolders];
 }

@@ -20,8 +20,7 @@ import { findRoleFiles } from '../playbooks/roles.js';
 import { includesSomething, isTaskFile, locateTasks } from '../playbooks/scopes.js';
 import { importsTasks, includesTasks, readTasks, listSections } from '../playbooks/tasks.js';
 import type { WrongWord } from './model.js';
-import { listScopes } from '../playbooks/scope-files.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
+import { indexScopes } from '../playbooks/scope-files.js';
 
 /** A task or an entry of `roles` that leads to a file. */
 interface Entrance {
@@ -93,18 +92,17 @@ function listEntrances(project: Project, path: string): readonly Entrance[] {
     findRoleFiles(files, use.role, 'tasks', use.args).some(
       (file) => files.system.realPath(file) === path,
     );
-  const uses = (indexRoleUses(project).get(role) ?? [])
+  const uses = [
+    ...new Set(
+      indexScopes(project)
+        .get(role)
+        ?.flatMap(({ use }) => use ?? []),
+    ),
+  ]
     .filter((use) => kind !== 'tasks' || startsHere(use))
     .map(({ node, how }) => ({ node, isStatic: how !== 'include_role' }));
   return [...(indexIncludes(project).get(path) ?? []), ...uses];
 }
-
-/** Maps the real path of a role to its uses. */
-const indexRoleUses = oncePerObject((project: Project) =>
-  groupedBy(new Set(listScopes(project).flatMap(({ use }) => use ?? [])), ({ role }) =>
-    project.files.system.realPath(role.path),
-  ),
-);
 
 /** Maps the real path of a file of tasks to the tasks that include or import it, also in roles that no play uses. */
 const indexIncludes = oncePerObject((project: Project) => {
@@ -115,7 +113,7 @@ const indexIncludes = oncePerObject((project: Project) => {
     const { root } = files.readIf(file, includesSomething) ? files.parseIf(file) : {};
     if (root === undefined) continue;
     const { role: rolePath } = classifyPath(project, file);
-    const role = rolePath ? { name: '', path: rolePath, collection: undefined } : undefined;
+    const role = rolePath ? { name: '', path: rolePath } : undefined;
     const sections = mapsOf(root).flatMap((play) => listSections(play));
     // A playbook starts its names in its own folder. For a file of tasks, the first folder of playbooks stands for all.
     const [folder = project.openFolder(dirname(file))] = sections.length > 0 ? [] : playFolders;

@@ -4,10 +4,9 @@
  */
 import { oncePerObject } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
-import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
-import { itemsOf, stringsIn } from '../../playbooks/fields.js';
+import { itemsOf, stringsIn, stringsAt } from '../../playbooks/fields.js';
 import { isTemplated } from '../../jinja/name-pattern.js';
 import { findKeyword } from '../../plays/conditions.js';
 import type { Interpreter, TaskStep } from '../../plays/trace.js';
@@ -83,7 +82,7 @@ function checkAt(step: TaskStep, args: CheckedCall['args']): readonly WrongWord[
     args,
     listSearched: () => [
       ...search.collections,
-      ...stringsIn(itemsOf(nodeAt(step.play.node, 'collections'))),
+      ...stringsAt(step.play.node, 'collections'),
       ...stringsIn(itemsOf(findKeyword(step, 'collections'))),
     ],
     folder: search.folder,
@@ -143,6 +142,6 @@ function findWrongInTemplate(step: TaskStep, { module, files, args }: Call): Wro
   if (source === undefined || second || [...args.keys()].some((key) => key.endsWith('_string')))
     return undefined;
   const { interpreter } = step.run;
-  const text = interpreter.project.files.readIf(source, () => true)?.text ?? '';
+  const text = interpreter.project.files.readIf(source)?.text ?? '';
   return findWrongPlugin(vocabularyOf(interpreter), text, 'file');
 }

@@ -134,7 +134,7 @@ function identify({ files }: Project, part: RoleUse | LoadedFile): string {
 
 /** `forms` says for each import in the play whether it is a task or a handler. */
 function listInPlay(project: Project, play: Play, forms: ReadonlyMap<Node, Form>): readonly Part[] {
-  const { entries, search, gaps } = linksOf(project, play, undefined);
+  const { entries, search, gaps } = linksOf(project, play);
   const place = startOfPlay(project, play);
   const imported = tasksOfPlay(play).flatMap((task) => {
     const form = forms.get(task.node);

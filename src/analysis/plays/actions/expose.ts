@@ -78,7 +78,7 @@ function noteLoads(
 ): () => readonly Exposure[] {
   const { project, keep } = run.interpreter;
   const loadsByUse = keep(run.exposures, noteLoads, () => {
-    const imports = listImports(project, run.play, linksOf(project, run.play, undefined));
+    const imports = listImports(project, run.play, linksOf(project, run.play));
     return new Map(imports.map(({ use }): [RoleUse, IsLoaded[]] => [use, [() => true]]));
   });
   const markers = exposures.map((exposure) => {

@@ -76,8 +76,7 @@ function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteratio
     const written = entry.key.endsWith('_from') ? (textOf(entry.value) ?? '') : '';
     if (!isTemplated(written)) return entry;
     const { text, reach } = resolveOne(variables, written, entry.value);
-    const gap = reach === 'open' ? noteOpenName(step, written) : undefined;
-    if (gap !== undefined) gaps.push(gap);
+    if (reach === 'open') gaps.push(noteOpenName(step, written));
     return withText(entry, text);
   });
   const given = nodeAt(task.args, 'name') ?? nodeAt(task.args, 'role');

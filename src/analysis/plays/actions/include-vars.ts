@@ -21,6 +21,7 @@ import { replacing } from '../ranks.js';
 import type { Effect, TaskStep } from '../trace.js';
 import { toWrite } from '../writes.js';
 import { type PlayLayer, type Stack, plainLayer } from '../written-layers.js';
+import { lastOfEach } from '../../../base/data/distinct.js';
 
 /** What one iteration of the task loads. Equal files give the same stack. */
 interface Load {
@@ -133,8 +134,9 @@ function toHolder(
 }
 
 function joinMaps({ node }: TaskStep, layers: readonly PlayLayer[]): MapNode {
-  const entries = new Map(
-    layers.flatMap(({ vars }) => vars.entries.map((entry) => [entry.key, entry])),
+  const entries = lastOfEach(
+    layers.flatMap(({ vars }) => vars.entries),
+    ({ key }) => key,
   );
-  return { ...(layers[0]?.vars ?? mapAt(node, [])), entries: [...entries.values()] };
+  return { ...(layers[0]?.vars ?? mapAt(node, [])), entries };
 }
