@@ -26,8 +26,8 @@ export function isReadByAnsible(name: string): boolean {
 }
 
 /**
- * Evaluates these variables for a step. With `skipsInherited`, it leaves out those that have not changed since the
- * start of the play.
+ * Evaluates the variables that Ansible reads, for a step on a host. With `skipsInherited`, it leaves out those that have
+ * not changed since the start of the play.
  */
 export function readAnsibleVariables(
   viewpoint: Viewpoint,
@@ -84,6 +84,7 @@ function listChangedSinceStart(viewpoint: Viewpoint): string {
 function listNames(viewpoint: Viewpoint): readonly string[] {
   const { step, host } = viewpoint;
   const names = new Set([
+    // The inventory gives its names as one text, so that hosts with the same names give the same answer.
     ...askView(viewpoint, (view) => view.listAnsibleNames()).split(' '),
     ...listAllLayers(listWrittenLayers(step, host)).flatMap(({ vars }) => ansibleNamesIn(vars)),
     ...listSetByTasks(step.run),
@@ -92,24 +93,29 @@ function listNames(viewpoint: Viewpoint): readonly string[] {
   return [...names].filter((name) => isReadByAnsible(name) && !facts.has(name)).sort();
 }
 
+/** Asks a log of writes, or a set of files, about all variables instead of a list of names. */
+const allNames = undefined;
+
 /** The names that `set_fact`, `add_host` and `include_vars` may set in a playbook. A registered result is no setting. */
 const listSetByTasks = oncePerObject((run: PlayRun): readonly string[] => {
   const { facts, added, loaded } = run.state;
   const assigned = [facts, added].flatMap((log) =>
-    log.find(undefined).flatMap((write) => {
+    log.find(allNames).flatMap((write) => {
       const names = log.namesOf(write);
       const isAssignment = /^(?:set_fact|add_host)$/.test(write.step.task?.action ?? '');
+      // A write has either a list of names, or a function that tests a name.
       return isAssignment && typeof names === 'object' ? names : [];
     }),
   );
-  const stacks = new Set(loaded.find(undefined).flatMap((write) => write.guesses(noHost)));
+  // A stack is one set of files that an `include_vars` may load. `guesses` gives them without choosing a host.
+  const stacks = new Set(loaded.find(allNames).flatMap((write) => write.guesses(noHost)));
   const included = [...stacks].flatMap((stack) => namesInStack(run, stack));
   return [...new Set([...assigned, ...included])].filter(isReadByAnsible);
 });
 
 /**
- * The names with `ansible_` in the files that an `include_vars` may load. Files that are too many to parse are searched
- * as text.
+ * The names with `ansible_` in the files that an `include_vars` may load. The stack has `paths` if the files are too many
+ * to parse, and they are then searched as text.
  */
 function namesInStack(
   { interpreter: { project, keep } }: PlayRun,
@@ -121,6 +127,6 @@ function namesInStack(
     stack,
     namesInStack,
     () =>
-      stack.paths?.flatMap(search) ?? stack(undefined).flatMap(({ vars }) => ansibleNamesIn(vars)),
+      stack.paths?.flatMap(search) ?? stack(allNames).flatMap(({ vars }) => ansibleNamesIn(vars)),
   );
 }

@@ -1,6 +1,9 @@
 /**
  * A name that nothing visible sets counts as undefined in `is defined` and `default`. That is only an assumption if the host
  * also has a missing role or an unread file, which may set it. This file finds the tasks that rest on that assumption.
+ *
+ * The interpreter of plays gives the *doubts* of a task on a host: the list of the conditions that only a run decides, or
+ * undefined if a condition is false.
  */
 import { expectsUnset } from '../jinja/read-model.js';
 import { listReadsOfValue } from '../playbooks/task-reads.js';
@@ -48,6 +51,7 @@ function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): reado
   const unset = new Set<string>();
   const isUnset = (name: string): boolean =>
     isUsersName(name) && read({ step, host }, name) === notSet;
+  /** Gives an unknown value for an unset name, or for a fact that tests one. Any other name keeps its value. */
   const withAnyValue: Overlay = (name) => {
     const names = isUnset(name) ? [name] : listTestedByFact({ step, host }, name).filter(isUnset);
     for (const unsetName of names) unset.add(unsetName);
@@ -57,6 +61,7 @@ function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): reado
     const doubts = findDoubts(step, host, (name) => withAnyItem(step)(name) ?? withAnyValue(name));
     return doubts === undefined ? [] : [...unset];
   }
+  // No condition is false, so only an empty loop can have skipped the task. Evaluating it again fills `unset`.
   const loop = findLoop(step.task);
   const [entry] = callsOf(step)(host);
   if (loop && entry?.kind === 'skipped' && entry.reason.kind === 'empty loop')

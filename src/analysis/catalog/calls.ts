@@ -65,6 +65,7 @@ function onlySteers({ step, engine }: Job): boolean {
   return steers(step) && !doesMore;
 }
 
+/** The entries of a task on a host. There are none for an import, or if the host does not get to the task. */
 export function listCalls(
   taskJob: TaskJob,
   { isWanted, onlyArguments, explainsSkips }: CallOptions,
@@ -77,11 +78,12 @@ export function listCalls(
       exceededLimit(step, 'a task exceeds the limits on the work of templates'),
     ];
   const taskDoubts = findTaskDoubts(step, host);
+  // Without a list of doubts, the task is certainly skipped: by a false `when`, or for a reason such as its tags.
   if (taskDoubts === undefined) {
     const reason = findSkip(step, host);
-    return 'kind' in reason
-      ? skip(job, reason)
-      : evaluate(() => skipFor(job, job.openScope(), reason.condition, true));
+    return 'condition' in reason
+      ? evaluate(() => skipFor(job, job.openScope(), reason.condition, true))
+      : skip(job, reason);
   }
   const runsOnce =
     !steers(step) &&
@@ -131,6 +133,7 @@ function runLoop(
         : run(pass),
     );
   const failing = engine.evaluate(() => failLoop(job, doubts, inLoop.fault));
+  // A false condition has excused the failure, or our limits were exceeded. So the task is skipped, or runs as usual.
   if (failing?.kind !== 'call') return failing ? [failing] : passes.flatMap(run);
   if (!engine.isCompared) return [failing];
   // A comparison still needs the arguments, since a run may give the missing name.
@@ -148,6 +151,7 @@ function failLoop(job: Job, doubts: readonly Doubt[], fault: Fault): Entry | und
     withItem(job, { kind: 'undefined', message: 'the loop has no item' }),
   );
   const open = decideDoubts(job, scope, doubts);
+  // A single doubt, instead of a list, is one that does not hold.
   if ('written' in open) return open.when && skipFor(job, scope, open.when.node, true)[0];
   const conditions = findFailingCondition(job, scope, open) ? [] : open;
   return madeUpCall(job.named, {
@@ -216,6 +220,7 @@ function decideDoubts(
   scope: TemplateScope,
   doubts: readonly Doubt[],
 ): readonly (OpenCondition & Doubt)[] | Doubt {
+  /** Whether a doubt holds. If only a run decides, this gives its inputs: all that it depends on. */
   const decide = ({ when, include }: Doubt): boolean | Inputs => {
     if (when?.step === step) return scopes.decide(scope, when.node);
     if (when) return scopes.decideAt({ step: when.step, host }, when.node);
@@ -235,11 +240,12 @@ function runPass(job: Job, loop: Loop, pass: Pass<Raw>): readonly Entry[] {
   const locals = new Map(pass.locals);
   const scope = job.openScope(locals);
   const open = decideDoubts(job, scope, loop.doubts);
-  // A single doubt is one that does not hold.
+  // A single doubt, instead of a list, is one that does not hold.
   if ('written' in open) return open.when ? skipFor(job, scope, open.when.node, false) : [];
   const loopFailure = failure && describeFailure(job, failure);
   const conditions = [...open, ...describePass(pass, loop.inputs)];
-  // What Ansible meets before it has decided the task's own `when`.
+  // What Ansible meets before it has decided the task's own `when`. A pass with a `doubt` may not happen at all, as when
+  // the items are unknown, so nothing is held against its item.
   const earlyFault =
     findUnknownModule(job.step) ??
     findFailingLoop(job, loop, open) ??
@@ -261,9 +267,7 @@ function runPass(job: Job, loop: Loop, pass: Pass<Raw>): readonly Entry[] {
   return [{ ...call, notes: [...loop.notes, ...call.notes] }, ...listUnrendered(call)];
 }
 
-/**
- * The fault of a `delegate_to` that Ansible evaluates before the open conditions, or else that of the first of these.
- */
+/** The fault of a `delegate_to` that Ansible evaluates before the open conditions, or else of the first open condition. */
 function findFaultOfItem(
   job: Job,
   scope: TemplateScope,

@@ -54,11 +54,13 @@ export interface Catalog {
   readonly interpreter: Interpreter;
   /** In the order of their runs. */
   readonly planned: readonly PlannedPlay[];
+  /** Which files may be read. */
   readonly access: Access;
   /** True for the hosts of the inventory, and for those that the interpreter adds. */
   readonly hasHost: (host: string) => boolean;
-  /** Each run of a play has limits of its own. */
+  /** The engine that evaluates templates. Each run of a play has its own, with its own limits on work. */
   readonly engineOf: (run: PlayRun) => Engine;
+  /** Gathers all that is needed to evaluate the templates of a step on a host. */
   readonly openJob: <Kind extends Step>(step: Kind, host: string) => StepJob<Kind>;
   /** The calls of a step, or why it is skipped. A handler counts as notified. */
   readonly callsOf: (step: Step) => ByHost<readonly Entry[]>;
@@ -84,6 +86,7 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
     const list = (step: Step, host: string): readonly Entry[] => {
       if (step.kind === 'task') return listCalls(openJob(step as TaskStep, host), question);
       if (step.kind === 'play') return [makePlayStartCall(openJob(step, host))];
+      // The start of a role makes a call only if the role has `argument_specs` to check.
       return findSpec(step) ? checkArguments(openJob(step, host)) : [];
     };
     const callsOf = oncePerObject((step: Step) =>
@@ -115,6 +118,7 @@ export function listStepsOf(
 export function isListed({ use, scope }: Step): boolean {
   return (
     !isOurs(use?.role.collection) &&
+    // `isWild` marks such a file. Handlers that a `meta: flush_handlers` runs are left out if that task is.
     !scope.conditions.some(
       ({ isWild, flush }) => isWild === true || (flush?.meta && !isListed(flush.meta)),
     )

@@ -42,6 +42,10 @@ export function forComparison(job: TaskJob, locals: ReadonlyMap<string, Raw>, ca
   const { scopes, step } = job;
   const scope = once(() => openResultScope(job, locals));
   const checks = new Map<string, readonly Check[]>();
+  /**
+   * Turns the conditions under a key into `true`, `false` or one hole, and records each in `checks`. The verdict of a
+   * condition is a boolean, or else the list of inputs that it depends on.
+   */
   const readCode = (key: string, node: Node | undefined): Argument => {
     const decided = itemsOf(node).map((condition) => ({
       written: fromWhen(condition, step).written,
@@ -130,6 +134,7 @@ export function missesFact(call: Call): boolean {
 const inputsOfHole = oncePerObject((segment: Segment) => inputsOf([segment]));
 
 export const readsAnything = createInputTest(({ kind }) => kind === 'anything');
+/** `anything` is the one input of its kind that may read every variable. The others read files, or pick some names. */
 const readsAnyVariable = createInputTest((input) => input === anything);
 const picksVariables = createInputTest(isPicking);
 

@@ -80,6 +80,9 @@ export function listHostFiles(
   const catalog = openCatalog(plays, question);
   const { hosts } = catalog.interpreter.hosts.read();
   const files = new Map<string, GrowingFile>();
+  /**
+   * Adds the writes of some calls that the host `runner` makes. Files with an empty `playbook` belong to no single one.
+   */
   const add = (playbook: string, runner: string, entries: readonly Entry[]): void => {
     for (const write of entries.flatMap((entry) => (entry.kind === 'call' ? entry.files : []))) {
       const host = findReceiver(hosts, runner, write);
@@ -90,6 +93,7 @@ export function listHostFiles(
       addWrite(file, write);
     }
   };
+  // With `within`, the caller chooses the playbooks. Otherwise, a play counts if it may write on the wanted host.
   const mayWrite = (planned: PlannedPlay): boolean =>
     within?.hasPlaybook(planned.playbook) ??
     (only === undefined ||
@@ -113,6 +117,7 @@ export function listHostFiles(
       .filter((step) => within?.calls.has(step) === true || tasks.hasStep(step));
     for (const step of writers)
       for (const host of listRunners(step, only, within?.hosts)) {
+        // Without `within`, every writer is evaluated. With it, the caller has the calls or decides how to get them.
         const entries =
           within?.calls.get(step)?.get(host) ??
           within?.listOthers(step, host, () => listIfWanted(step, host, within.paths)) ??
@@ -169,7 +174,10 @@ function mayWriteFiles({ text }: Source): boolean {
 
 type GrowingFile = HostFile & { writes: FileWrite[] };
 
-/** A write that certainly happens replaces the earlier ones, except those that may lie beside it in a folder. */
+/**
+ * A write without conditions replaces the earlier ones. But if `a.conf` and then `b.conf` are copied to `/etc/app`, that
+ * may be a folder. The earlier file then lies *beside* the later one, so it stays, with that as its condition.
+ */
 function addWrite(file: GrowingFile, write: FileWrite): void {
   const replaced = write.conditions.length === 0 ? file.writes : [];
   const withAttributes = keepAttributes(
@@ -185,7 +193,10 @@ export function isDelegated(step: Step): boolean {
   return findKeyword(step, 'delegate_to') !== undefined;
 }
 
-/** The hosts for which a task must be evaluated. With `delegate_to`, any host of the play may write a needed file. */
+/**
+ * The hosts for which a task must be evaluated, to find the files of the host `only` or of the `needed` hosts. With
+ * `delegate_to`, any host of the play may write such a file. `otherHost` is made up, and has no files.
+ */
 function listRunners(
   step: TaskStep,
   only: string | undefined,
@@ -229,6 +240,7 @@ export function listUnknownOf(catalog: Catalog, host: string, tasks?: TaskChoice
   const ofPlays = listRuns(catalog, host).flatMap((run) => {
     const mayWrite: FileTest = (source, step) =>
       !tasks || (mayWriteFiles(source) && tasks.hasFile(source, step));
+    // A `postponed` step starts a file that is not parsed yet. It counts if it may write, or cannot be read.
     const steps = listStepsOf(run, host, mayWrite).filter(
       (step) => step.postponed === undefined || hasWantedFile(step, mayWrite, true),
     );

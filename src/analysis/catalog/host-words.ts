@@ -49,7 +49,10 @@ export function groupWord(name: string): string {
 /** The words for a read of anything about other hosts. `hostvars` alone stands for which hosts and groups there are. */
 export const anyOfOtherHosts: Words = ['hostvars', ofOtherHost(anyVariable)];
 
-/** The word for a template that binds a name to the entry of a host, or binds `inventory_hostname`. */
+/**
+ * The word for a template that gives a name to the entry of a host, as in `{% set db = hostvars[name] %}`, or that sets
+ * `inventory_hostname`.
+ */
 const boundHost = 'bound host';
 
 /** What a text reads through `hostvars`. `code` is its Jinja, which is only scanned if the text has no `form` or cannot be parsed. */
@@ -67,6 +70,7 @@ export function wordsOfHostvars(code: string, text: string, form: TemplateForm |
   ];
 }
 
+/** A host that reads its own entry, as in `hostvars[inventory_hostname].port`, just reads the variable `port`. */
 function wordsOfRead({ name = anyVariable, isOfSameHost }: HostvarsRead): Words {
   if (!isOfSameHost) return ['hostvars', ofOtherHost(name)];
   // Each entry also has all groups.

@@ -22,12 +22,13 @@ import { entryPointOf, findSpec, traceArguments, findRefusedOption } from './rol
 import { type StepJob, nameStep } from './job.js';
 
 /**
- * Its arguments are the keywords of the play, such as `serial`. In a comparison, its keywords are variables such as
- * `ansible_port`.
+ * The call for the start of a play. Its arguments are the keywords of the play, such as `serial`. In a comparison, its
+ * keywords are variables such as `ansible_port`.
  */
 export function makePlayStartCall(job: StepJob): Call {
   const { engine, scopes, step, host } = job;
   const args = definedEntries(playKeywords.map((key) => [key, readKeyOfStep(job, key)]));
+  // The call has a condition if only a run decides whether the play has this host.
   const conditions = describeDoubts(job, [])
     .filter(({ kind }) => kind === 'play')
     .map((doubt) => ({ ...doubt, inputs: tracePattern(job) }));
@@ -54,6 +55,7 @@ function tracePattern({ engine, scopes, step, openScope }: StepJob): Inputs {
   const joins = state.joins.filter(
     (join) => join.step.time < step.time && join.step.task?.action === 'add_host',
   );
+  /** What an `add_host` depends on. One host runs it for all, so only the first candidate is asked. */
   const traceJoin = (join: JoinWrite): Inputs =>
     findFirstHosts(join.step)
       .hosts.slice(0, 1)
@@ -105,7 +107,8 @@ export function checkArguments(job: StepJob): readonly Call[] {
   const spec = findSpec(step);
   const tags = [...listTags(step), 'always'];
   if (use === undefined || spec === undefined || (flags && findRefusal(flags, tags))) return [];
-  // The first file of the role knows whether the role has run before.
+  // The step after the start of the role is its first file, whose conditions say whether the role has run before. Times
+  // count steps, so they give its index.
   const next = run.steps[step.time + 1 - (run.steps[0]?.time ?? 0)];
   const inner = next?.parent === step ? next : step;
   const doubts = findDoubts(inner, host);
@@ -115,6 +118,7 @@ export function checkArguments(job: StepJob): readonly Call[] {
     inputs: [decisive('', doubt.written)],
   }));
   const fault = placeFault(findRefusedOption({ step, host }), step, conditions);
+  // Each key and value of the specification is an input of the call, so that `diff` sees an edit. Descriptions are not.
   const ofSpec = collectFromNodes([spec], (node, entry) =>
     entry && !entry.key.includes('description')
       ? decisive('its specification', entry.key + (node.kind === 'map' ? '' : keyOfValue(node)))

@@ -95,10 +95,12 @@ function listDefaults(step: Step): MapNode['entries'] {
   return listInheritedValues(step, 'module_defaults').flatMap(entriesIn);
 }
 
+/** The keywords of which the innermost value wins. `module_defaults` and `environment` add up instead. */
 const plainKeywords = [
   ...inheritedKeywords.filter((key) => key !== 'module_defaults' && key !== 'environment'),
   'notify',
 ];
+/** The keywords that are read only on the task itself. */
 const ownKeywords = ['async', 'poll', 'retries', 'delay', 'listen'];
 
 /** These hold conditions, which are evaluated after the call. */
@@ -111,8 +113,8 @@ const backends = new Map([
 ]);
 
 /**
- * The keywords as they are written. The innermost one wins. The `module_defaults` that only may apply count as keywords
- * too.
+ * The keywords of a task as they are written. The `module_defaults` that only may apply, such as those of `group/aws` or
+ * of a backend, count as keywords too.
  */
 const listKeywords = oncePerObject((step: TaskStep): ReadonlyMap<string, Node> => {
   const { node } = step;
@@ -190,6 +192,7 @@ export function listSections(
 ): readonly ('block' | 'before always' | 'rescued' | 'rescue' | 'always')[] {
   return listChain(step).flatMap(({ task }) =>
     (task?.blocks ?? []).map((block, depth) => {
+      // `parts` has, for each block, the list of tasks that leads to this one.
       const section = (['rescue', 'always'] as const).find(
         (key) => nodeAt(block, key) === task?.parts[depth],
       );

@@ -53,7 +53,9 @@ function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readon
   const module = readModule(step, read);
   const ofArguments = engine.observe(() => readArguments(step, module, read));
   const args = ofArguments.result;
+  // `failures` grows with each `read`. So far, it has only those of the module and the arguments.
   const [message] = failures;
+  // An argument also fails if it holds a whole entry of `hostvars` in which a variable is undefined.
   const inEntry = findFailingEntry(job, wholeEntries);
   const ofKeywords = engine.observe(() => readKeywords(step, read));
   const hasFailingKeyword = message === undefined && failures.length > 0;
@@ -68,6 +70,7 @@ function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readon
     : [];
   const unset = job.scopes.unsetAt(step);
   const inputs = listNamedInputs(job, scope, module, args);
+  // `excused` has the undefined names and keys that became holes, so that the evaluation could go on.
   const missingNames = [
     ...keepUndefined(job, ofArguments.excused),
     ...listMissingInFiles(files, unset),

@@ -25,6 +25,11 @@ import type { TaskJob } from './job.js';
 export const sourceKey =
   /^(?:src|source|sources|template|file|patchfile|\w+_(?:src|file|files|template))$/;
 
+/**
+ * What a call depends on through the files that it names: their bytes, the names of the files in a folder, and what a
+ * template among them reads. `decisive(label, text)` makes an input whose text `diff` compares, and `anything` says that
+ * the call may read more.
+ */
 export function listNamedInputs(
   job: TaskJob,
   scope: TemplateScope,
@@ -92,6 +97,7 @@ function listPaths(
   leaf: readonly Segment[],
   isSource: boolean,
 ): readonly string[] {
+  // Each part that is unknown or secret becomes `{{x}}`.
   const text = nameOf(leaf, () => '{{x}}');
   const words = [...new Set(text.split(/[\s"'=]+/))].filter((word) => {
     if (isAbsolute(word))

@@ -68,8 +68,8 @@ export function withNotified(steps: readonly Step[], view: HostSteps): readonly 
     const happens = judgeFlush(flush, group[0], view.callsOf);
     const notifiedBefore = new Set(pending.map(({ name }) => name));
     // A task that could not be read may notify any handler.
-    const takesAll = flush.isLast && entries.some(hidesTasks);
-    if (happens !== 'no') runHandlers(group, view, { pending, takesAll, add, note });
+    const mayAllBeNotified = flush.isLast && entries.some(hidesTasks);
+    if (happens !== 'no') runHandlers(group, view, { pending, mayAllBeNotified, add, note });
     // What a handler has notified may wait for the next flush.
     if (happens === 'yes') pending = pending.filter(({ name }) => !notifiedBefore.has(name));
   }
@@ -103,7 +103,7 @@ interface FlushState {
   /** The notifications that wait for this flush. Handlers may add more while they run. */
   readonly pending: readonly Notification[];
   /** True if any handler may have been notified. */
-  readonly takesAll: boolean;
+  readonly mayAllBeNotified: boolean;
   readonly add: (entry: Entry) => void;
   readonly note: (call: Call, text: string) => void;
 }
@@ -115,9 +115,11 @@ const pickedCondition = { written: 'Ansible picks it among the handlers of that 
  * repeats until no more are reached.
  */
 function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState): void {
+  // The handlers that have not run yet, each with its steps. One that includes a file has several.
   const waiting = new Map(groupedBy(steps, (step) => findHandler(step) ?? step));
   const handlers = [...waiting.keys()].filter((step) => findHandler(step) === step);
   const listPicked = followNotifications(handlers, view, state);
+  // If a play uses a role twice, this maps the steps of its handlers to the same steps in the last use.
   const counterparts = findCounterparts(steps);
   /** Whether the same handler in the last use of its role runs too, and makes the same calls. */
   const isRepeat = (step: Step): boolean => {
@@ -151,7 +153,7 @@ function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState)
 function followNotifications(
   handlers: readonly Step[],
   view: HostSteps,
-  { pending, takesAll, note }: FlushState,
+  { pending, mayAllBeNotified, note }: FlushState,
 ): () => ReadonlyMap<Step, boolean> {
   const pick = createPicker(handlers, {
     nameOf: view.nameOfHandler,
@@ -159,6 +161,7 @@ function followNotifications(
     isLoaded: (role, time) =>
       !isIncluded(role) ||
       (role.time < time && time < role.until) ||
+      // The condition at depth 0 is that of the play itself.
       findEntryDoubts(role, view.host)?.every(({ depth }) => depth === 0) === true,
   });
   const picked = new Map<Step, boolean>();
@@ -167,22 +170,26 @@ function followNotifications(
       picked.set(handler, isSure || picked.get(handler) === true);
       return handler;
     });
-  for (const handler of takesAll ? handlers : []) {
+  // If any handler may be notified, each name and topic counts as notified after all tasks.
+  for (const handler of mayAllBeNotified ? handlers : []) {
     const name = view.nameOfHandler(handler);
     if (name === '' || showsHole(name)) picked.set(handler, true);
     else for (const wanted of [name, ...listTopics(handler)]) add(wanted, Infinity);
   }
   const answers = new Map<string, readonly Step[]>();
+  // The times at which a role with handlers is loaded, starts or ends. Only then can a name begin to reach other
+  // handlers.
   const roleBorders = handlers
     .flatMap((handler) => loadOf(handler) ?? [])
     .flatMap(({ since, role }) => [Math.max(since, -1), role.time, role.until - 1])
     .sort((left, right) => left - right);
+  // `pending` grows while handlers run, so each call goes on where the last one has ended.
   let next = 0;
   return () => {
     for (const notification of pending.slice(next)) {
       const { name, call, isSeen } = notification;
       const { time } = call.step;
-      // The answer is the same for all tasks between the same starts and ends of roles.
+      // All tasks between the same two borders reach the same handlers by a name, so they share the answer.
       const key = `${countBefore(roleBorders, (border) => border < time)} ${name}`;
       const reached = memo(answers, key, () => add(name, time));
       const text = isSeen ? undefined : describeOtherUse(call.step, reached, view);
@@ -216,7 +223,8 @@ function describeOtherUse(
     callsOf(step)
       .map((entry) => (entry.kind === 'call' ? describeValues(entry) : ''))
       .join();
-  // The same handler, with the parameters of the notifier's use. It keeps the conditions of its play and its flush.
+  // Makes up the same handler with the parameters of the notifier's use, to compare their calls. It keeps its first two
+  // conditions, which are those of its play and of its flush.
   const conditions = handler.scope.conditions.slice(0, 2);
   const scope = { ...role.scope, conditions, keywords: handler.scope.keywords };
   if (describe(handler) === describe({ ...handler, use: role.use, parents: role.parents, scope }))

@@ -21,13 +21,16 @@ import type { TaskJob } from './job.js';
 import { askShared } from '../host-files/ask-shared.js';
 import { listInheritedValues } from './keywords.js';
 
-/** Undefined if the host does not get to the task. Hosts with the same outcome often share the list. */
+/**
+ * The inputs of the outcome of a task: the values, files and conditions that it depends on. Undefined if the host does
+ * not get to the task. Hosts with the same outcome often share the list.
+ */
 export function traceOutcome(catalog: Catalog, step: Step, host: string): Inputs | undefined {
   if (!catalog.hasHost(host)) return undefined;
   return askShared({ step, host }, catalog, (asked) => {
     if (!mayReach(step, asked.host)) return undefined;
     const job = catalog.openJob(step as TaskStep, asked.host);
-    // The task as a whole, and each name that a map in `register` gives a part of the result.
+    // `undefined` asks about the task as a whole. With a map in `register`, each key names a part of the result too.
     const names = [undefined, ...entriesOf(nodeAt(step.node, 'register')).map(({ key }) => key)];
     const traceNames = (): Inputs => names.map((name) => traceShared(job, asked, name));
     return job.engine.evaluate(() => [traceNames(), traceAnyItem(job)]) ?? [anything];
@@ -51,6 +54,7 @@ function traceAnyItem({ scopes, step, openScope }: TaskJob): Inputs {
     scopes.traceValue(scope, '', task.args),
     ...conditions.map((node) => {
       const verdict = scopes.decide(scope, node);
+      // A condition that is decided gives its answer as an input, and any other gives what it depends on.
       return typeof verdict === 'object' ? verdict : decisive('', String(verdict));
     }),
   ];

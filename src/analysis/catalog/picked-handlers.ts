@@ -29,7 +29,10 @@ export function findHandler(step: Step): Step | undefined {
   );
 }
 
-/** The use of a role that a handler comes from. Undefined for the handlers of the play itself. */
+/**
+ * The use of a role that a handler comes from. Undefined for the handlers of the play itself. The first condition of a
+ * step is that of its play. In a handler, the second says when it runs and where it comes from.
+ */
 export function loadOf({ scope }: Step): HandlerLoad | undefined {
   return scope.conditions[1]?.load;
 }
@@ -106,6 +109,7 @@ export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Pi
   return (notified, time) => {
     const wanted = toTemplate(notified);
     const picked = new Map<Step, boolean>();
+    // The names of the handlers that were reached so far, by their name and by a topic.
     const names = new Set<string>();
     const listeners = new Set<string>();
     /** The first handler that certainly has the name, and certainly is loaded. It hides those after it. */
@@ -116,6 +120,7 @@ export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Pi
       const mayStillWin =
         winner === undefined || (load?.isForOldCore && winner.node === handler.node);
       if (mayStillWin && name !== '' && fits(handler, name, wanted)) {
+        // A handler is sure unless a better one of the same fixed name may be loaded too.
         picked.set(handler, !names.has(name) || isTemplated(name));
         names.add(name);
         const isLoaded =
@@ -137,6 +142,7 @@ function listBlocks(handlers: readonly Step[]): readonly (readonly Step[])[] {
   let last: readonly unknown[] = [];
   for (const handler of handlers) {
     const outermost = listChain(handler).find(({ isHandler, task }) => isHandler && task);
+    // What the handlers of one block share: the condition of their list or file, and their outermost `block`.
     const owners = [handler.scope.conditions[1], outermost?.task?.blocks[0]];
     if (owners.some((owner, index) => owner !== last[index])) blocks.push([]);
     blocks.at(-1)?.push(handler);
@@ -151,12 +157,14 @@ function listBlocks(handlers: readonly Step[]): readonly (readonly Step[])[] {
  */
 export function findCounterparts(steps: readonly Step[]): ReadonlyMap<Step, Step> {
   const byHandler = groupedBy(steps, findHandler);
+  /** A handler with `listen` may run once for each use that Ansible tells apart, so such uses get different keys. */
   const keyOf = (handler: Step): string =>
     listTopics(handler).length > 0 && handler.use ? describeCachedRole(handler.use) : '';
   const namedInRoles = [...byHandler.keys()].filter(
     (handler) => loadOf(handler) !== undefined && writtenName(handler) !== '',
   );
   const counterparts = new Map<Step, Step>();
+  // `uses` are the steps of one written handler, one for each use of its role.
   for (const uses of groupedBy(namedInRoles, ({ node }) => node).values())
     for (const alike of uses.length < 2 ? [] : groupedBy(uses, keyOf).values()) {
       const last = byHandler.get(alike.at(-1) ?? alike[0]);

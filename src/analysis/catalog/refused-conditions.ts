@@ -70,6 +70,7 @@ export function findRefusedCondition(
   for (const [index, condition] of conditions.entries()) {
     const type = typeOf(condition);
     if (type === undefined) continue;
+    // Ansible gets to this condition only if all earlier ones hold. One that only a run decides gives its inputs.
     const open: OpenCondition[] = [];
     for (const earlier of conditions.slice(0, index)) {
       const inputs = scopes.decide(scope, earlier);

@@ -42,7 +42,10 @@ export function listOptions(step: Step): readonly Entry[] {
   return entriesOf(nodeAt(findSpec(step), 'options'));
 }
 
-/** The values that may not fit their options, and the parameters that are no options, which Ansible refuses. */
+/**
+ * The inputs by which `diff` compares the check of a role: the values that may not fit their options, and the parameters
+ * that are no options, which Ansible refuses.
+ */
 export function traceArguments({ engine, scopes, step, host, openScope }: StepJob): Inputs {
   if (!engine.isCompared) return [];
   const options = listOptions(step);
@@ -50,6 +53,7 @@ export function traceArguments({ engine, scopes, step, host, openScope }: StepJo
   const trace = ({ key, value: option }: Entry): Inputs => {
     const template = templateAt(option, `{{ ${key} }}`);
     const value = readOption(variables, key, template);
+    // `optionsOf` lists the values that a variable may have. It has nothing to do with the options of the role.
     const fits =
       value.kind === 'unknown'
         ? causesOfSetValues.has(value.cause) && takesAnyValue(option)
@@ -81,6 +85,7 @@ export function findRefusedOption(viewpoint: Viewpoint): Fault | undefined {
     const written = variables.read(key);
     if (written.kind !== 'known' || nodeAt(option, 'aliases')) continue;
 
+    // A known value without a node means that the variable is not set.
     const value = written.node && readOption(variables, key, templateAt(option, `{{ ${key} }}`));
     const flaw = value?.kind === 'known' && value.node ? findFlaw(value.node, option) : undefined;
     const isRefused = written.node ? flaw !== undefined : isRequired(option);
@@ -121,7 +126,10 @@ function findFlaw(value: Node, option: Node): string | undefined {
   return texts.every(isAllowed) ? undefined : 'is not among the choices given';
 }
 
-/** A value that is unknown for one of these causes has no known fault, such as an undefined name. */
+/**
+ * A value that is unknown for one of these causes is set, and Ansible can evaluate it. An undefined name is not among
+ * them.
+ */
 const causesOfSetValues = new Set<Cause>([
   'fact',
   'run-time',

@@ -24,6 +24,7 @@ import { listUnrendered } from './unknown.js';
 
 type AssignedService = ResolvedHost['services'][number];
 
+/** Renders the configs of services. Its `step` is the made-up one at which all components are placed. */
 export const writerOf = oncePerObject(({ plays, interpreter, access, engineOf }: Catalog) =>
   openConfigWriter(plays.inventory, interpreter, access, engineOf),
 );
@@ -41,9 +42,11 @@ export function listAssignedServices(
   return new Map(hosts.map(({ host, services }) => [host.name, services]));
 }
 
+/** The entries of each service of a host, in the form of a play. */
 export function listServicePlays(catalog: Catalog, host: string): readonly PlayEntries[] {
   const { flags } = catalog.interpreter;
   if (flags?.limit?.hosts.has(host) === false) return [];
+  // Components have no tags. This is the flag that skips such tasks, if there is one.
   const refusal = flags && findRefusal(flags, []);
   const runs = listRuns(catalog, host).filter(({ play }) => play.service);
   const ran = new Set<string>();
@@ -59,6 +62,7 @@ export function listServicePlays(catalog: Catalog, host: string): readonly PlayE
     // Tasks and components come first, then handlers, and then `post_tasks`.
     const rank = ({ step }: Entry): number => {
       if (step?.isHandler === true) return 1;
+      // The chain starts with the play, so this is the outermost task or role around the step.
       const top = step && listChain(step)[1];
       return top?.task && top.node.start === service.components.postTasks?.span.start ? 2 : 0;
     };
@@ -72,6 +76,7 @@ export function listServicePlays(catalog: Catalog, host: string): readonly PlayE
  * `ran` has those dependencies, and gets the new ones.
  */
 function withoutRepeats(entries: readonly Entry[], ran: Set<string>): readonly Entry[] {
+  /** Names the role dependency that an entry comes from. Empty for an entry that is never dropped. */
   const keyOf = ({ step }: Entry): string =>
     step?.use?.how === 'dependency' && !step.isHandler && !allowsDuplicates(step, step.use)
       ? describeEntry(step.use)

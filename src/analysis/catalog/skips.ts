@@ -24,7 +24,10 @@ import { listWhens } from './refused-conditions.js';
 import { type TaskJob, nameStep } from './job.js';
 import type { Argument } from '../host-files/model.js';
 
-/** The reason for a task that the interpreter of plays has found to be skipped, or else the `when` that is false. */
+/**
+ * Why a host skips a task that the interpreter of plays has found to be skipped. For a false `when`, this gives only the
+ * condition, from which the caller makes the reason.
+ */
 export function findSkip(step: TaskStep, host: string): SkipReason | { readonly condition: Node } {
   const { flags } = step.run.interpreter;
   if (flags && isSelected(step) === 'no')
@@ -115,7 +118,10 @@ export function explainOtherHost(step: TaskStep, host: string): SkipReason {
   return { kind: askTest(step, host, createFirstSkipsTest) ? 'first host' : 'other host' };
 }
 
-/** Creates a test once for a step, and asks it about one host. To create it may look at all hosts. */
+/**
+ * Creates a test once for a step, and asks it about one host. Hosts share their results as long as they give the same
+ * answers. Creating the test may look at all hosts, so that is kept `apart` from the questions about this one.
+ */
 function askTest<T>(
   step: TaskStep,
   host: string,
@@ -131,6 +137,7 @@ function askTest<T>(
 /** Returns a function that says whether the first host of a host's batch skips the task. */
 function createFirstSkipsTest(step: TaskStep): (host: string) => boolean {
   const skips = (host: string): boolean => findTaskDoubts(step, host) === undefined;
+  // The batch size of `serial` is undefined if it is not known, and Infinity if all hosts form one batch.
   const size = findBatchSize(step);
   if (size === undefined) return () => false;
   if (size === Infinity) {
@@ -150,6 +157,7 @@ function createFirstSkipsTest(step: TaskStep): (host: string) => boolean {
 /** Returns a function that says whether a host is the first of its batch to get to a task. */
 function createFirstTest(step: TaskStep): (host: string) => Verdict {
   const { run } = step;
+  // A batch size that is not known becomes 0, which leads to the last case below.
   const size = findBatchSize(step) ?? 0;
   const inOrder = run.listInOrder();
   const allArrive = (): boolean =>
@@ -160,11 +168,13 @@ function createFirstTest(step: TaskStep): (host: string) => Verdict {
   // If the hosts are made up, any group may really be empty. So even the host of `db` may be the first of `hosts: web:db`.
   if (run.interpreter.hosts.world) return () => 'may';
   if (size > 1 && allArrive()) {
+    // In some versions of Ansible, `meta: flush_handlers` lets other hosts get ahead, and run the task too.
     const forOthers = followsUnevenFlush(step) ? 'may' : 'no';
     // Each batch has `size` hosts, and all get to the task, so their positions decide.
     const firsts = new Set(inOrder.filter((_host, index) => index % size === 0));
     return (host) => (firsts.has(host) ? 'yes' : forOthers);
   }
+  // Otherwise, several hosts may be the first. One is certain only if it has no rival, and all hosts are known.
   const candidates = new Set(findFirstHosts(step).hosts);
   const isAlone = candidates.size === 1 && run.interpreter.hosts.isComplete;
   return (host) => (candidates.has(host) ? verdictOf(isAlone || undefined) : 'no');

@@ -115,7 +115,7 @@ const keywordReader = oncePerObject((project: Project) =>
         nodeAt(value, 'apply') !== undefined;
       const words = ofValue(value, isCode);
       if (labelKey.test(key)) return withoutFolders(words);
-      // These files are compared as variables.
+      // `diff` compares the variables in these files one by one, so the words for files and folders are dropped.
       if (key === 'vars_files')
         return words.filter((word) => !/^(?:file|folder|near|far) /.test(word));
       // The result of a template in a condition is evaluated once more, as in `changed_when: "{{ check }}"`.
@@ -153,18 +153,21 @@ export const listReads = oncePerObject((step: Step): readonly Words[] => {
     const { ofValue } = wordsIn(run.interpreter.project);
     lists.push([courseOfRun], withoutFolders(ofValue(nodeAt(node, 'hosts') ?? node)));
   }
+  // A file of tasks that is broken counts as code that we cannot read.
   if (kind === 'file' && checkTasks(step).length > 0) lists.push([...unreadCode, wordOfPath(path)]);
+  // Includes, `set_fact` and `include_vars` only steer the run, and have no source to render or copy.
   if (task && !steers(step)) lists.push(listSourceWords(step, task));
   return trimmed(lists);
 });
 
 /**
- * The words that a stop has beside those of its step: for what could not be read, for the check of a role's arguments,
- * and for the configs of services.
+ * A *stop* is a place at which `diff` compares calls (`stops.ts`). This gives the words that it has beside those of its
+ * step: for a role or file that was `missed`, for the check of a role's arguments, and for the configs of services.
  */
 export function listOwnReads(catalog: Catalog, { kind, step, missed }: Stop): Words {
   const { project } = catalog.interpreter;
   if (missed) {
+    // For a missing role, this is its entry in `roles` or `dependencies`.
     const entry = entryOf(missed.gap, step);
     return [
       ...unreadCode,
@@ -239,6 +242,7 @@ function resolveSources(step: Step): readonly string[] | undefined {
 /** Joins what `list` gives for each host that gets to a step. Undefined if it gives undefined for any. */
 function joinForHosts(step: Step, list: (host: string) => Words | undefined): Words | undefined {
   const { share, classify } = step.run.interpreter.sharing;
+  // Hosts that are alike share one list, so `classify` has each distinct list once, as a key.
   return anyOf([...classify(share(list), () => listArriving(step)).keys()]);
 }
 
@@ -255,7 +259,10 @@ export const listLoopWords = oncePerObject((step: Step): Words | undefined => {
 const guardOfKey =
   /^notlookup\(["'](?:ansible\.builtin\.)?varnames["'],["']\^["'][+~]item\.key[+~]["']\$["']\)$/;
 
-/** What the text of a step and of the keywords around it reads. */
+/**
+ * What the text of a step and of the keywords around it reads. If a `set_fact` loops over a map, the words of the loop
+ * take the place of its `guardOfKey`, which would otherwise count as reading any variable.
+ */
 function listWrittenWords(step: Step): Words[] {
   const read = keywordReader(step.run.interpreter.project);
   const ofLoop = listLoopWords(step);

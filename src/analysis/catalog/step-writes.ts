@@ -1,7 +1,11 @@
 /**
- * Lists what each step of a run may set or load for later steps, from its text alone. `diff` uses this to follow an
- * edit: if a `set_fact` of `port` differs, so may each later step that reads `port`. The results are *words*, as
- * `step-reads.ts` gives them for the readers: mostly names of variables (see `words.ts`).
+ * Lists what each step of a run may set or load for later steps, from its text alone. A *step* is a task, or the start of
+ * a play, role or file. `diff` uses this to follow an edit: if a `set_fact` of `port` differs, so may each later step
+ * that reads `port`.
+ *
+ * The results are *words*, the strings by which `diff` matches writers with the readers of `step-reads.ts`. Most words
+ * are names of variables. Two stand for other effects: `courseOfRun` for which hosts run which plays, and `wordOfRole`
+ * for whether a role has run.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -25,24 +29,35 @@ import { listRoleLayers } from './unknown.js';
 import { findLastRegister } from './keywords.js';
 
 export interface Writes {
-  /** The variables that later steps see differently if this one differs. */
+  /** The variables that it sets or loads. An edit of the step may change any of them. */
   readonly variables: Words;
-  /** Those of the `variables` that may differ although the step itself is not edited. */
+  /**
+   * The `variables` that later steps may see change if the step is not edited, but reads something that has changed.
+   * These are all of them, except that a private role (`isPrivateRole`) passes on only its parameters.
+   */
   readonly passedOn: Words;
   /** The names that it registers, and the words for its other effects, such as a change of the groups. */
   readonly others: Words;
-  /** True if other hosts get them too. */
+  /** True if these writes also reach other hosts than the one that runs the step. */
   readonly isShared: boolean;
 }
 
-/** The names that `set_fact` sets. `isOpen` is true for a step that may set variables whose names we cannot list. */
-function listFacts(step: Step): { readonly facts: Words; readonly isOpen: boolean } {
+/**
+ * The names that `set_fact` sets. `setsUnlisted` is true for a step that may set variables whose names we cannot list: a
+ * `set_fact` that computes them, or an `include_vars` with too many candidates to parse.
+ */
+function listFacts(step: Step): { readonly facts: Words; readonly setsUnlisted: boolean } {
   if (step.task?.action !== 'set_fact')
-    return { facts: [], isOpen: listStacks(step).some(({ paths }) => paths) };
+    return {
+      facts: [],
+      setsUnlisted: listFileSets(step).some(({ paths: unparsedPaths }) => unparsedPaths),
+    };
+  // A loop over a map may make a variable of each key. Otherwise, the arguments of the task are the names.
   const facts = listLoopWords(step) ?? listAssigned(step.task).map(({ key }) => key);
-  return { facts, isOpen: facts.length === 0 || facts.some(isTemplated) };
+  return { facts, setsUnlisted: facts.length === 0 || facts.some(isTemplated) };
 }
 
+/** The words of the roles that Ansible may skip somewhere in a run, because it has run them before. */
 const listRepeatedRoles = oncePerObject(
   ({ steps }: PlayRun): ReadonlySet<string> => new Set(steps.filter(isRepeated).map(wordOfRole)),
 );
@@ -50,14 +65,16 @@ const listRepeatedRoles = oncePerObject(
 export const listWrites = oncePerObject((step: Step): Writes => {
   const { task, use, kind, node } = step;
   const action = task?.action ?? '';
-  const { facts, isOpen } = listFacts(step);
+  const { facts, setsUnlisted } = listFacts(step);
   // `group_by` and `add_host` change the groups. `meta: end_host` ends a play for a host, and `meta: "{{ action }}"` may.
+  // Unlisted variables have no words, so they count as such a change too, which every later step reads.
   const changesCourse =
-    isOpen ||
+    setsUnlisted ||
     /^(?:group_by|add_host)$/.test(action) ||
     (action === 'meta' && /end_|\{/.test(stringsIn([node]).join()));
   const roleParameters =
     kind === 'role' ? [...mapsOf(nodeAt(node, 'vars')), ...mapsOf(use?.params)] : [];
+  // The variables of a play are not among its writes, although `listDefinitions` has them.
   const variables = [
     ...facts,
     ...listKeys(kind === 'play' ? [] : [...listDefinitions(step), ...roleParameters]),
@@ -85,9 +102,13 @@ function listKeys(maps: readonly MapNode[]): Words {
 /** Whether a step starts an included role whose variables only its own tasks see. */
 export const isPrivateRole = oncePerObject(({ kind, use, run, play }: Step): boolean => {
   if (kind !== 'role' || use?.how !== 'include_role') return false;
+  // These are the `defaults/` and `vars/` that the rest of the play sees, as it does with `public: true`.
   const { defaults, vars } = exposeRole(run.interpreter.project, play, use);
   return defaults.length + vars.length === 0;
 });
+
+/** Asks a log of writes, or a set of files, about all variables instead of a list of names. */
+const allNames = undefined;
 
 /** The maps of variables that a play, a role or `include_vars` may load, for any host. */
 export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] => {
@@ -95,55 +116,66 @@ export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] =>
   const { files } = run.interpreter.project;
   const parse = (path: string, test?: TextTest): readonly MapNode[] =>
     mapsOf(files.parseIf(path, test).root);
+  /**
+   * A *layer* is one map of variables, `vars`. For `include_vars: {file: "{{ os }}.yml", name: x}`, that map has only
+   * the key `x`, and `holds` has the paths of the files that may become its value.
+   */
   const toMaps = (layers: readonly PlayLayer[]): readonly MapNode[] =>
-    layers.flatMap(({ vars, holds = [], result }) => {
-      const held = holds.flatMap((path) => parse(path));
-      // With `include_vars: {name: x}`, `x` holds a whole file. If only a run chooses it, `x` reads what any candidate reads.
-      const holders = result
-        ? held.map((map) => mapAt(vars, [[vars.entries[0]?.key ?? '', map]]))
+    layers.flatMap(({ vars, holds: nestedPaths = [], result: unknownValue }) => {
+      const contents = nestedPaths.flatMap((path) => parse(path));
+      // If the value of `x` is unknown, `vars` does not show what it reads. So each file also gives a map `{x: content}`.
+      const underName = unknownValue
+        ? contents.map((content) => mapAt(vars, [[vars.entries[0]?.key ?? '', content]]))
         : [];
-      return [vars, ...held, ...holders];
+      return [vars, ...contents, ...underName];
     });
   if (kind === 'role') return toMaps(listRoleLayers(step));
-  // Of very many candidates, only those with templates are worth parsing.
   if (kind !== 'play')
-    return listStacks(step).flatMap(
-      (stack) =>
-        stack.paths?.flatMap((path) => parse(path, isTemplated)) ?? toMaps(stack(undefined)),
+    return listFileSets(step).flatMap(
+      (fileSet) =>
+        // Of too many candidates to parse, only those with templates are needed, since the others read nothing.
+        fileSet.paths?.flatMap((path) => parse(path, isTemplated)) ?? toMaps(fileSet(allNames)),
     );
   const hosts = nodeAt(step.node, 'vars_files') === undefined ? [] : [...run.listHosts()];
+  // A name in `vars_files` may be a template, so it is resolved for each host, at the start and at the end of the play.
   const ofFiles = new Set(
     hosts.flatMap((host) =>
-      [step, endOf(run)].flatMap((reader) => listVarsFiles({ step: reader, host }, undefined)),
+      [step, endOf(run)].flatMap((reader) => listVarsFiles({ step: reader, host }, allNames)),
     ),
   );
-  return toMaps([...listPlayVars(run, undefined), ...ofFiles]);
+  return toMaps([...listPlayVars(run, allNames), ...ofFiles]);
 });
 
 /**
- * The files of variables that a step may load. `holds` has those that are loaded into one variable, as by
- * `include_vars` with `name`.
+ * The paths of the files of variables that a step may load. `all` has every one, and `holds` only those that become the
+ * value of one variable, through `include_vars` with `name`.
  */
 export function listLoadedPaths(step: Step): Readonly<Record<'all' | 'holds', readonly string[]>> {
-  const holds = listStacks(step).flatMap((stack) =>
-    stack.paths ? [] : stack(undefined).flatMap((layer) => layer.holds ?? []),
+  const nestedPaths = listFileSets(step).flatMap((fileSet) =>
+    fileSet.paths ? [] : fileSet(allNames).flatMap((layer) => layer.holds ?? []),
   );
   return {
-    holds,
+    holds: nestedPaths,
     all: [
-      ...holds,
-      ...listStacks(step).flatMap(({ paths = [] }) => paths),
+      ...nestedPaths,
+      ...listFileSets(step).flatMap(({ paths = [] }) => paths),
       ...listDefinitions(step).map(({ source }) => source.path),
     ],
   };
 }
 
-/** The files that an `include_vars` may load on any host. A stack has `paths` if they are too many to parse. */
-function listStacks(step: Step): readonly Stack[] {
+/**
+ * The sets of files that an `include_vars` may load, since each host and each item of its loop may name others. A set
+ * is a function that parses its files, and gives their layers. It also has the property `paths` if the files are too
+ * many to parse, and is then not called here.
+ */
+function listFileSets(step: Step): readonly Stack[] {
   if (step.task?.action !== 'include_vars') return [];
-  const writes = step.run.state.loaded.find(undefined);
-  const write = writes[countWrites(writes, step.time)];
-  return write?.step === step ? write.guesses(noHost) : [];
+  // One record for each `include_vars` that has found files, in the order of the run.
+  const loads = step.run.state.loaded.find(allNames);
+  const firstFromHere = loads[countWrites(loads, step.time)];
+  // `guesses` gives all that the task may load, without deciding its conditions for a particular host.
+  return firstFromHere?.step === step ? firstFromHere.guesses(noHost) : [];
 }
 
 /**
@@ -154,5 +186,6 @@ export function findRegistering(step: Step, name: string): Step | undefined {
   const write = step.task && findLastRegister(step, name);
   if (write === undefined || write.isShared) return undefined;
   const { scope, isHandler, node } = write.step;
+  // Two steps with the same scope lie in the same play, includes and blocks, and so inherit the same conditions.
   return scope === step.scope && !isHandler && !isOptional(node) ? write.step : undefined;
 }

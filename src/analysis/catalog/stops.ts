@@ -67,10 +67,12 @@ export interface Stop {
 
 /** Handlers may run at several times, but have their stops only once, at the end of the play. */
 export function listStops(run: PlayRun): readonly Stop[] {
+  // The gaps by the time of their step. Several steps may have one time, so a gap is removed once it has its stop.
   const gaps = new Map(indexGaps(run));
   const flushes = new Set<Flush>();
   const steps = listSteps(run.steps, () => true);
   const listed = steps.filter(isListed);
+  // The steps of the handlers at the last flush, which has all handlers of the play.
   const atEnd = listed.filter((step) => flushOf(step)?.isLast);
   const replaced = listReplaced(atEnd, listed, run);
   const isReplaced = (step: Step): boolean => replaced.has(findHandler(step) ?? step);
@@ -146,10 +148,11 @@ export function listCallsAt(
     askShared({ step, host }, gap, (asked) => makeGapCall(catalog.openJob(step, asked.host), gap));
   if (missed) return mayMeetGap(missed, host) ? [toGapCall(missed)] : [];
   const entries = catalog.callsOf(step)(host);
+  // A handler is dropped if the same handler in the last use of its role makes the same calls.
   if (counterpart && entries.length > 0 && isCoveredBy(entries, catalog.callsOf(counterpart)(host)))
     return [];
   const calls = entries.filter((entry) => entry.kind === 'call');
-  // A file that was not rendered is part of its call.
+  // Beside a call, an unknown entry mostly stands for a file that was not rendered, which that call already shows.
   const unknown = calls.length > 0 ? [] : entries.filter((entry) => entry.kind === 'unknown');
   return [...calls, ...[...unknown, ...listBroken(step, host)].map(toGapCall)];
 }
@@ -164,8 +167,8 @@ const flushAt = oncePerObject((step: Step) =>
 );
 
 /**
- * For a missing role: its entry in `roles` or `dependencies`. Undefined if a task includes it, since that is the node
- * of the step.
+ * For a missing role: its entry in `roles` or `dependencies`, which the gap has as its `span`. Undefined if a task
+ * includes the role, since the node of the step is then that task.
  */
 export function entryOf({ isRole, span }: Gap, { task }: Step): Node | undefined {
   return task === undefined && isRole === true && 'kind' in span ? (span as Node) : undefined;
@@ -194,6 +197,8 @@ function makeGapCall(job: StepJob, gap: Gap): Call {
       ...itemsOf(nodeAt(entry, 'when')).map((node) => fromWhen(node, step)),
     ];
     const conditions: OpenCondition[] = doubts.flatMap((doubt) => {
+      // The verdict is a boolean, or else the inputs of the condition. A false one stays, since the missing code may set
+      // the variables that it tests.
       const verdict = doubt.when ? scopes.decide(scope, doubt.when.node) : [];
       return verdict === true ? [] : { ...doubt, inputs: verdict || [decisive('', doubt.written)] };
     });
@@ -204,6 +209,7 @@ function makeGapCall(job: StepJob, gap: Gap): Call {
     );
     return { args, keywords: readKeywords(withEntry as TaskStep, read), conditions };
   };
+  // The text of the unread file, and that of the task, are inputs too, so that `diff` sees an edit of either.
   const ofFile =
     step.path === undefined
       ? []
@@ -237,7 +243,10 @@ export function listNotified(step: Step): readonly string[] {
   return step.task === undefined ? [] : stringsIn(itemsOf(findKeyword(step, 'notify')));
 }
 
-/** Whether a host may run a task that notifies the handler which has this step. `stops` are those of its play. */
+/**
+ * Whether a host may run a task that notifies the handler which has this step. True for a step outside handlers. `stops`
+ * are those of its play, and `seen` keeps handlers that notify each other from looping.
+ */
 export function mayBeNotified(
   step: Step,
   stops: readonly Stop[],
@@ -249,6 +258,7 @@ export function mayBeNotified(
   if (!addIfNew(seen, handler)) return false;
   const name = resolveHandlerName(handler);
   return stops.some(({ step: notifier, missed }) => {
+    // What could not be read may notify any handler.
     if (missed) return missed.isMetBy(host);
     const names = listNotified(notifier);
     return (
@@ -276,6 +286,7 @@ export function runWithStandIn(
 ): PlayRun {
   const { hosts } = interpreter;
   const inGroups = { ...noMembership, joined: { groups, links: [] } };
+  /** Gives the variables of a host. The made-up host gets those of `localhost` as a member of the groups. */
   const see: Hosts['see'] = (folder, host, membership) =>
     host === otherHost
       ? hosts.see(folder, 'localhost', inGroups)

@@ -33,11 +33,13 @@ export function findSwitchedOff(
   step: Step,
   host: string,
 ): SwitchedOff | undefined {
+  // The gate is where the host turns away: the task itself, or an include around it.
   const gate = findGate(catalog, step, host);
   const names = (gate ? listUnsetNames(catalog, gate, host) : []).filter((name) =>
     isSetNowhere(catalog, name),
   );
-  if (names.length === 0 || step.task?.action.startsWith('import_') !== false) return undefined;
+  const makesNoCall = step.task?.action.startsWith('import_') ?? true;
+  if (names.length === 0 || makesNoCall) return undefined;
   return { names, calls: listSkippedCalls(catalog, step, host) };
 }
 

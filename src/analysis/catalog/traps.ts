@@ -100,13 +100,17 @@ function findUnmatched(
     .map((tag) => ({ kind: 'unmatched tag', tag, tags }));
 }
 
-/** The tasks of an include do not inherit its tags, and its tasks cannot select it. */
+/**
+ * Finds the includes whose tags disagree with those of their tasks. The tasks of an include do not inherit its tags, so
+ * `--tags` may select it and none of them. Nor do they run if it selects them and not the include.
+ */
 function findIncludes(flags: RunFlags, steps: readonly Step[], host: string): readonly Trap[] {
   const isDynamic = ({ task }: Step): boolean =>
     /^include_(?:tasks|role)$/.test(task?.action ?? '');
   const isAskedFor = (step: Step): boolean =>
     isSelected(step) === 'yes' && listTags(step).some((tag) => flags.tags.includes(tag));
   const tasks = steps.filter(({ task }) => task?.action.startsWith('import_') === false);
+  // Groups the tasks by the innermost `include_tasks` or `include_role` around them.
   return [...groupedBy(tasks, (step) => listChain(step).slice(0, -1).findLast(isDynamic))].flatMap(
     ([include, inner]): Trap | [] => {
       if (!mayReach(include, host)) return [];
@@ -162,16 +166,18 @@ function findSkippedSetters(
     if (reader.kind === 'unknown') return [];
     const { time, run } = reader.step;
     return [...new Set(listNamesRead(reader))].flatMap((name): Trap | [] => {
-      // The tasks that may set the name: `include_vars`, `set_fact` and `register`.
+      // The `include_vars` tasks that may load a readable file with the name, on any host. Each stack is a set of files.
       const loads = run.state.loaded
         .find([name])
         .filter(({ guesses }) =>
           guesses(noHost).some((stack) => stack([name]).some(({ isUnread }) => !isUnread)),
         );
+      // The `set_fact` tasks that have the name as an argument.
       const facts = run.state.facts
         .find([name])
         .filter(({ step }) => nodeAt(step.task?.args, name));
       const results = (registers.get(name) ?? []).map(({ step }) => step);
+      // The last of all these before the reader. Steps with the same `state` belong to one run of a playbook.
       const setter = [...results, ...[...facts, ...loads].map(({ step }) => step)]
         .filter((step) => step.run.state === run.state && step.time < time)
         .sort((left, right) => left.time - right.time)
@@ -235,12 +241,14 @@ function findNever(flags: RunFlags, reader: Call): readonly Trap[] {
   return isMeant || tag === undefined ? [] : [{ kind: 'never', reader, tag }];
 }
 
+/** Finds a read of a fact or result in the `hostvars` of a host that `--limit` leaves out, so that nothing has set it. */
 function findOutsideLimit(catalog: Catalog, reader: Call): readonly Trap[] {
   const limit = catalog.interpreter.flags?.limit;
   if (limit === undefined) return [];
   const { run, time } = reader.step;
-  const isOfRun = (name: string): boolean =>
+  const isSetOnlyByRun = (name: string): boolean =>
     isFact(name) || run.state.facts.find([name]).length > 0;
+  /** Whether an earlier task may have given the host facts through `delegate_facts`. */
   const mayBeGiven = (host: string): boolean => {
     const byTarget = indexDelegatedFacts(catalog);
     return [host, anyHost].some((target) =>
@@ -253,7 +261,7 @@ function findOutsideLimit(catalog: Catalog, reader: Call): readonly Trap[] {
       kind === 'unset' &&
       text !== '' &&
       !limit.hosts.has(text) &&
-      isOfRun(name) &&
+      isSetOnlyByRun(name) &&
       !mayBeGiven(text),
   );
   return missed ? [{ kind: 'outside limit', reader, name: missed.name, host: missed.text }] : [];

@@ -84,7 +84,8 @@ export function listUnrendered({ step, span, files }: Call): readonly Unknown[] 
 /** The roles and files that the interpreter has missed at a step, or just before it. */
 export function listMissed(step: Step, host: string): readonly Unknown[] {
   const { steps, interpreter } = step.run;
-  // The steps of a file that was parsed later share the time of a step in the trace, which has the gaps.
+  // A file that is parsed only on demand has steps outside `run.steps`. They repeat the time of a step in that list, and
+  // only that one gets the gaps of the time.
   const isInTrace = steps[step.time - (steps[0]?.time ?? 0)] === step;
   const writes = isInTrace
     ? (interpreter.keep(step.run, listMissed, () => indexGaps(step.run)).get(step.time) ?? [])
@@ -102,12 +103,12 @@ export function indexGaps({
   gaps,
   interpreter,
 }: PlayRun): ReadonlyMap<number, readonly GapWrite[]> {
-  const isEarly = ({ step, gap }: GapWrite): boolean =>
+  const isNotedAtLoad = ({ step, gap }: GapWrite): boolean =>
     (step.kind === 'role' || step.kind === 'play') &&
     /^(?:invalid|encrypted)$/.test(gap.kind) &&
     !liesIn(interpreter.project, gap.span.source.path, 'meta');
   return groupedBy(
-    gaps.filter((write) => !isEarly(write) && !isOurs(write.gap.name)),
+    gaps.filter((write) => !isNotedAtLoad(write) && !isOurs(write.gap.name)),
     ({ time, step }) => time ?? step.time,
   );
 }
@@ -121,9 +122,11 @@ export function mayMeetGap({ gap, step, isMetBy }: GapWrite, host: string): bool
     return false;
   if (step.task?.action.startsWith('include') === true) return true;
   const variables = variablesAt({ step, host });
+  // For these variables, an unset name is unknown instead of undefined.
   const cautious = variables.overlay((name) =>
     variables.read(name) === notSet ? unknownValue('input', gap.span) : undefined,
   );
+  // The span of a missing role may be its entry in `roles` or `dependencies`, which can have a `when`.
   const entry = gap.isRole === true && 'kind' in gap.span ? (gap.span as Node) : undefined;
   return !listWhens({ scope: step.scope, node: entry }).some(
     (node) => cautious.decide(node) === 'no',
@@ -170,6 +173,9 @@ export function checkEntryPoint({ run, use, kind, node }: Step): readonly Gap[] 
   return [files.note('missing-file', from, node, message)];
 }
 
+/** Asks a log of writes, or a set of files, about all variables instead of a list of names. */
+const allNames = undefined;
+
 /** The files of variables that a play, a role or `include_vars` loads, and that were not read. */
 export function listVarsGaps(step: Step, host: string): readonly Gap[] {
   const { state, interpreter } = step.run;
@@ -184,19 +190,20 @@ export function listVarsGaps(step: Step, host: string): readonly Gap[] {
         gap ?? (root && root.kind !== 'map' ? noteWrongKind(files, root, 'a map of variables') : [])
       );
     });
-    return [...ofInventory, ...gapsOf(listVarsFiles({ step, host }, undefined))];
+    return [...ofInventory, ...gapsOf(listVarsFiles({ step, host }, allNames))];
   }
   if (step.task?.action !== 'include_vars') return [];
-  return [state.loaded.find(undefined), state.unread].flatMap((writes) => {
+  // The task may have one record for the files that it has found, and one for those that it has not.
+  return [state.loaded.find(allNames), state.unread].flatMap((writes) => {
     const write = writes[countWrites(writes, step.time)];
     const stacks = write?.step === step ? write.effects(host).map(({ change }) => change) : [];
-    // A stack with `giveUp` has the candidates of a computed name, of which most are never loaded.
-    return stacks.flatMap((stack) => (stack.giveUp ? [] : gapsOf(stack(undefined))));
+    // A stack is a set of files. One with `giveUp` has the many candidates of a computed name, and is not parsed.
+    return stacks.flatMap((stack) => (stack.giveUp ? [] : gapsOf(stack(allNames))));
   });
 }
 
 /** The `defaults/` and `vars/` that the tasks of a role see. */
 export function listRoleLayers({ scope }: Step): readonly PlayLayer[] {
   const { defaults, vars } = scope.role();
-  return [...defaults(undefined), ...vars(undefined)];
+  return [...defaults(allNames), ...vars(allNames)];
 }

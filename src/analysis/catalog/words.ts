@@ -100,6 +100,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
     !files.readIf(path, isTemplated)
       ? [wordOfPath(files.system.realPath(path))]
       : ofTemplate(path);
+  /** The words of one string in the YAML file `from`. */
   const ofText = (text: string, isCode: boolean, from: string): Words => {
     const code = isCode ? text : codeIn(text);
     const isFound = (name: string): boolean => listNamed(basename(name), from).length > 0;
@@ -112,6 +113,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
       ...wordsOfFolders(text),
     ];
   };
+  /** Makes a cached reader of values, for strings with delimiters or for bare code. */
   const reader = (isCode: boolean): ((node: Node) => Words) =>
     oncePerObject((node: Node) => {
       const texts = stringsIn([node], true);
@@ -180,6 +182,7 @@ function createFileSearch({ files, root }: Project): FileSearch {
         namesakes.length < 2 || roleOf(from) === '' || leavesRole.test(text)
           ? undefined
           : byRole(namesakes).get(roleOf(from));
+      // The files outside all roles, whose role is empty, always count.
       return inSameRole ? [...inSameRole, ...(byRole(namesakes).get('') ?? [])] : namesakes;
     });
 }
@@ -219,6 +222,7 @@ function wordsOfComputedNames(text: string): Words {
     (sign.test(text) ? splitPaths(text) : []).flatMap((path) =>
       sign.test(path) ? wordOfComputed(distance, path) : [],
     );
+  // A `near` file is on the search path of the task, and a `far` one may be in any role.
   const far = list('far', leavesRole);
   return [
     ...list('near', computedName),
@@ -262,11 +266,14 @@ function wordsOfCode(
     ...(readsFiles.test(code)
       ? [...wordsOfFolders(code), ...(leavesRole.test(code) ? [anyFile] : [])]
       : []),
+    // Without a syntax tree, a lookup or `vars` may read anything.
     ...(statements.length === 0 && readsIndirectly.test(code) ? unknownTemplate : []),
+    // The variables whose names are computed, as in `vars['port_' ~ stage]`, or matched, as in `q('varnames', '^db_')`.
     ...listOpenReads(statements).flatMap(({ pattern, through }) =>
       through === 'key' || through === 'selection' ? wordOfPattern(pattern) : [],
     ),
     ...collectFromExpressions(statements, (node) => wordsOfLookupCall(node, isFixed)),
+    // An included template that is not found by its name may read anything.
     ...[...code.matchAll(include)].flatMap(([, name]) => (isFixed(name) ? [] : unknownTemplate)),
   ];
 }
@@ -293,6 +300,8 @@ export function wordsOfLookup(plugin: string, isFixed: boolean): Words {
   // A computed name may be that of a lookup which we evaluate.
   if (plugin === '') return unreadCode;
   if (plugin.endsWith('inventory_hostnames')) return [anyGroup];
+  // `variables` is `rendered` for a lookup that renders a template, another word for one that may read any variable, or
+  // else the patterns of the variables that hold its settings. `files` is `named` if its terms are paths.
   const { variables, files } = describeLookup(plugin);
   if (variables === 'rendered') return isFixed ? [] : unknownTemplate;
   const ofFiles = files === undefined || (isFixed && files === 'named') ? [] : [nearFile];

@@ -104,6 +104,7 @@ function readTemplate(job: ArgumentJob, text: string): Argument | undefined {
   const { engine } = job;
   const expression = engine.parseOutput(text);
   const captured = expression && engine.capture(job.scope, expression);
+  // If the one expression is known, its value is split into leaves. Any other template is rendered as a text below.
   if (captured !== undefined && 'value' in captured) {
     // The code without its delimiters, on one line.
     const written = text.replaceAll(/^\{\{[-+]?\s*|\s*[-+]?\}\}\n?$/g, '').replaceAll(/\s+/g, ' ');
@@ -121,6 +122,10 @@ function readTemplate(job: ArgumentJob, text: string): Argument | undefined {
   return { kind: 'leaf', segments };
 }
 
+/**
+ * Evaluates a part that may still be a placeholder, a value that is computed only when it is read. If that gives no
+ * value, rendering the part gives its hole or its failure.
+ */
 function readPart(job: ArgumentJob, part: ResultPart): Argument | undefined {
   const captured = job.engine.capture(job.scope, givenExpression, part.raw);
   return 'value' in captured
@@ -128,7 +133,7 @@ function readPart(job: ArgumentJob, part: ResultPart): Argument | undefined {
     : renderPart(job, part);
 }
 
-/** For a part that is no placeholder itself, though a list or map may still contain some. */
+/** Splits an evaluated part into leaves. The items of a list or map may still be placeholders. */
 function readValue(
   job: ArgumentJob,
   part: ResultPart & { readonly raw: Value },
@@ -167,7 +172,10 @@ function readValue(
   );
 }
 
-/** Renders a part as one leaf, under the code that leads to it. */
+/**
+ * Renders a part as one leaf. The template `{{ _given }}` reads it, and the segments then get the code that really leads
+ * to the part in place of that name.
+ */
 function renderPart(job: ArgumentJob, { raw, written, inputs }: ResultPart): Argument {
   const segments = render(job, givenTemplate, raw).map((segment) =>
     'written' in segment
@@ -186,6 +194,7 @@ function render(job: ArgumentJob, text: string, given?: Raw): readonly Segment[]
   const { engine, scope } = job;
   const attempt = (): Rendering => engine.renderText(scope, text, given);
   const strict = attempt();
+  // A rendering is a list of segments, or else a failure, which has a `kind`.
   if (!('kind' in strict)) return strict;
   const message = describeFailure(job, strict);
   const isOurLimit = strict.kind === 'unsupported' || strict.kind === 'limit';

@@ -95,6 +95,10 @@ export function nameOf(segments: readonly Segment[], mark = inBrackets): string 
   return segments.map(show).join('');
 }
 
+/**
+ * Runs `render`, which gives the segments of the template `text` or else a failure with a `kind`. A construct that we do
+ * not support gives a content that is not rendered, and any other failure one that fails.
+ */
 function toContent(
   renderer: Renderer,
   scope: TemplateScope,
@@ -125,6 +129,7 @@ function toContent(
     ),
     isLimited: result.kind === 'limit',
   } as const;
+  // If the second attempt succeeds, the undefined names are the only problem, and its text is kept with the failure.
   if (result.kind !== 'undefined' || lenient === undefined || 'kind' in lenient.result)
     return failure;
   return {
@@ -160,6 +165,7 @@ export function describeFailure(
   }
   // As in "'dict object' has no attribute 'port'".
   const key = /has no attribute '([\w-]+)'$/.exec(message)?.[1];
+  // `subject` is the undefined variable. `nameCulprit` gives the start of the sentence, such as "in `port + 1`, ".
   if (isSafeToShow && subject === undefined) {
     const needsNoCode = kind === 'unsupported' || (key ?? missingName) !== undefined;
     return needsNoCode ? message : nameCulprit(engine, failure) + (problem ?? message);
@@ -197,6 +203,7 @@ function spanOf({ access }: Renderer, { place }: FileFailure): Span | undefined 
     ? access.files.readIf(place.name, (text) => text.endsWith(place.text))
     : undefined;
   if (source === undefined || place === undefined) return undefined;
+  // The rendered text is the end of the file, so the offset counts from where that starts.
   const start = source.text.length - place.text.length + place.offset;
   return { source, start, end: start };
 }

@@ -43,6 +43,7 @@ export function createDigests({ roots }: DigestOptions): Digests {
   const ofText = (text: string): string =>
     hash('sha256', withoutRoots(text), 'base64').slice(0, 22);
   const ofInputs = createInputDigest(ofText);
+  // A *mark* is the character that stands for an unknown part. Parts with the same digest get the same mark.
   const marks = new Map<string, string>();
   const toMark = (key: string): string => memo(marks, key, () => markOf(marks.size));
   const ofUnknown = oncePerObject((segment: Segment) => toMark(ofInputs(inputsOf([segment]))));
@@ -57,6 +58,7 @@ export function createDigests({ roots }: DigestOptions): Digests {
     );
   };
   const ofConditions: Digests['ofConditions'] = (conditions) => {
+    // Each input of a `when` is one operand of `and`, and gets a digest of its own.
     const digests = conditions.flatMap(({ when, written, inputs }) =>
       when ? inputs.map((input) => ofInputs([input])) : written + ofInputs(inputs),
     );
@@ -97,7 +99,11 @@ function joinInRuns(textOf: (segment: Segment) => string): Digests['ofSegments']
   };
 }
 
-/** Returns a function that hashes a nested list of inputs. Only those of the kinds `decides` and `formula` count. */
+/**
+ * Returns a function that hashes a nested list of inputs. A single input has a `kind`, and only two kinds count:
+ * - `decides` counts by its text.
+ * - `formula` is an operation, named in `text`, on further inputs. It counts in place of the whole list that has it.
+ */
 function createInputDigest(ofText: Digests['ofText']): Digests['ofInputs'] {
   const digests = new WeakMap<Input | Inputs, string>();
   /** Without an operation, a single part keeps its digest, so that the nesting of lists does not count. */

@@ -129,8 +129,10 @@ export function createEngine(plays: Interpreter, options: EngineOptions): Engine
   const watcher = createWatcher(() => stack, controller, effort);
   const recorder = createRecorder(() => evaluator.parts, effort);
 
+  // An undefined name is *excused* if it becomes a hole instead of an error.
   const excuse = (name: string): Unknown | undefined =>
     recorder.excuseByUnread(name) ?? watcher.excuseLeniently(name);
+  // `readsDiffering` is true once an expression has read something that a core before 2.19 may evaluate differently.
   const core = { isOld: isOldCore, readsDiffering: () => innermost(stack).readsDiffering };
   const interpreter = createFileInterpreter(
     { ...watcher, ...recorder, excuse, core, findFactName, injectsFacts: controller.injectsFacts },
@@ -148,6 +150,7 @@ export function createEngine(plays: Interpreter, options: EngineOptions): Engine
     },
   );
   const { convert, lookUp, finish, stack, parse } = evaluator.parts;
+  /** What the renderer needs to look up the variables and files of a scope. */
   const surround = (scope: TemplateScope, given?: Raw): Surroundings => ({
     lookUp: (name) => (name === givenName ? given : lookUp(scope, name)),
     finder: finderOf(stack, scope),
@@ -197,7 +200,10 @@ interface Watcher extends Required<Pick<FileHost, 'watch' | 'shareLoop'>> {
 
 const readsSecret: Input = { kind: 'secret', name: '', text: '' };
 
-/** Gives each expression of a file a frame of its own, and collects the notes of all of them. */
+/**
+ * Gives each expression of a file a *frame* of its own, the record of what it reads (`../templates/frames.ts`). It also
+ * collects the *notes* of all expressions, which say why a real run may get another result.
+ */
 function createWatcher(getStack: () => Frame[], { oldCore }: Controller, effort: Effort): Watcher {
   let observed: Observed | undefined;
   let isLenient = false;
@@ -248,6 +254,8 @@ function createWatcher(getStack: () => Frame[], { oldCore }: Controller, effort:
       } finally {
         stack.length = depth;
       }
+      // Of all notes in the frame, only two sorts are passed on: on an order that the result depends on, and on an old
+      // core.
       const ofOrder = node ? listOrderNotes(node, frame.notes) : [];
       const notes = oldCore && frame.readsDiffering ? addOldCoreNote(ofOrder, oldCore) : ofOrder;
       for (const note of notes) observed?.notes.set(note.text, note);
@@ -273,7 +281,9 @@ interface Recorder extends Pick<FileHost, 'inputs' | 'findLastTemplate'> {
 function createRecorder(parts: () => Evaluator['parts'], effort: Effort): Recorder {
   const current = (): Frame => innermost(parts().stack);
   const inputs: Recorder['inputs'] = () => (current().inputs ??= []);
+  // For the input of each unset name, the function that lists the unread files which may set it.
   const unreadOfUnset = new WeakMap<Input, () => Inputs>();
+  // The text and scope of the template that each expression has read last. Undefined if it must stay hidden.
   const lastTemplates = new WeakMap<Frame, readonly [string, TemplateScope] | undefined>();
   const owners = new Map<string, TemplateOwner>();
   const isPasswordName = createPasswordTest();
@@ -291,6 +301,7 @@ function createRecorder(parts: () => Evaluator['parts'], effort: Effort): Record
       const parsed = parts().parse(node.value);
       if (parsed.obstacle || owners.get(parsed.template.text)?.isSecret === true) return;
       owners.set(parsed.template.text, {
+        // A path starts with the variable, or with `hostvars`, the host and the variable.
         name: String(path[0] === 'hostvars' ? path[2] : path[0]),
         isSecret: isHidden || path.some((key) => isPasswordName([key])),
       });

@@ -156,8 +156,9 @@ const shortListsPerAnswer = 61;
 export const holdsSecret = /* @__PURE__ */ createInputTest(({ kind }) => kind === 'secret');
 
 /**
- * Returns a function that says whether any input in a nested list passes the test. The lists must not grow afterwards,
- * since answers are cached: all items of a loop share long lists, which are searched once.
+ * Returns a function that says whether any input in a nested list passes the test. A part with a `kind` is an input, and
+ * any other is a list. The lists must not grow afterwards, since answers are cached: all items of a loop share long
+ * lists, which are searched once.
  */
 export function createInputTest(test: (input: Input) => boolean): (inputs: Inputs) => boolean {
   const answers = new WeakMap<Inputs, boolean>();
@@ -166,6 +167,7 @@ export function createInputTest(test: (input: Input) => boolean): (inputs: Input
     const parents = new Map<Inputs, Inputs | undefined>([[inputs, undefined]]);
     const isWanted = (part: Inputs[number]): boolean =>
       'kind' in part ? test(part) : answers.get(part) === true;
+    // A search by breadth: the loop also visits the lists that it adds. A match is cached for all lists around it.
     for (const list of parents.keys())
       for (const part of answers.get(list) === false ? [] : list) {
         if (isWanted(part)) {
@@ -175,6 +177,7 @@ export function createInputTest(test: (input: Input) => boolean): (inputs: Input
         }
         if (!('kind' in part) && !parents.has(part)) parents.set(part, list);
       }
+    // Nothing has matched. That is cached for each long list, and for a sample of the short ones.
     let index = 0;
     for (const list of parents.keys())
       if (list.length > 8 || ++index % shortListsPerAnswer === 0) answers.set(list, false);

@@ -26,6 +26,7 @@ const label = decisive('the time at which it is evaluated', pinning);
 export function pinResults(engine: Engine, templates: Templates): Templates {
   if (!engine.isCompared) return templates;
   const resolve: Templates['resolve'] = (node, path) => {
+    // This list grows while the template is evaluated, so all after `length` is what the template has read.
     const inputs = engine.inputs();
     const { length } = inputs;
     try {
@@ -34,6 +35,7 @@ export function pinResults(engine: Engine, templates: Templates): Templates {
       // This is in `finally` because an unknown result is thrown.
       if (inputs.slice(length).some(isVolatile)) {
         const read = inputs.splice(length);
+        // A formula is an operation on inputs, and `diff` compares it in place of the rest of its list.
         inputs.push([read, label, formula(pinning, read)]);
       }
     }
@@ -43,7 +45,7 @@ export function pinResults(engine: Engine, templates: Templates): Templates {
 
 const answers = new WeakMap<Input | Inputs, boolean>();
 
-/** Whether the inputs include volatile code. What an earlier `set_fact` has pinned does not count. */
+/** Whether an input (it has a `kind`) or a list has volatile code. What an earlier `set_fact` has pinned does not count. */
 function isVolatile(part: Input | Inputs): boolean {
   if ('kind' in part && part.parts === undefined) return part === volatile;
   return memo(answers, part, () => {

@@ -60,6 +60,8 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
         plugin,
         engine.convert(loop.value, listLoopVariables(step.task).slice(0, 1), scope),
       );
+      // There are three outcomes: a failure, which has a `kind`, the known items, or an unknown list. Only the second
+      // returns items. For the others, `listPasses` makes a pass with a doubt.
       if ('kind' in result) failure = result.kind === 'unsupported' ? undefined : result;
       else if (result.unknown === undefined)
         return result.value.map(({ raw, mayBeList }) => ({
@@ -88,7 +90,7 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
   if (failure && failingCode !== undefined)
     failure = { ...failure, place: failure.place ?? { name: '', text: failingCode, offset: 0 } };
   const doubtful = passes.filter(({ doubt }) => doubt);
-  // If all passes are in doubt, the whole loop decides.
+  // The doubtful passes depend on their own items if there are certain ones beside them, and otherwise on the whole loop.
   const traced =
     doubtful.length === passes.length ? undefined : traceItems(engine, scope, doubtful);
   return { passes, failure, failingCode, inputs: traced ?? (doubtful.length > 0 ? trace() : []) };
@@ -105,6 +107,7 @@ function traceItems(
 ): Inputs | undefined {
   const inputs: Inputs[] = [];
   for (const { doubt, locals } of passes) {
+    // `any` marks an unknown item. The other doubt marks a candidate of `with_first_found`.
     if (doubt !== 'any') return undefined;
     const [item] = locals.values();
     const result = engine.leniently(() => engine.renderText(scope, givenTemplate, item));

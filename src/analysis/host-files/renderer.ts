@@ -28,6 +28,7 @@ export function openRenderer(access: Access, engine: Engine, step: Step): Render
   const sources = openSources(access, searchAt(step), engine.note);
   const scopes = createScopes(
     engine,
+    // Lookups of this task use its own `sources`, and those of other steps search from there.
     (reader) => (reader === step ? () => sources : finderAt(reader, access)),
     (writer, fact) =>
       isBefore(writer.step, step) ? traceShared({ access, engine }, writer, fact) : undefined,
@@ -94,6 +95,7 @@ export function traceShared(
   };
   const sharedTrace = memo(ofStep(step), fact, () => step.run.interpreter.sharing.share(trace));
   const { inputs, length } = sharedTrace(host);
+  // If another trace is being computed, it has read this one, whose chain may be its longest.
   if (longest.length > 0) longest.push(Math.max(longest.pop() ?? 0, length));
   return inputs;
 }

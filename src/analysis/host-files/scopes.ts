@@ -46,6 +46,8 @@ export function createScopes(
   finderOf: ScopeContext['finderOf'],
   findShared: SharedTraces = () => undefined,
 ): Scopes {
+  // Both caches are by step and host. A scope without `locals` is kept whole. Those of the items of a loop are opened
+  // anew, and share only the written values.
   const plainScopes = new Map<Step, Map<string, TemplateScope>>();
   const lookupsOfLoops = new Map<Step, Map<string, WrittenValues>>();
   const open: Scopes['open'] = (viewpoint, locals) => {
@@ -93,6 +95,10 @@ interface ScopeContext {
 /** The values as they are written. They do not depend on an item, so all items of a loop share them. */
 interface WrittenValues {
   readonly valueOf: (name: string) => Value;
+  /**
+   * Ansible's own value of a name such as `role_name`. It is `notSet` if Ansible sets none here, and undefined if the
+   * variables of the project decide.
+   */
   readonly magicOf: (name: string) => Value | undefined;
 }
 
@@ -110,6 +116,10 @@ function openTask(
   { valueOf, magicOf }: WrittenValues,
 ): TemplateScope {
   const { engine, scopes } = context;
+  /**
+   * The value for the Jinja engine, a `Raw`, of a magic variable, an undecided one or a default. Undefined for a
+   * variable with a known written value, which the evaluator takes from `get` below.
+   */
   const findRaw = oncePerKey((name): Raw | undefined => {
     const magic = findMagic(engine, viewpoint, name, magicOf(name));
     if (magic !== undefined) return magic;
@@ -132,6 +142,7 @@ function openTask(
       if (name === 'groups' || name === 'hostvars') return locals.get(name);
       const raw = locals.has(name) ? locals.get(name) : findRaw(name);
       if (raw !== undefined || nodeOf(valueOf(name)) !== undefined) return raw;
+      // Nothing sets the name.
       scopes.unsetAt(step).add(name);
       // A file that was not read is not taken to set a fact such as `ansible_os_family`.
       noteUnset(engine, name, '', () =>
@@ -184,6 +195,7 @@ function findMagic(
   ]);
 }
 
+/** A value that only a run knows. An expression that reads it gets these inputs, and ends as a hole. */
 function holeOf(engine: Engine, reason: string, inputs: Inputs): Raw {
   return deferred(() => {
     engine.note(inputs);
@@ -214,7 +226,7 @@ function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | 
   ]);
 }
 
-/** All hosts that run a step see the same in `hostvars`. */
+/** The `hostvars` of each step that has read it. All hosts that run a step see the same there. */
 const hostvarsOf = oncePerObject((_engine: Engine) => new Map<Step, OtherVariables>());
 
 /** A host in `hostvars` has the variables of the inventory, and those that tasks have set. */

@@ -92,6 +92,7 @@ export function listWrites(job: WriteJob): readonly FileWrite[] {
       return [key, key === 'mode' ? asMode(segments) : segments];
     }),
   );
+  /** Reads the content of a candidate. If the loop fails, so does each content. */
   const readWith = ({ source, read }: Candidate): Content => {
     if (message !== undefined)
       return { kind: 'fails', message, inputs: conditions.map(({ inputs }) => inputs) };
@@ -155,6 +156,10 @@ interface Candidate {
 /** Destinations that are folders on any host, even without a `/` at their end. */
 const usualFolder = /(?:\/|\.d|\/s?bin|\/system|^\/(?:etc|tmp|root|opt))$/;
 
+/**
+ * The files that the task may write: one for `content`, one unknown or missing file if no source is found, and otherwise
+ * one for each source that fits `src`, or for each file in it if it is a folder.
+ */
 function listCandidates(
   job: WriteJob,
   dest: string,
@@ -179,6 +184,7 @@ function listCandidates(
       !/^[~$]/.test(name) &&
       !leavesCheckout(placeOf(step), subfolderOf(step), name);
     const reason = isKnown ? notReadable : 'only a run knows its source';
+    // The input that stands for what the unread source may depend on. Only a template can read variables.
     const mayRead = isTemplate ? anything : anyPlainFile;
     const read = (): Content =>
       isAbsent ? describeAbsent(step, name, mayRead) : notRendered(reason, inputsOf(src), mayRead);

@@ -86,6 +86,10 @@ const resultChangingKeywords = [
   'args',
 ];
 
+/**
+ * The trace of a task: its module, arguments, loop, keywords and conditions. `fact` names the variable that is asked
+ * about. Of a `set_fact`, only the argument for that variable then counts.
+ */
 export function traceTask(tracer: Tracer, viewpoint: Viewpoint, fact: string | undefined): Inputs {
   const { step } = viewpoint;
   if (step.task === undefined) return [];
@@ -115,6 +119,7 @@ export function traceTask(tracer: Tracer, viewpoint: Viewpoint, fact: string | u
   const tracePart = (key: string, value: Node): Inputs =>
     traceSearch(tracer, viewpoint, value) ??
     trace(assignment?.key ?? '', runsModule ? withPlainSpelling(value, key) : value);
+  // The first input names the module. Its number tells equal calls apart, whose results may differ.
   const start = decisive('', `${module.replace(/^.*\./, '')} ${countEarlierRepeats(step)}`);
   if (runsModule) producers.set(start, step);
   // With `register: {code: _task.result.rc}`, an expression gives the variable its value.
@@ -150,11 +155,13 @@ function traceKey(tracer: Tracer, viewpoint: Viewpoint, loop: MapLoop, fact: str
     ['value', unknownFor('run-time', 'only a run decides its value')],
   ]);
   const ofItem = tracer.open(viewpoint, new Map([[loop.itemName, item]]));
+  /** Decides the task's own conditions with that item, and those of the includes around it as usual. */
   const decideAt: Tracer['decideAt'] = (reader, condition) =>
     reader.step === viewpoint.step
       ? tracer.decide(ofItem, condition)
       : tracer.decideAt(reader, condition);
   return [
+    // `holder` is the variable that has the map.
     traceWrites(tracer, viewpoint, loop.holder),
     ...loop.maps.map((map) => {
       const file = basename(map.source.path);
@@ -187,6 +194,7 @@ export function countEarlierRepeats(step: Step): number {
 }
 
 const indexRepeats = oncePerObject(({ steps }: PlayRun): ReadonlyMap<Step, number> => {
+  // The tasks with `register`, grouped by the file or play that has them. Each then gets its index among the equal calls.
   const files = groupedBy(steps, ({ task, parent }) => nodeAt(task?.node, 'register') && parent);
   const textOfCall = ({ task }: Step): string => {
     const call = task && findModule(task.node);
@@ -223,8 +231,10 @@ function traceConditions(tracer: Tracer, viewpoint: Viewpoint): Inputs {
   );
   if (doubts === undefined) return [decisive('', 'skipped')];
   return describeDoubts(viewpoint, doubts).flatMap(({ written, when, include }): Inputs => {
+    // A doubt that is no `when` counts by its words, and by the include that may lead elsewhere.
     if (when === undefined)
       return [decisive('', written), include ? tracer.traceTask({ step: include, host }) : []];
+    // The verdict is a boolean, or else the trace of the condition.
     const verdict = tracer.decideAt({ step: when.step, host }, when.node);
     if (verdict === true) return [];
     return verdict || [decisive('', 'skipped')];
@@ -240,9 +250,10 @@ export const maxRunners = 4;
  */
 export function traceVariable(tracer: Tracer, viewpoint: Viewpoint, name: string): Inputs {
   const { step, host } = viewpoint;
+  // A *layer* is one map of variables. Those of plays and roles rank below or above those of the inventory.
   const { below, above } = listLayers(step, host, [name]).possible;
   const layers = [...below, ...askView(viewpoint, (view) => view.listLayers(name)), ...above];
-  // The layers below this one cannot affect the value.
+  // The last layer that certainly replaces the variable. The layers below it cannot affect the value.
   const winner = layers.findLastIndex(
     ({ condition, hidesLower, vars, combines }) =>
       vars.entries.length > 0 &&
@@ -272,6 +283,7 @@ function traceWrites(tracer: Tracer, viewpoint: Viewpoint, name: string): Inputs
     .toReversed()
     .map(({ step: writer, isShared }) => {
       if (!isShared) return tracer.traceTask({ step: writer, host }, name);
+      // One host runs the task for all, so the trace is that of each host which may do so.
       return step.run.interpreter.sharing.apart(() => {
         const { hosts } = findFirstHosts(writer);
         const traces = hosts
@@ -284,7 +296,7 @@ function traceWrites(tracer: Tracer, viewpoint: Viewpoint, name: string): Inputs
 
 /** The trace of a variable in one layer, such as a file of `group_vars`. What tasks set is left to `traceWrites`. */
 function traceLayer(tracer: Tracer, viewpoint: Viewpoint, name: string, layer: PlayLayer): Inputs {
-  const { kind, vars, condition, holds = [], isUnread } = layer;
+  const { kind, vars, condition, holds: nestedPaths = [], isUnread } = layer;
   if (kind === 'set_fact' || kind === 'register' || isUnread === true) return [];
   const { files } = viewpoint.step.run.interpreter.project;
   const written = findEntry(vars, name)?.value;
@@ -299,7 +311,8 @@ function traceLayer(tracer: Tracer, viewpoint: Viewpoint, name: string, layer: P
   const nodes = [
     written ?? [],
     settings,
-    holds.flatMap((path) => files.parseIf(path).root ?? []),
+    // With `include_vars: {name: x}`, these whole files may be the value of `x`.
+    nestedPaths.flatMap((path) => files.parseIf(path).root ?? []),
   ].flat();
   // If a fact chooses among groups, or among files such as `Debian.yml`, their names count too.
   const isChosen = condition !== undefined && /^(?:include_vars|vars_files|host)$/.test(kind);
@@ -309,7 +322,7 @@ function traceLayer(tracer: Tracer, viewpoint: Viewpoint, name: string, layer: P
       const file = basename(node.source.path);
       const label = isChosen ? `${name} in ${file}` : name;
       const traced = tracer.traceValue(tracer.open(viewpoint), label, node);
-      // Beside a formula, the written text decides nothing. It only names what has changed.
+      // The formula makes `diff` compare only `traced`. The written text beside it just names what has changed.
       const labelled = [decisive(label, keyOfValue(node)), traced, formula('', [traced])];
       const chosen = (kind === 'host' ? layer.name : undefined) ?? file.replace(/\.ya?ml$/, '');
       return isChosen ? [decisive('', chosen), labelled] : traced;
@@ -332,7 +345,7 @@ function listSetters(viewpoint: Viewpoint, name: string): readonly Write<unknown
       if (sets) writes.push({ ...write, isCertain });
       return sets;
     });
-    // A file of `include_vars` hides no earlier `set_fact`, so only a certain fact ends the search.
+    // A file of `include_vars` hides no earlier `set_fact`, so only a certain write that is in `facts` ends the search.
     if (writes.at(-1)?.isCertain === true && facts.namesOf(write as Write<never>)) break;
   }
   return writes;

@@ -2,6 +2,9 @@
  * Creates the `Tracer`, which handles the values and conditions that only a run decides. It gives their *traces*: lists
  * of all the inputs that they depend on. As long as its trace stays the same, so does a value. This file traces written
  * values and conditions, and limits the depth; `trace-writers.ts` traces tasks and variables.
+ *
+ * `decisive(label, text)` makes an input of which only the text is compared. The input `anything` says that a value may
+ * depend on more than its trace shows.
  */
 import { memo, oncePerObject, once } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -49,7 +52,7 @@ const decidedLoops = oncePerObject((_engine: Engine) =>
   oncePerObject((_step: Step) => new Map<string, boolean | Inputs>()),
 );
 
-/** Caches a trace by its key. */
+/** Caches a trace by its key. While it is computed, a stand-in answers for it, which ends any cycle. */
 function traceOnce<T>(traces: Map<string, T | Inputs>, key: string, trace: () => T): T | Inputs {
   const earlier = traces.get(key);
   if (earlier !== undefined) return earlier;
@@ -113,6 +116,8 @@ export function createTracer(
     readUndecided(viewpoint, name, value) {
       const followed = followRecipe({ engine, scopes: tracer }, value, viewpoint.host, name);
       if (followed !== undefined) return followed;
+      // The values that the variable may have. They and its trace are recorded only when an expression reads it, which
+      // then ends as a hole.
       const options = optionsOf(value).map((option) =>
         decisive(name, option && !containsTemplate(option) ? keyOfValue(option) : ''),
       );
@@ -141,13 +146,14 @@ function traceValue(engine: Engine, scope: TemplateScope, name: string, node: No
     ];
   }
   const result = engine.leniently(() => engine.renderText(scope, node.value));
+  // A result with a `kind` is a failure, and any other is a list of segments.
   if ('kind' in result) return [decisive(name, node.value), anything];
   // A template that is one expression keeps the type of its result.
   const [only, second] = result;
   const isOtherType =
     only?.kind === 'value' && second === undefined && typeof only.value !== 'string';
   const text = isOtherType ? undefined : knownText(result);
-  // A text is the same whether it is written or computed.
+  // A known text is compared as if it were written, since a formula counts in place of the other inputs of its list.
   return text === undefined
     ? inputsOf(result)
     : [inputsOf(result), formula('', [decisive(name, keyOfValue({ ...node, value: text }))])];
@@ -159,6 +165,7 @@ function decide(
   scope: TemplateScope,
   condition: Node,
 ): boolean | Inputs | undefined {
+  /** Gives the boolean result of an expression, or its trace if that is not certain, or undefined if it fails. */
   const test = (expression: Expression): boolean | Inputs | undefined => {
     const { result, notes } = engine.observe(() =>
       engine.leniently(() => engine.capture(scope, expression)),
@@ -183,12 +190,14 @@ function decide(
     const result = test(expression);
     if (node.type === 'unary') negations.set(node.operand, result);
     if (typeof result !== 'object') return result;
+    // The result is a trace, so this part is open.
     whole ??= result;
     return undefined;
   });
   const parsed = parseWhen(condition);
   if (holds !== undefined || whole === undefined || parsed === undefined) return holds;
   if (!engine.isCompared || isTemplate(condition)) return [whole];
+  // The condition is open. A comparison gets a trace for each operand of `and`, so that their order does not count.
   const inputs = whole;
   return listOperands(parsed.node, 'and').flatMap((operand) => {
     const result = memo(negations, operand, () => test(negationOf(parsed, operand)));

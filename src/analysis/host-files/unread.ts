@@ -68,8 +68,8 @@ export function listUnreadInInventory(viewpoint: Viewpoint): readonly string[] {
 }
 
 /**
- * The *gaps* that a host has met so far: the roles and files that its plays could not read. All steps of a run share
- * the answer, until a file that is parsed later adds a gap.
+ * The *gaps* that a host has met so far: the roles and files that its plays could not read. The answer is cached under
+ * the number of all gaps, since a file that is parsed later may add one.
  */
 function listMetGaps(run: PlayRun, host: string): readonly Gap[] {
   const { keep, sharing } = run.interpreter;
@@ -86,6 +86,7 @@ function listMetGaps(run: PlayRun, host: string): readonly Gap[] {
   )(host);
 }
 
+/** The files of variables that the play and its roles give a step, and that could not be read. */
 function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
   return listAllLayers(listLayers(step, host, [noName])).flatMap(({ gap }) => gap ?? []);
 }
@@ -99,6 +100,7 @@ function mayBeSetUnseen({ run, time }: Step, name: string): boolean {
   // If the user has named the playbooks and flags, nothing runs before them, and only the cache of facts is left.
   const isWholeRun = project.isNamed && flags !== undefined;
   const setters = listSetters(project).get(name) ?? [];
+  // A `set_fact` anywhere in the project may have run earlier. Before a whole run, only one with `cacheable` counts.
   if (setters.some(({ task }) => !isWholeRun || flagOf(nodeAt(task.args, 'cacheable')) === true))
     return true;
   const plugins = listOwnPlugins(project);
@@ -110,6 +112,7 @@ function mayBeSetUnseen({ run, time }: Step, name: string): boolean {
       /_(?:facts|vars)$/.test(module) || plugins.modules.has(module) || plugins.actions.has(module)
     );
   };
+  /** The time of the first task of a play that may return the name as a fact. */
   const findFirst = (earlier: PlayRun): number =>
     keep(
       earlier,

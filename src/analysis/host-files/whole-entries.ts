@@ -70,7 +70,7 @@ export function listBrokenIn(
     const host = hostsOfEntries.get(entry);
     if (host !== undefined)
       return step.run.interpreter.sharing.apart(() => listBrokenOf(search, step, host));
-    // One host is enough to name, and the others would only use up the limit.
+    // The value is `hostvars` itself. One broken host is enough to name, and the others would only use up the limit.
     for (const ofHost of entry.listKnownValues?.() ?? []) {
       const broken = listBrokenIn(task, ofHost as Value);
       if (broken.length > 0) return broken;

@@ -58,7 +58,7 @@ export interface Templates {
 
 export type Converter = (node: Node, path: Path, templates: Templates) => Raw;
 
-/** `shown` is the same value with its unencrypted secrets hidden. */
+/** `shown` is a copy of `node` with its unencrypted secrets hidden. It is `node` itself if that has none. */
 type PartConverter = (node: Node, shown: Node, path: Path, templates: Templates) => Raw;
 
 export function isTemplate(node: Node): node is StringNode {
@@ -128,7 +128,10 @@ export function createPasswordTest(): (path: Path) => boolean {
   return (path) => memo(answers, path[path.length - 1], test);
 }
 
-/** Lists and maps without templates are converted once for all hosts. */
+/**
+ * Returns the function that converts a value. It walks the value and its `shown` copy side by side, and so learns which
+ * parts are secrets. Lists and maps without templates are converted once for all hosts.
+ */
 export function createConverter(listeners: ReadListeners): Converter {
   const { decrypt, isPasswordName, noteRead } = listeners;
   const byNode = new WeakMap<Node, Raw>();
@@ -155,6 +158,7 @@ export function createConverter(listeners: ReadListeners): Converter {
       case 'vault':
         return deferred(() => decrypt(node.value));
       case 'unknown':
+        // Without an obstacle, the value is one that another inventory has yet to export. Its text loses its brackets.
         return node.obstacle === undefined
           ? unknownFor('upstream', unknownText(node).slice(1, -1))
           : unknownFor('input', node.obstacle);
@@ -194,12 +198,14 @@ function watchReads(
   { node, path }: { readonly node: Node; readonly path: Path },
   flag: SecrecyFlag | undefined,
 ): Raw {
+  // A value that a task has computed has an origin, which says what it was made from.
   const origin = originOfResult(node);
   // A template is noted when it is evaluated.
   const isPlainScalar = !isListOrMap(node) && !isTemplate(node);
   const note = flag || isPlainScalar ? noteRead : undefined;
   if (flag === undefined && note === undefined && origin === undefined) return raw;
   const read = (): Value => {
+    // The inputs of an origin take the place of the value itself.
     if (origin?.inputs === undefined) note?.(node, path);
     if (origin !== undefined) noteOrigin(origin);
     if (flag !== undefined) mark(flag);
@@ -226,6 +232,10 @@ export function isKind<Kind extends RawObject['kind']>(
   return typeof raw === 'object' && raw?.kind === kind;
 }
 
+/**
+ * What reading a value sets: `isSecret` if it is marked as sensitive, `hasPassword` for an unencrypted secret under the
+ * name of a password, and `readsHidden` for any other unencrypted secret.
+ */
 function findSecrecyFlag(
   node: Node,
   shown: Node,

@@ -105,11 +105,13 @@ interface State extends Scopes, TemplateReader {
   readonly interpreter: FileInterpreter;
   readonly convert: Converter;
   readonly isPasswordName: (path: Path) => boolean;
+  /** Marks the running evaluation as secret, and ends it unless secrets are revealed. */
   readonly readSecret: () => void;
+  /** Set if the installed ansible-core is older than 2.19, whose results may differ from ours. */
   readonly oldCore: OldCore | undefined;
-  /** Finds out whether a template fails. Undefined in the second evaluator, which does that work. */
+  /** Tries templates that the result does not need in a second evaluator (`trial.ts`). Undefined in that evaluator. */
   readonly trial: Trial | undefined;
-  /** The first frame stands for the caller. */
+  /** The frames of the templates that are being evaluated, innermost last. The first stands for the caller. */
   readonly stack: Frame[];
   /** The last evaluation of each template, on any host. */
   readonly latest: Map<Node, Frame> | undefined;
@@ -210,6 +212,7 @@ function evaluateNode(state: State, scope: TemplateScope, node: Node, path: Path
     ? evaluateTemplate(state, scope, node, path)
     : finish(state, node, () => state.convert(node, path, scope));
   if (evaluation.kind === 'unknown')
+    // Nesting that is too deep may come from a value that contains itself, which is the better reason to give.
     return evaluation.obstacle === tooDeep
       ? { ...evaluation, obstacle: findEndlessValue(scope, node, path) ?? tooDeep }
       : evaluation;
@@ -231,11 +234,12 @@ function evaluateTemplate(
     deferred(() => {
       const value = resolve(state, scope, node, path);
       frame = scope.frames.get(node);
-      // If the frame has its result already, null spares resolving the value again.
+      // If the frame has its result already, that is returned below. Null then spares `finish` resolving the value.
       return frame?.evaluation === undefined ? value : null;
     }),
   );
   if (frame === undefined) return evaluation;
+  // A result that has only exceeded a limit is not kept, since another attempt may succeed.
   const isLimited = evaluation.kind === 'unknown' && evaluation.obstacle.kind === 'limit';
   return isLimited ? evaluation : (frame.evaluation ??= evaluation);
 }
@@ -277,6 +281,7 @@ function finish(
 function resolve(state: State, scope: TemplateScope, node: StringNode, path: Path): Value {
   const { stack } = state;
   const reader = innermost(stack);
+  // A frame without a value is still running if it is on the stack. Otherwise, a limit has broken it off.
   let frame = scope.frames.get(node);
   if (frame === undefined || (frame.value === undefined && !stack.includes(frame)))
     frame = evaluateFrame(state, scope, node, path);
@@ -331,8 +336,10 @@ function evaluateFrame(state: State, scope: TemplateScope, node: StringNode, pat
     frame.lookups = [];
     frame.indirect = undefined;
     frame.value = render(state, scope, node, frame);
+    // A result is offered to other hosts unless it is secret, or has searched for files, which differ by role.
     if (!frame.isSecret && !frame.hasSearched) latest?.set(node, frame);
   } catch (error) {
+    // An unknown result is thrown, and kept in the frame. Any other error goes on to the caller.
     frame.unknown = interpreter.unknownOf(error);
     inherit(reader, frame);
     if (frame.unknown === undefined) throw error;
@@ -343,7 +350,10 @@ function evaluateFrame(state: State, scope: TemplateScope, node: StringNode, pat
   return frame;
 }
 
-/** Repeats the lookups of an earlier evaluation, until one gives another value. */
+/**
+ * Whether an earlier evaluation of a template also holds in this scope. It repeats the lookups of that one in the new
+ * `frame`, which must give the same values, secrecy and notes.
+ */
 function hasSameInput(
   { lookUp, oldCore }: State,
   scope: TemplateScope,
@@ -364,6 +374,7 @@ function render(state: State, scope: TemplateScope, node: StringNode, frame: Fra
   frame.ignoresGroupOrder = parsed.ignoresGroupOrder;
   const lookUp = (name: string): Raw | undefined =>
     state.lookUp(scope, name, node.variables?.get(name));
+  // The results of `lookup('vars', …)`, which a core before 2.19 treats differently if they are undefined.
   const asked: LookedUp[] = [];
   const readVariable = (name: string, hasDefault: boolean): Raw | undefined => {
     const raw = lookUp(name);

@@ -48,6 +48,7 @@ const cachesOf = oncePerObject((_inventory: ReadInventory) => ({
   inputs: new Map<string, Input>(),
 }));
 
+/** The value of `groups`. `lazyDict` takes one function that looks up a key, and one that lists all keys. */
 export function createGroups(members: Members, reader: Reader): Raw {
   return lazyDict(
     (group) => {
@@ -90,6 +91,7 @@ function findGroup(members: Members, reader: Reader, group: string): Raw | undef
   }
   const hosts = memo(cachesOf(inventory).lists, group, () => list(inventory.membersOf(group)));
   if (reader.current().ignoresGroupOrder || hasFixedOrder(inventory, group)) return hosts;
+  // Ansible may list these hosts in another order, so a template that reads them gets a note about that.
   const note = memo(cachesOf(inventory).notes, group, () =>
     groupOrderNote({ name: group, orderedHosts: countOrderedHosts(inventory, group) }),
   );

@@ -56,6 +56,7 @@ export interface Rendered {
  */
 export function differsOn(core: OldCore, rendered: Rendered, { lookups }: Frame): boolean {
   const { template, value } = rendered;
+  // A name may be undefined, and so may any key of a map.
   const mayReadUndefined = lookups.some((read) =>
     read.value === undefined ? !globalNames.has(read.name) : isKind(read.value, 'dict'),
   );
@@ -66,6 +67,7 @@ export function differsOn(core: OldCore, rendered: Rendered, { lookups }: Frame)
   // Up to 2.18, `bool` returns null as it is.
   if (lookups.some((read) => read.value === null) && /\|\s*bool\b/.test(template.text)) return true;
   if (typeof value === 'string' && printsDifferently(template, value)) return true;
+  // The rest is about the type of the result. `isNative` is the setting `jinja2_native`, with which numbers keep theirs.
   if (value === null) return !core.keepsNull || !copiesWrittenValue(rendered);
   if (isNumberOrNull(value)) return !core.isNative && !copiesWrittenValue(rendered);
   if (typeof value === 'string') return isLiteral(value, core) && !endsAsText(template, core);

@@ -1,10 +1,12 @@
 /**
- * Lists the variables that the templates in a value read, so that an explanation can show them: `"{{ db.host }}:{{ port
- * }}"` reads `db.host` and `port`.
+ * Lists the variables that the templates in a value read, so that an explanation can show them:
+ * `"{{ db.host }}:{{ port }}"` reads `db.host` and `port`.
  *
- * For a known result, they are those that the evaluation has read. For an unknown one, they include the rest of the
- * template. For a secret one, only the text of the template counts, because the branch that was taken would reveal the
- * secret.
+ * There are two sources: the *lookups* that an evaluation has recorded, and the names in the text of the template. For a
+ * known result, the lookups decide. An unknown one has ended early, so the text supplies the rest. For a secret one, only
+ * the text counts, because the branch that was taken would reveal the secret.
+ *
+ * A *scope* is the variables of one host, either as a task sees them or as its entry in `hostvars` has them.
  */
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -45,11 +47,13 @@ export function listReads(
       ({ kind }) => !isDerivedPath(template.node) || kind === 'variable',
     ),
   );
+  // A read is told apart by its path, and by its host if it went through `hostvars`.
   return firstOfEach(reads, (read) =>
-    JSON.stringify([read.scope === scope || read.scope.host, read.path]),
+    JSON.stringify([read.scope === scope ? null : read.scope.host, read.path]),
   );
 }
 
+/** What one template reads: first the variables that it names, and then the entries of `groups` and `hostvars`. */
 function readsOf(
   evaluator: Evaluator,
   scope: TemplateScope,
@@ -57,12 +61,15 @@ function readsOf(
 ): Read[] {
   const { kind, isSecret } = evaluator.evaluate(scope, node, path);
   const lookups = isSecret ? [] : evaluator.listLookups(scope, node);
-  const paths = evaluator.listPaths(node.value);
-  // A known result has made all its lookups. Otherwise, the text supplies the rest.
-  const isComplete = kind !== 'unknown' && !isSecret;
-  const direct = lookups.filter(({ host, group }) => (host ?? group) === undefined);
-  const names = new Set([...direct.map(({ name }) => name), ...(isComplete ? [] : paths.keys())]);
-  // What it has read through `groups` and `hostvars`.
+  // For each name in the text, the keys that follow it: `db.host` and `db.port` give `db` with `[[host], [port]]`.
+  const keysByName = evaluator.listPaths(node.value);
+  const hasAllLookups = kind !== 'unknown' && !isSecret;
+  const direct = lookups.filter(({ host, group }) => host === undefined && group === undefined);
+  const names = new Set([
+    ...direct.map(({ name }) => name),
+    ...(hasAllLookups ? [] : keysByName.keys()),
+  ]);
+  // A lookup has a `group` if it went through `groups`, and a `host` if it went through `hostvars`.
   const indirect = lookups.flatMap(({ name, host, group }) => {
     if (group !== undefined) return readGroup(evaluator, scope, group);
     return host === undefined
@@ -70,23 +77,30 @@ function readsOf(
       : readPath(evaluator, evaluator.scopeInHostvars(host, scope), [name]);
   });
   const readName = (name: string, keys: readonly string[]): Read | readonly Read[] => {
+    // `groups`, `hostvars` and `vars` contain other values. A template inside `hostvars` can read only `groups`.
     const isContainer = name === 'groups' || (scope.isTask && /^(?:host)?vars$/.test(name));
     if (!isContainer) return readPath(evaluator, scope, [name, ...keys]);
+    // A container is left out if its entries are listed: those of `vars` in `direct`, and the others in `indirect`.
     const hasEntries =
       name === 'vars' ||
-      indirect.some((read) => (read.path[0] === 'groups') === (name === 'groups'));
-    // The entries that were read stand for their container.
-    if (isComplete && hasEntries) return [];
+      indirect.some(({ path: [first] }) =>
+        name === 'groups' ? first === 'groups' : first !== 'groups',
+      );
+    if (hasAllLookups && hasEntries) return [];
     const entry = readEntry(evaluator, scope, [name, ...keys]);
     return entry ?? { kind: 'whole', scope, path: [name], template: node };
   };
+  // Jinja's own names, such as `range`, are left out unless the host has such a variable.
   const namedReads = [...names]
     .filter((name) => !globalNames.has(name) || scope.variables.get(name) !== undefined)
-    .flatMap((name) => (paths.get(name) ?? [[]]).flatMap((keys) => readName(name, keys)));
+    .flatMap((name) => (keysByName.get(name) ?? [[]]).flatMap((keys) => readName(name, keys)));
   return [...namedReads, ...indirect];
 }
 
-/** An entry of `groups` or `hostvars` that the text of a template names. */
+/**
+ * The entry that the text of a template names, as in `groups.web`, `vars.port` or `hostvars.db1.port`. Undefined if the
+ * text does not spell one out.
+ */
 function readEntry(
   evaluator: Evaluator,
   scope: TemplateScope,
@@ -101,12 +115,13 @@ function readEntry(
 }
 
 function readGroup({ inventory }: Evaluator, scope: TemplateScope, group: string): Read {
-  const read = inventory.read();
+  const listed = inventory.read();
   const path = ['groups', group];
+  // A task such as `add_host` may have changed the group.
   if (scope.variables.members?.mayHaveGained(group) === true)
     return { kind: 'missing', scope, path, obstacle: gainedHosts };
-  return read.groups.has(group)
-    ? { kind: 'magic', scope, path, value: read.membersOf(group) }
+  return listed.groups.has(group)
+    ? { kind: 'magic', scope, path, value: listed.membersOf(group) }
     : { kind: 'missing', scope, path, obstacle: undefined };
 }
 
@@ -120,6 +135,7 @@ function readPath(
   [name = '', ...keys]: readonly string[],
 ): Read {
   const path: (string | number)[] = [name];
+  // A fact that the user has given comes first. Then, for one of Ansible's own names, the host's variable does not count.
   const isOfAnsible = isMagic(scope, name);
   const magic =
     findValueInRun(scope, name) ??
@@ -127,8 +143,10 @@ function readPath(
   let node =
     scope.variables.facts?.get(name) ?? (isOfAnsible ? undefined : scope.variables.get(name));
   if (node === undefined) {
+    // Ansible supplies a text or a list. Otherwise, an obstacle says why only a run has a value, or there is none.
     const value = magic ?? describeUnset(scope, name);
-    return value === undefined || (typeof value === 'object' && 'kind' in value)
+    const isObstacle = typeof value === 'object' && 'kind' in value;
+    return value === undefined || isObstacle
       ? { kind: 'missing', scope, path, obstacle: value }
       : { kind: 'magic', scope, path, value };
   }

@@ -47,11 +47,13 @@ export function variablesOfHost(
       ? undefined
       : findVariable((merged ??= host.variables()), rank)?.value;
   };
+  /** Connection settings and composed values come first, then the merged variables, and last the generated ones. */
   const get = (name: string): Node | undefined => {
     if (host.composed.length > 0 || name.startsWith('ansible_')) {
       const value = (connectionAndComposed ??= ownValues(host)).get(name);
       if (value !== undefined) return value;
     }
+    // Some hosts can find one variable without merging all.
     const value = (host.variables.find ?? findMerged)(name);
     if (value !== undefined || !name.startsWith('inventory_')) return value;
     // The variables that the inventory script generates are not among the merged ones.
@@ -91,6 +93,7 @@ function findInventoryUnknown(
     .flat()
     .flatMap((view) => gapsOfHost(view, inventory))
     .flatMap((gap) => gap.nodes)
+    // An unknown value with an obstacle has another cause than a missing export.
     .filter(({ obstacle }) => obstacle === undefined);
   const references = lastOfEach(
     nodes.flatMap((node) => node.references),

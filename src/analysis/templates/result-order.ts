@@ -88,7 +88,10 @@ function dependsOnOrder(
   isShuffled: (part: ExpressionNode) => boolean | undefined,
 ): boolean {
   const depends = (part: ExpressionNode): boolean => dependsOnOrder(part, isShuffled);
-  /** For a list whose own order does not matter: whether its items still depend on some order. */
+  /**
+   * For a list whose own order does not matter: whether its items still depend on some order. They do not in
+   * `a | union(b) | sort`, but do in `[a | union(b) | first] | sort`.
+   */
   const dependsApartFromOrder = (part: ExpressionNode): boolean =>
     isFilter(part, makesSet) || isFilter(part, treatsItemsAlike)
       ? partsOf(part).some(dependsApartFromOrder)

@@ -39,7 +39,7 @@ import type {
 } from './template-inventory.js';
 import { assumption } from './notes.js';
 
-/** One host, as a task or `hostvars` sees it. */
+/** One host, as a task sees it (`isTask`), or else as its entry in `hostvars`. */
 export interface TemplateScope extends Templates {
   readonly host: string;
   readonly variables: HostVariables;
@@ -117,6 +117,7 @@ export function createScopes(inventory: TemplateInventory, hooks: EvaluatorHooks
     return { scopeOf, dict: createHostvars(members, hooks, entryOf) };
   });
   const openGroups = oncePerObject((members: Members) => createGroups(members, hooks));
+  // `hostvars` and `groups` as the inventory has them. A task may bring its own, with what earlier tasks have changed.
   const beforePlays: OtherVariables = {
     variablesOf: inventory.variablesOf,
     members: membersBeforePlays(inventory.read),
@@ -178,10 +179,13 @@ function findGivenFact(context: ScopeContext, scope: TemplateScope, name: string
   return lazyDict((key) => (facts.has(nameOfFact(key)) ? convert(nameOfFact(key)) : stop()), stop);
 }
 
-/** Whether a template gets Ansible's value of a name, whatever the host's variables say. */
+/**
+ * Whether a template gets Ansible's value of a name, whatever the host's variables say. `isSetOnTop(name, place)` says
+ * whether Ansible sets it above all variables there. A role has the most such names, then a task, then `hostvars`.
+ */
 export function isMagic({ isTask, variables }: TemplateScope, name: string): boolean {
   if (!isOwnName(name)) return false;
-  // Most of Ansible's names beat all variables, though a role has more of them than a task, and a task more than `hostvars`.
+  // The project can replace only the few names that are on top nowhere, such as `inventory_hostname`.
   if (isSetOnTop(name, 'role')) return isSetOnTop(name, isTask ? 'task' : 'hostvars');
   return variables.replacesMagic?.(name) !== true;
 }
@@ -194,8 +198,9 @@ export function findHidden({ variables }: TemplateScope, name: string): Node | u
 }
 
 /**
- * The value of a name, or undefined if it is not set. With `isEager`, a variable that is a template is evaluated at
- * once.
+ * The value of a name, or undefined if it is not set. The first source that has it wins: the caller's `getRaw`, a given
+ * fact, a magic variable, the host's variable, and a default of Ansible. With `isEager`, a variable that is a template is
+ * evaluated at once. Otherwise, it stays a placeholder until it is read.
  */
 function find(
   context: ScopeContext,
@@ -218,6 +223,7 @@ function find(
   noteReplacements(scope, name, frame);
   if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
   if (!isListOrMap(node)) return context.convert(node, [name], scope);
+  // Before 2.19, Ansible evaluates a whole list or map to read any part of it, and so may fail where we do not.
   if (context.inventory.controller?.oldCore !== undefined)
     frame.readsDiffering ||= context.trial?.failsAsWhole(scope, name) === true;
   return convertOnce(scope, name, () => context.convert(node, [name], scope));
@@ -233,6 +239,7 @@ function noteReplacements(scope: TemplateScope, name: string, frame: Frame): voi
     addNotes(frame, [{ kind: 'run-time', text: `gathering facts replaces \`${name}\`` }]);
   if (scope.isTask && isSetOnTop(name, 'role'))
     addNotes(frame, [{ kind: 'run-time', text: `inside a role, Ansible replaces \`${name}\`` }]);
+  // A core before 2.19 treats a variable named `omit` differently.
   frame.readsDiffering ||= name === 'omit';
 }
 
@@ -244,6 +251,7 @@ function findUnset(scope: TemplateScope, name: string, frame: Frame): string | u
   const isForSocket = isSocketVariable(variable) && isDerivedPath(scope.variables.get(variable));
   if (isForSocket && isConnectionVariable(name)) return undefined;
   const value = describeUnset(scope, name);
+  // An object is an obstacle, the reason why only a run has the value.
   if (typeof value === 'object') stopAt(unknownBecause(value));
   addNotes(frame, scope.variables.listNotes?.(name) ?? []);
   if (value === undefined) addNotes(frame, [assumption(name, `\`${name}\` is not defined`)]);
@@ -288,6 +296,7 @@ function allVariables(context: ScopeContext, scope: TemplateScope): Raw {
         (context.current().indirect ??= []).push({ name, host });
         return find(context, scope, name, false);
       },
+      // Listing the keys ends the evaluation. For `diff`, the result then depends on anything of that host.
       () => {
         if (host !== undefined)
           (context.current().inputs ??= []).push(anything, decisive('', host));

@@ -40,6 +40,7 @@ export function createTrial(
     const result = evaluator().evaluate(secondScopeOf(scope), node, path);
     return result.kind === 'unknown' && !result.isSecret && failures.has(result.obstacle.kind);
   };
+  /** Whether a template of the variable fails, or reads the variable again through any others. */
   const failsAsWhole = (scope: TemplateScope, name: string): boolean => {
     // The variable, and those that it reads. Iterating over a set includes the names that are added meanwhile.
     const names = new Set([name]);
@@ -51,6 +52,7 @@ export function createTrial(
         // The template of another variable is tried too, since that records its lookups.
         if (fails(scope, node, path) && next === name) return true;
         for (const read of evaluator().listLookups(secondScopeOf(scope), node)) {
+          // Reads through `hostvars` and `groups` are not followed.
           if ((read.host ?? read.group) !== undefined) continue;
           if (read.name === name) return true;
           names.add(read.name);

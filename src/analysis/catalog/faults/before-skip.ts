@@ -29,9 +29,11 @@ export function failBeforeSkip(
 ): Partial<Call> | undefined {
   const { step, host } = job;
   const unknownModule = findUnknownModule(step);
+  // Set if a `when` gives no boolean.
   const refusal = findRefusedCondition(job, scope);
   const evaluatesDelegate = delegatesFirst(job) && !listTags(step).includes('never');
   if (unknownModule === undefined && refusal === undefined && !evaluatesDelegate) return undefined;
+  // The first item that the loop certainly has. A task without a loop has one such pass.
   const firstPass = readItems(job, step, host).passes.find(({ doubt }) => doubt === undefined);
   // Without items, Ansible loads the module but evaluates nothing.
   if (unknownModule === undefined && firstPass === undefined) return undefined;

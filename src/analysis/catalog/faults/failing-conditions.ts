@@ -42,6 +42,7 @@ function evaluateCondition(
   if (expression !== undefined) {
     const result = engine.capture(scope, expression);
     const place = { name: '', text: expression.text, offset: 0 };
+    // Only a failure has a `kind`.
     return 'kind' in result && realErrors.has(result.kind) ? { ...result, place } : undefined;
   }
   // It cannot be parsed. That is a syntax error only without delimiters, where Ansible takes it for one expression.

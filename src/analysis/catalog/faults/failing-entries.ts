@@ -51,7 +51,11 @@ export function findFailingEntry(job: TaskJob, entries: readonly Value[]): Fault
   return broken && toEntryFault(job, broken);
 }
 
-/** Looks for the first pass whose item holds a broken entry. */
+/**
+ * Looks for the first pass, which is the task for one item, whose item holds a broken entry. From 2.19 on, that fails the
+ * whole loop. An older core does so only for `with_nested` and `with_together`. With `loop`, it leaves the item
+ * undefined, and with any other `with_` it does not fail.
+ */
 export function findEntryInLoop(
   job: TaskJob,
   passes: readonly Pass<Raw>[],
@@ -68,6 +72,7 @@ export function findEntryInLoop(
   const failsInTask = createTaskTest(job);
   for (const pass of passes) {
     const candidates = pass.doubt ? [] : listBrokenInItem(job, pass);
+    // An older core fails only if the variables of the task do not supply the missing name either.
     const broken = isNew ? candidates[0] : candidates.find(failsInTask);
     if (broken === undefined) continue;
     const fault = toEntryFault(job, broken);

@@ -19,6 +19,7 @@ export function findFailingFile(
   if (content === undefined) return undefined;
   // Before 2.19, `failed_when` also judges an error in the source of a file.
   const givesResult = controller !== undefined && !isNewCore(controller);
+  // A content with segments was rendered or copied, or is unknown. It is a fault only if Git ignores its absent source.
   if ('segments' in content) {
     const { ignoredName } = content;
     if (ignoredName === undefined) return undefined;

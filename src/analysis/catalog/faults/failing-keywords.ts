@@ -38,6 +38,7 @@ export function findFailingKeyword(
   for (const key of keywords) {
     const node = findKeyword(step, key);
     if (node === undefined) continue;
+    // Reading adds to `failures`. `excused` has the undefined names and keys that it has met.
     const { excused } = engine.observe(() => read(node, [key]));
     const [message] = failures;
     if (message === undefined) continue;

@@ -66,6 +66,7 @@ function toWordFault({ run, node }: TaskStep, word: WrongWord | undefined): Faul
  * the content of the file changes.
  */
 function isCertain(word: WrongWord): boolean {
+  // Only the name of a module, filter or test has `isShort`, which says that it has no collection.
   if ('isShort' in word) return !word.isShort || word.isOfOtherKind;
   return word.module !== 'copy' && word.module !== 'template';
 }
