@@ -1,6 +1,9 @@
 /**
  * Lists what a comparison of tasks takes for granted about the parts that it could not read: that a missing role or a locked
  * vault changes nothing, and that a variable which only such a part could set is undefined.
+ *
+ * A *step* is one place of a task in a play, and a *call* is what it does on one host. A *doubt* is a line of the
+ * review that says what was not checked.
  */
 import { assumesUndefined, isAssumedSkipped } from '../../analysis/catalog/assumed-undefined.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -57,7 +60,9 @@ export function doubtOtherHosts(
 
 /** The roles and the encrypted code that may read a changed value or group from any host. */
 function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): readonly string[] {
+  // `hidden` is set for a file of variables that a side cannot read. It counts unless only plays load it.
   const hasHiddenValues = files.some(({ hidden, users }) => hidden && !users.every(isPlay));
+  // Nothing is there to read unless the values of a host have changed, or the members of a group, or such a file.
   if (hosts.size === 0 && !spread.words.has(anyGroup) && !hasHiddenValues) return [];
   const { project } = side.plays();
   const unread = listFilesOfPlays(project).filter((path) => isUnreadCode(project, path));
@@ -74,7 +79,10 @@ function listAssumingTasks(
   listedHosts: Iterable<string>,
 ): readonly string[] {
   const { reached, touched, catalogs, differences } = compared;
+  // `otherHost` stands for the hosts that the inventory lacks.
   const ignored = new Set([otherHost, ...listedHosts, ...differences.map(({ host }) => host)]);
+  // `reached` has the calls of each evaluated step, by host. `touched` has the steps that are edited or use a changed
+  // file.
   const places = mapBoth(reached, (byStep, key) =>
     [...byStep].flatMap(([step, byHost]) => {
       if (!touched.has(step) || findRespelled(compared).has(step)) return [];
@@ -88,6 +96,7 @@ function listAssumingTasks(
         : [];
     }),
   );
+  // A task that both sides have is listed once, at its new place.
   return [...new Map([...places.old, ...places.new]).values()].sort(byCodePoint);
 }
 

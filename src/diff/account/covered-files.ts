@@ -2,6 +2,9 @@
  * Each changed file that a play uses starts out as "not compared". It leaves that list only if the comparison of tasks *covers* it,
  * which means that all its effects would show as differences. A template that a compared task renders is covered. `ansible.cfg`
  * and the code of a plugin never are.
+ *
+ * A *step* is one place in a play, such as a task or the start of a role. A *call* is what a task does on one host. A
+ * *gap* is a role or file that could not be read.
  */
 import type { Call } from '../../analysis/catalog/model.js';
 import { isOurs } from '../../analysis/catalog/unknown.js';
@@ -27,7 +30,8 @@ export function withoutCovered(
   const uses = once(() => listUses(compared));
   return listed.flatMap((entry) => {
     const file = byName.get(entry.file);
-
+    // A file stays listed if it has a reason of its own, or was removed although a play still names it. All stay if a
+    // limit on the work has left hosts out of the comparison.
     if (
       file === undefined ||
       entry.reason !== undefined ||
@@ -41,9 +45,14 @@ export function withoutCovered(
 
 /** What the compared tasks of both sides use. All paths are real paths. */
 interface Uses {
-  /** The files that a call writes or reads, and those that a step loads, or names without a template. */
+  /**
+   * The files that a call writes or reads, those that a step loads or names without a template, and the roles that run.
+   */
   readonly traced: Set<string>;
-  /** The roles with a task that may use any file. Undefined stands for the files outside roles. */
+  /**
+   * The roles with a task that may use any file, because a name is not known. Undefined stands for the files outside
+   * roles.
+   */
   readonly openRoles: Set<string | undefined>;
   /** The playbooks with a part that was not read. */
   readonly broken: Set<string>;
@@ -51,14 +60,17 @@ interface Uses {
   readonly unparsedRoles: ReadonlySet<string | undefined>;
 }
 
+/** The kind `content` is for a file that tasks copy or render, and `role` is the folder of the file's role. */
 function isCovered({ kind, role, hidden, name, paths }: EditedFile, uses: Uses): boolean {
   const isAmong = (used: ReadonlySet<string>): boolean =>
     used.has(paths.old) || used.has(paths.new);
   if (kind === 'settings' || isAmong(uses.broken) || isPluginCode(name)) return false;
   // The tasks that deliver it may be those which only one side could read.
   if (kind === 'content' && uses.unparsedRoles.has(role)) return false;
+  // `hidden` is set for a file of variables that a side cannot read, which gets an entry of its own in the review.
   if (hidden !== undefined || kind === 'playbook' || isAmong(uses.traced)) return true;
-  // No run loads this file of tasks or variables, so it has no effect, unless an unknown name may lead to it.
+  // No run loads this file. A file of tasks or variables then has no effect, unless an unknown name may lead to it, or
+  // its role was not followed at all.
   return (
     kind !== 'content' && !uses.openRoles.has(role) && (role === undefined || uses.traced.has(role))
   );
@@ -87,11 +99,14 @@ function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): U
     const add = (into: Set<string>, paths: Iterable<string>): void => {
       for (const path of paths) into.add(system.realPath(resolve(root, path)));
     };
+    // The roles and playbooks of this tool's own collection are never read, which is no loss.
     add(
       uses.broken,
       gaps.flatMap(({ name, span }) => (isOurs(name) ? [] : span.source.path)),
     );
     for (const { step, missed } of playbooks.flatMap(({ stops }) => stops[key])) {
+      // `missed` is set at a gap. Any gap but a missing role may use any file, and so may an `include_vars` that was not
+      // read.
       const isOpen = missed
         ? missed.gap.kind !== 'missing-role'
         : step.task?.action === 'include_vars' &&
@@ -102,7 +117,8 @@ function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): U
     }
     for (const [step, byHost] of reached[key]) {
       const calls = new Set([...byHost.values()].flat());
-      // A task that all hosts skip still covers the template that it names.
+      // A task that all hosts skip still covers the template that it names. `listReads` gives the names of the variables
+      // that the task reads, and its files, each of which has the prefix that `wordOfPath` adds.
       if (calls.size === 0 && writesFiles(step))
         add(
           uses.traced,
@@ -118,11 +134,13 @@ function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): U
   return uses;
 }
 
+/** The role of a difference whose file of tasks cannot be parsed on exactly one side. Empty for any other difference. */
 function listUnparsedRoles({ calls }: Difference): readonly (string | undefined)[] {
   const unparsed = [calls.old, calls.new].filter((call) => call?.gap?.kind === 'invalid');
   return unparsed.length === 1 ? unparsed.map((call) => call?.step.use?.role.path) : [];
 }
 
+/** Adds the files that the calls of one task use: their templates and sources, and those that their lookups read. */
 function addCalls(
   uses: Uses,
   calls: readonly Call[],
@@ -130,6 +148,7 @@ function addCalls(
 ): void {
   const writes = calls.flatMap(({ files }) => files);
   for (const used of new Set(writes.map((write) => write.used))) add(uses.traced, used);
+  // A template whose source is not known may be any file.
   if (writes.some(({ content, source }) => content.kind === 'not rendered' && source === undefined))
     uses.openRoles.add(calls[0]?.step.use?.role.path).add(undefined);
   const read = listInputs(calls.map(inputsOfArguments)).flatMap(({ kind, name }) =>

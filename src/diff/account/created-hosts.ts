@@ -18,6 +18,8 @@ export function listFilesOfCreatedHosts(
 ): readonly UncomparedFile[] {
   const side = sides.new;
   if (!areHostsKnown(side)) return [];
+  // The `owner` is the group or host whose variables are edited. It must have no host in the inventory, while a play may
+  // create one. A group also needs an `add_host` that fills it, since `group_by` only adds hosts that are known.
   const reachesOnlyCreated = (kind: VarsKind, owner: string): boolean =>
     owner !== 'all' &&
     owner !== 'localhost' &&
@@ -46,6 +48,7 @@ export function listFilesOfCreatedHosts(
 
 /** Whether `add_host` may create a host that gets a changed variable. It gets none that is set on a host of the inventory. */
 export function mayReachCreatedHosts(side: PlaySide, changes: readonly Change[]): boolean {
+  // Whether a change may reach more than the hosts of the inventory that set the value themselves.
   const isShared = ({ subject, keys, cause, hosts }: Change): boolean => {
     if (subject === 'group') return keys[0] === 'vars';
     const isOfHost = cause?.kind === 'host' || cause?.kind === 'host_vars';

@@ -15,7 +15,7 @@ export function listLonePlaybooks(
   system: System,
   sides: Both<PlaySide>,
 ): readonly UncomparedFile[] {
-  // Between revisions, Git says which files have changed.
+  // With two roots, each folder has playbooks of its own. A side with a `tree` is in Git, which says what has changed.
   if (sides.old.root !== sides.new.root || sides.old.tree || sides.new.tree) return [];
   const copies = findCopies(system, sides);
   if (copies === undefined) return [];

@@ -7,7 +7,10 @@ import { expandPath } from '../../formats/ansible-config/expand-path.js';
 
 const maxBytes = 64 * 1024;
 
-/** The inventory is compared or deliberately left out, and Ansible only writes or prints the others. */
+/**
+ * The lines of `ansible.cfg` that are skipped. The inventory is compared or deliberately left out, Ansible only writes
+ * to `log_path`, and it only prints `ansible_managed`.
+ */
 const otherSettings = /^[ \t]*(?:inventory|log_path|ansible_managed)[ \t]*[=:].*$/gim;
 
 /**
@@ -20,6 +23,7 @@ export function listNamedBySettings(files: Files): ReadonlySet<string> {
   if (config === undefined) return new Set();
   const root = workTreeOf(files.machine, dirname(config)) ?? dirname(config);
   const named = new Set([config]);
+  // Iterating over a set includes the paths that are added meanwhile.
   for (const path of named) {
     const source = files.read(path, maxBytes);
     if (!source.ok || system.kindOf(path) !== 'file') continue;

@@ -27,15 +27,19 @@ export function listNotCompared(
       const edit = { file: show(file[key]), action: actionOf(paths.old, paths.new) };
       if (sides[key].unreadSources.includes(file[key]))
         return { ...edit, kind: 'source', hosts: sides.new.inventory.listHosts() };
-      // The plays that use the file, on each side.
+      // The *users* of the file, by side. Each is a play, the hosts of a variables file, or all hosts.
       const reaches = findReaches(sides, file, key);
       const [first] = reaches;
+      // Nothing uses the file, or only its comments and layout differ. Those do count in `content`, which tasks copy or
+      // render.
       if (first === undefined || (first.kind !== 'content' && haveSameMeaning(sides, file)))
         return [];
+      // True for a removed variables file that a play still loads.
       const isStillNamed =
         key === 'old' &&
         first.kind === 'variables' &&
         stillNamed().has(realPathOn(sides.old, file.old));
+      // The files of services are compared with the inventory. That covers every user but a play of a playbook.
       const isCovered = ({ key: side }: SideUsers, user: FileUser): boolean => {
         const path = realPathOn(sides[side], file[side]);
         const isOfInventory = !isPlay(user) || user.service !== undefined;
@@ -44,7 +48,8 @@ export function listNotCompared(
       const uncovered = reaches.flatMap((reach) =>
         reach.users.flatMap((user) => (isCovered(reach, user) ? [] : { reach, user })),
       );
-      // To know the hosts of a play, the plays before it must be followed. Most files are then compared, and need none.
+      // The hosts are listed lazily, because that means following all earlier plays. Most files are later found to be
+      // covered by the tasks, and never need them.
       const listHosts = once(() =>
         sortHosts(
           sides.new,
@@ -55,6 +60,8 @@ export function listNotCompared(
       );
       const isPartlyCovered = uncovered.length < reaches.flatMap(({ users }) => users).length;
       if (isPartlyCovered && listHosts().length === 0) return [];
+      // If no play is known to use the role of the file, it may still be one that Ansible does not find, or be used by
+      // such a role.
       const reason = first.role && explainNamesake(first.plays.project, first.role);
       return {
         ...edit,

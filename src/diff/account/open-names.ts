@@ -64,7 +64,10 @@ const listOpenNames = oncePerObject((project: Project): readonly OpenName[] => {
 /** Captures the variable that a path starts with, perhaps below a folder that Ansible knows. */
 const leadingVariable = /^(?:\{\{ *(?:playbook|inventory)_dir *\}\}\/)?(\{\{ *(\w+).*)/s;
 
-/** The item of a loop stands for the variable that the loop reads. */
+/**
+ * The names that a task reads on the controller: its `src`, the file of a script or include, and its lookups. The item
+ * of a loop stands for the variable that the loop reads.
+ */
 function listInTask(task: Task): readonly OpenName[] {
   const { module, entries, freeForm } = callOf(task);
   const isRemote =
@@ -105,6 +108,7 @@ function listAliased(nodes: readonly Node[]): readonly string[] {
 
 /** Whether the project gives a variable no value, an empty one, or that of another such variable. */
 function isLeftToInventory(project: Project, name: string, seen = new Set<string>()): boolean {
+  // A loop's item and Ansible's own variables are not left to it. `seen` ends a cycle of aliases.
   if (name === 'item' || !isUsersName(name) || !addIfNew(seen, name)) return false;
   return findDefinitions(project, name).definitions.every(({ value, isComputed }) => {
     if (value === undefined || isComputed) return isComputed === true;

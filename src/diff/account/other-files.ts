@@ -37,6 +37,13 @@ interface Surroundings {
   readonly findDoubt: (file: ChangedFile) => FileReason | undefined;
 }
 
+/**
+ * Puts each of the `unclaimed` files, which no inventory or play is known to use, into the first class that fits:
+ * - It is in `group_vars` or `host_vars`, but no group or host has its name. It is counted, with that remark.
+ * - It looks like a file of variables. It is listed as not compared.
+ * - `findDoubt` has a reason why it may matter. It is listed as not compared.
+ * - It is only counted.
+ */
 export function accountForRest(
   unclaimed: readonly ChangedFile[],
   { files, listProjects: projects, hosts, findDoubt, comparisons }: Surroundings,
@@ -53,7 +60,7 @@ export function accountForRest(
       action: actionOf(paths.old, paths.new),
     };
     const content = ofOtherTools.test(path) ? undefined : readContent(files, file);
-    // A file in `group_vars` or `host_vars` whose name no group or host has.
+    // That no group or host has the name is only known if all inventories were compared.
     const [ownerless] =
       content && comparisons.every((comparison) => comparison !== undefined)
         ? projects().flatMap((project) => explainOwnerless(project, comparisons, path) ?? [])
@@ -131,6 +138,7 @@ function mayHoldVariables(project: Project, path: string, content: Content): boo
   const { root, files } = project;
   const { role, isTest } = classifyPath(project, path);
   if (role !== undefined || isTest) return false;
+  // The folders around the file, without the root of the project and those above it.
   const folders = pathAndParents(dirname(path)).filter((folder) => !isWithin(folder, root));
   const isOfOtherProject = folders.some(
     (folder) => files.system.kindOf(join(folder, 'ansible.cfg')) === 'file',

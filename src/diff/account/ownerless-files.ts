@@ -6,12 +6,16 @@ import { findMisspelled } from '../../base/text/suggest.js';
 import type { Comparison } from '../model/comparison.js';
 import type { OtherFile } from '../model/model.js';
 
-/** Undefined if a source is unread, since that may have the group or host. */
+/**
+ * Says whether a group or a host is missing, and suggests a similar name. Undefined if the file has an owner, or
+ * Ansible does not read its folder. Also undefined if a source is unread, since that may have the group or host.
+ */
 export function explainOwnerless(
   project: Project,
   comparisons: readonly Comparison[],
   path: string,
 ): OtherFile['ownerless'] {
+  // For `prod/group_vars/web/db.yml`, `home` is `prod`, and `inner` is `web/db.yml`.
   const { kind, home, inner } = classifyPath(project, path);
   const folders = listLoadedParents(project);
   const isRead = folders.some((folder) => project.files.system.realPath(folder) === home);

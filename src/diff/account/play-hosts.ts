@@ -12,10 +12,12 @@ import { lastOfEach } from '../../base/data/distinct.js';
 import { createChange } from '../inventory/create-change.js';
 import { latestOf } from '../inventory/pair-lists.js';
 
+/** Whether a play runs on a host, as a number. The difference of two ranks says how that has changed. */
 const ranks: Readonly<Record<Verdict, number>> = { no: 0, may: 1, yes: 2 };
 
 export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
   const { pairs, added, removed } = matchHosts(mapBoth(sides, ({ side }) => side.resolved));
+  // The name of each host on both sides. It is undefined on a side that lacks the host.
   const hosts: readonly Both<string | undefined>[] = [
     ...pairs.map((pair) => mapBoth(pair, ({ host }) => host.name)),
     ...added.map(({ host }) => ({ old: undefined, new: host.name })),
@@ -23,6 +25,7 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
   ];
   const listsLocalhost = hosts.some((host) => (host.new ?? host.old) === 'localhost');
   const listReached = openReachedHosts(sides, hosts);
+  // A play with a `service` is generated from a typed inventory, and is compared with that.
   const changes = pairPlays(sides, (play) => play.service === undefined).flatMap((plays) => {
     const states = listReached(plays).map((host) => ({
       name: host.new ?? host.old ?? '',
@@ -32,6 +35,7 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
         return play && name !== undefined ? sides[key].plays().appliesTo(play, name) : 'no';
       }),
     }));
+    // A play can run on `localhost` even if the inventory does not list it.
     if (!listsLocalhost)
       states.push({
         name: 'localhost',
@@ -41,11 +45,13 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
     return (['joined', 'left'] as const).flatMap((action) =>
       [false, true].flatMap((isUncertain) => {
         // A certain change goes from `no` to `yes` or back. An uncertain one starts or ends at `may`.
-        const step = (action === 'joined' ? 1 : -1) * (isUncertain ? 1 : 2);
-        // A play such as `hosts: "{{ target }}"` may run on any host, so also on a new one.
+        const rankChange = (action === 'joined' ? 1 : -1) * (isUncertain ? 1 : 2);
+        // A play such as `hosts: "{{ target }}"` may run on any host. That is no news for an added or removed host, so
+        // an uncertain change counts only for a host that both sides have.
         const moved = states.filter(
           (state) =>
-            ranks[state.new] - ranks[state.old] === step && (state.isOnBothSides || !isUncertain),
+            ranks[state.new] - ranks[state.old] === rankChange &&
+            (state.isOnBothSides || !isUncertain),
         );
         const names = moved.map(({ name }) => name);
         return names.length === 0 ? [] : { ...describe(plays), action, hosts: names, isUncertain };

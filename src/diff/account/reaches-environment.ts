@@ -25,7 +25,8 @@ export function reachesEnvironment(
     if (environment === undefined || paths.length === 0) continue;
     const { files } = analysis;
     if (reachesOnSide(system, files, environment, paths)) return true;
-    // A playbook may have become another kind of file.
+    // The old side is only asked about the removed files and about YAML, since a playbook may have become another kind
+    // of file.
     paths = paths.filter((path) => !files.system.kindOf(path) || /\.ya?ml$/.test(path));
   }
   return false;
@@ -39,15 +40,18 @@ function reachesOnSide(
 ): boolean {
   const { sources, typed } = environment;
   const { root, open } = locateProject(system, files, environment);
+  // The files that a typed inventory includes, and those of its services.
   const parts = typed
     .flatMap((path) => listTypedDependencies(files.store(), path).own)
     .flatMap(([role, each]) => (role === 'include' || role === 'service' ? each : []));
   const inFolders = files.walk(sources.filter((path) => files.system.kindOf(path) === 'folder'));
+  // Without a typed inventory, nearly any file in a folder of sources is a source.
   const others = inFolders.files.filter((path) => typed.length === 0 && !isNeverInventory(path));
   const ownFiles = [...sources, ...typed, ...parts, ...others].filter(
     (path) => files.system.kindOf(path) === 'file',
   );
   const uses = once(() => openFileUses(open(), ownFiles));
+  // `mayBeReached` is a quick test that needs no plays. The playbooks are only read for a file that passes it.
   return paths.some(
     (path) =>
       files.system.kindOf(path) !== undefined &&

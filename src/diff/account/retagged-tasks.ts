@@ -40,11 +40,16 @@ export function listRetaggedFiles(
   }));
 }
 
-/** The tasks and includes that differ at most in their names, tags or spelling. */
+/**
+ * Pairs the old and the new step of the tasks and includes that differ at most in their names, tags or spelling. A
+ * *step* is one place of a task in a play.
+ */
 function pairSteps(
   sides: Both<PlaySide>,
   { playbooks, rewritten }: CatalogDiff,
 ): readonly Both<Step>[] {
+  // The `stops` of a playbook are its steps in order. Equal tasks in one file are paired in that order, if both sides
+  // have equally many.
   const alike = playbooks.flatMap(({ stops }) => {
     const tasks = mapBoth(stops, (ofSide) =>
       ofSide.flatMap(({ step }) => (step.task === undefined ? [] : step)),
@@ -54,5 +59,6 @@ function pairSteps(
       (step, key) => `${sides[key].identify(step.node.source.path)} ${keyOfTask(step)}`,
     ).flat();
   });
+  // `rewritten` has the tasks that are written differently, but make equal calls.
   return [...alike, ...[...rewritten.values()].map((calls) => mapBoth(calls, ({ step }) => step))];
 }

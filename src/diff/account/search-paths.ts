@@ -25,19 +25,28 @@ interface RoleUse {
   readonly addition: string;
 }
 
+/**
+ * Returns the doubts about roles that Ansible would not find on one of the sides:
+ * - `guessed-role`: the new side needs an addition to the search path, and the old side needed the same.
+ * - `lost-role`: it needs one that it did not need before, as after a typo in `roles_path`.
+ * - `regained-role`: only the old side needed one, as when that typo is corrected.
+ */
 export function compareSearchPaths(sides: Both<PlaySide>): readonly Doubt[] {
   const computed = [sides.old, sides.new].flatMap(listComputedNames);
   const uses = mapBoth(sides, (side) => listUses(side, computed));
+  // The doubts name the guesses, so the usual notices about them are withdrawn.
   dismissGuesses(sides.new.inventory.files.system, [...uses.old, ...uses.new]);
   const additions = new Set(uses.old.map(({ addition }) => addition));
   const byKey = mapBoth(uses, (all) => groupedBy(all, ({ key }) => key));
+  // The old uses that the new side lacks, by the name of the role. Their playbook may have moved.
   const gone = groupedBy(
     uses.old.filter(({ key }) => !byKey.new.has(key)),
     ({ name }) => name,
   );
+  // Whether the old side needed the same addition. The first of these that exists decides: the same use, the uses of
+  // this role that are gone, or all old uses.
   const wasNeeded = ({ name, key, addition }: RoleUse): boolean =>
     byKey.old.get(key)?.some((old) => old.addition === addition) ??
-    // A playbook that has moved inherits the uses that are gone.
     gone.get(name)?.every((old) => old.addition === addition) ??
     additions.has(addition);
   const doubts = new Map<string, Doubt>();
@@ -49,8 +58,7 @@ export function compareSearchPaths(sides: Both<PlaySide>): readonly Doubt[] {
     const { folder: _folder, ...shown } = needs;
     memo(doubts, [kind, name, addition].join('\n'), () => ({ kind, name, needs: shown }));
   };
-  // A role is lost if it needs an addition to the search path that it did not need before, as after a typo in
-  // `roles_path`. It is regained if Ansible finds it without one, as when that typo is corrected.
+  // A role counts as regained only if its playbook has no second use of it, which would still need an addition.
   for (const use of uses.new) {
     if (use.needs !== undefined) add(wasNeeded(use) ? 'guessed-role' : 'lost-role', use);
     else if (byKey.new.get(use.key)?.length === 1)

@@ -23,7 +23,11 @@ interface Naming {
   readonly isFound: boolean;
 }
 
-/** Returns real paths of the old side. Those of files that still exist may be among them. */
+/**
+ * The files to which a name led on the old side, if the new side still has that name, and it is not sure to lead to a
+ * file. These are real paths of the old side. Files that still exist may be among them, since a templated name is never
+ * sure.
+ */
 export function listStillNamed(sides: Both<PlaySide>): ReadonlySet<string> {
   const unfound = new Set(
     listNamings(sides.new).flatMap(({ key, isFound }) => (isFound ? [] : key)),
@@ -35,6 +39,7 @@ export function listStillNamed(sides: Both<PlaySide>): ReadonlySet<string> {
 
 function listNamings({ root, plays }: PlaySide): readonly Naming[] {
   const { project } = plays();
+  // The names of one entry, such as the alternatives in an item of `vars_files`, share their span.
   const byEntry = splitBy(listNamedFiles(project), ({ span }) => span);
   const loaded = byEntry.flatMap((names) =>
     names.map((named) => ({

@@ -19,6 +19,7 @@ export interface Claims {
   readonly all: readonly ChangedFile[];
   /** The new paths of the claimed files. */
   readonly claimed: ReadonlySet<string>;
+  /** The other files. */
   readonly unclaimed: readonly ChangedFile[];
 }
 
@@ -32,10 +33,14 @@ export interface ChangedFiles {
   readonly reachable: readonly ChangedFile[];
 }
 
-/** The claims of an inventory whose plays were not read. `changed` has the paths that Git shows as changed. */
+/**
+ * The claims of an inventory whose plays were not read: just `paths`. `changed` has the paths that Git shows as
+ * changed.
+ */
 export function claimOnly(paths: Iterable<string> | undefined, changed: readonly string[]): Claims {
   const all = changed.map(onBothSides);
-  return { all, claimed: new Set(paths), unclaimed: all };
+  const claimed = new Set(paths);
+  return { all, claimed, unclaimed: all.filter((file) => !claimed.has(file.new)) };
 }
 
 export function findClaims(
@@ -46,10 +51,13 @@ export function findClaims(
     findReaches(sides, file, existsOn(sides.new, file.new) ? 'new' : 'old');
   const isSource = (file: ChangedFile): boolean =>
     sides.old.unreadSources.includes(file.old) || sides.new.unreadSources.includes(file.new);
+  // A file that may be used is `reached` if it is a source that was not read, or if a play or host is known to use it.
   const reached = new Set(reachable.filter((file) => isSource(file) || listUsers(file).length > 0));
   const unloaded = listUnloaded(sides, owners);
   const isNamedByPlay = (file: ChangedFile): boolean =>
     listUsers(file).some(({ users }) => users.some(isPlay));
+  // Two kinds of files are unclaimed: those outside the inventory that are not reached, and the variables files that
+  // nothing loads. All others are claimed.
   const unclaimed = new Set([
     ...differing.filter((file) => !reached.has(file)),
     ...all.filter(
@@ -66,7 +74,11 @@ export function findClaims(
   };
 }
 
-/** Gives up the claim to the files that only fit a computed name, and that no host picks. `unpicked` has their real paths. */
+/**
+ * Gives up the claim to the *unpicked* files, which only fit a computed name such as `{{ os }}.yml`, and which no host
+ * gets. `unpicked` has their real paths. The `evidence`, which records what the comparison of tasks has seen, loses
+ * them too.
+ */
 export function withoutUnpicked(
   sides: Both<PlaySide>,
   { claims, evidence }: { readonly claims: Claims; readonly evidence: Evidence | undefined },
@@ -102,6 +114,7 @@ function isLoaded(
   sides: Both<PlaySide>,
   { kind, owner, parent, side: finder }: OwnerFiles,
 ): boolean {
+  // The same path within the project, whichever side or copy it is on.
   const identity = finder.identify(join(parent, kind, owner));
   return [sides.new, sides.old].some((side) => {
     const { project } = side.plays();

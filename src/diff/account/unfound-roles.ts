@@ -42,6 +42,7 @@ export function listUnfoundFiles(
       const edited = ofRole.filter((file) => differs(files, file));
       if (edited.length === 0 || system.kindOf(role) === undefined) return [];
       const missing = listProjects().flatMap(listMissingRoles);
+      // The role may be a missing one. If no play is known to use these files, a missing role beside it may use them too.
       const reason =
         explainUnfound(files.new, role, missing) ??
         (edited.some((file) => claimed.has(file.new))
@@ -85,7 +86,9 @@ function explainUnfound(
   missing: readonly Gap[],
 ): UnfoundRole | undefined {
   const [reason] = missing.flatMap(({ name, span }) => {
+    // A name such as `acme.web.nginx` can only mean a folder that ends in its last part.
     if (!role.endsWith(name.slice(name.lastIndexOf('.') + 1))) return [];
+    // A play is taken to search a collection if its file mentions that anywhere.
     const searches = (collection: string): boolean => span.source.text.includes(collection);
     const needs = findNeededSetting(files.system, role, { name, config: files.config(), searches });
     return needs ? { kind: 'unfound-role' as const, role: name, needs } : [];

@@ -1,6 +1,9 @@
 /**
  * Finds the changed files that no host gets, which are called *unpicked*. Either no task names such a file, or it only fits a computed
  * name: `keys/{{ item }}.pub` fits every key in that folder, but the evaluated tasks read only those of the users in their list.
+ *
+ * A *call* is what a task does on one host. A *namer* is a place in a file that may name the changed file. The *causes*
+ * are the edits for which a task was evaluated.
  */
 import { isOpaque } from '../../analysis/catalog/compared-calls.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -45,23 +48,27 @@ function listUnpicked(
 ): readonly EditedFile[] {
   const { catalogs, leftOut, lookupReaders } = compared;
   const { inventory, project } = catalogs.new.plays;
+  // Nothing may be missing: no host beyond a limit, no task that only a lookup reaches, no unknown hosts, and no
+  // playbook that `--playbook` leaves out.
   const isComplete =
     leftOut.size + lookupReaders.size === 0 &&
     inventory.unknownHosts === undefined &&
     !project.isNamed;
   return (isComplete ? candidates : []).filter((file) => {
+    // Only the files that tasks copy or render can be unpicked.
     if (file.kind !== 'content') return false;
     const causes = origins.select(({ kind, name }) => kind.endsWith('file') && name === file.name);
-
     const visits = listVisits(compared, causes);
     if (visits.some((visit) => mayReadUnseen(visit, file))) return false;
-    // Ansible loads the other parts of a role by itself, such as its plugins.
+    // If no computed name fits the file, it must be in the `files/` or `templates/` of a role. Ansible loads the other
+    // parts of a role by itself, such as its plugins.
     if (!file.computedNamers?.length)
       return (
         file.role !== undefined &&
         liesIn(project, file.paths.new, 'files', 'templates') &&
         visits.every(({ call }) => hasFoundSources(call))
       );
+    // Each computed name must have been evaluated, and always with a known result.
     return file.computedNamers.every((namer) => {
       const calls = visits.filter(({ call }) => evaluatesName(call, namer));
       return calls.length > 0 && calls.every(({ call }) => hasFoundSources(call));

@@ -28,6 +28,7 @@ export function explainUnreadProject(
   );
   if (home === undefined || !holdsPlaybook(system, home) || hasInventory(files, home))
     return undefined;
+  // The folder is no such project if a compared one lies in it or has plays there, or if `--playbook` limits the review.
   const covers = ({ root, isNamed, plays }: Project): boolean =>
     isNamed || isWithin(home, root) || plays.some(({ folder }) => isWithin(home, folder.path));
   if (listProjects().some(covers)) return undefined;

@@ -44,6 +44,7 @@ export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[]
   const named = search.unclaimed.filter((file) => isNamed(file) && differs(files, file));
   const paths = new Set(named.map((file) => file.new));
   const all = coverages.flatMap(({ claims }) => claims.all);
+  // The files whose executable bit changes, unless they are listed already, or the bit has no effect.
   const ofModes = lastOfEach(all, (file) => file.new).flatMap((file) => {
     const bits = mapBoth(sides, ({ isExecutable }, key) => isExecutable(file[key]));
     if (bits.old === undefined || bits.new === undefined || bits.old === bits.new) return [];
@@ -53,7 +54,7 @@ export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[]
   return [...named.map((file) => describe(file, { kind: 'named-by-settings' })), ...ofModes];
 }
 
-/** A removed file is named only on the old side. */
+/** Returns a test for the files that `ansible.cfg` names on either side. A removed file is named only on the old one. */
 function createSettingsTest({ coverages }: UnseenSearch): (file: ChangedFile) => boolean {
   const listOn = (key: keyof ChangedFile): ReadonlySet<string> => {
     const configured = unite(coverages, ({ origins }) =>
@@ -65,7 +66,10 @@ function createSettingsTest({ coverages }: UnseenSearch): (file: ChangedFile) =>
   return (file) => named().old.has(file.old) || named().new.has(file.new);
 }
 
-/** The mode of a playbook or of a file of tasks or variables has no effect. That of a script among the sources has. */
+/**
+ * Returns a test for the files whose mode has an effect: a script among the sources, and a file that a task copies or
+ * renders. The mode of a playbook or of a file of tasks or variables has none.
+ */
 function createUseTest({ coverages, listProjects }: UnseenSearch): (file: ChangedFile) => boolean {
   const uses = once(() => listProjects().map((project) => openFileUses(project, [])));
   return ({ new: path }) =>

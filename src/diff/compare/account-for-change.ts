@@ -39,7 +39,7 @@ import { lastOfEach } from '../../base/data/distinct.js';
 /** What one inventory has made of the changed files. */
 export interface FileCoverage<Result = Comparison> {
   readonly origins: Both<SideOrigin>;
-  /** A file is *claimed* if the inventory or one of its plays is known to use it. */
+  /** Which changed files the inventory *claims*: those that it or one of its plays is known to use. */
   readonly claims: Claims;
   /** Undefined if the inventory was not compared. */
   readonly comparison?: Result | undefined;
@@ -49,7 +49,10 @@ export interface FileCoverage<Result = Comparison> {
 
 /**
  * Returns what none of the inventories has said about the change. `hosts` are those that a file without a known use may
- * reach.
+ * reach. There are three steps, and each skips the files that an earlier one has named:
+ * 1. Name the files whose effect no comparison can see, such as those of a role that is not found.
+ * 2. Name or count the other files that no inventory claims.
+ * 3. If tasks are compared, check each single edit in the remaining files.
  */
 export function accountForChange(
   system: System,
@@ -63,36 +66,42 @@ export function accountForChange(
   const files = mapBoth(first.origins, ({ analysis }) => analysis.files);
   const listProjects = once(() => openProjects(system, coverages));
   const claimed = listClaimed(coverages);
+  // A file stays unclaimed only if no other inventory claims it.
   const unclaimed = distinct(coverages.flatMap(({ claims }) => claims.unclaimed)).filter(
     (file) => !claimed.has(file.new),
   );
+  // The inventories whose tasks were compared.
   const withTasks = coverages.filter(({ evidence }) => evidence !== undefined);
   const changed = distinct([...withTasks.flatMap(({ claims }) => claims.all), ...unclaimed]);
-  const listProjectsWithTasks = (): readonly Project[] =>
+  // The projects of all inventories. Those that the comparison of tasks has opened are reused if they are complete.
+  const listAllProjects = (): readonly Project[] =>
     withTasks.length === coverages.length
       ? withTasks.flatMap(({ evidence }) => evidence?.projects.new ?? [])
       : listProjects();
   const alreadyNamed = new Set(
     coverages.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
   );
-  const search = { files, hosts, claimed, listProjects: listProjectsWithTasks };
+  // Step 1. The "unseen" edits are those of a file that `ansible.cfg` names, and those of an executable bit.
+  const search = { files, hosts, claimed, listProjects: listAllProjects };
   const unseen = listUnseenEdits({ files, coverages, unclaimed, listProjects, hosts });
   const uncompared = [...listUnfoundFiles(changed, search), ...unseen].filter(
     ({ file }) => !alreadyNamed.has(file),
   );
+  // Step 2.
   const uncomparedNames = new Set(uncompared.map(({ file }) => file));
   const rest = unclaimed.filter(
     (file) => !uncomparedNames.has(displayName(files.new.system, file.new)),
   );
   const findDoubt = openDoubts(files.new, coverages, listProjects);
   const comparisons = coverages.map(({ comparison }) => comparison);
-  const around = { files, hosts, findDoubt, comparisons, listProjects };
-  const ofRest = accountForRest(rest, around);
+  const surroundings = { files, hosts, findDoubt, comparisons, listProjects };
+  const ofRest = accountForRest(rest, surroundings);
   const doubts = [...doubtUncompared(uncompared), ...ofRest];
   // A role or collection that is not installed may read a file that nothing else uses.
   const missing = hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];
   for (const { name } of missing) doubts.push({ kind: 'missing-code', name });
   if (!comparesTasks) return { comparesTasks, doubts };
+  // Step 3. An edit is `idle` if it reaches no host for a known reason, and `unexplained` if nothing accounts for it.
   const { unexplained, idle } = accountForEdits({
     files,
     changed,
@@ -103,7 +112,7 @@ export function accountForChange(
     listed: new Set([...listNamedFiles(doubts), ...alreadyNamed]),
     // If the tasks of an inventory were not compared, the review says so, and that covers its files.
     claimed: listClaimed(coverages.filter(({ evidence }) => evidence === undefined)),
-    listProjects: listProjectsWithTasks,
+    listProjects: listAllProjects,
   });
   for (const edit of unexplained) doubts.push({ ...edit, kind: 'unexplained-edit' });
   return { comparesTasks, doubts, idleEdits: withoutNoticed(idle, coverages) };
@@ -171,9 +180,11 @@ function listNamedFiles(doubts: readonly Doubt[]): readonly string[] {
 function openProjects(system: System, coverages: readonly FileCoverage[]): readonly Project[] {
   const byFolder = new Map<string, Project>();
   for (const { origins } of coverages) {
+    // An inventory that the change removes is only on the old side.
     const { environment, analysis } = origins.new.environment ? origins.new : origins.old;
     if (environment === undefined) continue;
     const { root, open } = locateProject(system, analysis.files, environment);
+    // A `borrower` is a nested project that uses the inventory of an outer one. It counts as a project of its own.
     memo(byFolder, environment.borrower ?? root, open);
   }
   return [...byFolder.values()];

@@ -52,11 +52,15 @@ interface CallRequest extends EditRequest, WorkRequest {
 export interface ComparedCalls {
   readonly sides: Both<PlaySide>;
   readonly request: CallRequest;
+  /** The changed files, variables and groups, from which the search for the affected tasks starts. */
   readonly edits: Edits;
+  /** The calls that were evaluated on each side, and their differences. */
   readonly compared: CatalogDiff;
   /** The old and the new call for each file on a host that changes. */
   readonly writes: readonly WritePair[];
+  /** The edited tasks that no host runs. */
   readonly skipped: readonly SkippedTask[];
+  /** The changes in what Ansible refuses to load. */
   readonly refused: RefusedChanges;
 }
 
@@ -83,7 +87,9 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   const skipped = findSkippedTasks(sides, compared);
   const refused = listRefusedChanges(sides, edits, compared);
   const calls = { sides, request, edits, compared, writes, skipped, refused };
-  const doubtful = skipped.flatMap((task) => (task.doubtful.length === 0 ? [] : task.steps));
+  // A skipped task is `doubtful` if a host would run it, should a missing role or an unread file set a variable. A step
+  // is one place of that task in a play.
+  const stepsThatMayRun = skipped.flatMap((task) => (task.doubtful.length === 0 ? [] : task.steps));
   return {
     calls,
     loadFailures: listLoadFailures(sides, edits, differences),
@@ -98,7 +104,7 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
     evidence: gatherEvidence(sides, {
       ...request,
       ...calls,
-      doubtful: new Set(doubtful.map(({ step }) => step)),
+      doubtful: new Set(stepsThatMayRun.map(({ step }) => step)),
       refused: refused.files,
     }),
   };
@@ -111,9 +117,12 @@ function listDoubts({
   edits,
   compared,
 }: ComparedCalls): Pick<CallFindings, 'doubts' | 'unpicked'> {
+  // A file needs no doubt if all its effects would show in the calls (it is *covered*), or if no host gets it
+  // (*unpicked*).
   const uncovered = withoutCovered(request.uncompared, edits, compared);
   const { uncompared, unpicked } = splitUnpicked(uncovered, edits, compared);
   const listed = new Set(uncompared.map(({ file }) => file));
+  // The calls are compared whatever their tags are, so an edit of tags that the settings select or skip needs a doubt.
   const retagged = listRetaggedFiles(sides, edits, compared).filter(
     ({ file }) => !listed.has(file),
   );

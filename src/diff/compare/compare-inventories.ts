@@ -1,6 +1,9 @@
 /**
  * Compares each of the inventories that `sides/` has chosen, and gives each a status: compared, unaffected by the
  * change, not compared, or with errors. One that cannot be compared does not stop the others.
+ *
+ * An entry of `pairs` is one inventory with its old and its new side. It is *absent* if neither side has its sources.
+ * *Stand-ins* are made-up hosts in the place of a source that cannot be read. A *gate* is a run with `--fail-on`.
  */
 import { resolve } from 'node:path';
 import { findAnsible } from '../../ansible/ask/start-driver.js';
@@ -68,25 +71,29 @@ export async function compareChosen(
   settings: ListSettings,
 ): Promise<Result<readonly ComparedEntry[], GitFailure>> {
   const { system } = machine;
-  // The main inventory is compared even if the change does not affect it. JSON always has the default one.
+  // The main inventory is compared even if the change does not affect it. A sole inventory is always the main one. Among
+  // several, only the output for programs (JSON) has a main one, which is the default inventory.
   const main = pairs.find(
     (pair) =>
       settings.isSole ??
       (settings.play.audience === 'programs' && isMain(pair, settings) && !pair.member.isPart),
   );
+  // `--run-sources` is turned off for an inventory that the user has not asked for.
   const settingsFor = ({ member }: InventoryPair): ListSettings => ({
     ...settings,
     open: limitRunning(member, settings.open),
   });
   const open = async (pair: InventoryPair): Promise<OpenInventory | undefined> =>
     (await loadSide(system, pair.new, withoutRunning(pair, settingsFor(pair)))).inventory;
+  // Whether an unreadable inventory may be skipped depends on whether others can be read. They are loaded only if asked.
   const others = {
     canReadNamed: once(() => canReadNamed(pairs, open)),
     canReadAny: once(() => canReadAny(pairs, open)),
   };
   const entries = new Map<InventoryPair, ComparedEntry>();
   const skeletons = new Set(pairs.filter((pair) => mayBeSkeleton(machine, pair)));
-  // The folders that may be skeletons come last, because their fate depends on what the others have read.
+  // A skeleton is a folder that looks like an environment, but is never run. The candidates come last, because such a
+  // folder is compared only for the changed files that none of the other inventories uses.
   for (const pair of [...pairs.filter((candidate) => !skeletons.has(candidate)), ...skeletons]) {
     const unfetched = explainUnfetched(system, pair);
     if (unfetched !== undefined) {
@@ -95,22 +102,26 @@ export async function compareChosen(
       entries.set(pair, { ...entry, coverage: claimCauses(machine, pair), unfetched });
       continue;
     }
-    const read = skeletons.has(pair) ? [...entries.values()].flatMap(coverageIfRead) : [];
-    const edits = read.length > 0 ? listLoneEdits(machine, pair, read) : undefined;
-    if (edits?.length === 0) {
+    const readOthers = skeletons.has(pair) ? [...entries.values()].flatMap(coverageIfRead) : [];
+    // The changed files that reach only this folder. Undefined unless it may be a skeleton, and another one was read.
+    const loneEdits = readOthers.length > 0 ? listLoneEdits(machine, pair, readOthers) : undefined;
+    if (loneEdits?.length === 0) {
       entries.set(
         pair,
         toEntry(pair, { status: 'not_compared', reason: explainSkeleton(system, pair) }, false),
       );
       continue;
     }
-    const ofPair = skeletons.has(pair)
+    const pairSettings = skeletons.has(pair)
       ? settingsFor(pair)
       : acceptStandIns(pair, settingsFor(pair));
     const chosen = settings.isSole
       ? pair
-      : chooseSources(machine, { ...pair, changed: edits ?? pair.changed }, ofPair);
-    const entry = await compareEntry(machine, chosen, ofPair, { isMain: pair === main, others });
+      : chooseSources(machine, { ...pair, changed: loneEdits ?? pair.changed }, pairSettings);
+    const entry = await compareEntry(machine, chosen, pairSettings, {
+      isMain: pair === main,
+      others,
+    });
     if (!entry.ok) return entry;
     entries.set(pair, entry.value);
   }
@@ -155,22 +166,25 @@ function chooseSources(
   return settlePrivateSources(machine, pair, settings);
 }
 
+/** Compares one inventory if the change concerns it, and gives it its status. */
 async function compareEntry(
   machine: Machine,
   pair: InventoryPair,
   given: ListSettings,
   context: { readonly isMain: boolean; readonly others: OtherEnvironments },
 ): Promise<Result<ComparedEntry, GitFailure>> {
-  // Stand-ins are made-up hosts in the place of a source that cannot be read.
   const hasStandIns = given.standIns === 'accepted' || mustBeRead(pair, given);
   const settings = hasStandIns ? given : { ...given, standIns: 'none' as const };
-  const whole = hasStandIns ? withMissingSources(pair) : pair;
+  const withSources = hasStandIns ? withMissingSources(pair) : pair;
   const isCompared = context.isMain || mayBeAffected(machine, pair, settings);
-  const isReached = !isCompared && reachesEnvironment(machine.system, whole, pair.changed);
+  // The change may leave the inventory itself alone, and still edit a file that its plays use.
+  const isReached = !isCompared && reachesEnvironment(machine.system, withSources, pair.changed);
   const enter = (outcome: ComparedEntry['inventory']['outcome']): ComparedEntry =>
     toEntry(pair, outcome, context.isMain, isReached);
   const compared =
-    isCompared || isReached ? await compare(machine, whole, settings, pair.changed) : undefined;
+    isCompared || isReached
+      ? await compare(machine, withSources, settings, pair.changed)
+      : undefined;
   if (compared?.ok === false) return compared;
   const { compared: findings, sides = [] } = compared?.value ?? {};
   if (findings !== undefined) {
@@ -178,12 +192,14 @@ async function compareEntry(
     const result = { ...findings, comparison: warnOfLostInventory(pair, advised, settings) };
     return ok({ ...enter({ status: 'compared', result }), coverage: result, counted: sides });
   }
+  // There is no comparison. Either none was needed, or the inventory could not be read.
   const coverage = claimCauses(machine, pair);
   if (compared === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair)))
     return ok({ ...enter({ status: 'unaffected' }), coverage });
   const { reason, isFailure } = await explainRefusal(pair, sides, settings, context.others);
   if (isFailure && mayFail(isReached, settings))
     return ok({ ...enter({ status: 'errors', reason }), coverage, counted: sides });
+  // Without a reason, the files of a side have errors. These are printed, but do not fail the command.
   const advisory = reason === undefined ? sides : [];
   return ok({ ...enter({ status: 'not_compared', reason }), coverage, advisory });
 }
@@ -209,6 +225,7 @@ function mayBeAffected(machine: Machine, pair: InventoryPair, settings: ListSett
   if (!isAbsent(pair)) return mayBeUnread(machine, pair, settings);
   if (settings.standIns === 'none') return false;
   if (settings.standIns === 'offered' && isInUntouchedSubmodule(machine, pair)) return false;
+  // An absent inventory is compared with stand-ins if it is required, or if a changed file would affect it.
   return mustBeRead(pair, settings) || pair.isUntouched === false;
 }
 
@@ -221,15 +238,18 @@ function mayFail(isReached: boolean, { play, areRequired }: ListSettings): boole
 }
 
 /**
- * The coverage of an inventory that is not compared. It answers for the files that affect it, because its line in the
- * review names them.
+ * The coverage of an inventory that is not compared. It *claims* the changed files that affect it, its `causes`, which
+ * means that it answers for them: its line in the review names them.
  */
 function claimCauses({ system }: Machine, pair: InventoryPair): FileCoverage<never> {
   const claimed = pair.causes?.map(({ file }) => resolve(system.realPath(system.cwd), file));
   return { origins: pair, claims: claimOnly(claimed, pair.changed) };
 }
 
-/** Whether an environment that no change affects has to be named as not compared. Ansible is not asked. */
+/**
+ * Whether an ordinary inventory that no change affects cannot be read, and so has to be named as not compared. This is
+ * decided without starting Ansible.
+ */
 function mayBeUnread({ system }: Machine, pair: InventoryPair, settings: ListSettings): boolean {
   if (pair.new.environment?.typed.length !== 0) return false;
   if (listRefusals(pair.new, settings.open).length > 0) return true;

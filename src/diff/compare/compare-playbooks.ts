@@ -37,7 +37,7 @@ import type { GateLevel } from '../model/verdict.js';
 import { isStructural } from '../derived/change-index.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
-  /** True for `--tasks`, `--files` and a gate. Otherwise, the change decides whether tasks are compared. */
+  /** True for `--tasks`, `--files` and a gate (`--fail-on`). Otherwise, the change decides whether tasks are compared. */
   readonly asksForTasks: boolean;
   readonly audience: Audience;
   /** True for Markdown, which tends to be posted. */
@@ -72,12 +72,15 @@ export async function comparePlaybooks(
   options: DiffPlayOptions,
 ): Promise<Outcome<ComparedPlaybooks>> {
   const all = listChanged(sides, inGit);
-  // The groups and hosts whose files in `group_vars` or `host_vars` have changed.
+  // The *owners* are the groups and hosts whose files in `group_vars` or `host_vars` have changed.
   const owners = findChangedOwners(sides);
   const files = filesOfSides(sides);
+  // `listCandidates` leaves out the files that are compared as parts of the inventory, or as variables of these owners.
   const differing = listCandidates(sides, owners, all).filter((file) => differs(files, file));
+  // Without any owners, it leaves out only the parts of the inventory.
   const outsideInventory = new Set(listCandidates(sides, [], all));
   const sources = all.filter((file) => !outsideInventory.has(file));
+  // The `reachable` files are the differing ones that a play or the inventory may use.
   const changed = { all, owners, differing, reachable: listReachable(sides, differing), sources };
   const findings = await compareWithPlays(sides, changed, listed, options);
   const { diff, notices, uncompared } = withoutUnreadable(
@@ -87,19 +90,23 @@ export async function comparePlaybooks(
   );
   const claims = findClaims(sides, changed);
   const uncomparedFiles = [...listLonePlaybooks(system, sides), ...uncompared];
+  // Tasks are compared in any case if the user asks for them, or if a file that plays may read has changed.
   const needsTasks =
     options.asksForTasks || uncomparedFiles.length > 0 || mayBeReadByPlays(sides, changed, claims);
+  // The hosts with any change, even if that is only a new order of keys.
   const touched = collectHosts([...diff.changes, ...diff.reordered]);
   // A variable that no host of the inventory gets may reach a play through `localhost`, `group_by` or `vars_files`.
   const editsVariables = touched.size + owners.length > 0 || listEditedGroups(sides).length > 0;
+  // A play with a `service` is generated from a typed inventory, and is in no playbook.
   const hasPlaybooks = (): boolean =>
     sides.new.plays().project.plays.some(({ service }) => service === undefined);
   // Two different inventories, such as staging and production, would differ in nearly all tasks.
   const isComparable = isOneInventory || diff.changes.length === 0;
   // Tasks that only changed variables may reach are compared unasked, but only up to a limit.
   const mayReachTasks = !needsTasks && isComparable && editsVariables && hasPlaybooks();
-  const changedHosts = collectHosts(diff.changes);
   const comparesTasks = needsTasks || (mayReachTasks && fitsLimit(sides.new, [...touched]));
+  // The count in the review leaves out the hosts with only a new order of keys.
+  const changedHosts = collectHosts(diff.changes);
   const hosts = {
     ...diff.hosts,
     touched: sides.new.inventory.listHosts().filter((host) => changedHosts.has(host)).length,
@@ -165,6 +172,7 @@ async function compareWithPlays(
   listed: Diff,
   { openKeyring }: DiffPlayOptions,
 ): Promise<PlaybookFindings & Pick<PlayChanges, 'warnings'>> {
+  // Both sides need their encrypted files open during the comparison, so one `withDecrypted` runs inside the other.
   const compare = (): Promise<PlayChanges> =>
     sides.new.plays().withDecrypted(openKeyring, () => comparePlays(sides, owners));
   const inPlays =

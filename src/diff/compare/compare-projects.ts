@@ -67,9 +67,11 @@ export async function compareProjects(
   const change = { listed, inGit, isOneInventory };
   const { value, diagnostics } = await comparePlaybooks(system, sides, change, play);
   const { diff, notices, changed, claims, comparesTasks, omitsTasks } = value;
+  // A *bump* is a changed version of a role or collection in a file of requirements.
   const { bumps, uncompared } = findBumps(sides, changed.differing, value.uncompared);
   const isForPeople = play.audience === 'people';
   const findsWarnings = play.failOn === 'warning' && openLinter !== undefined;
+  // For people, a value is also hidden if a template uses it as a password.
   const isLabelledAsSecret = createLabelTest(() => listTemplates(sides, changed.all));
   if (comparesTasks) await decryptVariables(sides, play.openKeyring);
   const ofTasks: CallFindings = comparesTasks
@@ -78,6 +80,7 @@ export async function compareProjects(
         files: changed.reachable,
         owners: listClaimedOwners(changed, claims),
         changes: [...listed.changes, ...listed.reordered],
+        // The tasks that no edit can reach are not evaluated, unless this switch for the tests says so.
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
         work,
         mayStopGate: play.failOn && mayStopGate,
@@ -105,12 +108,14 @@ export async function compareProjects(
   const warnings = forLint
     ? await listWarnings(sides, forLint, { comparison, changed, ofCalls })
     : undefined;
+  // A file that only fits a computed name, and that no host gets, does not count as used after all.
   const coverage = withoutUnpicked(sides, { claims, evidence }, unpicked);
   return { value: { comparison, calls, warnings, ...coverage }, diagnostics };
 }
 
 /** False if two inventories of one project are compared, such as staging and production. */
 function isSameInventory(sides: Both<PlaySide>, names: Both<SideName>): boolean {
+  // Two paths are versions of one inventory if they lie in two copies of a project. In Git, they must be the same path.
   return names.old.kind === 'path'
     ? sides.old.root !== sides.new.root
     : names.old.path === names.new.path;

@@ -77,14 +77,17 @@ export async function compare(
   const environment = origins.new.environment ?? origins.old.environment;
   if (environment === undefined) return undefined;
   const settings = withoutRunning(origins, chooseKeyring(origins, given));
+  // If a source cannot be read, made-up hosts (*stand-ins*) may take the place of its hosts.
   const withStandIns = await loadWithStandIns(system, origins, settings, inGit);
   const loaded = withStandIns?.loaded ?? (await loadSides(system, origins, settings));
   const { consumers: folders, play } = settings;
   const sides = [loaded.old, loaded.new].map(outcomeOf);
   const change = { origins, loaded, inGit };
+  // With errors, there is no comparison. Only a change that repairs the old side may still get a result.
   if (!loaded.old.valid || !loaded.new.valid)
     return ok({ compared: await judgeRepair(system, change, settings), sides });
   const tree = origins.new.kind === 'revision' ? origins.new.tree : undefined;
+  // For `--consumers`: the references from other inventories to the exports of this one.
   const uses =
     folders &&
     findUses(analysis.files, { folders, tree }, environment.typed[0] ?? origins.new.target);
@@ -107,6 +110,7 @@ export async function compare(
     ...diagnostics,
     ...checkExtraFiles(mapBoth(origins, (origin) => origin.analysis.files)),
   ];
+  // The warnings of the comparison itself are reported like those of a third side.
   sides.push({ name: names.new, valid: true, diagnostics: warnings, unreadSources: [] });
   const comparison = {
     ...value.comparison,
@@ -147,6 +151,7 @@ function listUnread(
     sides.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)),
   );
   const warnings = distinctWarnings(sides);
+  // The warnings about locked files and about sources get doubts of their own below. All others may be about values.
   const aboutValues = warnings.filter(
     (warning) => listLocked(warning).length === 0 && !aboutSources.has(warning.message),
   );
@@ -171,6 +176,7 @@ export function withoutRunning(origins: Origins, settings: CompareSettings): Com
 }
 
 function chooseKeyring(origins: Origins, settings: CompareSettings): CompareSettings {
+  // An ordinary inventory is one in Ansible's own formats, without any typed source.
   const isOrdinary = [origins.old, origins.new].some(
     ({ environment }) => environment?.typed.length === 0,
   );

@@ -33,6 +33,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   const resolved = mapBoth(sides, (side) => side.resolved);
   const matches = matchHosts(resolved);
   const { pairs } = matches;
+  // A typed inventory is an `inventory.yaml` of this tool, and an ordinary one has Ansible's own formats.
   const isTyped = mapBoth(resolved, ({ ordinaryGroups }) => ordinaryGroups === undefined);
   const isOrdinary = !isTyped.old || !isTyped.new;
   // In a conversion, as when `inventory.yaml` replaces `hosts.ini`, options and the definitions of tags are not compared.
@@ -74,6 +75,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     ...compareUnreadFiles(sides),
     ...variables.changes,
   ];
+  // Each change gets the values that follow from it through templates. A new order of keys without any is set aside.
   const split = splitReorders(addDerivedValues(direct, { ...sides, pairs }));
   const changes = [...split.changes, ...ofAddedHosts.changes];
   const differences = [...variables.differences, ...ofAddedHosts.differences];
@@ -82,6 +84,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     changes: withRecordPlaces(changes, sides),
     sides,
     reordered: split.reordered,
+    // The exposure says where the diff may show a secret as plain text, as after a value was encrypted.
     ...(changes.length === 0 ? noExposure : findExposure(sides, differences)),
     isOrdinary,
     hosts: { touched: touched.size, ...mapBoth(resolved, ({ hosts }) => hosts.length) },
@@ -89,8 +92,9 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
 }
 
 /**
- * The groups of an ordinary inventory are compared as tags. This turns such a change back into that of a group. It
- * drops the changes of `listed`, because a play does not notice whether a group lists a host or has it through a child.
+ * The groups of an ordinary inventory are compared as tags. This turns the change of such a tag back into that of a
+ * group: its `order` becomes `depth`, and any other key becomes `parents`. It drops the changes of `listed`, because a
+ * play does not notice whether a group lists a host or has it through a child.
  */
 function asGroupChange({ keys: [key], tags, ...change }: Change): readonly Change[] {
   if (key === 'listed') return [];

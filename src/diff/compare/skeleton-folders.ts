@@ -43,8 +43,8 @@ export function mayBeSkeleton({ analysis }: Machine, pair: InventoryPair): boole
 }
 
 /**
- * The changed files that the folder's settings, variables or playbooks reach, but none of the `others` environments. If
- * there are any, the folder is compared after all.
+ * The changed files that the folder's settings, variables or playbooks reach, and that none of the `others`
+ * environments is known to use (*claims*). If there are any, the folder is compared after all.
  */
 export function listLoneEdits(
   { system }: Machine,
@@ -54,13 +54,15 @@ export function listLoneEdits(
   const claimed = listClaimed(others);
   const unclaimed = pair.changed.filter((path) => !claimed.has(path));
   if (unclaimed.length === 0) return [];
+  // The environment that the folder would have, if its inventory existed.
   const environment = pair.expected.new;
   const affected = affectedEnvironments(pair.new.analysis.files, [environment], unclaimed, {
     machine: system,
   });
+  // The files that would affect that inventory itself, such as its `group_vars`.
   const causes = new Set(affected.get(environment)?.map(({ file }) => file));
   const completed = withMissingSources(pair);
-  // One test for all files usually spares the tests for each.
+  // The other files count if its plays use them. One test for all files usually spares the tests for each.
   const areReached = reachesEnvironment(system, completed, unclaimed);
   return unclaimed.filter(
     (path) =>

@@ -37,6 +37,7 @@ export async function explainRefusal(
   others: OtherEnvironments,
 ): Promise<Obstacle> {
   const diagnostics = sides.flatMap((side) => side.diagnostics);
+  // There is a reason to skip it if it only needs a password or `--run-sources`.
   const skipReason = findSkipReason(pair.member, diagnostics);
   if (skipReason !== undefined && !settings.areRequired) {
     const isSkipped = isAlwaysSkippable(pair.member) || (await others.canReadNamed());
@@ -45,6 +46,8 @@ export async function explainRefusal(
   if (isOldFault(pair, sides, settings) && (await others.canReadAny()))
     return { reason: 'it has errors before and after the change', isFailure: false };
   const reason = isAbsent(pair) ? 'its sources do not exist' : findReason(sides);
+  // Without a reason, the files themselves have errors. These pass only in an optional environment, which a search has
+  // found beside others, and which has only scripts and plugins.
   const hasErrors = reason === undefined && pair.member.isOptional !== true;
   return { reason, isFailure: hasErrors || mustBeRead(pair, settings) };
 }
@@ -77,6 +80,7 @@ export function mustBeRead(pair: InventoryPair, settings: Settings): boolean {
   if (settings.areRequired) return true;
   if (isOptional === true) return false;
   if (typedPath !== undefined || environment.origin === 'named') return true;
+  // With `--fail-on`, the main inventory is required even beside a typed one.
   if (settings.play.failOn !== undefined && isMain(pair, settings)) return true;
   return !isBesideTyped && (settings.mainSources === undefined || isMain(pair, settings));
 }

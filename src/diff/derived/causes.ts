@@ -2,6 +2,9 @@
  * Finds the change that is to blame if a template gives another result. It follows what the template reads, through
  * other variables, until it meets a changed value, group or host. For `url: "http://{{ domain }}/"`, that is the change
  * of `domain`.
+ *
+ * A *structural* change is one of hosts, tags, groups, services or options. Where a template is known to be affected by
+ * one, but no single change fits, the first structural change is blamed.
  */
 import { readsIn } from '../../analysis/playbooks/file-reads.js';
 import { groupsByHost } from '../../analysis/templates/magic-variables.js';
@@ -17,25 +20,31 @@ import { createOpenReadComparer, type Start, type CauseFinder } from './open-rea
 import { keepUnshared } from '../model/both.js';
 
 interface CauseContext {
+  /** The changes of the diff, by variable and by host. */
   readonly index: ChangeIndex;
   readonly old: TemplateInventory;
   readonly new: TemplateInventory;
   /** Maps each variable whose templates read a changed variable, at any depth, to that changed variable. */
   readonly roots: ReadonlyMap<string, string>;
-  /** False for a variable of the compared hosts whose templates cannot lead to a change. */
+  /** False for a variable whose templates cannot lead to a change, so that the search need not follow it. */
   readonly mayReach: (name: string) => boolean;
 }
 
-/** Returns a function that gives the first change that a value reads, at any depth. */
+/**
+ * Returns a function that gives the first change that a value reads, at any depth. `find` and `search` call each other:
+ * `find` caches the answers and ends cycles, and `search` goes through the reads of one value.
+ */
 export function createCauseFinder(context: CauseContext): CauseFinder {
   const causeOfRead = createReadComparer(context);
+  // An open read has a computed name, as in `lookup('vars', prefix ~ '_port')`. These are tried last.
   const causeOfOpenReads = createOpenReadComparer(context.index, context.roots);
-  // Many hosts read the same value through `hostvars`, and many values the same variable.
+  // Many hosts read the same value through `hostvars`, so the answers are cached. A *scope* holds the variables of one
+  // host, either as its own tasks see them or as `hostvars` does.
   const causes = new WeakMap<TemplateScope, Map<Node, Change | undefined>>();
   const find = (start: Start, depth: number): Change | undefined => {
     const ofScope = memo(causes, start.scope, () => new Map<Node, Change | undefined>());
     if (ofScope.has(start.node) || depth > maxDepth) return ofScope.get(start.node);
-    // This entry ends a cycle of templates.
+    // While the value is being searched, it counts as having no cause. This ends a cycle of templates.
     ofScope.set(start.node, undefined);
     const cause = search(start, (next) => find(next, depth + 1));
     ofScope.set(start.node, cause);
@@ -44,9 +53,10 @@ export function createCauseFinder(context: CauseContext): CauseFinder {
   const search = (start: Start, follow: CauseFinder): Change | undefined => {
     const { evaluator, scope } = start;
     for (const read of listReads(evaluator, scope, start)) {
-      // `mayReach` only speaks for the compared host, so a variable of another host is always followed.
+      // `mayReach` only speaks for the host's own variables, so one that is read through `hostvars` is always followed.
+      const isThroughHostvars = !read.scope.isTask;
       const isFollowed =
-        read.kind === 'variable' && (!read.scope.isTask || context.mayReach(String(read.path[0])));
+        read.kind === 'variable' && (isThroughHostvars || context.mayReach(String(read.path[0])));
       const cause = causeOfRead(read) ?? (isFollowed ? follow({ evaluator, ...read }) : undefined);
       if (cause !== undefined) return cause;
     }
@@ -61,27 +71,31 @@ const maxDepth = 200;
 /** Returns a function that gives the change of the very value that a template reads, without following it further. */
 function createReadComparer(context: CauseContext): (read: Read) => Change | undefined {
   const { index, old, new: current, roots } = context;
-  const { memberships, structure, variables } = index;
-  /** The change that has moved one of the hosts, preferably into or out of one of the groups. */
+  const { memberships: structuralByHost, structure: structural, variables } = index;
+  const [firstStructural] = structural;
+  /** The change that has added, removed or moved one of the hosts, preferably a change of one of the groups. */
   const causeOfMove = (hosts: readonly string[], groups: readonly string[]): Change | undefined => {
-    const changes = hosts.flatMap((host) => memberships.get(host) ?? []);
-    return changes.find(({ name }) => groups.includes(name)) ?? changes[0] ?? structure[0];
+    const changes = hosts.flatMap((host) => structuralByHost.get(host) ?? []);
+    return changes.find(({ name }) => groups.includes(name)) ?? changes[0] ?? firstStructural;
   };
   const byGroup = new Map<string, Change | undefined>();
-  /** For `groups.NAME`. */
+  /** For `groups.NAME`: the change that gives the group other members or another order, or that adds or removes it. */
   const causeOfGroup = (group: string): Change | undefined => {
     const hosts = findDiffering(old.read().membersOf(group), current.read().membersOf(group));
     if (hosts !== undefined) return causeOfMove(hosts, [group]);
-    return old.read().groups.has(group) === current.read().groups.has(group)
-      ? undefined
-      : (structure.find(({ name }) => name === group) ?? structure[0]);
+    const isAddedOrRemoved = old.read().groups.has(group) !== current.read().groups.has(group);
+    if (!isAddedOrRemoved) return undefined;
+    return structural.find(({ name }) => name === group) ?? firstStructural;
   };
-  const causeOfHostList = once(() => structure.find(({ subject }) => subject === 'host'));
+  const causeOfHostList = once(() => structural.find(({ subject }) => subject === 'host'));
   /** For a variable that follows from the name or the groups of a host, such as `group_names`. */
   const causeOfMagic = (host: string, name: string): Change | undefined => {
-    // The name of a host changes with a rename, and all its variables are new if the host is.
+    // The name of a host changes with a rename, and all its variables are new if the host is. The cause is that rename
+    // or addition, and not that the host has moved or joined a group.
     if (name.startsWith('inventory_hostname') || !old.read().hosts.has(host))
-      return memberships.get(host)?.find(({ action }) => action !== 'moved' && action !== 'joined');
+      return structuralByHost
+        .get(host)
+        ?.find(({ action }) => action !== 'moved' && action !== 'joined');
     if (!/^(?:group_names|inventory_tags|inventory_services)$/.test(name)) return undefined;
     const [before = [], after = []] = [old, current].map((side) =>
       groupsByHost(side.read()).get(host),
@@ -95,10 +109,15 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
       (name) => readsIn(template).find(name).length > 0,
     ),
   );
-  /** For unknown entries of `hostvars` or `vars`: a change of any variable that the template mentions. */
+  /**
+   * For a template that reads entries of `hostvars` or `vars` without saying which: a change of any variable that it
+   * mentions, or else of the list of hosts.
+   */
   const causeOfAnyEntry = (template: Node, host: string): Change | undefined => {
     for (const word of [...readsIn(template).words(), ...listComputed(template)]) {
+      // The word names a changed variable, or one that reads a changed variable.
       const byHost = variables.get(word) ?? variables.get(roots.get(word) ?? '');
+      // A change on this host is preferred to one on any other.
       const [change] = byHost?.get(host) ?? byHost?.values().next().value ?? [];
       if (change !== undefined) return change;
     }
@@ -107,13 +126,15 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
   return (read) => {
     const { scope, path } = read;
     const [name, group] = path;
+    // If it is not known which group is read, any structural change may be the cause.
     if (name === 'groups')
-      return typeof group === 'string' ? memo(byGroup, group, causeOfGroup) : structure[0];
+      return typeof group === 'string' ? memo(byGroup, group, causeOfGroup) : firstStructural;
     if (read.kind === 'whole') return causeOfAnyEntry(read.template, scope.host);
+    // Ansible's own value of a magic name beats the host's variables, so a change of those does not count.
     const change = isMagic(scope, String(name))
       ? undefined
       : findReadChange(index, scope.host, path);
-    return change ?? (structure.length === 0 ? undefined : causeOfMagic(scope.host, String(name)));
+    return change ?? (structural.length === 0 ? undefined : causeOfMagic(scope.host, String(name)));
   };
 }
 

@@ -13,6 +13,10 @@ export function isStructural({ subject }: Change): boolean {
   return ['host', 'tag', 'group', 'service', 'option'].includes(subject);
 }
 
+/**
+ * `structure` gets the changes that pass `isStructural`, and `memberships` has these by the hosts that they concern.
+ * `nameInAnsible` gives the name of a variable as templates spell it, such as `a_b` for `a-b`.
+ */
 export function indexChanges(
   changes: readonly Change[],
   nameInAnsible: (name: string) => string,
@@ -27,7 +31,7 @@ export function indexChanges(
   }
   const memberships = indexBy(structure, ({ subject, action, name, hosts = [], old }) => {
     if (subject === 'host') return [name, old?.name ?? name, ...hosts];
-    // A changed definition moves no host.
+    // A tag, group or service whose definition has `changed` keeps its hosts.
     return action === 'changed' ? [] : hosts;
   });
   return { variables, structure, memberships };

@@ -57,6 +57,7 @@ export function createCollector(allowance: Allowance, evaluated: EvaluatedSides)
       const host = pair.new.host.name;
       const before = values.old.evaluation;
       const byPath = memo(byCause, cause, () => new Map<string | number | undefined, Collected>());
+      // Most paths are a single name, which serves as the key without being formatted.
       const collected = memo(byPath, path.length === 1 ? path[0] : pathText(path), () => ({
         path,
         results: [],
@@ -71,7 +72,9 @@ export function createCollector(allowance: Allowance, evaluated: EvaluatedSides)
       // Both results are hidden, because the plain text on one side may be the secret of the other.
       const isSecret = involvesSecret(before) || involvesSecret(after);
       const hasPassword = before.hasPassword || after.hasPassword;
+      // A result that has read a recognised secret is kept, and `publish/` decides how much of it is shown.
       const readsHidden = before.readsHidden || after.readsHidden;
+      // The `allowance` limits the total size of the results, and replaces those that are too large.
       const [old, current] = isSecret
         ? [secret, secret]
         : allowance(
@@ -135,6 +138,7 @@ export function joinResults(
 }
 
 export function keyOfWholeResult(result: DerivedResult): string {
+  // The length says where the key of the old result ends.
   const old = keyOf(result.old);
   return `${old.length} ${old}${keyOf(result.new)}`;
 }
@@ -142,6 +146,7 @@ export function keyOfWholeResult(result: DerivedResult): string {
 /** A large result is usually the same object on many hosts. */
 const keyOfNode = /* @__PURE__ */ oncePerObject(jsonOfNode);
 
+/** A text that is equal for equal results. The prefixes keep an unknown result and a string apart from JSON. */
 function keyOf(result: TemplateResult): string {
   if (result.kind === 'unknown') return `?${result.reason}`;
   if (result.kind !== 'value') return result.kind;

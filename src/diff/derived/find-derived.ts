@@ -40,10 +40,11 @@ export interface DerivedRequest {
   readonly old: Side;
   readonly new: Side;
   readonly pairs: readonly HostPair[];
+  /** For each name, the variables whose templates read it. */
   readonly readers: Readers;
   /**
-   * Set if the sides have only the hosts of one play. It gives all hosts of a side, for `hostvars`
-   * and `groups`. The changes are then not all that can reach a template.
+   * Set if the sides have only the hosts of one play. It gives all hosts of a side, for `hostvars` and `groups`. A
+   * template may then also differ for a reason that is not among the changes, so no change is blamed by default.
    */
   readonly viewAll?: (key: SideKey) => ResolvedInventory;
   /** Pass the same one to requests that are to share the limit on their results. */
@@ -68,14 +69,19 @@ export function withDerivedValues(
 ): readonly Change[] {
   const { ansible } = request.new.resolved.inventory;
   const index = indexChanges(changes, (name) => variableName(name, ansible));
+  // `structure` has the changes of hosts, tags, groups, services and options.
   const changesGroups = index.structure.length > 0;
   const { readers, viewAll } = request;
   const changed = [...index.variables.keys(), ...(changesGroups ? ofMembership : [])];
+  // First, the text of the templates tells which variables are worth evaluating. `followReaders` maps each variable that
+  // reads one of the names, at any depth, to that name.
   const readersOfOtherHosts = followReaders(readers, [
     'hostvars',
     ...(changesGroups ? ['groups'] : []),
   ]);
+  // A template that reads `vars` may read any changed variable.
   const roots = followReaders(readers, [...changed, 'vars']);
+  // The variables that have a template. One that has changed itself is evaluated too, to show its results.
   const templated = new Set([...readers.values()].flatMap((names) => [...names]));
   // A host without a change of its own is only reached through what it reads of other hosts.
   const namesOnAnyHost = [...readersOfOtherHosts.keys()].sort(byCodePoint);
@@ -87,6 +93,7 @@ export function withDerivedValues(
     ]),
   ].sort(byCodePoint);
   if (namesOnChangedHosts.length === 0) return changes;
+  // Then these variables are evaluated on each host, on both sides.
   const interpreter = createFileInterpreter();
   const sides = openSides(request, interpreter);
   const findCause = createCauseFinder({
@@ -112,6 +119,7 @@ export function withDerivedValues(
     for (const name of names) {
       const mayHaveOtherCause =
         changesGroups || viewAll !== undefined || readersOfOtherHosts.has(name);
+      // If only one change can reach the variable, it is the cause, and the search for one is spared.
       const onlyCause = mayHaveOtherCause ? undefined : soleChanges.get(host);
       const [before, after] = [scopes.old.variables.get(name), scopes.new.variables.get(name)];
       visitTemplatePairs([name], before, after, (path, oldPart, newPart) => {
@@ -150,6 +158,8 @@ function openSides(request: DerivedRequest, interpreter: FileInterpreter): Both<
       openScope: (host) =>
         evaluator.openScope(host.host.name, {
           ...variablesOfHost(resolved, host),
+          // With made-up hosts, `groups`, `hostvars` and the like would mislead, so reading them gives an unknown
+          // result.
           ...(hasStandIns(resolved.inventory) && withoutMembership(host.host.name)),
         }),
     };
@@ -166,7 +176,7 @@ interface DerivedSearch {
   readonly findCause: (start: Start) => Change | undefined;
   readonly collector: Collector;
   readonly sides: Both<EvaluatedSide>;
-  /** The cause of a difference that no read explains, such as the new name of a carrier group. */
+  /** The cause of a difference that no read explains, such as the new name of a group that this tool generates. */
   readonly fallback: Change | undefined;
 }
 
@@ -186,10 +196,12 @@ function collectIfChanged(host: SearchOnHost, path: Path, old: Node, current: No
   const after = sides.new.evaluator.evaluate(scopes.new, current, path);
   const verdict = compareResults(before, after);
   if (verdict === 'same') return;
+  // Otherwise a result is secret or unknown, and so only may differ.
   const isCertain = verdict === 'different';
   const edit = findChangeAt(index, scopes.new.host, path);
-  // An edited template is listed already, so only a result adds something.
+  // The edit of the template itself is listed already. Without known results, there is nothing to add to it.
   if (edit !== undefined && !isCertain) return;
+  // An uncertain difference is only recorded if the template is seen to read a change.
   const cause =
     edit ??
     (isCertain ? onlyCause : undefined) ??

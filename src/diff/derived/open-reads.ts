@@ -26,14 +26,15 @@ export interface Start {
 export type CauseFinder = (start: Start) => Change | undefined;
 
 /**
- * Returns a function that checks the open reads of a value. `reached` has the variables whose templates may lead to a
- * change; `follow` searches on from such a variable.
+ * Returns a function that gives the change behind the open reads of a value. The keys of `reached` are the variables
+ * whose templates read a changed variable. `follow` continues the search for a cause in the value of such a variable.
  */
 export function createOpenReadComparer(
   index: ChangeIndex,
   reached: ReadonlyMap<string, unknown>,
 ): (start: Start, follow: CauseFinder) => Change | undefined {
-  const { variables, memberships, structure } = index;
+  // A structural change is one of hosts, tags, groups, services or options.
+  const { variables, memberships: structuralByHost, structure: structural } = index;
   const firstChangeByHost = once(() => {
     const first = new Map<string, Change | undefined>();
     for (const byHost of variables.values())
@@ -51,9 +52,10 @@ export function createOpenReadComparer(
     const { host, variables: ofHost } = start.scope;
     // If no part of the name is known, any change of the host may be the cause.
     if (!hasFixedText(read.pattern)) {
-      const change = firstChangeByHost().get(host) ?? memberships.get(host)?.[0];
+      const change = firstChangeByHost().get(host) ?? structuralByHost.get(host)?.[0];
       if (change !== undefined || !readsOtherHosts(read)) return change;
-      return firstChangeByHost().values().next().value ?? structure[0];
+      // A template file may also read other hosts and groups, so any change at all may be the cause.
+      return firstChangeByHost().values().next().value ?? structural[0];
     }
     for (const name of listFitting(read)) {
       const node = ofHost.get(name);
@@ -68,6 +70,7 @@ export function createOpenReadComparer(
       const open = listOpenReads(node);
       if (open.length === 0) continue;
       const { kind, isSecret } = start.evaluator.evaluate(start.scope, node, path);
+      // For a known result, the evaluation has recorded which names it read, and `causes.ts` has checked those.
       if (kind !== 'unknown' && !isSecret) continue;
       for (const read of open) {
         const cause = causeOfRead(read, start, follow);

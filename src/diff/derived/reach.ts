@@ -37,10 +37,11 @@ export function listOpenReads(node: Node): readonly PlacedOpenRead[] {
 export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInventory): Readers {
   const readers = new Map<string, Set<string>>();
   const add = (key: string, value: Node): void => {
-    // The socket for a jump follows the route and the address, whose changes are reported themselves.
+    // This tool generates a template for the path of the ssh socket of a jump host. It follows the route and the address
+    // of the host, whose changes are reported themselves.
     if (!containsTemplate(value) || isDerivedPath(value)) return;
     const name = variableName(key, inventory.ansible);
-    // A lookup may read any variable, so it counts as a read of `hostvars` or `vars`.
+    // A read with a computed name may mean any variable, so it counts as a read of `hostvars` or `vars`.
     const words = [
       ...readsIn(value).words(),
       ...listOpenReads(value).map((read) => (readsOtherHosts(read) ? 'hostvars' : 'vars')),
@@ -52,6 +53,8 @@ export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInvent
   for (const tag of inventory.tags.values()) maps.add(tag.vars);
   for (const { host, files } of hosts) {
     maps.add(host.definition.vars);
+    // The maps of a typed inventory are collected above, so only those from other files are added. An ordinary inventory
+    // needs all layers of the host.
     const sources = ordinaryGroups === undefined ? files?.sources : files?.listLayers();
     for (const source of sources ?? []) if (typeof source !== 'string') maps.add(source.vars);
     for (const { name, value } of transportVariables(host)) add(name, value);

@@ -5,6 +5,9 @@
  *
  * A value that the host sets itself is only compared if removed hosts had the same tags, and agreed on a value.
  * Differences between variables files alone are left to `plays/`.
+ *
+ * A *layer* is one map of variables that a host gets, such as the `vars` of a tag or a file in `group_vars`. The groups
+ * of an ordinary inventory count as tags.
  */
 import { decidingIn, explainLeaves, foldValue } from '../../ansible/layers/fold.js';
 import { layersOf, listSharedLayers, type Layer } from '../../ansible/layers/host-layers.js';
@@ -74,6 +77,7 @@ export function compareAddedHosts(
   { old, new: current }: Both<Side>,
   request: AddedHostsRequest,
 ): { readonly changes: readonly Change[]; readonly differences: readonly Difference[] } {
+  // If the old side has no inventory, there is nothing to compare the hosts with.
   const added = old.documents.length === 0 ? [] : request.matches.added;
   const findBaseline = createBaselineFinder(old, request);
   const hostsByDifference = new Map<LayerDifference, ResolvedHost[]>();
@@ -126,6 +130,7 @@ function createBaselineFinder(
         removed: (removedByTags().get(tags) ?? []).map((host) => listWritten(host, old)),
         wasSet: createValueTest(old, peers),
       };
+    // Without a peer, the layers are put together from the old definitions of the host's tags.
     const names = added.tags.map(({ name }) => oldNames.get(name) ?? name);
     const oldTags = names
       .flatMap((name) => inventory.tags.get(name) ?? [])
@@ -164,10 +169,12 @@ function createComparer(
   current: Side,
 ): (host: ResolvedHost) => readonly LayerDifference[] {
   const shared = listWritten(example, current).filter(isShared);
+  // The differences in the shared layers are the same for all these hosts, so they are computed once.
   const fromTags = [...listNames([...shared, ...baseline.shared])]
     .flatMap((name) => compareVariable(baseline.shared, shared, name))
     .filter((difference) => isWorthShowing(difference, baseline));
-  // The first removed host stands for all, in the variables on which they agree.
+  // An added host may replace the removed hosts with its tags. The layers of the first one stand for them all, in the
+  // variables on which they agree.
   const [predecessor = []] = baseline.removed;
   const agreedNames = listAgreed(baseline.removed);
   if (fromTags.length + agreedNames.length === 0) return () => [];
@@ -183,7 +190,7 @@ function createComparer(
     const fromHost = agreedNames
       .filter((name) => namesOfHost.has(name))
       .flatMap((name) => compareVariable(predecessor, layers, name))
-      // Both the removed and the added host must set the value themselves.
+      // Both sides must have the value, and the removed and the added host must each set it themselves.
       .filter(({ deciding }) => deciding.length === 2 && !deciding.some(isShared));
     return [...fromTags.filter(isDecidedByTags), ...fromHost];
   };
@@ -199,6 +206,7 @@ function isWorthShowing(
   { hasPeer, wasSet }: Baseline,
 ): boolean {
   if (!hasPeer && deciding.some(isFile)) return false;
+  // Only an added value can be such a copy, and a boolean or an integer is taken to be no credential.
   if (old !== undefined || current === undefined) return true;
   return current.kind === 'bool' || current.kind === 'int' || !wasSet(keys, current);
 }

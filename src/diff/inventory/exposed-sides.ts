@@ -8,6 +8,9 @@
  * secret in plain text. A secret that has only moved, or got a new value, is on both sides and exposes neither.
  *
  * A reference such as `{{ vault_password }}` exposes only the value that it replaces, which `replaced-values.ts` finds.
+ *
+ * A *layer* is one map of variables, such as the `vars` of a tag or a file in `group_vars`. A *locked* file is an
+ * encrypted one that could not be read.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Config, Inventory } from '../../inventory/model/inventory.js';
@@ -28,7 +31,10 @@ import { listTagEntries } from '../../inventory/model/tag-entries.js';
 import { listAllDefaults } from '../../inventory/resolve/defaults.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 
-/** A secret, or a word in a template, which may be the name of a secret. It must not be printed. */
+/**
+ * Something that may stand for a secret. It is either a secret itself (an encrypted or sensitive value), or a `word` in
+ * a template, which is a *reference* if it turns out to name a secret. It must not be printed.
+ */
 interface Candidate {
   /** The variable that contains it; empty if it is not in a variable. */
   readonly variable: string;
@@ -63,6 +69,7 @@ export function findExposure(sides: Both<Side>, differences: readonly Difference
     return inNode.filter(isSecret);
   });
   const lockedFiles = mapBoth(sides, listLockedFiles);
+  // The secrets that the other side must have too, or else be exposed.
   const placed = mapBoth(secrets, (ofSide, side) => [
     ...ofSide.filter(exposesWholeSide),
     ...lockedFiles[side],
@@ -71,8 +78,10 @@ export function findExposure(sides: Both<Side>, differences: readonly Difference
   const countEncrypted = (node: Node): number =>
     secretsIn(node).filter(({ word }) => word === undefined).length;
   const isExposed = (side: SideKey): boolean => {
+    // The other side has a secret that this one lacks.
     if (hasOwn(placed[otherOf(side)], placed[side])) return true;
     if (side === 'old' && editsVault(lockedFiles)) return true;
+    // A host gets a value with fewer secrets on this side than on the other.
     return (
       hasSecrets &&
       differences.some(
@@ -91,7 +100,10 @@ export function findExposure(sides: Both<Side>, differences: readonly Difference
   };
 }
 
-/** True for a secret itself, and for a reference in a service, an export or `compose`, which replaces no value of a variable. */
+/**
+ * Whether a side that lacks this secret is exposed. That holds for a secret itself. A reference in a variable exposes
+ * only the value that it replaces. One in a service, an export or `compose` has no such value, so it counts too.
+ */
 function exposesWholeSide({ word, variable, path }: Candidate): boolean {
   return word === undefined || variable === '' || path.startsWith('compose\n');
 }
@@ -116,9 +128,10 @@ export function hasOwn(secrets: readonly PlacedSecret[], others: readonly Placed
 
 /** Returns a test that accepts secrets, and the names of the variables that contain one or read one through templates. */
 function secretTest(candidates: readonly Candidate[]): (candidate: Candidate) => boolean {
-  // The word of a secret itself is `undefined`, so the search starts at that and at the names of external secrets.
+  // Maps each word to the variables whose templates have it. The key `undefined` has the variables with a secret itself.
   const readers = new Map<string | undefined, string[]>();
   for (const { word, variable } of candidates) memo(readers, word, () => []).push(variable);
+  // The search starts at these variables and at the names of external secrets, and goes on to their readers.
   const starts = [...readers.keys()].filter(
     (word) => word === undefined || externalSecret.test(word),
   );
@@ -177,7 +190,10 @@ const listLayers = /* @__PURE__ */ oncePerObject(
   ],
 );
 
-/** All variables and transport settings as they are written, even if no host receives them. */
+/**
+ * All variables and transport settings (how Ansible connects to a host) as they are written, even if no host receives
+ * them.
+ */
 function listWritten(
   inventory: Inventory,
   resolved: readonly ResolvedHost[],
@@ -189,7 +205,8 @@ function listWritten(
   };
   for (const map of vars) add('vars', map);
   for (const { group, vars: map } of listAllDefaults(inventory)) add(`group ${group.name}`, map);
-  // The variables that an ordinary source sets inline. Many hosts share each of these maps.
+  // The variables that an ordinary source sets inline, as in `[web:vars]`. These are the layers with a `rank` in
+  // Ansible's order, other than `defaults` and variables files. Many hosts share each of these maps.
   const inline = new Map<MapNode, string>();
   for (const { host, files } of resolved)
     for (const { kind, name = host.name, vars: map, rank, isDefaults } of files?.listLayers() ?? [])

@@ -70,10 +70,12 @@ export function compareGroupVariables(
   hostChanges: readonly Change[],
 ): Change[] {
   const { old, new: current } = sides;
+  // Only the groups of two typed inventories are compared.
   if (old.ordinaryGroups ?? current.ordinaryGroups) return [];
   const rename = groupRenamer(sides, renames);
-  // Where a group has hosts, their values show what its `defaults` do.
+  // The `defaults` of a group with hosts are left out, because the values of these hosts already show their changes.
   const withHosts = new Set([...listUsedDefaults(old).map(rename), ...listUsedDefaults(current)]);
+  // With the option `group_variables`, Ansible gets the `vars` of tags as variables of their groups.
   const carriesVars = [old, current].every(
     ({ inventory }) => inventory.ansible.groupVariables !== undefined,
   );
@@ -82,6 +84,7 @@ export function compareGroupVariables(
     old: new Map([...before].map(([group, variables]) => [rename(group), variables])),
     new: findMainVariables(current, carriesVars, (group) => withHosts.has(group)),
   };
+  // An edit counts as shown if changes of hosts have both the name of its variable and its position.
   const shownNames = new Set(
     hostChanges.map(({ keys }) => variableName(keys[0] ?? '', current.inventory.ansible)),
   );

@@ -39,13 +39,16 @@ export function compareGroups(
     [...renames].map(([from, to]) => [groupOf(to, 'new'), groupOf(from, 'old')]),
   );
   const oldNameOf = (name: string): string => oldNames.get(name) ?? name;
+  // The groups that expressions create, by name.
   const constructed = mapBoth(sides, ({ resolved }) => resolved.groups);
   const survivingNames = new Set([...constructed.new.keys()].map(oldNameOf));
   return pairByName(constructed).flatMap(([name, { old, new: current }]) => {
+    // This is the old name of a renamed group, which is compared under its new name.
     if (current === undefined && survivingNames.has(name)) return [];
     const groups = { old: current ? constructed.old.get(oldNameOf(name)) : old, new: current };
     if (groupsOfTags.has(name) || isOnBothSides(groups))
       return [...compareHosts(name, groups, pairs), ...compareChildren(name, groups)];
+    // Only one side has the group, so it is added or removed as a whole.
     const change = createChange(
       'group',
       name,
@@ -84,6 +87,7 @@ function compareHosts(
   for (const pair of pairs) {
     const before = groups.old?.hosts.get(pair.old.host.name);
     const after = groups.new?.hosts.get(pair.new.host.name);
+    // The expression that makes the host a member. Only a host that is one on a single side has joined or left.
     const origin = before ?? after;
     if (origin === undefined || (before && after)) continue;
     const side = before ? 'old' : 'new';

@@ -28,10 +28,11 @@ export function compareValues(
   if (old && current && equalValues.get(old) === current) return [];
   const changed = differences(old, current, keys);
   const reorders = listReorders(old, current, keys);
+  // A scalar, which has a `value`, is quick to compare and is not cached.
   if (old && current && !('value' in old) && changed.length + reorders.length === 0)
     equalValues.set(old, current);
   if (reorders.length === 0) return changed;
-  // A list that differs is shown whole.
+  // A list that differs is shown whole, so a new order inside it needs no change of its own.
   const shown = new Set(changed.map((each) => each.keys.join('\n')));
   return [...changed, ...reorders.filter((each) => !shown.has(each.keys.join('\n')))];
 }
@@ -56,6 +57,7 @@ function listReorders(
   const inParts = listInParts(old, current, keys);
   const isSecret = inParts.length > 0 && (isSensitive(old) || isSensitive(current));
   const [first] = inParts;
+  // The reorders in a plain map keep their own paths. Those in a list or a secret become one, at the path of that value.
   if (first === undefined || (old.kind === 'map' && !isSecret)) return inParts;
   const show = (node: Node | undefined): Node | undefined =>
     isSecret ? node && asSensitive(node) : node;
@@ -108,7 +110,11 @@ export function splitReorders(all: readonly Change[]): {
   };
 }
 
-/** Whether a template that reads the value at `path` can see the new order of a change. */
+/**
+ * Whether a template that reads the value at `path` can see the new order of a change. It must read the reordered map
+ * or something around it, and not just one of its entries. If the map is somewhere `inside` a list or a secret, any
+ * read within that value counts.
+ */
 export function showsOrder(
   { keys, reorders }: Change,
   path: readonly (string | number)[],

@@ -26,11 +26,13 @@ export function compareMemberOrder(
   listedChanges: readonly Change[],
   renames: TagRenames,
 ): readonly Change[] {
-  // In a typed inventory in which no tag lists hosts, the order follows from that of the hosts and tags.
+  // The members only have an order of their own in an ordinary or merged inventory, or if a tag lists hosts. Otherwise
+  // it follows from the order of the hosts and tags, which is compared elsewhere.
   const hasOwnOrder = [sides.old, sides.new].some(
     (side) => side.ordinaryGroups ?? side.merged ?? side.inventory.listedHosts,
   );
   if (!hasOwnOrder) return [];
+  // The groups of each side, as Ansible sees them.
   const read = mapBoth(sides, (side) => readBack(side));
   const newNames = new Map(pairs.map((pair) => [pair.old.host.name, pair.new.host.name]));
   const rename = (hosts: readonly string[]): readonly string[] =>
@@ -60,7 +62,7 @@ export function compareMemberOrder(
     );
   };
   const locate = locateGroups(sides.new);
-  // Maps each group that only repeats another one to that other group.
+  // A tag may have a second group under another name. This maps such a name to the main one, which is reported instead.
   const repeated = findRepeatedGroups(read.new, sides.new.inventory);
   return [...reordered]
     .filter(([name]) => !reordered.has(repeated.get(name) ?? '') && isReorderedItself(name))

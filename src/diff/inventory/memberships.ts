@@ -33,6 +33,7 @@ export function compareMemberships(
   pairs: readonly HostPair[],
   typedParts?: Both<ResolvedInventory>,
 ): readonly Change[] {
+  // The groups of each side, as Ansible sees them.
   const read = mapBoth(sides, (side) => readBack(side));
   const inParts = typedParts && mapBoth(typedParts, (part) => readBack(part));
   const spans = mapBoth(sides, locateGroups);
@@ -59,6 +60,7 @@ export function compareMemberships(
         ? []
         : { ...createMembershipChange('group', name, side, span[side]), hosts };
     });
+    // True if only one of the typed parts has the group. Its addition or removal has then been reported.
     const differsInParts = inParts?.old.groups.has(name) !== inParts?.new.groups.has(name);
     if (isOnBothSides(groups) || differsInParts) return moves;
     return [addedOrRemoved('group', name, span), ...moves];

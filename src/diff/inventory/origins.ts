@@ -2,6 +2,13 @@
  * Finds out why a value of a host has changed. A host gets its variables in layers, such as those of its tags and its
  * `host_vars`. As `explain` does, this finds the layer that wins on each side. The cause follows from the two winners:
  * the value was edited in the same layer, the host has joined or left a tag, or another layer wins.
+ *
+ * A `Leaf` says how the layers decide one value: its `winners` supply it, and its `losers` are overridden. Each of them
+ * is a `Contribution`, which is what one layer writes there. The `reason` of a cause is one of these:
+ * - `edited`: the layer has another value.
+ * - `joined`, `left`: the host has gained or lost the tag or group of the layer.
+ * - `silent`: the layer has ceased to set the value.
+ * - `wins`: the layer has overtaken the old winner.
  */
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { identical } from '../../inventory/resolve/unify.js';
@@ -46,6 +53,7 @@ export function originFinder(
     const after = leafAt(layers.new(pair.new), newKeys);
     const before = withNewNames(leafAt(layers.old(pair.old), oldKeys), after, newName);
     const old = pickWinner(before, after);
+    // If the new side has no value, a layer that removes it counts as the winner.
     const current = pickWinner(after, before) ?? after?.remover;
     const positions = { old: old && spanOf(old.span), new: current && spanOf(current.span) };
     if (old && current && sameLayer(old.layer, current.layer)) {
@@ -73,7 +81,10 @@ export function originFinder(
   };
 }
 
-/** A leaf has several winners if the lists of several layers are joined. This prefers one that the other side lacks. */
+/**
+ * A leaf has several winners if the lists of several layers are joined. This prefers one that the other side lacks,
+ * since that one has changed.
+ */
 function pickWinner(
   leaf: Leaf | undefined,
   counterpart: Leaf | undefined,

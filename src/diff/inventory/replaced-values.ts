@@ -4,6 +4,8 @@
  *
  *     old:  command: login --pin 1234
  *     new:  command: login --pin {{ vault_pin }}
+ *
+ * A *layer* is one map of variables, such as the `vars` of a tag or a file in `group_vars`.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -30,15 +32,17 @@ export function findReplacedValues(
   written: WrittenVariables,
   differences: readonly Difference[],
 ): readonly ReplacedText[] {
+  // Each side in turn is taken for the one with the plain text.
   return sideKeys.flatMap((side) => {
     const pairs = [
       ...differences.map((difference) => [difference[side], difference[otherOf(side)]] as const),
       ...pairWritten(written, side),
     ];
+    // A pair counts if its value on the other side has or reads more secrets.
     const lost = pairs.flatMap(([plain, reference]) => {
       if (plain === undefined || reference === undefined) return [];
       if (written.countReferences(reference) <= written.countReferences(plain)) return [];
-      // `texts` are the strings that the reference has replaced, and `kept` are those that stand there with it.
+      // `kept` are the strings of the value with the reference. `texts` are those that only the plain value has.
       const kept = new Set(textsIn(reference));
       return { kept: [...kept], texts: textsIn(plain).filter((text) => !kept.has(text)) };
     });
@@ -50,7 +54,8 @@ export function findReplacedValues(
     const readTexts = (name: string): readonly string[] =>
       definitions.get(name)?.flatMap(({ value }) => textsIn(value)) ?? [];
     const replaced = unite(lost, ({ texts, kept }) => {
-      // If a replaced text is a template, the secret may be in the variables that it has read.
+      // If a replaced text is a template, the secret may be in the variables that it has read and the new text does not.
+      // Their texts are searched too, at any depth.
       const keptNames = new Set(kept.flatMap(listNames));
       const starts = texts.flatMap(listNames).filter((name) => !keptNames.has(name));
       const names = reachableFrom(starts, (name) => readTexts(name).flatMap(listNames));
@@ -101,6 +106,7 @@ function pairWritten(
   side: SideKey,
 ): (readonly [Node, Node | undefined])[] {
   const otherLayers = groupedBy(layers[otherOf(side)], ([name]) => name);
+  // Several layers may have the same name. Their entries count as one list.
   return [...groupedBy(layers[side], ([name]) => name)].flatMap(([name, parts]) => {
     const entries = parts.flatMap(([, ofPart]) => ofPart);
     const counterparts = otherLayers.get(name)?.flatMap(([, ofPart]) => ofPart) ?? [];

@@ -26,7 +26,8 @@ export function sameLayers(sides: Both<Side>, renames: TagRenames): (pair: HostP
     areSameLists(before, after, (oldTag, newTag) => unchangedTags.get(oldTag) === newTag);
   const sameSharedTags = memoizePairs(sameTags);
   return ({ old: oldHost, new: newHost }) => {
-    // Variables files are not compared here.
+    // A host with `files` gets variables from more than the typed inventory, such as `group_vars`. Those are not
+    // compared here.
     if (oldHost.files ?? newHost.files) return false;
     // A host is alone if no other host has its list of tags, so a cache would not help.
     const compareTags = oldHost.isAlone ? sameTags : sameSharedTags;

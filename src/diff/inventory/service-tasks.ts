@@ -14,11 +14,13 @@ export function compareServiceTasks(sides: Both<Side>, name: string): Change[] {
     current: ServiceTasks['files'],
   ): Change[] =>
     pairByName({ old, new: current }).flatMap(([path, files]) =>
+      // Every file counts as sensitive.
       compareContents(name, [...keys, path], files, true),
     );
   return [
     ...compare(['tasks'], tasks.old.files, tasks.new.files),
     ...[...tasks.new.roles].flatMap(([role, files]) =>
+      // A role that the old side lacks is compared with itself, which gives no change.
       compare(['roles', role], tasks.old.roles.get(role) ?? files, files),
     ),
   ];

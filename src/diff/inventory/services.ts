@@ -49,9 +49,12 @@ function compareDefinitions(sides: Both<Side>): Change[] {
       ...compareServiceTasks(sides, name),
     ];
     if (changes.length === 0) return [];
+    // A host with the state `absent` has the service removed, so it notices most changes too. It runs none of its tasks
+    // or units.
     const managedHosts = listHosts(sides.new, services.new, ['present', 'absent']);
     const presentHosts = listHosts(sides.new, services.new, ['present']);
     return changes.map((change) => {
+      // For a changed file: the units that restart or reload.
       const effects = findUnitEffects(services.new.components, change.keys);
       const needsPresence = effects !== undefined || taskKeys.has(change.keys[0] ?? '');
       return { ...change, hosts: needsPresence ? presentHosts : managedHosts, effects };
@@ -119,6 +122,7 @@ function compareMembers(pairs: readonly HostPair[], renames: TagRenames): Change
     for (const [name, assignments] of listChanged(pair.old.services, pair.new.services)) {
       const cause = causeOf(pair, assignments, renames);
       const { old, new: current } = assignments;
+      // Hosts share a change if they have the same states through the same tags, for the same reason.
       const key = [
         name,
         old?.tagService.state,
@@ -166,6 +170,7 @@ function causeOf(pair: HostPair, assignments: Assignments, renames: TagRenames):
   const layer = { kind: 'tag', name: newName(tag.name), order: tag.order } as const;
   const hasTag = ({ tags }: ResolvedHost): boolean =>
     tags.some(({ name }) => newName(name) === layer.name);
+  // With `edited` and `silent`, the host keeps the tag, and the tag assigns the service differently or not at all.
   if (assignments.new) return createCause(layer, hasTag(pair.old) ? 'edited' : 'joined');
   return createCause(layer, hasTag(pair.new) ? 'silent' : 'left');
 }

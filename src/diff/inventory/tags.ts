@@ -90,9 +90,11 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
   const changes = new Map<string, SharedChange>();
   for (const pair of pairs) {
     const unshared = listUnsharedTags(pair.old.tags, pair.new.tags);
+    // The names of the tags that the host lists itself.
     const listed = mapBoth(pair, ({ host }) => host.definition.tags.names);
     // A chain leads from a tag that the host lists, through `includes`, to the given tag.
     const chains = mapBoth(listed, (names, side) => once(() => includeChains(names, tags[side])));
+    // The tags that the host has on one side only.
     for (const side of ['new', 'old'] as const)
       for (const tag of unshared[side]) {
         const chain = chains[side]()(tag);
@@ -106,6 +108,7 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
           tags: listIncluders(chain),
         }));
       }
+    // The tags that it has on both sides, but lists on one side only. On the other, it gets them through `includes`.
     const listedOnOneSide = keepChanged(listed, newName);
     for (const side of ['new', 'old'] as const)
       for (const name of new Set(listedOnOneSide[side].map(newName))) {
@@ -143,7 +146,10 @@ function listIncluders(chain: readonly string[]): readonly string[] | undefined 
   return chain.length > 1 ? chain.slice(0, -1) : undefined;
 }
 
-/** The change for a host that keeps a tag. It now gets it through the `includers`, or without any, lists it itself. */
+/**
+ * The change for a host that keeps a tag. On the new side, it gets the tag through the `includers`. If these are
+ * undefined, it lists the tag itself.
+ */
 function createListingChange(
   name: string,
   { host }: ResolvedHost,

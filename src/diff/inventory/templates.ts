@@ -16,6 +16,7 @@ import { isOnBothSides } from './pair-lists.js';
 
 /** Gives one change for each file that both sides use, directly or through an include, with different content. */
 export function compareTemplates(sides: Both<Side>, services: Both<Service>): Change[] {
+  // Two files are only compared if both are copied, both are template files, or both are inline templates.
   const identify = ({ keys, config }: ServiceFile): string =>
     [...keys, fieldOf(config), config.template?.inline === undefined].join('\n');
   const oldConfigs = new Map(
@@ -23,6 +24,7 @@ export function compareTemplates(sides: Both<Side>, services: Both<Service>): Ch
   );
   return serviceFiles(services.new.components).flatMap((file) => {
     const configs = { old: oldConfigs.get(identify(file)), new: file.config };
+    // The keys under which each side has stored the content.
     const paths = mapBoth(configs, (config) => config && locate(config));
     if (!isOnBothSides(paths)) return [];
     const contents = mapBoth(paths, (path, side) => sides[side].templates?.get(path));
@@ -67,6 +69,7 @@ export function findUnitEffects(
 ): Change['effects'] {
   const [kind, name = ''] = keys;
   if (kind !== 'configs' && kind !== 'processes') return undefined;
+  // The `field` is the key that follows the path of the file.
   const depthInProcess = keys[2] === 'overrides' ? 4 : 3;
   const field = keys[kind === 'configs' ? 2 : depthInProcess];
   if (field !== 'template' && field !== 'copy' && field !== 'state') return undefined;

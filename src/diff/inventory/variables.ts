@@ -4,6 +4,9 @@
  *
  * An inventory may have very many hosts, but they share their merged variables, so each pair of objects is compared
  * only once. The nodes of an unchanged file are the same objects on both sides, and are skipped.
+ *
+ * A *layer* is one map of variables that a host gets, such as the `vars` of a tag. The *origin* of a difference has its
+ * cause and its position on each side.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -109,8 +112,11 @@ export function causeKey(cause: Cause | undefined): string {
 }
 
 /**
- * Returns a function that finds the origin of a difference, and gives the same object for equal origins. Hosts with
- * the same tags share the search, unless they set the variable themselves.
+ * Returns a function that finds the origin of a difference, and gives the same object for equal origins. The search is
+ * slow, so hosts share its result as widely as is safe:
+ * - A host that may set the variable itself is searched alone.
+ * - Otherwise, the hosts with the same tags share the result (`originsForTags`).
+ * - If one and the same layer sets the value for all hosts with this difference, they all share it (`originsForAll`).
  */
 function sharedOrigins(
   sides: Both<Side>,
@@ -134,7 +140,6 @@ function sharedOrigins(
     const origin = memo(originsForTags(pair.old.tags, pair.new.tags), difference, () =>
       search(pair, difference),
     );
-    // A change in one layer is the same for every host that gets the value from there.
     if (isFromOneLayer && origin.isSameLayer && !hasAliases) originsForAll.set(difference, origin);
     return origin;
   };
@@ -187,10 +192,12 @@ function hostComparer(
   const compareOwn = ownValueComparer(sides);
   return (pair) => {
     const merged = hasSameLayers(pair) ? noDifferences : compareMerged(pair);
+    // `composed` has the variables that expressions compute. They are always compared.
     const hasSameOwnValues =
       sameTransport(pair) && pair.old.composed.length + pair.new.composed.length === 0;
     if (hasSameOwnValues && merged.length === 0) return merged;
     const values = mapBoth(pair, (host) => ownValues(host));
+    // A merged variable does not count if an own value overrides it on either side.
     const ofLayers = merged.filter(
       ({ variable }) => !values.old.has(variable) && !values.new.has(variable),
     );
@@ -213,7 +220,8 @@ function ownValueComparer(
       (node, side) =>
         node ?? pair[side].variables().find((variable) => safeName(variable.name) === name)?.value,
     );
-    // The ssh socket for a jump follows the name and the route, whose changes are reported themselves.
+    // This tool generates the path of the ssh socket for a host behind a jump host. It follows the name and the route of
+    // the host, whose changes are reported themselves.
     if (sideKeys.every((side) => values[side] === derivedSocketValue(pair[side].host, name)))
       return noDifferences;
     // The path of a key file is absolute, so it differs between two copies of a project.
@@ -255,12 +263,13 @@ function variableComparer(): CompareOne {
       ...difference,
       oldKeys: [old?.name ?? newName, ...difference.keys.slice(1)],
       variable: name,
+      // The scope `layer` means that all hosts with that layer share this very object.
       isFromOneLayer: old?.scope === 'layer' && current?.scope === 'layer',
     }));
   };
   return (old, current, name) => {
     if (old?.value === current?.value) return noDifferences;
-    // A variable with a negative `id` belongs to a single host, so its result is not worth keeping.
+    // A variable with a negative `id` is not shared beyond one set of tags, so its result is not worth keeping.
     if ((old?.id ?? 0) < 0 || (current?.id ?? 0) < 0) return compute(old, current, name);
     const row = memo(cache, old, () => new Map<Variable | undefined, VariableDifferences>());
     return memo(row, current, () => compute(old, current, name));
@@ -273,7 +282,8 @@ function variableComparer(): CompareOne {
  */
 function listComparer(sides: Both<Side>): (pair: HostPair) => VariableDifferences {
   const compareOne = variableComparer();
-  // The `rank` of a variable is its index in the names of its side. `positions` turns that into an index in `names`.
+  // The walk compares numbers, which is faster than comparing names. The `rank` of a variable is its index in the names
+  // of its side. `positions` turns that into an index in `names`, which has those of both sides.
   const names = [...new Set([...sides.old.resolved.names, ...sides.new.resolved.names])].sort(
     byCodePoint,
   );
@@ -281,6 +291,7 @@ function listComparer(sides: Both<Side>): (pair: HostPair) => VariableDifference
   const positions = mapBoth(sides, ({ resolved }) =>
     Int32Array.from(resolved.names, (name) => indexes.get(name) ?? 0),
   );
+  // A list that has ended gives a position behind all others.
   const positionOf = (variable: Variable | undefined, ofSide: Int32Array): number =>
     variable === undefined ? names.length : (ofSide[variable.rank] ?? names.length);
   const compute = (
@@ -300,6 +311,7 @@ function listComparer(sides: Both<Side>): (pair: HostPair) => VariableDifference
     return variableDifferences.length === 0 ? noDifferences : variableDifferences;
   };
   const shared = memoizePairs(compute);
+  // A host `isAlone` if no other has its tags, or if it has `host_vars`. Its list is then not worth caching.
   const hasOwnList = ({ isAlone, host }: ResolvedHost): boolean =>
     isAlone || host.definition.vars !== undefined;
   return (pair) =>

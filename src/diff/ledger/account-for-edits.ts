@@ -39,7 +39,7 @@ interface LedgerRequest {
   readonly files: Both<Files>;
   /** The files that may have changed. Those that are equal on both sides are ignored. */
   readonly changed: readonly ChangedFile[];
-  /** One for each inventory whose tasks were compared. */
+  /** For each inventory whose tasks were compared: what that comparison has made of each task, variable and file. */
   readonly evidence: readonly Evidence[];
   /** The words in the entries of the review. */
   readonly printedWords: ReadonlySet<string>;
@@ -66,13 +66,15 @@ export function accountForEdits(request: LedgerRequest): Ledger {
   const byBytes: ChangedFile[] = [];
   const renames = request.evidence.flatMap(({ renamed }) => renamed);
   const changed = joinRenamed(request.changed, renames).filter((file) => differs(files, file));
+  // Each file is skipped, judged as one that nothing uses, or put aside to be judged by its units or by its bytes.
   for (const file of changed) {
     const paths = [files.new.system.realPath(file.new), files.old.system.realPath(file.old)];
     const isListed = [file.new, file.old].some((path) =>
       listed.has(displayName(files.new.system, path)),
     );
+    // The review names the file as a whole, or has compared it as a whole, as it does a source of the inventory.
     if (isListed || paths.some(evidence.isSource)) continue;
-    // A file has no kind if nothing is known to use it.
+    // A file has no kind if nothing is known to use it. The kind `content` is for a file that tasks copy or render.
     const [kind] = paths.flatMap((path) => evidence.kindOf(path) ?? []);
     if (kind === 'settings' && file.new.endsWith('.cfg') && haveSameSettings(files, file)) continue;
     const units = mapBoth(file, (path, side) =>
@@ -88,6 +90,7 @@ export function accountForEdits(request: LedgerRequest): Ledger {
   const moved = findMovedFiles(files, byBytes);
   for (const file of byBytes)
     judged.push(ofFile(files.new, file, judgeContent(files, file, evidence, moved.has(file))));
+  // A `src` such as `{{ role_path }}/files/a` or `./a` is matched by its fixed end.
   const isMovedFile = (name: string): boolean =>
     [...moved].some((file) => file.new.endsWith(`/${name.replace(/^.*\}\}\/|^\.\//, '')}`));
   const newPaths = new Map(changed.map((file) => [file.old, file.new]));
@@ -157,7 +160,13 @@ function findMovedFiles(
   );
 }
 
-/** The new side comes first, because its places are the ones that a reader can open. */
+/**
+ * Judges the units of all changed files. Each of the `matchings` is for one file, and has its `kept` units, which both
+ * sides have, and its `edited` ones. The edited ones are matched once more across all files, which finds those that
+ * have only moved. Then each leaf of the rest gets a fate, and so do a new order and a new place of the kept units.
+ *
+ * The new side comes first, because its places are the ones that a reader can open.
+ */
 function judgeUnits(
   { files, changed }: Pick<LedgerRequest, 'files' | 'changed'>,
   matchings: readonly Matching[],
@@ -173,8 +182,9 @@ function judgeUnits(
   const lone = mapBoth(files, (_files, side) => matchings.flatMap(({ edited }) => edited[side]));
   const pools = mapBoth(lone, (units, side) => [...units, ...gained[side]]);
   const acrossFiles = matchUnits(pools);
-  const keyOfHead = ({ kind, name }: PlacedUnit): string => `${kind} ${name}`;
-  const heads = mapBoth(acrossFiles.edited, (units) => new Set(units.map(keyOfHead)));
+  // An edited play or role entry is recognised on the other side by its name, and a play also by its position.
+  const keyOfName = ({ kind, name }: PlacedUnit): string => `${kind} ${name}`;
+  const editedNames = mapBoth(acrossFiles.edited, (units) => new Set(units.map(keyOfName)));
   const plays = mapBoth(acrossFiles.edited, (units) => units.filter(({ kind }) => kind === 'play'));
   const positions = new Map(
     [plays.old, plays.new].flatMap((units) => units.map((unit, index) => [unit, index])),
@@ -187,15 +197,17 @@ function judgeUnits(
     evidence,
     isMovedFile,
     counterparts: openCounterparts(pools, evidence),
-    stays: (unit) => heads[otherOf(unit.side)].has(keyOfHead(unit)),
+    stays: (unit) => editedNames[otherOf(unit.side)].has(keyOfName(unit)),
   };
   const unchanged = new Set([...gained.old, ...gained.new]);
+  // The units that have moved, by their old and new file. At least one of these two is a changed file.
   const byPaths = groupedBy(
     acrossFiles.kept.filter((pair) => !unchanged.has(pair.old) || !unchanged.has(pair.new)),
     (pair) => `${pair.old.path}\n${pair.new.path}`,
   );
   const moves = [...byPaths.values()];
-  // A unit that gives way to its copy in an unchanged file is edited where it was.
+  // If a unit is removed in favour of its copy in an unchanged file, the edit is reported at the place of the removed
+  // one.
   const editedPlaces = new Map(
     acrossFiles.kept
       .filter((pair) => unchanged.has(pair.new))
@@ -237,13 +249,15 @@ function judgeOrder(
   evidence: JoinedEvidence,
   pairs: readonly Both<PlacedUnit>[],
 ): readonly Judged[] {
-  // The import of a playbook has no finding of its own, so it counts as shown if the review shows any move.
+  // A stage says how far the comparison got with a task: `skipped` if no host runs it, `differs` if the review shows it,
+  // and otherwise `traced` or `equal`. The import of a playbook has no stage, so it counts as shown if the review shows
+  // any move.
   const ofImport = evidence.showsMove ? 'differs' : 'traced';
-  const reachOf = (unit: PlacedUnit): string =>
+  const stageOf = (unit: PlacedUnit): string =>
     unit.kind === 'import' ? ofImport : (evidence.ofStep(unit)?.stage ?? 'skipped');
   // A unit that differs is left out, since the review may name either of two units that have swapped places.
   const runsUnchanged = (unit: PlacedUnit): boolean =>
-    !['skipped', 'differs'].includes(reachOf(unit));
+    !['skipped', 'differs'].includes(stageOf(unit));
   const equalUnits = groupedBy(pairs, (pair) => identify(pair.new));
   // Variables have no order, and equal units cannot be told apart.
   const hasOrder = (unit: PlacedUnit): boolean =>
@@ -260,7 +274,10 @@ function judgeOrder(
   return [{ fate: withoutEffect('only-order'), span, key: kind }];
 }
 
-/** A key that is listed on the new side of a file is not listed again for the old one. */
+/**
+ * The edits whose fate is of this `kind`, by file and position. A key that is listed on the new side of a file is not
+ * listed again for the old one.
+ */
 function listEdits(
   judged: readonly Judged[],
   kind: 'idle' | 'unexplained',

@@ -19,7 +19,10 @@ export interface Counterparts {
   readonly listRivals: (unit: PlacedUnit, leaf: Leaf) => readonly Leaf[];
   /** The edited variables with this name on a side. */
   readonly variables: Both<ReadonlyMap<string, readonly PlacedUnit[]>>;
-  /** Whether a variable only has another name on the other side, and nothing uses the old one any more, or if one side computes the same name. */
+  /**
+   * Whether a variable only has another name on the other side, and nothing uses the old name any more. It is also true
+   * if one side writes the name and the other computes it.
+   */
   readonly isRenamed: (unit: PlacedUnit) => boolean;
 }
 
@@ -39,10 +42,13 @@ export function openCounterparts(
   const computed = findComputedNames(variables);
   const rename = (text: string): string =>
     text.replaceAll(/\w+/g, (word) => renames.get(word) ?? word);
+  // `spell` gives equal texts for values that mean the same, and starts that of a template with `template`. In an old
+  // template, the renamed variables get their new names.
   const spellAsNew = ({ side }: PlacedUnit, leaf: Leaf): string => {
     const spelled = spell(leaf);
     return side === 'old' && spelled.startsWith('template') ? rename(spelled) : spelled;
   };
+  // The scope and the first key, such as `copy dest`, or `variable port`. Only leaves with the same top can be rivals.
   const topOf = ({ kind, name }: PlacedUnit, { scope, keys }: Leaf): string =>
     kind === 'variable' ? `${scope} ${name}` : `${scope} ${keys[0] ?? ''}`;
   const keyOf = (unit: PlacedUnit, leaf: Leaf): string =>
@@ -67,6 +73,7 @@ export function openCounterparts(
   };
 }
 
+/** `at` has the leaves at each path. `below` has, for each path, one of the leaves that lie deeper in it. */
 const indexByPath = oncePerObject((leaves: readonly Leaf[]) => {
   const at = groupedBy(leaves, ({ keys }) => keys.join('\n'));
   const below = new Map<string, Leaf>();
@@ -74,7 +81,7 @@ const indexByPath = oncePerObject((leaves: readonly Leaf[]) => {
   return { at, below };
 });
 
-/** Of the leaves inside the value at this key, one stands for all. */
+/** The `leaves` at the path of `leaf` or above it, and one of those below it, which stands for them all. */
 function findOverlapping(leaves: readonly Leaf[], leaf: Leaf): readonly Leaf[] {
   const { at, below } = indexByPath(leaves);
   const path = leaf.keys.join('\n');
@@ -122,13 +129,14 @@ function findRenames(
   variables: Counterparts['variables'],
   { projects }: JoinedEvidence,
 ): ReadonlyMap<string, string> {
+  // The names that only one side has. Two of them are a rename if they have the same values.
   const lone = mapBoth(variables, (byName, side) =>
     [...byName.keys()].filter(
       (name) => !variables[otherOf(side)].has(name) && !name.startsWith('ansible_'),
     ),
   );
   const loneNames = new Set([...lone.old, ...lone.new]);
-  // A value may read another variable that is renamed too.
+  // A value may read another variable that is renamed too, so all these names are masked in it.
   const mask = (text: string): string =>
     text.replaceAll(/\w+/g, (word) => (loneNames.has(word) ? '?' : word));
   const byValue = mapBoth(lone, (names, side) =>

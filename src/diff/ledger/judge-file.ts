@@ -1,6 +1,9 @@
 /**
  * Decides the *fate* of a changed file as a whole, which says whether the review must doubt its edit (see `model.ts`). That is
  * for files that nothing is known to use, and for those that are no YAML of Ansible, such as templates and copied files.
+ *
+ * An edit is `idle` if it reaches no host, and `unreached` if that holds whatever the hosts are. Only an `unexplained`
+ * one is doubted. A *finding* is what the comparison of tasks has made of the file.
  */
 import { listMissing } from '../../analysis/search/project-gaps.js';
 import type { Files } from '../../ansible/files/files.js';
@@ -32,7 +35,9 @@ export function judgeUnreached(
   listProjects: () => readonly Project[],
 ): Fate {
   const outside = path.endsWith('.j2') ? strayTemplate : unreached('outside-folders');
+  // The change removes the file.
   if (files.system.kindOf(path) === undefined) return unreached('no-play-used');
+  // `home` is the folder that holds the file's `templates/`, `vars/` or the like.
   const { kind, home, role, isTest } = classifyPath({ files }, path);
   if (kind === 'group_vars' || kind === 'host_vars') return idle('no-host-gets');
   const mayBeOfAnsible = kind !== 'other' && kind !== 'plugins';
@@ -47,6 +52,7 @@ export function judgeUnreached(
       : unexplained('open-roles');
   }
   if (!isBesidePlaybook) return outside;
+  // `isNamed` says that only the playbooks of `--playbook` were read.
   if (projects.every(({ isNamed }) => isNamed)) return unreached('no-named-playbook');
   // A missing role may read the `files/`, `templates/` and `vars/` beside its playbook.
   return projects.some((project) => listMissing(project).length > 0)
@@ -78,14 +84,16 @@ export function judgeContent(
       const source = files[side].read(path, maxLength);
       return source.ok ? source.value.text : '';
     });
+  // The known text of all files that each side has rendered with this template.
   const renderings = mapBoth(paths, (path, side) => evidence.renderingOf(side, path));
   const rendering = renderings.new ?? renderings.old;
-  // A side that lacks the template has written the same from elsewhere.
+  // If only one side has rendered the template, the other is taken to have written the same text in another way.
   const rendered = mapBoth(renderings, (text) => text ?? rendering ?? '');
   if (!evidence.areHostsKnown && rendering !== undefined)
     return judgeWithoutHosts(readTexts(), rendered, evidence.isPrinted, isShown);
   if (isShown) return shown;
   if (hasMoved) return rewritten;
+  // A host skips its task only because a variable is undefined, which something unread may set.
   if (finding?.isSkipAssumed === true) return hangsOnUndefined;
   if (finding?.stage === 'skipped') return skippedByAll;
   if (finding === undefined)

@@ -2,7 +2,11 @@
  * Decides the *fate* of one edited value in a task, block, play or role entry, which says whether the review must doubt that
  * edit (see `model.ts`). A new `name` is `harmless`. A `dest` that moves into a variable is `rewritten`, if the calls stay equal.
  * A new `dest` for which the review shows nothing is `unexplained`. The first rule that fits wins.
- * The *unit* is the task or play, and the *leaf* is the value. A *finding* is what the comparison of tasks has made of a unit.
+ *
+ * The *unit* is the task or play, and the *leaf* is the value. A leaf *survives* if the other side has it too, and its
+ * *rivals* are the values that the other side has under the same key. A *finding* is what the comparison of tasks has made
+ * of a unit. Its `stage` is `skipped` if no host runs the unit, `traced` if it was not evaluated because it looked
+ * unchanged, and otherwise `equal` or `differs`.
  */
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -44,9 +48,11 @@ export function judgeLeaf(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   if (leaf.role === 'label' || change.counterparts.survives(unit, leaf)) return harmless;
   if (isPatternOfShownPlay(change, unit, leaf)) return shown;
   if (finding === undefined) return judgeUntraced(change.evidence, unit);
+  // A host skips the task only because a variable is undefined, which something unread may set.
   if (finding.isSkipAssumed && finding.stage !== 'differs') return hangsOnUndefined;
   if (finding.stage === 'skipped') return skippedByAll;
   if (!isRewritten(change, unit, leaf, finding)) return describeUnexplained(change, unit, leaf);
+  // A `set_fact` is shown through the tasks that change because of its facts.
   if (change.evidence.feedsDifference(unit)) return shown;
   return namesAny(leaf, finding.assumedNames) ? hangsOnUndefined : rewritten;
 }
@@ -77,7 +83,10 @@ function isUnprintedOuterKeyword(
   );
 }
 
-/** Without hosts, a play that gains or loses some has an entry on only one side, which also shows the other pattern. */
+/**
+ * Whether a leaf is the `hosts` of a play whose counterpart the review shows. If the hosts are not known, a play with
+ * an edited pattern has an entry on only one side, and that entry also shows the pattern of the other.
+ */
 function isPatternOfShownPlay(
   { evidence, findRivalPlay }: Change,
   unit: PlacedUnit,
@@ -89,8 +98,8 @@ function isPatternOfShownPlay(
 }
 
 /**
- * The fate of a unit to which no followed play gets. A play follows every file that any of its hosts may include, so
- * all hosts skip a file that was not loaded.
+ * The fate of a unit that the comparison has not met in any play. A play loads every file that any of its hosts may
+ * include, so a file that was not loaded is one that all hosts skip.
  */
 function judgeUntraced(evidence: JoinedEvidence, { side, path }: PlacedUnit): Fate {
   if (evidence.mayBeIncluded(path)) return hangsOnUndefined;
@@ -101,14 +110,18 @@ function judgeUntraced(evidence: JoinedEvidence, { side, path }: PlacedUnit): Fa
 /** Whether equal calls explain an edit, because it is one of the known ways to say the same in other words. */
 function isRewritten(change: Change, unit: PlacedUnit, leaf: Leaf, { stage }: Finding): boolean {
   const [key = ''] = leaf.keys;
+  // Such a leaf only decides which calls are made, as `loop` does, so equal calls say all about it.
   if (leaf.role === 'plumbing') return true;
-  // A `set_fact` that comes or goes as a whole is judged by its facts.
+  // If a `set_fact` is added or removed as a whole, its facts are judged as variables, and its `no_log` needs no fate of
+  // its own.
   const isLoneFact = (part: Leaf): boolean =>
     part.scope === 'set_fact' && !change.counterparts.survives(unit, part);
   if (key === 'no_log' && unit.leaves.some(isLoneFact)) return true;
+  // The rules below need calls that were compared.
   if (stage === 'traced') return false;
   if (key === 'when' && leaf.role === 'condition') return true;
   if (key === 'hosts' && leaf.scope === 'play') return !isReorderedPattern(change, unit, leaf);
+  // The keyword is only added or removed, and has no other value on the other side.
   if (key === 'gather_facts' && change.counterparts.listRivals(unit, leaf).length === 0)
     return true;
   if (key === 'src' && change.isMovedFile(textOf(leaf.value))) return true;
@@ -130,7 +143,10 @@ function isReorderedPattern({ counterparts }: Change, unit: PlacedUnit, leaf: Le
   return counterparts.listRivals(unit, leaf).some((rival) => sortTerms(rival) === sortTerms(leaf));
 }
 
-/** Whether a template stands under this key on one side, and any value on the other. */
+/**
+ * Whether a template stands under this key on one side, and any value on the other, as when `dest: /etc/motd` becomes
+ * `dest: "{{ motd_path }}"`.
+ */
 export function isExtractedOrTemplate(
   counterparts: Counterparts,
   unit: PlacedUnit,
@@ -139,7 +155,8 @@ export function isExtractedOrTemplate(
   const computes = ({ value, role }: Leaf): boolean => role === 'condition' || isTemplate(value);
   const rivals = counterparts.listRivals(unit, leaf);
   if (computes(leaf)) return rivals.length > 0;
-  // If the literal has become a new variable, it must survive as the value of that.
+  // The leaf is a literal. If its rival just reads a variable that the change adds or edits, that variable must have
+  // this literal or a template as a value.
   return rivals.filter(computes).some((rival) => {
     const [, name = ''] = /^template \{\{(\w+)\}\}$/.exec(spell(rival)) ?? [];
     const values = counterparts.variables[otherOf(unit.side)]
@@ -152,7 +169,10 @@ export function isExtractedOrTemplate(
   });
 }
 
-/** A keyword that moves between a play, its role entries and its tasks, or that only repeats what a task has without it. */
+/**
+ * Whether a keyword such as `become` moves between a play, its role entries and its tasks, or only repeats what a task
+ * has without it. `listSurroundings` gives the blocks, role entries and plays from which a task inherits.
+ */
 function changesOnlyScope(
   { evidence, counterparts }: Change,
   unit: PlacedUnit,
@@ -161,10 +181,11 @@ function changesOnlyScope(
   const [key = ''] = leaf.keys;
   const scopes = ['task', 'play', 'role entry'];
   if (!scopes.includes(leaf.scope) || !evidence.isCompared(key)) return false;
-  // The gathering of facts has the keywords of the play, but not those of a role's entry.
-  const leavesGathering =
+  // The gathering of facts has the keywords of the play, but not those of a role's entry. A move between these two
+  // therefore changes it, unless the play gathers no facts.
+  const affectsGathering =
     leaf.scope === 'role entry' && !evidence.listSurroundings(unit).some(gathersNothing);
-  const others = scopes.filter((scope) => scope !== 'play' || !leavesGathering);
+  const others = scopes.filter((scope) => scope !== 'play' || !affectsGathering);
   if (others.some((scope) => counterparts.survives(unit, { ...leaf, scope }))) return true;
   const inherited = evidence
     .listSurroundings(unit)

@@ -55,11 +55,14 @@ export function judgeTemplate(
   const fates = (['new', 'old'] as const).flatMap((side) =>
     edited[side].map(({ text, isAssumed }): Fate => {
       const isRendered = isIn(renderings[side], text);
+      // The line shows on this side only, so the file seems to change, although the comparison has not said so.
       if (isRendered && !isIn(renderings[otherOf(side)], text)) return withoutEffect('only-text');
+      // The line may take effect if something unread sets one of the assumed variables.
       if (isAssumed || (!isRendered && assumedNames.size > 0)) return hangsOnUndefined;
       return isRendered ? rewritten : idle('unrendered-lines');
     }),
   );
+  // The worst fate of a line is that of the file.
   return (
     fates.find(({ kind }) => kind === 'unexplained') ??
     fates.find(({ kind }) => kind === 'idle') ??
@@ -134,10 +137,12 @@ function isIn(rendering: string, line: string): boolean {
   return line.split(jinjaTag).every((piece) => rendering.includes(piece.trim()));
 }
 
+/** Splits a template into tidied lines, and follows its `if` and `for` blocks to give each line its branch. */
 function readLines(template: string, assumedNames: ReadonlySet<string>): readonly TemplateLine[] {
   const namesAssumed = (code: string): boolean =>
     (code.match(/\w+/g) ?? []).some((word) => assumedNames.has(word));
   const uncommented = template.replaceAll(/\{#[^]{0,20000}?#\}/g, '');
+  // The tags as they are written, in the same order as the tidied ones below. The review quotes a guard in this form.
   const written = uncommented.match(jinjaTag) ?? [];
   let tagCount = 0;
   /** The current branch of each open `if` and `for`. */
@@ -150,9 +155,11 @@ function readLines(template: string, assumedNames: ReadonlySet<string>): readonl
       for (const [code] of text.matchAll(jinjaTag)) {
         const asWritten = written[tagCount++] ?? code;
         const [, word] = /^\{%[-+]?(if|for|elif|else|endif|endfor)\b/.exec(code) ?? [];
+        // `elif`, `else`, `endif` and `endfor` close the current branch. The first two then open the next one.
         const closed = word?.startsWith('e') ? blocks.pop() : undefined;
         isAssumed ||= namesAssumed(code);
         if (word === undefined || word.startsWith('end')) continue;
+        // If the two lists of tags have got out of step, the tidied tag is used.
         const guard = tidyTemplate(asWritten) === code ? asWritten : code;
         branch = {
           outer: blocks.at(-1),

@@ -2,7 +2,11 @@
  * Decides the *fate* of one edited value in a variable, which says whether the review must doubt that edit (see `model.ts`).
  * If `port: 80` becomes `port: 81`, the edit is `shown` if the review lists a task that changes, `idle` if every host skips
  * the tasks that read it, and `unexplained` if no task is known to read it. The first rule that fits wins.
- * The *unit* is the variable, and the *leaf* is the value. A *finding* is what the comparison of tasks has made of something.
+ *
+ * The *unit* is the variable, and the *leaf* is the value. A *finding* is what the comparison of tasks has made of a
+ * task, of a file, or of the tasks that read a variable. Its `stage` says how far it got, from `unread` through
+ * `skipped` and `equal` to `differs` (see `../model/evidence.ts`). The fate `hangsOnUndefined` is for an edit that has
+ * no effect only as long as some variable is undefined, which an unread vault or a missing role may set.
  */
 import { findUses, findWrittenUses } from '../../analysis/search/uses.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -29,8 +33,11 @@ const unread = unexplained('no-task-reads');
 export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   const { evidence, counterparts } = change;
   const finding = evidence.ofVariable(unit.name);
+  // The finding of the task that sets the variable or has it in its `vars`, if there is such a task.
   const task = unit.task && evidence.ofStep(unit);
   if (finding?.stage === 'differs' || evidence.isPrinted(unit.name)) return shown;
+  // The variables of a nested file become keys of another one, as with `name` in `include_vars`. Only the file has a
+  // finding.
   if (evidence.isNested(unit.path) && evidence.ofFile(unit.path)?.stage === 'differs') return shown;
   if (task?.stage === 'differs' && !isReadByAnsible(unit)) return shown;
   if (belongsToLoneStep(change, unit) || isDisplacedByShown(change, unit, leaf)) return shown;
@@ -44,13 +51,17 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   const { evidence, counterparts } = change;
   const isEditedInPlace = counterparts.variables[otherOf(unit.side)].has(unit.name);
   const finding = findReaders(evidence, unit, isEditedInPlace);
+  // The kind `inventory` is for the files in `group_vars` and `host_vars`.
   if (evidence.kindOf(unit.path) === 'inventory') {
     if (!evidence.areHostsKnown) return unexplained('unknown-effect');
-    // The review lists each value of the inventory that changes on any host.
+    // The review lists each value of the inventory that changes on any host. This one is not listed, so all hosts keep
+    // theirs. Only a value that is edited in place goes on to the rules below, if its readers are equal or were not
+    // followed.
     if (!isEditedInPlace || (finding !== undefined && finding.stage !== 'equal'))
       return idle('kept-value');
   } else if (!evidence.isLoaded(unit.path)) {
     if (evidence.mayBeIncluded(unit.path)) return hangsOnUndefined;
+    // No play loads the file. But if it fits a computed name of `include_vars`, `-e` may choose it.
     return evidence.isChoice(unit.path) ? unexplained('other-choice') : skippedByAll;
   }
   if (isReadByAnsible(unit)) return unread;
@@ -59,6 +70,8 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   if (finding.isSkipAssumed || namesAny(leaf, finding.assumedNames)) return hangsOnUndefined;
   if (finding.stage === 'skipped') return idle('skipped-readers');
   if (finding.stage === 'overridden') return idle('overridden');
+  // The readers run, and none differs. That explains a variable that is added or removed, a value that moves into or out
+  // of a template, and a boolean with other quotes.
   const isRewritten =
     !isEditedInPlace ||
     isExtractedOrTemplate(counterparts, unit, leaf) ||
@@ -66,7 +79,10 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   return isRewritten ? rewritten : describeUnexplained(change, unit, leaf);
 }
 
-/** What has become of the readers of a variable. Those in the `vars` of a task are not followed by name, so that task counts. */
+/**
+ * The finding of the tasks that read a variable. The comparison does not follow the `vars` of a task by their names, so
+ * for such a variable the finding of that task counts.
+ */
 function findReaders(
   evidence: Change['evidence'],
   unit: PlacedUnit,
@@ -90,7 +106,10 @@ function isRequoted({ counterparts }: Change, unit: PlacedUnit, leaf: Leaf): boo
   );
 }
 
-/** A variable that comes or goes with its play or task has no value on the other side to be compared with. */
+/**
+ * Whether a variable is added or removed together with its play or task, which is then *lone*: only one side runs it.
+ * The entry of that play or task covers the variable, if it is removed or something reads it.
+ */
 function belongsToLoneStep({ evidence, counterparts }: Change, unit: PlacedUnit): boolean {
   const { side, name } = unit;
   // A play may be new for one host, while its variable is edited for all.
@@ -148,13 +167,17 @@ function isReadByAnsible({ name }: PlacedUnit): boolean {
   return name.startsWith('ansible_');
 }
 
-/** `isNoticed` says that the comparison has seen the variable change, and has followed it to no task. */
+/**
+ * The fate of a variable that no evaluated task reads. `isNoticed` says that the comparison has seen the variable
+ * change.
+ */
 function judgeUnread(
   { evidence, counterparts }: Change,
   { side, name, path }: PlacedUnit,
   isNoticed: boolean,
 ): Fate {
   const projects = evidence.projects.new;
+  // A removed variable reaches no host if nothing reads it, either by its name or through a computed one.
   if (side === 'old' && !counterparts.variables.new.has(name)) {
     const isComputed = projects.some((project) =>
       findUses(project, name).uses.some(({ how }) => how === 'computed'),

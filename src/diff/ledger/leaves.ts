@@ -1,6 +1,8 @@
 /**
  * Takes values, keywords and variables apart into *leaves*. A leaf is one scalar with the keys that lead to it:
- * `environment: {DEBUG: 1}` gives one with the keys `environment` and `DEBUG`. `model.ts` explains their scopes and roles.
+ * `environment: {DEBUG: 1}` gives one with the keys `environment` and `DEBUG`. Its *scope* is where it stands, such as
+ * `task`, `play` or the name of a module. Its *role* is `label` if it only describes or selects, `plumbing` if it only
+ * decides which calls are made, `condition` for an expression without braces, and otherwise `value`.
  */
 import type { Span } from '../../base/source/source.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
@@ -16,7 +18,10 @@ export const taskKeywords: ReadonlySet<string> = new Set(
 
 const conditions = new Set(['when', 'changed_when', 'failed_when', 'until', 'that']);
 
-/** An item of a list is known by its index, and a key that is no string by its type too. */
+/**
+ * Gives a leaf for each scalar in a value, all with this `scope` and `role`. The key of an item is its index. A key
+ * that is no string has its type added, as in `10 (int)`.
+ */
 export function flatten(
   scope: string,
   keys: readonly string[],
@@ -43,6 +48,7 @@ export function readKeyword(
   if (key === 'name') return flatten(scope, [key], value, 'label');
   if (key === 'tags') return readEach(scope, key, value, 'label').map(markSpecialTag);
   if (key === 'notify' || key === 'listen') return readEach(scope, key, value, 'plumbing');
+  // `hosts: [web]` is the same as `hosts: web`.
   const [pattern, otherPattern] = key === 'hosts' ? listItems(value) : [];
   if (pattern && !otherPattern) return flatten(scope, [key], pattern, 'value');
   const isName =

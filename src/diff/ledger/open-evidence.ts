@@ -10,18 +10,27 @@ import { joinFindings, keyOfPlace, type Evidence, type Finding } from '../model/
 import type { SideKey } from '../model/model.js';
 import type { PlacedUnit } from './find-edits.js';
 
-/** All paths are real paths. `Evidence` explains the answers. */
+/**
+ * All paths are real paths. A *unit* is a task, block, play, role entry or variable, and a *finding* says how far the
+ * comparison got with something: whether it is skipped, equal or different. `Evidence` has the details.
+ */
 export interface JoinedEvidence {
   readonly projects: Both<readonly Project[]>;
+  /** The files of tasks that a playbook runs only on this side. */
   readonly gained: Both<readonly string[]>;
-  /** False if any inventory has stand-ins. */
+  /** False if any inventory was compared with made-up hosts. */
   readonly areHostsKnown: boolean;
+  /** Whether a file was compared as a whole, as a source of the inventory is. */
   readonly isSource: (path: string) => boolean;
+  /** How a changed file is used. Undefined if nothing is known to use it. */
   readonly kindOf: (path: string) => ReturnType<Evidence['kinds']['get']>;
+  /** Whether a compared play has loaded a changed file, on either side. */
   readonly isLoaded: (path: string) => boolean;
+  /** Whether a file fits a computed name of `include_vars`, so that `-e` may choose it. */
   readonly isChoice: (path: string) => boolean;
+  /** Whether the variables of a file become the keys of another one, as with `name` in `include_vars`. */
   readonly isNested: (path: string) => boolean;
-  /** For a variable, it is about the task that has it. */
+  /** The finding of a task, block, role entry or play. For a variable, it is that of the task that has it. */
   readonly ofStep: (unit: PlacedUnit) => Finding | undefined;
   /** Whether the review lists the task or the play of a variable as added, or as no longer run. */
   readonly isInLoneStep: (unit: PlacedUnit) => boolean;
@@ -29,12 +38,17 @@ export interface JoinedEvidence {
   /** Whether a task is a `set_fact`, and one of its facts is a cause of a difference. */
   readonly feedsDifference: (unit: PlacedUnit) => boolean;
   readonly ofFile: (path: string) => Finding | undefined;
+  /** The blocks, role entries and plays whose keywords a task or block inherits. */
   readonly listSurroundings: (unit: PlacedUnit) => readonly Node[];
+  /** The known text of all files that were rendered with a template. */
   readonly renderingOf: (side: SideKey, path: string) => string | undefined;
-  /** Whether a host skips an include near this file only because of an undefined name. */
+  /** Whether a host skips an include only because of an undefined name, in the role of this file or outside any role. */
   readonly mayBeIncluded: (path: string) => boolean;
+  /** Whether the comparison looks at the value of a keyword, wherever a task inherits it from. */
   readonly isCompared: (keyword: string) => boolean;
+  /** Whether an entry of the review has a word. */
   readonly isPrinted: (word: string) => boolean;
+  /** True if the review says that a task or a play runs in another order. */
   readonly showsMove: boolean;
 }
 

@@ -28,11 +28,13 @@ const loopControls = /^(?:loop_var|index_var|label|extended)$/;
 const ofDynamicInclude =
   /^(?:name|tags|when|vars|args|loop|loop_control|with_\w+|register|no_log|run_once|listen)$/;
 
+/** Returns the unit of the task or block, followed by those of its variables and inner tasks. */
 export function readTasks(node: Node, isHandler: boolean): readonly Unit[] {
   if (node.kind !== 'map')
     return [{ kind: 'task', name: '', span: node, leaves: flatten('task', [], node, 'value') }];
   const entries = node.entries.flatMap(spellOutAction);
   const isBlock = entries.some(({ key }) => key === 'block');
+  // The entry that names the module.
   const call = isBlock ? undefined : entries.find(isModule);
   const module = shortName(call?.key ?? '');
   const scope = /^(?:include|import)_role$/.test(module) ? 'role entry' : 'task';
@@ -56,10 +58,13 @@ export function readTasks(node: Node, isHandler: boolean): readonly Unit[] {
         args.flatMap((argument) => readArgumentOf(module, scope, argument)),
       );
     } else if (key === 'name' && isHandler)
+      // The name of a handler is no mere label, since `notify` finds it by that.
       pushAll(leaves, flatten(scope, [key], value, 'plumbing'));
     else pushAll(leaves, readLoopOrKeyword(scope, entry, mayLoop));
   }
   if (call !== undefined) {
+    // The module gets a leaf of its own, so that another module is an edit. Its value is an empty text at the place of
+    // the call.
     const role = isPlumbing(module, node, call, isHandler) ? 'plumbing' : 'value';
     leaves.push({ scope: 'module', keys: [module], value: textAt(call, ''), role });
   }
@@ -78,7 +83,11 @@ function readLoopOrKeyword(scope: string, entry: Entry, mayLoop: boolean): reado
   return (mayLoop ? readLoop(entry) : undefined) ?? readKeyword(scope, entry);
 }
 
-/** Whether a module only steers, and is used in a way that Ansible accepts for both includes and imports. */
+/**
+ * Whether a module only decides which calls are made, as `set_fact` and the includes do. An include or import counts
+ * only in a form that Ansible accepts, so that swapping one for the other cannot hide an error: `include_*` takes few
+ * keywords, and `import_*` takes no loop. Neither a handler nor an import with a templated argument counts.
+ */
 function isPlumbing(
   module: string,
   { entries }: MapNode,
@@ -93,6 +102,7 @@ function isPlumbing(
   return !isTemplated && !others.some(({ key }) => /^(?:loop|with_)/.test(key));
 }
 
+/** Whether an argument of `set_fact` sets a variable. `cmd` is the key that `listArguments` gives to free-form text. */
 function isFact({ key }: Entry): boolean {
   return key !== 'cacheable' && key !== 'cmd';
 }
@@ -110,7 +120,10 @@ function readArgumentOf(module: string, scope: string, argument: Entry): readonl
   return flatten(scope, [key === 'cmd' ? 'file' : key], value, isTarget ? 'plumbing' : 'value');
 }
 
-/** Undefined for any other keyword. The items have the same keys in all kinds of loops. */
+/**
+ * The leaves of a loop or of `loop_control`; undefined for any other keyword. A loop gives one leaf for its keyword.
+ * Its items are always under the key `loop`, so that they stay the same if `with_items` becomes `loop`.
+ */
 function readLoop(entry: Entry): readonly Leaf[] | undefined {
   const { key, value } = entry;
   if (loops.test(key))
@@ -152,7 +165,10 @@ function spellOutAction(entry: Entry): readonly Entry[] {
 const word =
   /(?:\{\{[^]{0,2000}?\}\}|\{%[^]{0,2000}?%\}|"(?:[^"\\]|\\.){0,2000}"|'[^']{0,2000}'|\S)+/g;
 
-/** `key=value` gives texts, and the words that are left are the argument `cmd`. */
+/**
+ * The arguments of a module as entries. In the short form, each `key=value` gives a text, and the other words become
+ * the argument `cmd`. A command takes only a few such keys, so `shell: A=1 make` is all `cmd`.
+ */
 function listArguments(module: string, call: Entry): readonly Entry[] {
   const { value } = call;
   if (value.kind === 'map') return value.entries;
@@ -173,7 +189,7 @@ function listArguments(module: string, call: Entry): readonly Entry[] {
         value: textAt(value, given.replace(/^(["'])(.*)\1$/s, '$2')),
       });
   }
-  // In a script, a line break means something else than a space.
+  // Without any pairs, the text is kept as it is, because a line break in a script means something else than a space.
   const command = args.length === 0 ? value.value.trim() : rest.join(' ');
   return command === ''
     ? args

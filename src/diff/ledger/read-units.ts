@@ -2,6 +2,9 @@
  * Cuts a YAML file of Ansible into *units*: its plays, role entries, tasks and variables. Each has *leaves*, which are its single
  * values. It reads the text itself, and shares nothing with the comparison of tasks, whose blind spots it is there to catch.
  * Each list of keys names what is allowed, so a forgotten key never gives an all-clear.
+ *
+ * `flatten(scope, keys, value, role)` makes the leaves of a value. The role `plumbing` is for one that only decides which
+ * tasks run or which files are loaded, and `label` for one that only describes.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';

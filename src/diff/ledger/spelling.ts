@@ -9,7 +9,10 @@ import { respellFacts } from '../../analysis/templates/fact-keys.js';
 
 const keywordScopes = new Set(['task', 'play', 'role entry']);
 
-/** Equal for two leaves under the same key, if Ansible makes the same of them. */
+/**
+ * A text that is equal for two leaves under the same key, if Ansible makes the same of them. It starts with a type, as
+ * in `bool true` or `template {{x}}`. A condition such as `when: x` is spelled like the template `{{ x }}`.
+ */
 export function spell({ scope, keys, value, role }: Leaf): string {
   const text = textOf(value);
   if (value.kind === 'string' && role === 'condition')
@@ -17,6 +20,7 @@ export function spell({ scope, keys, value, role }: Leaf): string {
   const [key = '', deeperKey] = keys;
   const trimmed = key === 'cmd' ? text.trim() : text;
   if (isTemplate(value)) return `template ${tidyTemplate(trimmed)}`;
+  // The value of a variable is not converted, so its type counts.
   if (scope === 'variable' || value.kind === 'unsafe') return `${value.kind} ${text}`;
   const takesBoolean =
     deeperKey === undefined &&
@@ -24,7 +28,7 @@ export function spell({ scope, keys, value, role }: Leaf): string {
   const flag = takesBoolean ? readFlag(value) : undefined;
   if (flag !== undefined) return `bool ${flag}`;
   if (value.kind !== 'int') return `${value.kind} ${trimmed}`;
-  // A module converts a number to the type of its option, and `0644` is the mode that "0644" is.
+  // A module converts a number to the type of its option, so `80` is the same as "80". A mode keeps its octal digits.
   const digits = value.source.text.slice(value.start, value.end);
   return `string ${key.endsWith('mode') && /^0\d+$/.test(digits) ? digits : text}`;
 }
@@ -62,9 +66,14 @@ export function tidyTemplate(text: string): string {
   return text.replaceAll(jinjaTag, tidyCode);
 }
 
-/** A space still separates two words, and counts inside a string. */
+/**
+ * Removes the spaces from Jinja code, and turns `"a"` into `'a'`. One space stays between two words, and strings keep
+ * theirs.
+ */
 function tidyCode(code: string): string {
   return respellFacts(code).replaceAll(
+    // It matches a simple string in double quotes (`plain`), any other string, spaces between words, or other spaces
+    // (`space`).
     /"([^"\\']*)"|'[^']*'|"[^"]*"|(?<=\w)\s+(?=\w)|(\s+)/g,
     (part: string, plain?: string, space?: string) => {
       if (plain !== undefined) return `'${plain}'`;

@@ -27,6 +27,10 @@ import { spell } from './spelling.js';
  */
 export const noChangeWithGitVariables = withoutEffect('equal-calls');
 
+/**
+ * The stricter fate of an edit. A `rewritten` one, which gives equal calls, becomes unexplained. So does an `idle` one,
+ * which reaches no host, unless that holds whatever the hosts are (`isUnreached`).
+ */
 export function withoutHosts(fate: Fate): Fate {
   if (fate.kind === 'rewritten') return noChangeWithGitVariables;
   if (fate.kind !== 'idle' || fate.isUnreached) return fate;
@@ -36,8 +40,9 @@ export function withoutHosts(fate: Fate): Fate {
 }
 
 /**
- * Doubts the units that keep their text but not their place, and that the review does not show. Elsewhere, a variable has
- * another precedence, and a task other conditions. `pairs` are those of one file, or with `changesFile` those that leave one for another.
+ * Doubts the *displaced* units, which keep their text but not their place, unless the review shows them. In another
+ * place, a variable has another precedence, and a task has other conditions. Each of the `pairs` is a unit on both
+ * sides. They are those of one file, or with `changesFile` those that leave one file for another.
  */
 export function judgeDisplaced(
   evidence: JoinedEvidence,
@@ -45,12 +50,15 @@ export function judgeDisplaced(
   changesFile: boolean,
 ): readonly Judged[] {
   if (evidence.areHostsKnown) return [];
+  // The offsets of the blocks that both sides have. An edited block is judged by its own leaves.
   const keptBlocks = mapBoth(
     { old: pairs, new: pairs },
     (list, side) =>
       new Set(list.flatMap((pair) => (pair[side].kind === 'block' ? pair[side].span.start : []))),
   );
   const partners = new Map(pairs.map((pair) => [pair.old.span.start, pair.new.span.start]));
+  // Whether a task lies in other kept blocks than before. The old blocks are compared by the offsets of their new
+  // partners.
   const changesBlock = (pair: Both<PlacedUnit>): boolean => {
     const around = mapBoth(pair, (unit, side) =>
       evidence
@@ -63,6 +71,8 @@ export function judgeDisplaced(
   return pairs.flatMap((pair) => {
     const unit = pair.new;
     const isVariable = unit.kind === 'variable';
+    // A unit is quiet if the review does not show it, either itself or through the facts that it sets. The variables of
+    // a task move with that task, and are not judged here.
     const isQuiet = isVariable
       ? unit.task === undefined && evidence.ofVariable(unit.name)?.stage !== 'differs'
       : unit.kind === 'task' &&
@@ -105,7 +115,7 @@ function spellUnit(root: Node, { kind, name, span, leaves }: PlacedUnit): readon
   return [JSON.stringify([kind, listKeysAbove(root, span), content])];
 }
 
-/** Such as `tasks`, `block` for a task in a block of a play. */
+/** The keys of the sections around a unit, such as `tasks` and `block` for a task in a block of a play. */
 function listKeysAbove(root: Node, { start }: Span): readonly string[] {
   const keys: string[] = [];
   const holds = (part: Span): boolean => part.start <= start && start < part.end;

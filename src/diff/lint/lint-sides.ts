@@ -65,9 +65,11 @@ export async function openSideLinter(
   reading: OpenOptions,
 ): Promise<SideLinter> {
   const opened = await openSide(sides.new, reading);
+  // `others` are the warnings that `diff` has found itself. They go through `lint` too, so that the comments and the
+  // configured levels that turn off its findings apply to them.
   const asDiagnostic = ({ code, span }: GateWarning): Diagnostic => diagnostic(code, span, '');
+  // The old side is first linted with only these rules, which is faster and usually enough.
   const rulesWithFindings = new Set<LintRule>();
-  // The warnings of `diff` itself go through `lint` too, so that its comments and levels apply to them.
   const { warned, ...current } = lintSide(
     { ...opened, earlier: [...opened.earlier, ...others.map(asDiagnostic)] },
     sharedRules.map((rule) => watchRule(rule, () => rulesWithFindings.add(rule))),
@@ -80,6 +82,7 @@ export async function openSideLinter(
   return {
     current: {
       ...current,
+      // The warnings of `diff` are taken out again, and those that have not been turned off are returned as `others`.
       findings: current.findings.filter(({ code }) => !codesOfDiff.has(code)),
       others: others.filter((warning) => warned.has(identify(asDiagnostic(warning)))),
     },
@@ -103,10 +106,12 @@ function watchRule(rule: LintRule, onWarning: () => void): LintRule {
   };
 }
 
+/** Prepares the inputs of the rules in one of three ways: without hosts, for a typed inventory, or for an ordinary one. */
 async function openSide(side: SideToLint, reading: OpenOptions): Promise<OpenedSide> {
   const { inventory, environment, root } = side;
-  const { files, loaded } = inventory;
+  const { files, loaded: typed } = inventory;
   const { isNamed, playbooks } = side.plays().project;
+  // Which playbooks are linted: those of `--playbook`, or with an empty list, all that are found.
   const choice = {
     playbooks: isNamed ? playbooks.map(({ path }) => path) : [],
     playbookDir: reading.playbookDir,
@@ -120,7 +125,7 @@ async function openSide(side: SideToLint, reading: OpenOptions): Promise<OpenedS
     const project = openLintedProject(files, [folder], choice);
     return { side, settings, inputs: openInputsWithoutHosts(files, folder, project), earlier: [] };
   }
-  if (loaded !== undefined) return await openTypedSide(side, choice, reading);
+  if (typed !== undefined) return await openTypedSide(side, choice, reading);
   const project = openLintedProject(files, environment.sources, choice);
   return {
     side,
@@ -180,6 +185,7 @@ function lintSide(
       severity !== 'hint' && recordOf(code).about !== 'machine' && (!needsNewCore || isOnNewCore()),
   );
   const diagnostics = warnings.map((finding) => finding.diagnostic);
+  // A finding must not quote a secret, so each is told whether its place overlaps one.
   const isSensitive = overlapTest([
     ...secrets,
     ...secretsOf(sortDiagnostics(side.inventory, diagnostics)),

@@ -52,6 +52,7 @@ export async function listWarnings(
   { comparison, changed, ofCalls }: ComparedChange,
 ): Promise<FoundWarnings | undefined> {
   const ofComparison = listProjectWarnings(sides, { changed, ofCalls });
+  // A warning needs a changed file that may be used, changed variables files or sources, or a finding of the comparison.
   const causes = [
     changed.reachable,
     changed.owners,
@@ -69,7 +70,8 @@ export async function listWarnings(
     others: ofComparison,
   });
   const isTracked = (warning: GateWarning): boolean => isInRepository(origins.new, warning);
-  // For a nested project that borrows the inventory, only its own files count. The others have their own settings.
+  // A nested project that uses the inventory of an outer one has its folder in `borrower`. Only its own files count,
+  // because the others have their own settings.
   const candidates = linter.current.findings.filter(
     (finding) =>
       isTracked(finding) && isWithin(sides.new.borrower ?? '/', finding.span.source.path),
@@ -93,7 +95,10 @@ export async function listWarnings(
   };
 }
 
-/** False for a private source, the variables files beside one, and an installed role. */
+/**
+ * False for a warning without a file, and for one in a file that Git does not track: a source that is kept out of Git,
+ * the variables files beside it, or an installed role.
+ */
 function isInRepository(origin: SideOrigin, { span }: GateWarning): boolean {
   const { path } = span.source;
   return !(

@@ -16,8 +16,9 @@ import { movePath } from '../sides/move-path.js';
 import { listUnpaired } from '../inventory/pair-lists.js';
 
 /**
- * Returns the new ones among `candidates`. The old side is first linted with only the rules that have found these,
- * which usually matches them all.
+ * Returns the new ones among `candidates`. The old side is first linted with only the `likely` rules, those that have
+ * found something on the new side. That usually matches all candidates. Only if some remain is it linted with all
+ * rules.
  */
 export async function findNewFindings(
   sides: Both<PlaySide>,
@@ -39,8 +40,8 @@ export async function findNewFindings(
 }
 
 /**
- * Whether a typed inventory is blamed for a name that the ordinary inventory before it already had. Only the former is
- * checked for such names.
+ * Whether a finding only appears because the change converts an ordinary inventory into a typed one. The `check/` rules
+ * judge names only in typed inventories, so a name that the old sources already had is not new.
  */
 function isConverted({ inventory }: PlaySide, { code, span }: LintFinding): boolean {
   const name = textAt(span);
@@ -62,7 +63,7 @@ function listUnmatched(
 ): readonly LintFinding[] {
   const fileOf = ({ span }: LintFinding, key: SideKey): string =>
     sides[key].identify(span.source.path);
-  /** All files that only one side has count as one, because any of them may be a renamed one. */
+  /** Like `fileOf`, but all files that only one side has count as one, because any of them may be a renamed one. */
   const keptFileOf = (finding: LintFinding, key: SideKey): string => {
     const { system } = sides[otherOf(key)].inventory.files;
     const isKept = system.kindOf(toOtherSide(sides, key, finding.span.source.path)) !== undefined;

@@ -53,11 +53,14 @@ export async function chooseRepository(
   if (lookup.ok && lookup.value.repository.root === projectFolder)
     return ok(lookup.value.repository);
   const project = await openRepository(system, projectFolder);
+  // The inventory is in no repository.
   if (!lookup.ok) return project.ok && request.mayLackHistory ? project : lookup;
   const ofInventory = lookup.value.repository;
-  // There is no choice if the working directory is in no repository, or belongs to that of the inventory.
+  // There is no choice if the working directory is in no repository, or belongs to that of the inventory. `readForeign`
+  // gives a test for the paths that belong neither to a repository nor to its submodules.
   if (!project.ok || !(await readForeign(system, ofInventory))(projectFolder))
     return ok(ofInventory);
+  // The first path has led to `ofInventory`. If any other lies outside it, only the project can hold them all.
   const holdsAll = paths
     .slice(1)
     .every((path) => isWithin(ofInventory.root, system.realPath(path)));
@@ -83,8 +86,8 @@ async function chooseBetween(
   const isAboutProject =
     !hasPath &&
     ((isSubmodule && !request.isNamed) || comparesPlaysOf(machine, project, ofInventory, request));
-  // If the project lacks a revision, as a shallow clone may, falling back to the inventory's repository would let
-  // any edit of the project pass. Only the submodule of a complete clone may serve as a fallback.
+  // There is no fallback for a shallow clone, or if the inventory is no submodule. If the project lacked a revision,
+  // comparing the inventory's repository instead would let any edit of the project pass.
   if (isAboutProject && (!isSubmodule || (await isShallow(project)))) return ok(project);
   // A published review must not even show the names of the changed files of another repository.
   if (!isSubmodule && request.isPublished) {
@@ -96,6 +99,7 @@ async function chooseBetween(
   }
   if (hasPath) return ok(ofInventory);
   const [meant, fallback] = isAboutProject ? [project, ofInventory] : [ofInventory, project];
+  // Take the first one that has the revisions. If neither does, the caller reports that for the one that is meant.
   for (const repository of [meant, fallback])
     if ((await commitsOf(repository, operands, false)).ok) return ok(repository);
   return ok(meant);
@@ -116,6 +120,7 @@ function comparesPlaysOf(
     return isWithin(project.root, path) && !isInNestedInventory;
   };
   if (playbooks.length > 0) return playbooks.some(isInProject);
+  // For an inventory that the user has named, the project's playbooks are meant only if its own repository has none.
   return !isNamed || (!hasPlaybooks(files, ofInventory.root) && hasPlaybooks(files, project.root));
 }
 

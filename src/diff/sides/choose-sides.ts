@@ -8,6 +8,9 @@
  *
  * An inventory may be on one side only, be kept out of Git, or be missing. In the last case, made-up hosts later stand
  * in for its hosts.
+ *
+ * The functions below return a `Choice`: the inventories, a refusal, or another project in which to start again. If a
+ * step such as `findPairs` returns one in place of its own result (`isChoice`), that settles the matter.
  */
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { openAnalysis } from '../../analysis/analysis.js';
@@ -59,6 +62,10 @@ export async function chooseSides(here: System, asked: SideChoiceRequest): Promi
   return { machine, choice, operands, files };
 }
 
+/**
+ * `sorted` has the operands, split into paths and revisions. `areSides` says that its two paths are the old and the new
+ * side.
+ */
 async function chooseInProject(
   machine: Machine,
   request: SideChoiceRequest,
@@ -75,6 +82,7 @@ async function chooseInProject(
   const files = [...options.files, ...sorted.paths];
   const { hasPassword, recursive: isRecursive } = options;
   const named = { scriptPath: request.scriptPath, files, hasPassword, isRecursive };
+  // The sources in Ansible's own formats that the paths or the settings name. They form the main inventory.
   const main = findOrdinarySources(machine.analysis.files.system, named)?.sources;
   if (main !== undefined && isOneEnvironment(machine.system, sorted, options))
     return await chooseOne(machine, request, { operands: sorted.revisions, files });
@@ -113,6 +121,7 @@ async function chooseAll(
   );
   if (main === undefined || (hasOneOnEachSide && main.old.environment === undefined))
     return undefined;
+  // `--run-sources` is meant only for the default inventory, so the others are marked as not asked for.
   const marked = pairs.map((pair) => ({ ...pair, member: markUnasked(pair.member, mainSources) }));
   return { kind: 'inventories', pairs: marked, mainSources, areRequired: false };
 }
@@ -171,11 +180,13 @@ async function chooseOne(
   if (isChoice(usual)) return usual;
   const { origins, located } = usual;
   const environment = located.ok ? located.value : undefined;
+  // True if `-i` or a setting names the inventory, and no search has found it.
   const isNamed = environment?.origin !== 'found' && request.isGuessed !== true;
-  // An inventory that neither side has is read from this machine only if `-i` or a setting names it.
-  const areRead = !request.options.play.isPublished && (isNamed || !isAbsent(origins));
+  // The *private* sources are those that are kept out of Git. They are read from this machine, but never for a published
+  // review. If neither side has any part of the inventory, they are read only if it is named.
+  const readsPrivate = !request.options.play.isPublished && (isNamed || !isAbsent(origins));
   const completed = mayComplete(request, usual, isNamed)
-    ? withPrivateSources(machine, origins, environment, areRead)
+    ? withPrivateSources(machine, origins, environment, readsPrivate)
     : undefined;
   if (completed !== undefined || !isAbsent(origins))
     return await chooseSole(machine.system, completed ?? origins);

@@ -48,6 +48,7 @@ export function dropEmptyFolders(pair: InventoryPair): InventoryPair {
   return {
     ...pair,
     ...mapBoth(pair, (origin) => ({ ...origin, environment: undefined })),
+    // `expected` has the sources that each side should have. A folder becomes a made-up file in it, which is missing.
     expected: mapBoth(pair.expected, (environment) => ({
       ...environment,
       sources: environment.sources.map((path) => (isFolder(path) ? join(path, noInventory) : path)),

@@ -2,6 +2,9 @@
  * Finds the two sides of a single inventory: the one that the command line of `diff` names, or else the default one. It
  * takes two steps. `findPlaces` opens the revisions and decides at which path each side looks. `openPlaces` then finds
  * the sources that each side has there.
+ *
+ * The *default* inventory is the one that a command reads without `-i`. An *environment* is the list of sources that
+ * Ansible merges for a run. It is *ordinary* if it has no `typed` inventory.
  */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
@@ -93,6 +96,7 @@ async function findPlaces(
   if (!opened.ok) return fail(missingFile(system, operands) ?? opened.error);
   const repository = opened.value;
   const { root } = repository;
+  // For each side, the path in its `REVISION:PATH`, if the operand has one.
   const operandPaths = mapBoth(comparison, (operand) => operandPath(system, repository, operand));
   // The path for a side that has no `REVISION:PATH` of its own.
   const sharedPath =
@@ -108,11 +112,13 @@ async function findPlaces(
   const snapshots = await openSnapshots(machine, repository, { old: oldCommit, new: newCommit });
   if (!snapshots.ok) return snapshots;
   const isIgnored = (path: string): boolean => snapshots.value.new.isIgnored?.(path) === true;
+  // The sources of `-i`, by the real paths under which Git knows them.
   const namedSources = named.map((path) =>
     path === target ? sharedPath : followFolders(system, path),
   );
   const sources = namedSources.length > 0 ? namedSources : [sharedPath];
-  // Each side follows its own default inventory, unless this machine has found one that Git ignores.
+  // Each side follows its own default inventory, unless a search on this machine has found one that Git ignores. Both
+  // sides then look at the path of that one.
   const isFoundAndIgnored =
     onDisk?.origin === 'found' && isIgnored(followFolders(system, mainSourceOf(onDisk) ?? root));
   const usesDefault = named.length === 0 && target !== undefined && !isFoundAndIgnored;
@@ -120,7 +126,8 @@ async function findPlaces(
     mapBoth(operandPaths, (path, side): SidePlace => {
       const snapshot = snapshots.value[side];
       if (path !== undefined) return { snapshot, target: path, sources: [path] };
-      // The working tree reads an ignored inventory only if the other side names another path to compare it with.
+      // The snapshot of the working tree hides the files that Git ignores. An ignored inventory is read from the disk
+      // only if the other side names another path to compare it with.
       const otherPath = operandPaths[otherOf(side)] ?? sharedPath;
       const readsIgnored =
         snapshot.kind === 'working tree' && otherPath !== sharedPath && isIgnored(sharedPath);
@@ -155,6 +162,7 @@ function findTarget(
   const withPath = operands.filter(
     (operand) => operand.kind === 'revision' && operand.path !== undefined,
   );
+  // Each side has a path of its own.
   if (withPath.length === operands.length) return undefined;
   if (named.length > 0) return named.find((source) => isAbsolute(source)) ?? system.cwd;
   const [typed] = onDisk?.typed ?? [];
@@ -181,6 +189,7 @@ function openPlaces(
       other?.typed.length === 0 &&
       findFormat(files.system, environment?.sources ?? sources) === 'unknown';
     if (!isUnclear) return { ...snapshot, target, environment };
+    // If the user has named the sources, this side keeps its own paths, and takes only the format.
     const expected = other.origin === 'named' ? { ...other, sources } : other;
     return { ...snapshot, target, environment: borrowEnvironment(files, expected) };
   });
@@ -197,10 +206,11 @@ function findAt(
   const findNamed = (named: readonly string[]): ReturnType<typeof findOnSide> =>
     findOnSide(files, { ...request, files: named });
   if (defaultWithin === undefined) return findNamed(sources);
-  const ofSide = findNamed([]);
-  if (!ofSide.ok) return ofSide;
+  // Without any paths, this finds the default inventory of the side.
+  const defaultOfSide = findNamed([]);
+  if (!defaultOfSide.ok) return defaultOfSide;
   const environment =
-    ofSide.value && mapSources(ofSide.value, (path) => followFolders(system, path));
+    defaultOfSide.value && mapSources(defaultOfSide.value, (path) => followFolders(system, path));
   if (environment?.sources.some((source) => isWithin(defaultWithin, source)))
     return ok(environment);
   const atTarget = findNamed(sources);

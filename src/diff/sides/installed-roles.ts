@@ -21,6 +21,7 @@ export function addInstalledRoles(
 ): RevisionTree {
   const { system } = tree;
   const answers = new Map<string, boolean>();
+  // A path is installed if Git ignores it, and it is or lies in a role or collection that the revision lacks.
   const isInstalled = (path: string): boolean =>
     isIgnored(path) &&
     memo(

@@ -1,6 +1,8 @@
 /**
  * Lists the inventories on one side of a `diff` of several. The operands are files, or folders that `--recursive`
  * searches. Each result is a `Member`: a typed inventory, or the ordinary sources of one environment.
+ *
+ * An `environment` is the list of sources that Ansible merges for a run. A *snapshot* has the files of one side.
  */
 import { dirname, join } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
@@ -46,16 +48,19 @@ export function listMembers(
   const { files } = analysis;
   const { system } = files;
   let failure: GitFailure | undefined;
+  // The search prints no errors. Only that of a folder with several typed inventories is kept.
   const locate = locateQuietly(system, (notFound) => {
     if (notFound.cause === 'ambiguous') failure = describeAmbiguity(system, notFound.folder);
   });
   const expanded = expandOperands(analysis, { ...search, locate, takesOrdinary: true });
   const [folder = '', secondOperand] = search.operands;
+  // If the only operand is a folder without any inventory, one may be assumed for it.
   const isEmptyFolder =
     expanded.value.length === 0 &&
     secondOperand === undefined &&
     system.kindOf(folder) === 'folder';
   const assumed = (isEmptyFolder ? search.assume?.(files, folder) : undefined) ?? [];
+  // A configured folder that only holds the folders of environments becomes one member for each.
   const existing = expanded.value.flatMap((member) =>
     splitFolder(files, member, search.changed ?? []),
   );
@@ -82,6 +87,7 @@ function listNested(
   const nested = folders.flatMap((root) => listNestedProjects(files, root, listed));
   return nested.flatMap(({ config, members }): readonly Member[] => {
     if (members.length > 0) return members;
+    // `borrower` is the folder of the nested project.
     const borrower = dirname(config);
     const sources = [join(borrower, noInventory)];
     const environment = { sources, typed: [], origin: 'found', config, borrower } as const;
@@ -108,6 +114,7 @@ export function listWithIgnored(
     return paths.length > 0 && paths.every((path) => snapshot.isIgnored?.(path) === true);
   });
   if (ignored.length === 0) return listing;
+  // If no folder has to be searched, all operands are simply listed on this machine.
   if (!search.isRecursive || operands.every((path) => machine.system.kindOf(path) === 'file'))
     return listMembers(machine, search);
   const tracked = operands.filter((path) => !ignored.includes(path));
@@ -133,6 +140,7 @@ export function findEmptyOperand(
   words: readonly string[],
 ): SearchFailure | undefined {
   for (const [index, operand] of search.operands.entries()) {
+    // Each operand is listed alone, so `flagCount` is 1 for a value of `-i`, and 0 for any other.
     const flagCount = index < (search.flagCount ?? 0) ? 1 : 0;
     const assume = search.operands.length === 1 ? search.assume : undefined;
     const listed = mapBoth(snapshots, (snapshot) =>

@@ -31,6 +31,7 @@ export async function loadSides(
   const successor = origins.new.environment?.typed[0];
   const error = sides.old.diagnostics.find(({ severity }) => severity === 'error');
   if (!isUnnamedOrdinary || successor === undefined || error === undefined) return sides;
+  // The old side is loaded again as one without an inventory, at the path of the new one.
   const absent = { ...origins.old, target: successor, environment: undefined };
   const message = `\`${sides.old.name.path}\` is not compared: ${error.message}`;
   const span = startOf({ path: old.sources[0] ?? '', name: sides.old.name.path, text: '' });
@@ -84,10 +85,11 @@ export function listStoppingErrors({
 }
 
 /**
- * The diagnostics of all sides, sorted by position. Of those with the same code and message, the last side gives its
- * first.
+ * The diagnostics of all sides, sorted by position. If several have the same code and message, one is kept: the first
+ * one of the last side that has any.
  */
 export function distinctWarnings(sides: readonly SideOutcome[]): readonly Diagnostic[] {
+  // A map keeps the last entry of each key, so the list of each side is reversed.
   const diagnosticsByMessage = new Map(
     sides
       .flatMap(({ diagnostics }) => [...diagnostics].reverse())

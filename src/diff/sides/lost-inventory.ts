@@ -48,6 +48,7 @@ export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning |
   if (old.environment?.origin !== 'configured') return undefined;
   const before = old.analysis.files.withConfig(old.environment.config).config();
   const setting = before.get(settings.DEFAULT_HOST_LIST);
+  // The setting must come from the file, and not from an environment variable.
   if (setting === undefined || setting.origin !== before.file?.path) return undefined;
   const { system } = current.analysis.files;
   // Two copies of a project have different roots.
@@ -56,6 +57,7 @@ export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning |
   const path = toNewSide(setting.origin);
   if (!system.kindOf(path) && mayLackConfig(current, path)) return undefined;
   const after = readSettingsFile(system, path);
+  // The sources that the file names on the new side.
   const named = after.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
   const exists = (source: string): boolean => system.kindOf(source) !== undefined;
   const oldSources = setting.value
@@ -65,6 +67,7 @@ export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning |
   const dropped = oldSources.filter(
     (source) => exists(source) && !isNamedBy(system, named, source),
   );
+  // The named sources that are missing. One that Git would not track may well exist where Ansible runs.
   const nonexistent = named.filter((source) => !exists(source) && !isKeptOutOfGit(current, source));
   const quote = (paths: readonly string[]): string =>
     `\`${describeEnvironment(system, { sources: paths })}\``;
@@ -78,6 +81,7 @@ export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning |
     return warn(
       `${file} ${after.file ? 'no longer names' : 'is removed, and it named'} the inventory ${quote(dropped)}, which is still there. Without -i, Ansible finds none of its hosts.`,
     );
+  // The missing sources that the change has written into the setting.
   const added = nonexistent.filter((source) => !setting.value.map(toNewSide).includes(source));
   if (dropped.length > 0 && added.length > 0)
     return warn(

@@ -2,6 +2,9 @@
  * Finds all inventories of two revisions or two folders, and pairs them up, for a `diff` of several. Each side is
  * searched on its own, so an inventory may exist on one side only. Between revisions, each pair also learns which
  * changed files affect it.
+ *
+ * An *environment* is the list of sources that Ansible merges for a run, and a `Member` is one that the search has
+ * found. An inventory is *absent* if neither side has its sources.
  */
 import { isAbsolute, join, resolve } from 'node:path';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
@@ -59,9 +62,9 @@ export interface InventoryPair extends Origins {
    * comparing folders, whose changed files are unknown.
    */
   readonly causes: readonly AffectingFile[] | undefined;
-  /** True if no changed file is known to affect it, even if it had the sources that it lacks. */
+  /** True if no changed file is known to affect it, and none would if its missing sources existed. */
   readonly isUntouched?: boolean;
-  /** The absolute paths that Git shows as changed, without the own files of other inventories. */
+  /** The absolute paths that Git shows as changed, without the files that are parts of other inventories only. */
   readonly changed: readonly string[];
 }
 
@@ -128,6 +131,7 @@ export async function pairInventories(
   if (!snapshots.ok) return snapshots;
   const search = {
     operands: resolveSources(system, words).map((path) => followFolders(system, path)),
+    // The first `flagCount` operands are the values of `-i`.
     flagCount: files.length,
     isRecursive,
     hasPassword,
@@ -137,6 +141,7 @@ export async function pairInventories(
   };
   const listed = mapBoth(snapshots.value, (snapshot) => listWithIgnored(machine, snapshot, search));
   let failure: SearchFailure | undefined = listed.old.failure ?? listed.new.failure;
+  // A listing is incomplete if an operand leads to no inventory. That is an error only if it does so on both sides.
   if (!listed.old.isComplete && !listed.new.isComplete)
     failure ??= findEmptyOperand(machine, snapshots.value, search, words);
   if (failure !== undefined) return fail(failure);
@@ -157,6 +162,7 @@ function addCauses(
 ): readonly InventoryPair[] {
   const [first] = pairs;
   if (first === undefined) return [];
+  // All pairs have the same files on their new side, so any of them serves.
   const findAffected = (environments: readonly Environment[]): Affected =>
     affectedEnvironments(
       first.new.analysis.files,
@@ -165,6 +171,7 @@ function addCauses(
       { playbooks, machine: system },
     );
   const affected = findAffected(pairs.flatMap(listEnvironments));
+  // The files that would affect each absent inventory, if it had its sources.
   const ofAbsent = findAffected(pairs.filter(isAbsent).map(({ expected }) => expected.new));
   const isPartOfInventory = ({ role }: AffectingFile): boolean =>
     ['inventory', 'include', 'hosts', 'state', 'variables'].includes(role);
@@ -238,7 +245,8 @@ function pairFolders(
 
 /**
  * Gives each pair of inventories its two sides. If the search has found one on a single side, the other side looks at
- * the same paths, since it may have a file there that the search skips, such as one without hosts.
+ * the same paths, since it may have a file there that the search skips, such as one without hosts. `viewpoints` are the
+ * folders from which the paths of each side are named.
  */
 function openPairs(
   snapshots: Both<Snapshot>,
@@ -250,6 +258,8 @@ function openPairs(
   for (const pair of pairMembers(members, roots)) {
     const member = pair.new ?? pair.old;
     if (member === undefined) continue;
+    // `expected` has the environment of each side. The side without a member gets that of the other, moved to its own
+    // root.
     const foundOn = pair.new ? 'new' : 'old';
     const expected = mapBoth(pair, (ofSide, key) =>
       ofSide
@@ -258,14 +268,16 @@ function openPairs(
     );
     const origins = mapBoth(snapshots, (snapshot, key) => {
       const wanted = expected[key];
+      // On the side without a member, the sources may have another format, which `borrowEnvironment` detects.
       const environment = pair[key] ? wanted : borrowEnvironment(snapshot.analysis.files, wanted);
       return { ...snapshot, target: mainSourceOf(wanted) ?? '', environment };
     });
-    // The name of a nested project that borrows the inventory already says so.
+    // A nested project that uses the inventory of an outer one (a `borrower`) keeps its name, which already says so.
     const { path, environment } = member;
     const file = environment.borrower
       ? member.name
       : describeEnvironment(viewpoints[foundOn], path ? { sources: [path] } : environment);
+    // `addCauses` fills in `causes` and `changed`, if the sides are in Git.
     pairs.push({ ...dropMissingSources(origins), file, member, expected, causes: [], changed: [] });
   }
   return pairs.sort((left, right) => byCodePoint(left.new.target, right.new.target));

@@ -26,7 +26,8 @@ interface RelativeMember {
 const relations: readonly ((old: RelativeMember, current: RelativeMember) => boolean)[] = [
   (old, current) => old.sources.some((source) => current.sources.includes(source)),
   (old, current) => old.namedBy !== undefined && old.namedBy === current.namedBy,
-  // A conversion replaces the sources with a typed inventory beside them, or in their folder.
+  // A conversion replaces the sources with a typed inventory beside them, or in their folder. Only a typed member has a
+  // `path`.
   (old, { member, name }) =>
     member.path !== undefined &&
     old.sources.some((source) => [source, dirname(source)].includes(dirname(name))),
@@ -46,10 +47,12 @@ export function pairMembers(
           .map((relative) => [relative.name, relative]),
       ),
   );
+  // First by equal names. Each new member maps to its old one, or to undefined.
   const counterparts = new Map(
     [...byName.new].map(([name, current]) => [current, byName.old.get(name)]),
   );
   const unpaired = new Set([...byName.old.values()].filter(({ name }) => !byName.new.has(name)));
+  // Then each relation pairs some of those that remain.
   for (const areRelated of relations)
     for (const [current, counterpart] of counterparts) {
       if (counterpart !== undefined) continue;

@@ -48,6 +48,7 @@ export function withPrivateSources<Sides extends Origins>(
   if (repository === undefined || isIgnored === undefined || isForeign === undefined)
     return undefined;
   const scope = { disk: files.system, root: repository.root, isIgnored, isForeign };
+  // The inventory of this machine, with its links resolved, so that its paths are those that Git knows.
   const onDisk =
     environment &&
     mapSources(throughProgramLink(files.system, environment), (path) =>
@@ -57,7 +58,8 @@ export function withPrivateSources<Sides extends Origins>(
     candidate?.sources.flatMap((source) => listPrivatePaths(scope, origins, source, areRead)) ?? [];
   const ofSides = [origins.new.environment, origins.old.environment];
   const privateOnSides = ofSides.flatMap(listPrivate);
-  // If the sides have an inventory without private sources, an ignored source that only this machine adds stays left out.
+  // If the sides have an inventory of their own, and none of its sources is private, they stay as they are. An ignored
+  // source that only this machine adds to it is not read.
   if (privateOnSides.length === 0 && !isAbsent(origins)) return undefined;
   const privateOnDisk = listPrivate(onDisk);
   const paths = [...new Set([...privateOnDisk, ...privateOnSides])];
@@ -66,6 +68,7 @@ export function withPrivateSources<Sides extends Origins>(
   const typed = [onDisk, ...ofSides].flatMap((each) => each?.typed ?? []);
   const parts = listParts(files, paths, [...new Set(typed)]);
   const sides = mapBoth(origins, (origin): SideOrigin => {
+    // A side without a `tree` reads the whole disk.
     const original = origin.tree ?? { system: files.system, withUntracked: files.system };
     const alter = areRead ? addPrivate : withhold;
     const tree = { ...original, system: alter(original.system, scope, parts) };
@@ -77,11 +80,13 @@ export function withPrivateSources<Sides extends Origins>(
       analysis: createAnalysis(machine.system, files.atRevision(tree)),
       environment: used && {
         ...used,
+        // A typed inventory that is withheld must not be opened.
         typed: used.typed.filter((path) => areRead || !isPrivate(path)),
       },
       privateSources: { paths, areRead },
     };
   });
+  // A withheld source stays in the list although it is hidden, so that made-up hosts can replace it.
   return { ...origins, ...(areRead ? dropMissingSources(sides) : { ...sides, missing: [] }) };
 }
 
@@ -115,8 +120,8 @@ function listPrivatePaths(
   areRead: boolean,
 ): readonly string[] {
   if (!isAbsolute(source)) return [];
+  // A missing source has nothing to read. But if it is foreign, the variables beside it must not be published.
   if (disk.kindOf(source) === undefined) {
-    // The variables beside a missing source must not be published either.
     const hasVars = varsKinds.some(
       (kind) => disk.kindOf(join(dirname(source), kind)) !== undefined,
     );
@@ -124,6 +129,7 @@ function listPrivatePaths(
   }
   if (isForeign(source)) return [source];
   const sides = [origins.old, origins.new].map(({ analysis }) => analysis.files.system);
+  // True if a side has the source as a file, or as a folder with an inventory in it.
   const isOnSide = sides.some(
     (side) => side.kindOf(source) === 'file' || findFormat(side, [source]) !== 'unknown',
   );
@@ -131,7 +137,7 @@ function listPrivatePaths(
   const isIgnoredFile = (path: string): boolean =>
     isIgnored(path) || isIgnored(disk.realPath(path));
   if (!isOnSide && paths.some(isIgnoredFile)) return [source];
-  // A link to this program is no source of hosts.
+  // What remains are the tracked links that lead to a foreign place. A link to this program is no source of hosts.
   return paths.filter(
     (path) =>
       isForeign(disk.realPath(path)) &&
@@ -173,6 +179,7 @@ function addPrivate(
   { disk, isIgnored, isForeign }: GitScope,
   { paths }: PrivateParts,
 ): System {
+  // A path is a part if it is or lies in one of `paths`. It holds a part if it is a folder on the way to one.
   const isPart = (path: string): boolean => paths.some((part) => isWithin(part, path));
   const holdsPart = (path: string): boolean => paths.some((part) => isWithin(path, part));
   const isKeptOut = (path: string): boolean => isIgnored(path) || isForeign(path);
@@ -189,6 +196,7 @@ function addPrivate(
       const names = side.listFolder(folder);
       const onDisk = isPart(folder) || holdsPart(folder) ? disk.listFolder(folder) : undefined;
       const added = onDisk?.filter((name) => isAdded(folder + sep + name));
+      // A folder that only the disk has exists even if none of its entries is added.
       return joinNames(names, added) ?? (onDisk && isAdded(folder) ? [] : undefined);
     },
   });

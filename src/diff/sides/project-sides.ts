@@ -64,14 +64,17 @@ function findSide(
     scriptPath,
     hasPassword: options.hasPassword,
   });
-  // A search must not choose the sources that `--run-sources` runs.
+  // Without a default inventory, the folder is searched. But a search must not choose the sources that `--run-sources`
+  // runs.
   const searches =
     !located.ok && located.error.cause === 'nothing-named' && !options.open.runsSources;
   const searched = searches ? findProject(overlay(system, { cwd: path })) : undefined;
+  // `meant` is the one inventory that the search has found, if there is no doubt about it.
   const environment = located.ok ? located.value : searched?.meant;
   if (environment === undefined) return undefined;
   const target = mainSourceOf(environment) ?? path;
   const hasSettings = isProject || system.kindOf(join(path, 'ansible.cfg')) === 'file';
+  // A project is read with its own settings and playbooks, and any other path with those of the working directory.
   const reader = hasSettings ? inProject(machine, searched?.system.project ?? path) : machine;
   return { ...snapshotOfDisk(reader, 'path', nameSide(system, word, target)), target, environment };
 }

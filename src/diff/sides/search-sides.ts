@@ -44,11 +44,14 @@ export async function searchInstead(
 ): Promise<Choice | undefined> {
   if (!isDefault) return undefined;
   const { system } = machine;
+  // `located` fails if this machine has no default inventory. Only then are its files searched.
   const project = located.ok || forbidsSearch(request) ? undefined : findProject(system);
+  // The search sets `system.project` if the project lies above the working directory. `findPairs` may go there later.
+  const isHere = project !== undefined && project.system.project === undefined;
+  const guessed = isHere ? startWithMeant(request, project) : undefined;
   // The inventory that this machine suggests is taken, unless the change edits an `ansible.cfg`.
-  const guessed =
-    project && project.system.project === undefined ? startWithMeant(request, project) : undefined;
   if (guessed !== undefined && !(await editsSettings(system, origins))) return guessed;
+  // Both sides are searched as with `--recursive`. The user has named no path, so all operands are revisions.
   const sorted = {
     paths: [],
     revisions: request.options.operands,
@@ -56,8 +59,9 @@ export async function searchInstead(
     areSeveral: true,
   };
   const listed = await findPairs(machine, request, sorted, { recursive: true });
+  // The search has found no list. Its refusal is dropped, so that the caller reports the missing default inventory.
   if (isChoice(listed)) return guessed ?? (listed.kind === 'project' ? listed : undefined);
-  // The guess is only wrong if there is another inventory, which the edited `ansible.cfg` has ceased to name.
+  // The guess is given up only if the edited `ansible.cfg` has ceased to name an inventory, which must be reported.
   if (guessed !== undefined && !listed.some(findLostInventory)) return guessed;
   return await chooseAmong(machine, request, listed.map(dropEmptyFolders));
 }
@@ -71,7 +75,8 @@ async function chooseAmong(
   const { system } = machine;
   const [only, second] = pairs;
   if (only === undefined) return undefined;
-  // An inventory that neither side has cannot run anything.
+  // With `--run-sources`, the result is only taken if neither side has any of the inventories, since nothing can run
+  // then.
   if (forbidsSearch(request) && !pairs.every(isAbsent)) return undefined;
   if (second !== undefined) return { kind: 'inventories', pairs, areRequired: true };
 
@@ -114,6 +119,7 @@ export async function findPairs(
 
 /** Starts again in the project above the working directory, if there is one. */
 function lookUpward(system: System, request: SideChoiceRequest): Choice | undefined {
+  // `system.project` is set once a project other than the working directory has been chosen.
   if (system.project !== undefined || forbidsSearch(request)) return undefined;
   const project = findProject(system);
   const above = project.system;

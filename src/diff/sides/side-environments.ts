@@ -90,7 +90,8 @@ export function describeAmbiguity({ cwd }: System, folder: string): GitFailure {
 
 /**
  * For a side on which no inventory was found: gives it the sources of the `other` side, in the format that they have on
- * this one. Undefined if they are typed only on this side.
+ * this one. That is either typed (an `inventory.yaml` of this tool) or ordinary (one of Ansible's own). Undefined if
+ * they are typed only on this side.
  */
 export function borrowEnvironment({ system }: Files, other: Environment): Environment | undefined {
   const sources = other.typed.length > 0 ? other.typed : other.sources;
@@ -106,12 +107,14 @@ export function borrowEnvironment({ system }: Files, other: Environment): Enviro
  * so that loading it gives an error.
  */
 export function dropMissingSources(origins: Both<SideOrigin>): Origins {
+  // The link that `init --link` makes is replaced by the inventory that it serves.
   const environments = mapBoth(
     origins,
     ({ analysis, environment }) =>
       environment && throughProgramLink(analysis.files.system, environment),
   );
   const existsOn = (side: SideKey, path: string): boolean =>
+    // A source that is no absolute path is a list of hosts, such as `web1,web2`.
     !isAbsolute(path) || origins[side].analysis.files.system.kindOf(path) !== undefined;
   const isNowhere = (path: string): boolean => !existsOn('old', path) && !existsOn('new', path);
   const isNamed = sideKeys.some((side) => environments[side]?.origin === 'named');
@@ -125,12 +128,15 @@ export function dropMissingSources(origins: Both<SideOrigin>): Origins {
     return { ...origins[side], environment: { ...environment, sources } };
   });
   // If two folders are compared and only one has the inventory, the path in the other folder is no missing source.
-  const isOnOneSide = !present.old.environment !== !present.new.environment;
+  const isOnOneSide = sideKeys.filter((side) => present[side].environment).length === 1;
   const allSources = new Set(sideKeys.flatMap((side) => environments[side]?.sources ?? []));
   return { ...present, missing: isNamed || isOnOneSide ? [] : [...allSources].filter(isNowhere) };
 }
 
-/** Finds the root of the project around an environment. Its playbooks are only read when `open` is called. */
+/**
+ * Finds the root of the project around an environment. Its playbooks are only read when `open` is called. For a nested
+ * project that uses the inventory of an outer one, only those within its folder, `borrower`, count.
+ */
 export function locateProject(
   system: System,
   files: Files,
@@ -147,6 +153,7 @@ export async function askGitForChanges(
   system: System,
   origins: Both<SideOrigin>,
 ): Promise<Result<readonly string[], GitFailure>> {
+  // With a single revision, `to` is undefined, which means the working tree.
   const [from, to] = [origins.old, origins.new].filter(({ commit }) => commit !== undefined);
   if (from?.commit === undefined) return ok([]);
   if (from.repository === undefined) throw new Error('a revision has no repository');

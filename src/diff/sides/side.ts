@@ -2,6 +2,9 @@
  * Loads one side of `diff`: reads the sources of its inventory, whatever their formats, and resolves the hosts with
  * their variables. All files of a revision come from its commit. Only a state file that Git does not track is read from
  * this machine.
+ *
+ * A *typed* inventory is an `inventory.yaml` of this tool, and an *ordinary* one has Ansible's own formats. An
+ * *environment* is the list of sources that Ansible merges for a run.
  */
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import type { OpenOptions } from '../../analysis/analysis.js';
@@ -67,6 +70,7 @@ export interface LoadOptions {
 
 export interface LoadedSide {
   readonly name: SideName;
+  /** What is compared. It has no hosts if there is no inventory, or it cannot be read. */
   readonly side: Side;
   /** Undefined if there is no inventory, or it cannot be read. */
   readonly inventory?: OpenInventory | undefined;
@@ -76,6 +80,7 @@ export interface LoadedSide {
   readonly unreadSources: readonly Diagnostic[];
   /** The paths of the sources that made-up hosts replace, and of the changed files that these sources name. */
   readonly replacedFiles?: readonly string[];
+  /** True if none of the diagnostics is an error. */
   readonly valid: boolean;
 }
 
@@ -172,7 +177,9 @@ function listUnread(inventory: OpenInventory, { sources }: Environment): readonl
  */
 export function listRefusals(origin: SideOrigin, options: OpenOptions): readonly Diagnostic[] {
   const { environment, analysis } = origin;
+  // Nothing is refused without an inventory, or if it has a typed source.
   if (environment?.typed.length !== 0) return [];
+  // A withheld source is no error if made-up hosts stand in for it.
   const withheld = listWithheld(origin).filter((path) => options.standIns?.[path] === undefined);
   if (withheld.length === 0)
     return findUnreadSources(analysis.files.system, environment.sources, options);
@@ -210,8 +217,10 @@ async function readSide(
   inventory: OpenInventory,
   play: PlayOptions,
 ): Promise<Outcome<Side>> {
+  // `loaded` is set only for a typed inventory.
   const { files, loaded } = inventory;
   const whole = inventory.select(everything);
+  // The hosts as a play sees them, which adds their `group_vars` and `host_vars`.
   const view = await viewAsPlayDecrypted(inventory, whole.value, play);
   const settings = inventory.readSettings(play.playbookDir);
   const applied = loaded
@@ -233,12 +242,15 @@ async function readSide(
   return { value: side, diagnostics };
 }
 
-/** The layers of a host that the inventory would list in these groups, without variables files. */
+/**
+ * The layers of variables that the sources would give to a host in these groups, lowest first, without variables files.
+ */
 function listInlineLayers(
   inventory: OpenInventory,
   settings: PlaySettings,
   groups: readonly string[],
 ): readonly Layer[] {
+  // The host is made up, so it needs no name: any name has these groups.
   const ranked = rankGroups(inventory.listGroups(), () => groups)('');
   return [rankOfAll, ...ranked].flatMap(
     (group) =>

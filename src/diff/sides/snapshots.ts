@@ -1,6 +1,8 @@
 /**
  * Opens the files that a side of `diff` reads. Such a *snapshot* is a revision, the working tree as Git sees it, or the
  * whole disk. Each has its own analysis, which caches what is read from it.
+ *
+ * A *tree* is a view of the file system that shows the files of one side at their usual paths.
  */
 import { createAnalysis, openAnalysis, type Analysis } from '../../analysis/analysis.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -96,7 +98,9 @@ async function readSnapshots(
   const { system } = machine;
   const { files } = machine.analysis;
   const disk = files.system;
+  // Both sides share the contents that are fetched from Git.
   const blobs: Blobs = new Map();
+  // `asCommitted` shows the working tree as Git would commit it. It is only needed if a side has no commit.
   const [ignored, isForeign, asCommitted] = await Promise.all([
     readIgnored(system, repository),
     readForeignToBoth(system, repository),
@@ -114,15 +118,18 @@ async function readSnapshots(
   const revisions = [before, after].flatMap((opened) => opened?.value ?? []);
   // The files of `-e @FILE` come from the disk: all of them for the working tree, and the untracked ones for a revision.
   const untrackedExtraFiles = await listUntrackedExtraFiles(files, revisions);
+  // There is no test if Git ignores nothing.
   const ignoresFiles = ignored.value !== undefined;
   const isIgnored = ignored.value ?? never;
   const workTree = asCommitted?.value.system ?? disk;
   const ofDisk = snapshotOfDisk(machine, 'working tree');
+  // Both arguments are undefined for the working tree.
   const toSnapshot = (revision: RevisionTree | undefined, commit: Commit | undefined): Snapshot => {
     const isExecutable =
       revision?.isExecutable ??
       (asCommitted?.value.trustsModes ? ofDisk.isExecutable : () => undefined);
     const snapshot = { ...ofDisk, repository, isIgnored, isForeign, isExecutable };
+    // A working tree that Git sees just as it is needs no tree, and shares the analysis of the machine.
     const isPlainDisk = revision === undefined && !ignoresFiles && workTree === disk;
     if (isPlainDisk) return snapshot;
     const withExtraFiles = revision

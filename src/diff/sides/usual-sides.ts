@@ -53,7 +53,7 @@ export async function findUsualSides(
     return located.ok ? located : fail(explainNotFound(system, located.error, words[0]));
   };
   const paths = listPathOperands(comparison);
-  // Without Git, each side must exist.
+  // If both operands are paths, Git is not involved, and each of them must lead to an inventory.
   const checked = files.length === 0 && paths.length === 2 ? paths : [];
   const errors = checked
     .map((path) => locate([path]))
@@ -63,6 +63,7 @@ export async function findUsualSides(
   const onDisk = files.length + paths.length === 0 && located.ok ? located.value : undefined;
   if (onDisk?.origin === 'found') notifyOfOtherInventory(system, onDisk.sources[0] ?? '');
   for (const file of files.length === 1 ? files : paths) noteLeftOutSources(system, file);
+  // A side that is no path itself has a `path` if it was written as `REV:PATH`.
   const areSidesNamed =
     paths.length === 2 ||
     [comparison.old, comparison.new].some((side) => 'path' in side && side.path);
@@ -71,6 +72,7 @@ export async function findUsualSides(
     ...search,
     onDisk,
     purpose: options.play,
+    // An inventory that `-i` or a setting names may lie outside any repository.
     mayLackHistory: !hasPaths && located.ok && located.value.origin !== 'found',
   });
   if (!opened.ok) return refusal(opened.error);
@@ -95,6 +97,7 @@ export function refuseAbsent(
     const help = 'commit it, or compare two files or folders: `diff OLD NEW`';
     return refusal({ problem, help });
   }
+  // The user has named nothing, so the error of the search on this machine has the best advice.
   if (file === undefined && !located.ok && old.target === current.target)
     return refusal([located.error]);
   const problem = `inventory \`${current.target}\` does not exist on either side`;

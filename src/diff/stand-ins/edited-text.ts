@@ -63,16 +63,19 @@ export function readEditedText(
     if (old === undefined || current === undefined) {
       for (const { line, isNextEdited } of listEditedLines(sides, file)) {
         pushAll(code, listCode(line));
-        // An `if` whose next line is edited too has probably come or gone with its content.
+        // If the line after an `if` is edited too, the whole block has probably been added or removed. Only an `if`
+        // above an unchanged line counts as a changed condition.
         if (!isNextEdited) pushAll(conditions, listCode(line, /^(?:if|elif)$/));
       }
       continue;
     }
+    // A unit is edited if the other side has no equal one. Its *leaves* are its single values.
     const { edited } = matchUnits({ old, new: current });
     pushAll(conditions, listEditedConditions(edited));
     for (const { kind, name, side, leaves } of [...edited.old, ...edited.new]) {
       if (kind === 'variable') variables[side].add(name);
       for (const { role, value } of leaves)
+        // A condition such as `when` is code as a whole. Any other value has code only between braces.
         pushAll(code, role === 'condition' ? [textOf(value)] : listCode(textOf(value)));
     }
   }
@@ -91,6 +94,7 @@ export function readEditedText(
  * module count as the same task.
  */
 function listEditedConditions(edited: Both<readonly PlacedUnit[]>): readonly string[] {
+  // The leaf in the scope `module` has the name of the task's module as its key. A block or play has none.
   const moduleOf = ({ kind, leaves }: PlacedUnit): string =>
     leaves.find(({ scope }) => scope === 'module')?.keys[0] ?? kind;
   const listWhen = ({ leaves }: PlacedUnit): readonly string[] =>

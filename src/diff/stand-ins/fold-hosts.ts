@@ -69,7 +69,8 @@ export function createFolder(
   standIns: UnknownHosts['standIns'],
   allHosts: readonly string[],
 ): (hosts: readonly string[]) => readonly string[] {
-  // A guest stands for a group or host that no play names. "Any host" does not require the guests.
+  // A *guest*, the only kind of stand-in with `visits`, stands for a group or host that no play names. A list counts as
+  // "any host" even if it lacks the guests.
   const guests = new Set(standIns.flatMap(({ name, visits }) => (visits ? name : [])));
   // One stand-in may serve several groups that have the same plays and variables. The list names them all.
   const absorbedBy = new Map(standIns.map(({ name, absorbed = [] }) => [name, absorbed]));
@@ -81,9 +82,10 @@ export function createFolder(
     if (everyone.every((host) => listed.has(host)))
       return hasImplicitHost ? [anyHost, 'localhost'] : [anyHost];
     const isIncluded = (name: string): boolean => {
-      // A change that reaches even a host in no group does not depend on the variables of a guest.
+      // If the list has the stand-in that is in no group, the change does not depend on the variables of a guest.
       if (guests.has(name)) return listed.has(hostOfNoGroup);
       if (!isStandInName(name)) return false;
+      // A wider stand-in has only the first few of these groups.
       const { groups } = readStandInName(name);
       return groups.some((_group, index) => {
         const wider = nameStandIn(groups.slice(0, index + 1));

@@ -61,6 +61,8 @@ export function inviteGuests(
   const patternsByNames = new Map<string, readonly string[]>();
   const guests = [...changed.slice(0, maxChanged), ...read.slice(0, maxRead)].map(
     ({ owner, names }): StandInHost => {
+      // The guest `visits` the plays that read these names, directly or through another of its variables or those of
+      // `all`.
       const words = addReaders(names, [...listEntriesOfAll(owners), ...owner.listEntries()]);
       const visits = memo(patternsByNames, words.join(), () => listReadingPatterns(sides, words));
       return owner.kind === 'group_vars'

@@ -52,16 +52,19 @@ export async function loadWithStandIns(
     runsSources: settings.open.runsSources,
   });
   if (replaceable === undefined) return undefined;
+  // A side that lacks the inventory gets the sources of the other side, so that both have the same stand-ins.
   const present = mapBoth(origins, (origin) => ({
     ...origin,
     environment: origin.environment ?? replaceable.environment,
   }));
   const load = (hosts: UnknownHosts): Promise<Both<LoadedSide>> =>
     loadSides(system, present, withHosts(settings, replaceable, hosts));
+  // The first load. If it fails, its errors are the result.
   const bare = await load({ standIns: [], switches: [] });
   const sides = openLoadedSides(system, bare, present, { ...settings.play, inGit });
   if (sides === undefined || !bare.old.valid || !bare.new.valid)
     return { loaded: bare, doubts: [] };
+  // `leftOut` names the groups and hosts that get no stand-in, because there are too many.
   const { leftOut, ...hosts } = planStandIns(sides, inGit);
   const paths = replaceable.sources.map(({ path }) => path);
   const replacedFiles = [...paths, ...listNamedBySources(origins, paths, inGit)];
@@ -76,6 +79,7 @@ export async function loadWithStandIns(
   const withoutMadeUpName = (name: SideName): SideName =>
     basename(name.path) === noInventory ? { ...name, path: '', exists: false } : name;
   return {
+    // The second load.
     loaded: mapBoth(await load(hosts), (side) => ({
       ...side,
       name: withoutMadeUpName(side.name),

@@ -30,6 +30,7 @@ interface StandInPlan extends UnknownHosts {
 export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): StandInPlan {
   const owners = listOwners(sides);
   const edited = readEditedText(sides, inGit, owners);
+  // The runs of the plays in playbooks. A play with a `service` is generated from a typed inventory, and is left out.
   const runs = mapBoth(sides, (side) =>
     side
       .plays()
@@ -47,12 +48,15 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
       for (const [usage, terms] of Object.entries(run.listTerms()))
         for (const term of terms)
           memo(usesByTerm, term, () => new Set()).add(`${usage} ${pattern}`);
-      const standIns = listForPlay(run, resolve, !patterns[otherOf(key)].has(pattern));
+      const isEdited = !patterns[otherOf(key)].has(pattern);
+      const standIns = listForPlay(run, resolve, isEdited);
       byPattern.set(pattern, distinct([...(byPattern.get(pattern) ?? []), ...standIns]));
     }
   }
   const withVariables = new Set(owners.map(({ name }) => name));
   const hasStaticSource = sides.new.inventory.sourceFiles.length > 0;
+  // Groups with the same key can share a stand-in. A source that can be read may tell any two apart, so there is no key
+  // then.
   const keyOfPlays = (group: string): string | undefined =>
     hasStaticSource || withVariables.has(group)
       ? undefined
@@ -66,6 +70,8 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
       ...listMovedChildren(sides),
       ...guests,
     ]),
+    // The variables that the unseen inventory probably sets, such as `app_enabled: false`. Their values count as
+    // unknown.
     switches: findSwitches(sides, edited, owners),
     leftOut,
   };
@@ -100,6 +106,7 @@ function joinAlike(
   const alike = splitBy(standIns, (standIn) => {
     const [group = '', otherGroup] = standIn.groups;
     const isPlain = isStandInName(standIn.name) && otherGroup === undefined;
+    // A stand-in without a key is its own key, and so stays alone.
     return (isPlain ? keyOfPlays(group) : undefined) ?? standIn;
   });
   return alike.map(([first, ...absorbed]) => ({
@@ -131,6 +138,8 @@ function listForPlay(
       return target?.kind === 'group_vars' ? target.name : [];
     });
   const requiredGroups = listGroups(required);
+  // The stand-in for an excluded term must be one that the rest of the pattern selects, so it joins the first added
+  // group.
   const firstGroup = listGroups(added.slice(0, 1));
   const targets = added.flatMap(resolve);
   const selectsAll = targets.length + requiredGroups.length === 0;

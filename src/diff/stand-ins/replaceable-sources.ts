@@ -46,7 +46,7 @@ export function findReplaceable(
   if (environment === undefined || comparesOnlyTyped) return undefined;
   const unread = sides.flatMap((side) => listUnread(side, runsSources && !isAccepted));
   if (unread.length === 0 || unread.some(({ isMistake }) => isMistake)) return undefined;
-  // If both sides list a path, the cause on the new side counts.
+  // If both sides list a path, the cause on the new side counts. It comes first in `unread`, and a map keeps the last.
   const byPath = new Map(unread.toReversed().map((source) => [source.path, source]));
   return {
     environment,

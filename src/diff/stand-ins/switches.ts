@@ -42,12 +42,15 @@ export function findSwitches(
   const editedNames = [
     ...new Set([...changedInInventory, ...edited.variables.old, ...edited.variables.new]),
   ];
+  // A variable that only the new side defines is not among these.
   const changed = new Set([...changedInInventory, ...edited.variables.old]);
+  // The names in the guards of the edited files, and in those on the way to them.
   const guardWords = new Set(
     [...editedGuards, ...listGuardsAround(project, edited.roles, editedNames)].flatMap(
       listIdentifiers,
     ),
   );
+  // The names that an edited condition reads, or that an edited file compares with a text, as in `tier == "gold"`.
   const deciding = new Set([...editedGuards.flatMap(listComparedNames), ...edited.conditionWords]);
   const candidates = new Set([...guardWords, ...edited.readWords]);
   const defaults = (candidates.size === 0 ? [] : listRoles(project).installed).flatMap((role) =>
@@ -59,14 +62,18 @@ export function findSwitches(
   return [...candidates].filter((name) => {
     const value = values.get(name);
     if (value === undefined || changed.has(name)) return false;
+    // A variable that only the edited text reads is a switch if its default is a mere placeholder.
     if (!guardWords.has(name)) return isPlaceholder(value);
-    // A default in a guard is a switch if it is off, as `app_enabled: false` is. Any other is one only if an edited
-    // condition reads it, or an edited file compares it with a text, as in `tier == "gold"`.
+    // A default in a guard is a switch if it is off, as `app_enabled: false` is, or if it is among the `deciding` names.
     return isOff(value) || deciding.has(name);
   });
 }
 
-/** The guards in the roles that are edited or read an edited variable, and those of the entries and includes of these roles. */
+/**
+ * The guards that may keep an edit from taking effect. These are all guards in the *near* roles, which are edited or
+ * read an edited variable. In the other files of the plays, they are the guards of each task or role entry that
+ * mentions a near role or an edited variable.
+ */
 function listGuardsAround(
   project: Project,
   roles: ReadonlySet<string>,
@@ -81,13 +88,13 @@ function listGuardsAround(
       (variables.length > 0 &&
         listFiles(role).some((path) => project.files.readIf(path, readsVariable))),
   );
-  const leadsThere = (text: string): boolean =>
+  const mentionsEdit = (text: string): boolean =>
     nearRoles.some(({ path }) => hasWord(text, basename(path))) || readsVariable(text);
   return [
     ...nearRoles.flatMap(listFiles).flatMap((path) => listGuards(project, path)),
     ...listFilesOfPlays(project)
-      .filter((path) => /\.ya?ml$/.test(path) && project.files.readIf(path, leadsThere))
-      .flatMap((path) => listGuards(project, path, leadsThere)),
+      .filter((path) => /\.ya?ml$/.test(path) && project.files.readIf(path, mentionsEdit))
+      .flatMap((path) => listGuards(project, path, mentionsEdit)),
   ];
 }
 
