@@ -18,6 +18,7 @@ export function addFailures(
   compared: CatalogDiff,
   findsWarnings: boolean,
 ): CatalogDiff {
+  // For each failing call and each of its hosts: its difference, with the `failure`.
   const byCall = new Map<Call | undefined, Map<string, Difference>>();
   const mayEvaluate = startWork(compared);
   for (const faulty of compared.faulty) {
@@ -27,9 +28,13 @@ export function addFailures(
     if (failure !== undefined)
       memo(byCall, call, () => new Map()).set(host, { ...difference, failure });
   }
+  // Each failure is attached to the listed difference of its call. Those that find none stay in `unlisted`, and are
+  // added.
   const unlisted = new Set([...byCall.values()].flatMap((byHost) => [...byHost.values()]));
   const differences = compared.differences.map((difference) => {
     const { calls, host, move, switches } = difference;
+    // A difference that only says that the order changes (`move`), or that needs `-e` to happen (`switches`), cannot
+    // fail.
     const failing = move || switches ? undefined : byCall.get(calls.new)?.get(host);
     if (failing === undefined) return difference;
     unlisted.delete(failing);

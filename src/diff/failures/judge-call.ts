@@ -33,6 +33,7 @@ export function judgeCall(
   const { call, fault, old, host } = faulty;
   // A guest is a made-up host for a group that no play names. Perhaps no real host has its combination of groups.
   const isOnRealHost = !isGuest(call.step, host);
+  // A variable that the change has taken away from the call always makes a new failure.
   const lost = fault.isCaught ? undefined : findLostDefinition(sides, faulty);
   if (lost !== undefined)
     return {
@@ -44,8 +45,9 @@ export function judgeCall(
     };
   if (!mayStopGate(faulty)) return undefined;
   const names = listMissingNames(sides.new, faulty);
+  // A name `isExpected` if the play asks the user for it, so that its absence is no mistake.
   const unasked = names.filter(({ isExpected }) => !isExpected);
-  // A name that the old call did not lack explains the most.
+  // The review names one of them, preferably one that the old call did not lack too.
   const missingName =
     unasked.find(({ name }) => old?.fault?.missingNames.includes(name) !== true) ??
     unasked[0] ??
@@ -81,11 +83,10 @@ export function judgeRefusal(
   return { status: 'fails', isNewFailure: conditions.length === 0 };
 }
 
-/**
- * Whether a fault can stop the gate. A new assertion that is false may wait for a value of the run, and a build may
- * create the source of a new `copy`, so these two count only if they worked before.
- */
+/** Whether a fault can stop the gate. Some kinds count only if the old call shows that they worked before. */
 function mayStopGate({ fault, old }: FaultyCall): boolean {
+  // A new assertion that is false may wait for a value of the run. It counts if the same condition held before, and no
+  // other was false.
   if (fault.kind === 'false assertion') {
     const checks = old?.checks?.get('that') ?? [];
     const held = new Set(checks.flatMap(({ written, holds }) => (holds ? written : [])));
@@ -100,13 +101,16 @@ function mayStopGate({ fault, old }: FaultyCall): boolean {
   // A source that Git ignores may exist where Ansible runs, so it counts only if the old side had it in Git.
   if (fault.ignoredName !== undefined)
     return old?.files[0]?.source?.endsWith(`/${fault.ignoredName}`) === true;
+  // A build may create the source of a new `copy`, whose fault is therefore not certain. If the old call wrote a file,
+  // the fault counts only if its source could be read then.
   const before = old?.files[0]?.content.kind;
   return before === undefined ? fault.isCertain : before !== 'missing' && before !== 'not rendered';
 }
 
 /**
- * Whether the task certainly fails and had no fault before. The review then says so even if the gate passes, as it does
- * for a name that the play asks for. A condition that gives no boolean, or a fact that is no variable, fails wherever it is reached.
+ * Whether the task certainly fails, and did not certainly fail before. The review then says so even if the gate passes,
+ * as it does for a name that the play asks for. A conditional fault counts only if it fails wherever it is reached: a
+ * condition that gives no boolean, or a fact that is read as a variable.
  */
 function isEvident({ call, fault, old }: FaultyCall): boolean {
   if (!fault.isCertain || fault.isCaught || old?.fault?.isCertain === true) return false;

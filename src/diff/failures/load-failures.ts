@@ -68,7 +68,8 @@ function listLostParts(
   sides: Both<PlaySide>,
   differences: readonly Difference[],
 ): readonly LoadFailure[] {
-  // The tasks that are skipped, may be skipped, or whose failure is caught, need nothing for certain.
+  // A call with a `gap` stands for the role or file that was not read. It counts only if the old call had no gap, the
+  // host is real, no `-e` is needed to get there (`switches`), and its failure is neither conditional nor caught.
   const needs = differences.flatMap(({ host, calls: { old, new: call }, switches }) => {
     if (call?.gap === undefined || old?.gap || switches || host === otherHost) return [];
     const { fault } = call;
@@ -77,6 +78,7 @@ function listLostParts(
   return splitBy(needs, ({ gap }) => `${gap.kind} ${gap.name}`).flatMap((group) => {
     const [{ call, gap }] = group;
     const { name, span, message, kind, submodule } = gap;
+    // A submodule that is not checked out is no fault of the change.
     if (submodule !== undefined) return [];
     const isRole = kind === 'missing-role';
     const isMisspelled = isRole && isMisspelledRole(sides, name);
@@ -136,5 +138,6 @@ function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
       : action.endsWith('_tasks') &&
         !mayBeIgnored(current, [dirname(gap.span.source.path)], gap.name);
   if (isMeantForGit) return !wasMissing();
+  // Any other file counts only if the old side had a file for the same written name.
   return listNamedFiles(old).some(({ text, paths }) => text === gap.name && paths.length > 0);
 }

@@ -34,7 +34,9 @@ export function findLostName(
   const { source, start } = given.span;
   const file = identifyFile(sides.old, source.path);
   const inFile = mapBoth(sides, (side) => indexDefinitions(side)(name).get(file) ?? []);
+  // The first definition that ends after the start of the value is the one that holds it.
   const definition = inFile.old.find(({ span }) => start < span.end);
+  // The definition is taken to remain if its file has at least as many definitions of the name as before.
   const isKept = definition !== undefined && inFile.new.length >= inFile.old.length;
   return {
     name,
@@ -67,6 +69,7 @@ function explainLoss(
 ): Loss | undefined {
   if (kind === 'inventory')
     return explainMove(sides, reader, definition) ?? explainLeftGroup(reader, definition);
+  // For a definition in a role, the `owner` is the name of that role.
   const { owner } = definition;
   const roles = mapBoth(reader.steps, ({ run }) => listRoles(run));
   if (owner !== undefined && roles.old.has(owner) && !roles.new.has(owner))

@@ -44,7 +44,8 @@ const marks: readonly ((span: Span) => string)[] = [
 ];
 
 /**
- * The refusals without a counterpart among `others`. A counterpart has the same file and message, and one same mark.
+ * The refusals without a counterpart among `others`. A counterpart has the same file and message, and agrees in at
+ * least one of the `marks`.
  */
 export function listUnmatched(
   refusals: readonly Located[],

@@ -5,6 +5,9 @@
  * - its old version failed on this host in the same way;
  * - it only lacks names without which the playbook could not run before, such as those of `-e`;
  * - the host is new to a task that failed on all its earlier hosts.
+ *
+ * A call that fails has a *fault*. It is *conditional* if only a run decides whether the task is reached, and *caught*
+ * if the host may go on, as with `ignore_errors`. A play *asks for* a name with `mandatory` or an assertion.
  */
 import { join } from 'node:path';
 import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
@@ -60,8 +63,8 @@ const mayHaveWorked: ReadonlySet<Fault['kind']> = new Set([
 ]);
 
 /**
- * Whether the old version of the call has failed too. One that only lacked names may have worked with `-e`, so it
- * excuses only a lack of names, and only if the play did not ask for them all.
+ * Whether the old version of the call has failed too. An old call that only lacked variables may have worked with `-e`.
+ * It excuses the new call only if that lacks variables too, and if the play did not ask for one of the old names.
  */
 function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
   const before = old && findSeriousFault(old, fault);
@@ -126,6 +129,8 @@ const readOtherEnvironments = oncePerObject((project: Project) => {
  * host.
  */
 function failedOnAllHosts({ fault, old, findOldStop, oldCalls }: FaultyCall): boolean {
+  // The host made no such call before, so the old version of the task is evaluated for the hosts that did, its
+  // *witnesses*.
   const oldStop = old === undefined ? findOldStop() : undefined;
   if (oldStop === undefined) return false;
   const common = listCommonFaults(oldCalls.listByWitness(oldStop)).get(keyOfFault(fault));

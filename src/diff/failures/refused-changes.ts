@@ -5,8 +5,9 @@
  *     - command: reboot
  *       becom: true
  *
- * Each file gives at most one entry. Imports are only followed if a changed file has a refusal, or imports something
- * else.
+ * A *loading* is a playbook or an include with all that it imports, which Ansible loads or refuses as a whole. Each file
+ * of a loading gives at most one entry. To save time, loadings are checked only if an edited file is a *suspect*: it has
+ * a refusal on either side, or its imports have changed.
  */
 import { resolve } from 'node:path';
 import type { Catalog } from '../../analysis/catalog/catalog.js';
@@ -106,17 +107,21 @@ export function listRefusedChanges(
     const others = groupedBy(loadings[otherOf(side)], ({ key }) => key);
     return loadings[side].flatMap((loading): readonly Finding[] => {
       const counterparts = others.get(loading.key) ?? [];
-      const refused = unite(counterparts, ({ refusals }) => refusals);
-      // A refusal of the old side counts only if the new side loads the same, and works.
-      if (side === 'old' && (counterparts.length === 0 || refused.length > 0)) return [];
-      const added = listUnmatched(locate(side, loading.refusals), locate(otherOf(side), refused));
-      const isFurther = refused.some(({ isCertain }) => isCertain);
+      const ofOtherSide = unite(counterparts, ({ refusals }) => refusals);
+      // A refusal of the old side is reported as repaired, so the new side must have the same loading, with no refusal.
+      if (side === 'old' && (counterparts.length === 0 || ofOtherSide.length > 0)) return [];
+      const added = listUnmatched(
+        locate(side, loading.refusals),
+        locate(otherOf(side), ofOtherSide),
+      );
+      const isFurther = ofOtherSide.some(({ isCertain }) => isCertain);
       return splitBy(added, ({ file }) => file).map((inFile) => {
         const { refusal } = inFile.find((located) => located.refusal.isCertain) ?? inFile[0];
         return { ...loading, side, refusal, isFurther, count: inFile.length };
       });
     });
   });
+  // Several playbooks may load the same refused file. Their findings become one entry.
   const alike = splitBy(
     findings,
     ({ side, module, refusal }) => `${side} ${module} ${formatLocation(refusal.span)}`,
@@ -142,7 +147,8 @@ export function listRefusedChanges(
 }
 
 /**
- * The playbooks of a side that have no readable play, each with a function that gives its hosts. These are not known.
+ * Maps the path of each playbook without a readable play to a function that gives its hosts. The hosts of such a
+ * playbook are not known, so the function gives none; a caller that knows them replaces it.
  */
 function indexInvalidPlaybooks(side: PlaySide): Map<string, () => readonly string[]> {
   return new Map(listInvalidPlaybooks(side).map((path) => [path, () => []]));
@@ -155,10 +161,14 @@ function indexInvalidPlaybooks(side: PlaySide): Map<string, () => readonly strin
 function listNewlyUnread(sides: Both<PlaySide>, { files }: Edits): RefusedChanges['unread'] {
   const { old, new: current } = mapBoth(sides, (side) => side.plays().project);
   const hostsByPath = indexInvalidPlaybooks(sides.new);
-  for (const { kind, paths, listHosts } of current.isNamed ? [] : files)
-    if (kind === 'playbook' && !hostsByPath.delete(paths.new) && existsOn(sides.new, paths.new))
-      hostsByPath.set(paths.new, listHosts);
+  // With `--playbook` (`isNamed`), only the named playbooks count, and the edited files add none.
+  for (const { kind, paths, listHosts } of current.isNamed ? [] : files) {
+    if (kind !== 'playbook') continue;
+    const isKnownInvalid = hostsByPath.delete(paths.new);
+    if (!isKnownInvalid && existsOn(sides.new, paths.new)) hostsByPath.set(paths.new, listHosts);
+  }
   return [...hostsByPath].flatMap(([path, listHosts]) => {
+    // A `gap` says why a file could not be parsed.
     const { gap } = current.files.parseIf(path);
     if (gap?.kind !== 'invalid') return [];
     const oldPath = resolve(sides.old.root, sides.new.identify(path));
@@ -238,6 +248,7 @@ function listPlaybooks(
       reached.has(side.identify(paths[key]))
     )
       withoutPlays.set(paths[key], listHosts);
+  // A playbook that the project has read after all is checked with the others below, and not as a single file.
   for (const { path } of withoutPlays.size === 0 ? [] : project.playbooks)
     if (project.isNamed || looksLikePlaybook(side, path))
       withoutPlays.delete(realPathOn(side, path));
@@ -283,6 +294,7 @@ function findReachedPlaybooks(
   );
 }
 
+/** The roles and files of tasks that the plays of one side enter, each as a loading. */
 function listIncludes(
   sides: Both<PlaySide>,
   key: SideKey,

@@ -30,6 +30,7 @@ export function listUnparsed(
 ): readonly LoadFailure[] {
   const side = sides.new;
   const { project } = side.plays();
+  // The files to check come from three lists. A later entry for the same path replaces an earlier one.
   const byPath = new Map<string, FileToParse>();
   const add = (file: FileToParse): unknown => byPath.set(file.paths.new, file);
   // No play uses a playbook that cannot be read, so it need not be among the edited files.
@@ -39,7 +40,7 @@ export function listUnparsed(
       paths: { old: resolve(sides.old.root, side.identify(path)), new: path },
       listHosts: () => [],
     });
-  // Nor need a file be among them to which a link in `group_vars` or `host_vars` leads.
+  // The unreadable files of `group_vars` and `host_vars`. If a link leads to one, the edited files may lack it too.
   for (const [path, file] of side.inventory.varsFiles) {
     if (file.unread === undefined || file.isEncrypted) continue;
     const paths = {
@@ -51,7 +52,8 @@ export function listUnparsed(
   for (const file of edited) {
     const path = file.paths.new;
     if (!isParsed(file) || !project.files.admits(path)) continue;
-    // The files of groups and hosts must be maps, while other files of variables may hold other data.
+    // The files of groups and hosts must be a `map`. Other files of variables may hold any `data` but a plain text, and
+    // the remaining files any valid `yaml`.
     const isOfGroupOrHost = byPath.get(path)?.expected === 'map' || findVarsParent(project, path);
     const ofVariables = isOfGroupOrHost ? 'map' : 'data';
     add({ ...file, expected: file.kind === 'variables' ? ofVariables : 'yaml' });

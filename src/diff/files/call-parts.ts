@@ -2,6 +2,9 @@
  * Decides which arguments and keywords of a call are compared, and finds the values in which two calls differ. A *call*
  * is one use of a module on one host; the start of a play is one too, with the module `play`. The name of a task, its
  * place and the spelling of its values are ignored.
+ *
+ * An `Argument` is a map, a list or a *leaf*. A leaf is a list of *segments*: known texts and values, and parts that
+ * only a run knows.
  */
 import { gathersOnlyIfAsked } from '../../analysis/catalog/implicit-calls.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -27,6 +30,7 @@ export const partsOfCall = oncePerObject(
   (call: Call): Readonly<Record<'args' | 'keywords', ReadonlyMap<string, Argument>>> => {
     const { module, files } = call;
     const args = new Map<string, Argument>();
+    // With the setting `gathering = explicit`, a play without `gather_facts` gathers none.
     if (module === 'play' && !call.args.has('gather_facts') && gathersOnlyIfAsked(call.step))
       args.set('gather_facts', textArgument('false'));
     for (const [key, value] of call.args) {
@@ -120,7 +124,8 @@ export function listChangedParts(digests: Digests, calls: Both<Call>): readonly 
     const texts = mapBoth(leaves, digests.ofSegments);
     const types = [leaves.old, leaves.new].map(typeOfLeaf);
     if (types[0] === types[1]) return texts.old === texts.new;
-    // In some places, a text equals the value that it spells, as `"80"` does `80`, or `"yes"` does `true`.
+    // A text equals the boolean that it spells, as `"yes"` does `true`, in an option that takes booleans. It equals the
+    // number that it spells in a keyword, and if either task is written as `key=value`, where every value is a text.
     const isConverted = types.includes('boolean')
       ? takesBoolean(calls.new, change)
       : usesKeyValueSyntax || change.isKeyword;
@@ -133,6 +138,7 @@ export function listChangedParts(digests: Digests, calls: Both<Call>): readonly 
         compare({ ...change, ...parts, keys: [...keys, key] }),
       );
     if (old?.kind === 'list' && current?.kind === 'list') {
+      // Equal items are paired first, and the rest in their order with items of the same kind.
       const pairs = pairBy({ old: old.items, new: current.items }, [
         (item) => digestArgument(digests, item),
         ({ kind }) => kind,

@@ -44,6 +44,7 @@ export function addFormerContents(
   );
   return pairs.flatMap((pair) => {
     const gained = pair.writes.old ? undefined : pair.writes.new;
+    // The lost write must have the same path, and a task of the same name.
     const former = gained && lost.get(gained.path)?.find(({ name }) => name === gained.name);
     if (
       !former ||
@@ -51,6 +52,7 @@ export function addFormerContents(
       ofContent(former.content) === ofContent(gained.content)
     )
       return pair;
+    // `hasRivals` makes the added pair a change that is only possible.
     return [pair, { host: pair.host, writes: { old: former, new: gained }, hasRivals: true }];
   });
 }

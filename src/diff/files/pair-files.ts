@@ -43,11 +43,13 @@ export function pairFiles(
         const { host, playbook } = latestOf(pair);
         const lists = mapBoth(pair, (file, key) => {
           if (file !== undefined) return file.writes;
-          // A playbook that is new or gone is compared with any other that writes the file.
+          // This side does not write the file in this playbook. If it lacks the playbook altogether, the writes of
+          // another playbook are compared instead.
           const hasPlaybook = playbooks[key].has(sides[otherOf(key)].identify(playbook));
           return hasPlaybook ? [] : (atPlace[key][0]?.writes ?? []);
         });
-        // If one side has no writer, the file certainly comes or goes, however many tasks write it on the other.
+        // If one side has no writer, the file certainly comes or goes, however many tasks write it on the other. A
+        // write that `liesBeside` lasts only if the destination is a folder, and so is no rival.
         const hasRivals =
           lists.old.length > 0 &&
           lists.new.length > 0 &&
@@ -61,8 +63,9 @@ export function pairFiles(
 type Writes = WritePair['writes'];
 
 /**
- * Pairs the writes of one file, and keeps the pairs that differ. If the tasks have only changed places, the last such
- * place counts.
+ * Pairs the writes of one file, and keeps the pairs that differ. Equal writes are paired first, then those with the
+ * same conditions, and then the rest in their order. If the writes are all equal but in another order, the result is
+ * the last position at which they differ, since the last write wins.
  */
 function pairWrites(lists: Both<readonly FileWrite[]>, { ofWrite }: Digests): readonly Writes[] {
   const differ = (writes: Writes): boolean =>

@@ -28,6 +28,8 @@ export function shareContents(pairs: readonly WritePair[], digests: Digests): re
       { old: old.content.segments, new: current.content.segments },
       digests,
     );
+    // Equal for pairs with the same changed lines. A segment that is no text is told apart by its identity, through a
+    // number.
     const key = JSON.stringify([
       mapBoth(changedParts, (segments) =>
         segments.map((segment) =>
@@ -59,6 +61,10 @@ function cutEqualLines(
   const { old, new: current } = contents;
   const textOf = (segment: Segment): string =>
     'text' in segment ? segment.text : ofSegments([segment]);
+  /**
+   * Counts the equal segments from one end, up to the last equal one that has a line break. `indexOf` gives the index
+   * of the nth segment from that end.
+   */
   const countEqual = (limit: number, indexOf: (count: number) => number): number => {
     let untilLineBreak = 0;
     for (let count = 0; count < limit; count++) {

@@ -11,8 +11,8 @@ import type { Difference } from '../../inventory/resolve/node-differences.js';
 import type { Both } from '../model/both.js';
 
 /**
- * `differences` are the values behind the `additions`. They may show that a side has a secret in plain text, which
- * makes it *exposed*.
+ * `additions` are the changes that only the plays see, and `differences` the values behind them. A side is *exposed* if
+ * these show that it has a secret in plain text.
  */
 export function amendDiff(
   diff: Diff,
@@ -21,8 +21,8 @@ export function amendDiff(
   differences: readonly Difference[],
 ): Diff {
   const { changes, reordered } = splitReorders(additions);
-  // If the new side cannot read a file, it may have encrypted a value that the old side has in plain text, and the
-  // other way round.
+  // A change about a `file` says that one side cannot read it. That side may have encrypted a value that the other side
+  // has in plain text, so the other side counts as exposed.
   const unread = changes.filter(({ subject }) => subject === 'file');
   const exposure = findExposure(sides, differences);
   const exposed = new Set([
@@ -39,7 +39,9 @@ export function amendDiff(
   };
 }
 
-/** Drops the unreadable files that are `listed` already, and the hosts for which the same change of a variable is. */
+/**
+ * Drops from the additions what `listed` has already: the same unreadable file, or the same change on the same host.
+ */
 function omitListed(listed: readonly Change[], additions: readonly Change[]): readonly Change[] {
   const byValues = groupedBy(listed, (change) =>
     change.subject === 'variable' ? keyOfValues(change) : undefined,

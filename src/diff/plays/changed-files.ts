@@ -75,7 +75,7 @@ export function listCandidates(
 
 /**
  * Whether the only edit of an `ansible.cfg` is that `inventory` names the sources of the new side instead of those of
- * the old side. The lines that enable a typed inventory may be added too.
+ * the old side. The `setUpLines`, which enable a typed inventory, may be added too.
  */
 function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolean {
   if (!file.new.endsWith('.cfg')) return false;
@@ -84,6 +84,7 @@ function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolea
   const isIgnored: IgnoredLine = (line, section) =>
     section === '[inventory]' ? isTyped && setUpLines.has(line) : /^inventory\s*[=:]/.test(line);
   if (!differs(files, file) || !haveSameSettings(files, file, isIgnored)) return false;
+  // On each side, the setting must name exactly the sources that were compared.
   return sideKeys.every((key) => {
     const { inventory, unreadSources } = sides[key];
     const { system } = inventory.files;
@@ -197,7 +198,8 @@ export function listReachable(
     );
   return files.filter((file) => {
     if (mayBeReachedOn(sides.new, file.new)) return true;
-    // If only the old side uses a file that still exists, what named it has changed too. But nothing names a playbook.
+    // The old side is asked only for a deleted file or a playbook. If any other file has lost its use, the file that
+    // named it has changed too, and is listed itself.
     const needsOldSide =
       isPlaybook(sides.old.inventory.files, file.old) || !existsOn(sides.new, file.new);
     return needsOldSide && mayBeReachedOn(sides.old, file.old);

@@ -48,6 +48,8 @@ export function compareFolders(
     const view = (inventory: ResolvedInventory, key: SideKey): ResolvedInventory =>
       viewAsPlay(sides[key].inventory, inventory, { playbookDir: runs[0].folders[key] }).value;
     const hosts = unite(runs, (run) => run.hosts);
+    // A *view* is the inventory as the plays of this folder see it. These views have only the hosts that the plays run
+    // on.
     const views = mapBoth(sides, ({ side }, key) => ({
       ...side,
       resolved: view({ ...side.resolved, hosts: hosts.map((pair) => pair[key]) }, key),
@@ -56,10 +58,12 @@ export function compareFolders(
       mapBoth(views, ({ resolved }, key) => resolved.hosts[index] ?? pair[key]),
     );
     const { changes, differences } = compareVariables(views, pairs, renames);
+    // A template may read other hosts through `hostvars`, so a view of all hosts is made if one is needed.
     const viewsOfAllHosts = mapBoth(inventories, (inventory, key) =>
       once(() => view(inventory, key)),
     );
     const viewAll = (key: SideKey): ResolvedInventory => viewsOfAllHosts[key]();
+    // `addDerivedValues` adds the variables whose templates give another result because of the changes.
     const all = [
       ...compareUnreadFiles(views),
       ...(changes.length === 0

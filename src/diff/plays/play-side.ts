@@ -70,26 +70,29 @@ export function openPlaySides(
     const { inventory, side, borrower } = open;
     const root = roots[key];
     const otherRoot = roots[otherOf(key)];
+    /** Moves a path in the other copy of the project to the same place in this one. */
     const toThisRoot = (path: string): string =>
       isWithin(root, path) ? path : movePath(path, otherRoot, root);
+    // Maps both paths of each renamed playbook to that pair of paths.
     const renames = new Map(
       renamedPlaybooks.flatMap((paths) =>
         [paths.old, paths.new].map((path) => [toThisRoot(path), paths] as const),
       ),
     );
     const namedOnSide = named.map(toThisRoot).map((path) => renames.get(path)?.[key] ?? path);
-    const folders = inventory
+    const inventoryFolders = inventory
       .readSettings(undefined)
       .inventoryFolders.map((folder) => realPathOn(open, folder));
     const identify = (path: string): string => {
-      const index = folders.findIndex((folder) =>
+      const index = inventoryFolders.findIndex((folder) =>
         varsFoldersIn(folder).some((varsFolder) => isWithin(varsFolder, path)),
       );
-      if (index >= 0) return `${index}:${relativePath(itemAt(folders, index), path)}`;
+      if (index >= 0) return `${index}:${relativePath(itemAt(inventoryFolders, index), path)}`;
       const renamed = renames.get(path);
       const latest = renamed ? toThisRoot(renamed.new) : path;
       return isWithin(root, latest) ? relativePath(root, latest) : latest;
     };
+    /** Returns a function that reads these playbooks once. An empty list means all playbooks of the project. */
     const opener = (paths: readonly string[]): (() => Plays) =>
       once(() => {
         const project = openProjectOf(inventory, { root, within: borrower, playbooks: paths });
@@ -98,7 +101,7 @@ export function openPlaySides(
     const plays = opener(namedOnSide);
     const isCompared = (folder: string): boolean =>
       namedOnSide.length === 0 ||
-      folders.includes(folder) ||
+      inventoryFolders.includes(folder) ||
       plays().project.plays.some((play) => play.folder.path === folder);
     return {
       ...open,
@@ -139,8 +142,9 @@ export function targetsLocalhost(play: Play): boolean {
 }
 
 /**
- * Two copies of a project in one folder, such as `old/inventory/hosts` and `new/inventory/hosts`, each
- * have their own root. Two inventories of one project, which have no playbooks of their own, share it.
+ * Finds the root folder of the project on each side. Two copies of a project in one folder, such as
+ * `old/inventory/hosts` and `new/inventory/hosts`, each have their own root. Two inventories of one project, which have
+ * no playbooks of their own, share it.
  */
 function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
   const folders = mapBoth(sides, ({ side, home }) => system.realPath(home ?? side.folder));
@@ -151,7 +155,8 @@ function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
     const mayBeCopy = areInTwoTrees && project === undefined;
     return findRoot(overlay(system, { project }), folder, files.config(), mayBeCopy);
   });
-  // Separate roots that hold their inventories need no correction.
+  // The roots are right if they differ, and each holds its inventory. Otherwise the sides may be two copies below one
+  // root, and the folders of the copies are the roots if both have playbooks.
   const areApart =
     roots.old !== roots.new && isWithin(roots.old, folders.old) && isWithin(roots.new, folders.new);
   const copies = areApart ? undefined : findCopies(system, sides);
@@ -172,6 +177,7 @@ export function findCopies(system: System, sides: Both<OpenSide>): Both<string> 
   const parents = mapBoth(sides, ({ side }, key) =>
     pathAndParents(system.realPath((areTwoProjects ? projects[key] : undefined) ?? side.folder)),
   );
+  // `parents` starts at the innermost folder and goes up.
   const depth = parents.new.findIndex(
     (folder, index) => basename(folder) !== basename(parents.old[index] ?? ''),
   );

@@ -14,9 +14,12 @@ export function readVariables(side: PlaySide, path: string): readonly MapNode[] 
   const loaded = side.inventory.varsFiles.get(path);
   if (loaded !== undefined) return loaded.unread ? undefined : [loaded.vars];
   const { files, inventoryFolders } = side.plays().project;
-  // An inventory may lie outside the project, and installed content inside the inventory's folder.
+  // `admits` says whether a path is within the project. An inventory may lie outside it, and installed content may lie
+  // inside the inventory's folder.
   const isInstalled = side.isInstalled(path) || (files.admits(path) && files.isInstalled(path));
   if (!isInstalled && inventoryFolders.some((folder) => isWithin(realPathOn(side, folder), path))) {
+    // A file in the folder of the inventory is read as its `group_vars` are. No group is known here, so the owner is
+    // empty.
     const varsFile = readVarsFile(side.inventory.files, { kind: 'group_vars', owner: '', path });
     if (varsFile.unread === undefined) return [varsFile.vars];
   }

@@ -76,8 +76,9 @@ export interface SideUsers extends FileUse {
 }
 
 /**
- * Finds the users of a file on the side `sideKey`. If no playbook of `--playbook` uses it, the others are asked too.
- * For a playbook, the users on the old side are added, because an edit can take hosts away from it.
+ * Finds the users of a file on the side `sideKey`. If no playbook of `--playbook` uses it, the other playbooks are
+ * asked too. If the file was a playbook on the old side, its old users are added, because an edit can take hosts away
+ * from it.
  */
 export function findReaches(
   sides: Both<PlaySide>,

@@ -18,9 +18,9 @@ import { type PlaySide, listSourcePaths, nameOn } from './play-side.js';
 import { findReaches, listReachedHosts, sortHosts } from './side-users.js';
 
 /**
- * Returns the `origins` of both sides, in which the new one has these files again. Undefined if no play used any of
- * them, or if they have been added already. `system` is this machine, and `inGit` has the paths that Git shows as
- * changed.
+ * An *origin* says where the files of a side are read from. This returns the origins of both sides, in which the new
+ * one has the untracked files again. Undefined if no play used any of them, or if they have been added already.
+ * `system` is this machine, and `inGit` has the paths that Git shows as changed.
  */
 export function addUntrackedFiles(
   system: System,
@@ -58,7 +58,7 @@ function hasLeftGit(system: System, origins: Both<SideOrigin>, path: string): bo
   const isInGit = (key: SideKey): boolean =>
     files[key].system.kindOf(path) !== undefined && !origins[key].isInstalled(path);
   if (root === undefined || isInGit('new') || !isInGit('old')) return false;
-  // A rule such as `roles/web/` fits a submodule only as a folder.
+  // A rule such as `roles/web/` fits only a folder, so a submodule is tested through a made-up file inside it.
   const probe = files.old.system.kindOf(path) === 'folder' ? join(path, 'any') : path;
   if (!isIgnoredByGit(files.new, root, probe)) return false;
   return (
@@ -94,6 +94,7 @@ function withOldFiles(
   const current = origins.new.tree?.system ?? files.system;
   const kept = new Set(paths);
   const withParents = new Set(paths.flatMap(pathAndParents));
+  /** Whether the new side lacks a path that is a kept file or folder, lies above one, or lies inside one. */
   const isFromOld = (path: string): boolean => {
     if (current.kindOf(path) !== undefined) return false;
     const target = old.realPath(path);
@@ -109,6 +110,7 @@ function withOldFiles(
         old.listFolder(folder)?.filter((name) => isFromOld(join(folder, name))),
       ),
   });
+  // `withUntracked` is only a default for a side that is read from the disk, and so has no `tree` of Git.
   const tree = { withUntracked: current, ...origins.new.tree, system: completed };
   return { ...origins.new, tree, analysis: createAnalysis(system, files.atRevision(tree)) };
 }

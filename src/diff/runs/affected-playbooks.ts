@@ -62,7 +62,8 @@ export function listAffected(
   for (const difference of listShownDifferences(calls, worded)) {
     const { standIn, host } = difference;
     const { old, new: current } = difference.calls;
-    // A removed call counts if it stopped the host although it was skipped, or if another write of its file takes over.
+    // A removed call has an effect in two cases: it was *idle*, that is, it only stood for a failure of a task that
+    // would have been skipped, or another task's write of its file takes over.
     const hasEffect = old?.isIdle === true || old?.files.some(({ path }) => rewritten.has(path));
     const call = current ?? (hasEffect ? old : undefined);
     if (call)
@@ -82,6 +83,9 @@ export function listAffected(
   // A playbook that others import may not be meant to run alone, so these are affected too.
   const planned = new Set(compared.catalogs.new.planned.map(({ playbook }) => playbook));
   const { playbooks, isNamed } = sides.new.plays().project;
+  // A playbook that another one imports may not be meant to run alone, so the importing playbook is affected too.
+  // `paths` has a playbook's own path and those of its imports. With `--playbook` (`isNamed`), the user has chosen
+  // already.
   for (const { path, paths } of playbooks.filter((outer) => !isNamed && planned.has(outer.path)))
     for (const { plays, needs } of paths.flatMap((inner) =>
       inner === path ? [] : (affected.get(inner) ?? []),
@@ -93,8 +97,8 @@ export function listAffected(
 }
 
 /**
- * Leaves out the differences of a host that no entry of the review names, such as those that are only ones of spelling.
- * The entry of a delegated task may name another host, so it stays.
+ * The differences that the review shows. If no entry names a host, its differences were dropped, for example as mere
+ * spelling. The entry of a delegated task may name another host, so the differences of such a task always stay.
  */
 function listShownDifferences(
   { sides, compared }: ComparedCalls,
@@ -118,14 +122,15 @@ function createPlaybookFinder({
   compared,
 }: ComparedCalls): (step: Step, standIn?: string) => readonly string[] {
   const { project } = sides.new.plays();
-  const paths = new Map<PlayRun, string>();
+  // Maps each run of a play, on either side, to the new path of its playbook.
+  const playbookByRun = new Map<PlayRun, string>();
   const played = new Set<Play>();
   for (const { stops, standIn } of compared.playbooks) {
     const playbook = stops.new[0]?.step.run.playbook;
     if (standIn !== undefined || !playbook) continue;
-    for (const { step } of stops.old) paths.set(step.run, playbook);
+    for (const { step } of stops.old) playbookByRun.set(step.run, playbook);
     for (const { step } of stops.new) {
-      paths.set(step.run, step.run.playbook);
+      playbookByRun.set(step.run, step.run.playbook);
       played.add(step.play);
     }
   }
@@ -140,7 +145,7 @@ function createPlaybookFinder({
   });
   return ({ run, play }, standIn) => {
     if (standIn === undefined)
-      return run.playbook === '' ? listAppliers() : [paths.get(run) ?? []].flat();
+      return run.playbook === '' ? listAppliers() : [playbookByRun.get(run) ?? []].flat();
     // A play without hosts runs nowhere, unless `add_host` creates some, or the inventory is not known.
     const runs = played.has(play) || !areHostsKnown(sides.new);
     return runs ? listPlaybooks(project, play).map(({ path }) => path) : [];
@@ -182,7 +187,10 @@ function listNeeds({ switches = [], calls: { new: call } }: Difference): readonl
   ];
 }
 
-/** The hosts of what was not read or compared. */
+/**
+ * The hosts of what was not read or compared. An entry of `tasks` that is neither a task nor a play stands for such a
+ * part. It counts here if it names no playbook, and so may affect any.
+ */
 function listDoubtedHosts({ doubts, tasks }: WordedComparison): ReadonlySet<string> {
   return new Set([
     ...tasks.flatMap(({ kind, playbooks, hosts }) =>

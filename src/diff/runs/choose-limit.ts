@@ -45,12 +45,14 @@ export function chooseLimit(
   // The stop of kind `components` stands for the services, which may be on any host.
   const ofPlays = stops.filter(({ kind }) => kind !== 'components');
   const runs = listPlayRuns(ofPlays);
-  // A play on `localhost` may prepare values and files for the later ones.
+  // A play on `localhost` may prepare values and files for later plays. If one comes before the last affected play, the
+  // limit must have `localhost` too.
   const lastAffected = affected.includes('localhost')
     ? runs.length
     : runs.findLastIndex((run) => runsOnAny(run, hosts));
   const needsLocalhost = runs.some((run, index) => index < lastAffected && isLocal(run));
   if (needsLocalhost && addIfNew(hosts, 'localhost')) names.push('localhost');
+  // The hosts of a run without a limit. If the playbook applies services, these are all hosts.
   const withoutLimit = ofPlays.length < stops.length ? inventory.hosts : hostsOfRuns(runs);
   const savesNothing = [...withoutLimit].every((host) => hosts.has(host));
   if (savesNothing || !names.every((name) => plainName.test(name))) return {};
@@ -89,10 +91,14 @@ function findTrap(
   const isRemote = ({ step }: Stop): boolean => !isLocal(step.run);
   const remote = kept.filter(isRemote);
   const setNames = listSetNames(all.filter(isRemote));
+  // The groups and hosts that `group_by` and `add_host` create. One that `isOpen` has a wholly computed name.
   const created = listPlayRuns(all)
     .flatMap(({ joins }) => joins)
     .flatMap(({ written }) => written);
-  /** Whether a word reads a group that `group_by` may fill, which it does only with the hosts in the limit. */
+  /**
+   * A *word* is what a task may read, such as a variable or `group web`. This says whether it is a group that
+   * `group_by` may fill, which it does only with the hosts in the limit.
+   */
   const isFilledGroup = (word: string): boolean =>
     word.startsWith(groupWord('')) &&
     created.some(
@@ -105,7 +111,10 @@ function findTrap(
     task?.action === 'meta' && /end_(?:play|batch)|\{/.test(task.operand ?? '');
   const trapAt = (kind: Trap['kind'], stop: Stop | undefined): Trap | undefined =>
     stop && { kind, place: lineOf(stop.step.node) };
+  // A role or file that was not read may hold any trap. An encrypted file does not count.
   const gap = kept.find(({ missed }) => missed && missed.gap.kind !== 'encrypted')?.missed?.gap;
+  // The traps, in order: a task adds hosts or gives them facts; it fetches a file; it ends the play for all hosts; it
+  // reads the hosts of the play; it reads the limit or a filled group; it reads a fact or a result of another host.
   return (
     trapAt('adds', all.find(givesToOthers)) ??
     trapAt('fetches', all.find(fetchesFile)) ??

@@ -23,8 +23,9 @@ interface Wanted {
 }
 
 /**
- * Finds the first task that may read a wanted word, also through the templates of variables. It marks these words as
- * changed, and lets the search of `diff` for the readers of a change do the rest.
+ * Finds the first task that may read a wanted word, also through the templates of variables. It reuses the search for
+ * the readers of a change (`tasks/reach/causes.ts`): each wanted word gets a made-up *cause*, the *spread* carries that
+ * to every variable whose template reads the word, and a task counts if one of its words ends up with a cause.
  */
 export function findReader(
   { edits, compared }: ComparedCalls,
@@ -34,6 +35,7 @@ export function findReader(
   const readers = listReaders(edits, stops);
   const origins = createOrigins();
   const spread = createSpread(origins, readers);
+  // A cause is a bit in a mask. A read through `hostvars` *widens* it, which sets a second bit, one of `fromOthers`.
   const onAnyHost = origins.add({ kind: 'task', name: 'any' });
   const onOtherHosts = origins.add({ kind: 'task', name: 'other' });
   const listWords = (stop: Stop): readonly Words[] =>
@@ -43,12 +45,15 @@ export function findReader(
     ...[...lists].flat(),
     ...readers.flatMap((index) => [...index.keys()]),
   ])) {
+    // The word for a read through `hostvars` is the name of the variable after the prefix `ofOtherHost('')`.
     const name = word.replace(ofOtherHost(''), '');
     if (anywhere?.(word) === true) spread.addWord(word, onAnyHost);
+    // A computed name in `hostvars` may be any of the wanted ones.
     if (word === ofOtherHost(anyVariable) && ofOthers)
       spread.addWord(word, origins.widen(onOtherHosts));
     else if (ofOthers?.(name) === true) spread.addVariable(name, onOtherHosts);
   }
+  // `onAnyHost` counts with either bit, and `onOtherHosts` only once it is widened.
   const counted = origins.widen(onAnyHost) | origins.fromOthers();
   const isReached = oncePerObject(
     (words: Words) => (spread.causesOf(words) & counted) !== noCauses,

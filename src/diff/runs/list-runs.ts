@@ -31,6 +31,8 @@ export function listRuns(
   { calls, origins }: ComparedInventory,
   worded: WordedComparison,
 ): Runs {
+  // There is no command if the tasks were not compared, or if the sides are two inventories, such as staging and
+  // production. The empty list is complete only if the tasks were not compared and nothing has changed.
   if (!calls?.request.isOneInventory)
     return { list: [], isComplete: !calls && worded.changes.length + worded.tasks.length === 0 };
   const side = calls.sides.new;
@@ -55,6 +57,7 @@ export function listRuns(
       side,
       group.flatMap(({ plays }) => [...plays.values()].flatMap((ofPlay) => [...ofPlay])),
     );
+    // A `trap` is a task that makes a `--limit` unsafe.
     const { limit, trap } = chooseLimit(calls, stops, hosts);
     const paths =
       isNamed && path !== deployPlaybook ? playbooks.map((playbook) => playbook.path) : [path];
@@ -75,10 +78,12 @@ export function listRuns(
       lacksValues,
     };
   };
-  // The playbooks of `--playbook` run one after the other, so they are one command.
+  // The playbooks of `--playbook` (`isNamed`) run one after the other, so they are one command. The playbook that
+  // applies the services is a second one.
   const commands = isNamed
     ? splitBy(affected, ({ path }) => path === deployPlaybook)
     : narrowPlaybooks(calls, affected).map((playbook) => [playbook] as const);
+  // An entry that is neither a task nor a play stands for something that was not read or compared.
   const isUnread = worded.tasks.some(
     ({ kind, status }) => status === 'may change' && kind !== 'task' && kind !== 'play',
   );

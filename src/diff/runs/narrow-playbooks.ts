@@ -45,6 +45,7 @@ export function narrowPlaybooks(
 ): readonly AffectedPlaybook[] {
   const { playbooks } = calls.sides.new.plays().project;
   const byPath = new Map(playbooks.map((playbook) => [playbook.path, playbook]));
+  /** The path of a playbook, and those of all that it imports. */
   const listPaths = (path: string): readonly string[] => byPath.get(path)?.paths ?? [path];
   const widestFirst = affected.toSorted(
     (left, right) =>
@@ -54,6 +55,7 @@ export function narrowPlaybooks(
   const chosen = new Map<string, AffectedPlaybook>();
 
   for (const candidate of widestFirst) {
+    // A playbook is covered if a chosen one imports it.
     if ([...chosen.keys()].some((path) => listPaths(path).includes(candidate.path))) continue;
     const playbook = byPath.get(candidate.path);
     for (const part of (playbook && split(calls, playbook, candidate)) ?? [candidate]) {
@@ -139,6 +141,7 @@ type Parts = Readonly<Record<'earlier' | 'imported' | 'later', readonly Stop[]>>
 /** Whether the imported playbook may read the groups, facts, results or fetched files of an earlier play. */
 function needsEarlier(calls: ComparedCalls, { earlier, imported }: Parts): boolean {
   if (earlier.length === 0) return false;
+  // `joins` has the `group_by` and `add_host` tasks of a play.
   if (earlier.some((stop) => stop.step.run.joins.length > 0 || fetchesFile(stop))) return true;
   const onSameHosts = selectOnHostsOf(earlier, imported);
   const registered = new Set(
@@ -154,6 +157,8 @@ function needsEarlier(calls: ComparedCalls, { earlier, imported }: Parts): boole
     onSameHosts.some(
       ({ step: { task } }) => task && /(?:_facts|getent)$/.test(callOf(task).module),
     );
+  // The names that the imported playbook must not read. One that it registers itself is harmless, and `anyVariable`
+  // stands for a computed name.
   const anywhere = (name: string): boolean =>
     (needsFacts && isFact(name)) ||
     (setOnSameHosts.has(name) && !registered.has(name)) ||
@@ -199,6 +204,7 @@ function isTouchedLater({ compared }: ComparedCalls, { imported, later }: Parts)
     (host) => laterHosts.has(host) && catalog.hasHost(host),
   );
   if (hosts.length * (writers.length + laterWriters.length) > maxVisits) return true;
+  // Equal calls have equal digests. The handlers that they notify do not matter here.
   const { digestOf } = createComparer(compared, () => '');
   const catalogOfPaths = openCatalog(catalog.plays, ofPaths);
   return hosts.some((host) => {
@@ -212,6 +218,7 @@ function isTouchedLater({ compared }: ComparedCalls, { imported, later }: Parts)
       const isSameCall = (earlier: Call): boolean =>
         earlier.step.node === call.step.node && digestsOf(earlier) === digestsOf(call);
       const path = pathOf(call);
+      // True if the imported playbook writes the path too, and none of its calls for that path is this same call.
       return path !== '' && byPath.get(path)?.some(isSameCall) === false;
     });
   });

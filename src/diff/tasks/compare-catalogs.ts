@@ -6,7 +6,8 @@
  * 2. The *causes*, which are the changed variables, groups, files and tasks, are followed to the rows that they reach.
  * 3. These rows are evaluated and compared for each host, as far as the limit on the work allows.
  *
- * The result holds secrets.
+ * Each side of a row holds a *stop*, a place at which a host may call something. A stop belongs to a *step*, which is a
+ * task or the start of a play, role or file. A set of causes is a bit mask. The result holds secrets.
  */
 import { createDigests } from '../../analysis/host-files/digests.js';
 import { itemAt, pushAll } from '../../base/data/arrays.js';
@@ -137,7 +138,11 @@ function noteCauses({ rows, byRow, edits, result }: PlaybookComparison): void {
   }
 }
 
-/** False for a row that no cause of the host reaches, and for one that the entry of an unreadable file stands for. */
+/**
+ * Whether to evaluate a row for a host. A row that no cause of the host reaches is skipped. So is one that reads the
+ * variables of a file which a side cannot read: the review names that file instead, and the row is noted in
+ * `hiddenCauses`.
+ */
 function isWanted(playbook: PlaybookComparison, row: number, host: string): boolean {
   const causes = causesAt(playbook, row, host);
   if (causes === noCauses) return !playbook.skips;
@@ -147,14 +152,15 @@ function isWanted(playbook: PlaybookComparison, row: number, host: string): bool
 }
 
 /**
- * The rows next to an edit have a reserve of their own, since a single step may have spent the first. All playbooks
- * share it.
+ * Past the limit, the rows next to an edit get a further allowance of work. It is separate from that of `mayEvaluate`,
+ * which a single step may have used up. All playbooks share it.
  */
 const startNearRows = oncePerObject(startWork);
 
 /**
- * Past the limit on calls, a gate (`--fail-on`) keeps only what may stop it, and any other review compares only the
- * rows next to an edit.
+ * Compares the rows of a host as far as the limit on the work allows. Past the limit on calls, a *gate*, which is a
+ * review with `--fail-on`, goes on but keeps only the differences that may fail it. Any other review compares only the
+ * rows next to an edit. `leaveOut` notes the host as not fully compared.
  */
 function compareInLimit(
   playbook: PlaybookComparison,
@@ -162,6 +168,7 @@ function compareInLimit(
   rows: readonly number[],
 ): readonly Difference[] {
   const { result, stops, nearRows } = playbook;
+  // Any step of the playbook will do to name it in such a note.
   const { step } = stops.new[0] ?? itemAt(stops.old, 0);
   const compareAll = (): readonly Difference[] =>
     compareHost(playbook, host, withoutLookupRows(playbook, host, rows));

@@ -43,9 +43,14 @@ export function compareHost(
       for (const key of sideKeys) pushAll(unequal[key], calls[key]);
     }
   }
+  // `withoutIdleRefusals` drops the calls that exist only because the newest Ansible refuses a false condition on both
+  // sides.
   const pairs = withoutIdleRefusals(pairCalls(comparer, unequal));
+  // Calls that are paired across two rows belong to an edited or moved task. `displaced` collects them for all hosts.
   for (const pair of pairs.filter(isOnBothSides))
     if (pair.old.row !== pair.new.row) playbook.displaced.push({ ...pair, host });
+  // A call has moved if it passes another call. The callback gives the calls of each row that is the same on both
+  // sides.
   const judgeMove = findMoves(comparer, unequal.old, pairs, (row) =>
     changedRows.has(row) || !isOnBothSides(itemAt(rows, row))
       ? []
@@ -56,6 +61,8 @@ export function compareHost(
     const difference = { ...toDifference(playbook, host, pair), hasMoved: judgeMove(pair) };
     const { calls, causes } = difference;
     noteFaultyCall(playbook, pair, difference);
+    // Equal calls are reported only if they have *suspects*: changed variables or files that an unevaluated part may
+    // read.
     if (isOnBothSides(calls) && difference.hasMoved === 'no' && comparer.isSame(calls)) {
       if (pair.old?.row !== pair.new?.row) result.rewritten.set(calls.new.step.node, calls);
       const suspects = findSuspects(playbook, calls, host, causes);
@@ -63,6 +70,7 @@ export function compareHost(
         ? []
         : { ...difference, suspects };
     }
+    // A handler that nothing notifies on this host is reported only if a run can switch its notifier on, as with `-e`.
     if (isIdleHandler(playbook, host, pair)) return keepIfSwitched(playbook, difference);
     return {
       ...difference,
@@ -73,6 +81,7 @@ export function compareHost(
   });
   return [
     ...differences,
+    // The edited tasks that the host skips, and that a run can switch on.
     ...compareSwitchedCalls(
       playbook,
       host,
@@ -103,7 +112,10 @@ function evaluateRows(
     : evaluated.sort(([left], [right]) => left - right);
 }
 
-/** Counts the work, and notes the calls in `reached`. A renamed host has its former name on the old side. */
+/**
+ * Evaluates both sides of a row for a host. It counts that work, and notes the calls in `result.reached` if a cause
+ * reaches the row. A renamed host has its former name on the old side.
+ */
 function listCallsInRow(
   playbook: PlaybookComparison,
   row: number,

@@ -46,8 +46,8 @@ export interface Difference {
   /** True if its whole play is added or removed, and the other side has its role in another play. */
   readonly isRepeat?: boolean;
   /**
-   * For an item of a loop that only one side has: another item of its task on the other side, if possible one that only
-   * a run knows.
+   * For an item of a loop that only one side has: a call that the other side makes at the same task, for another item.
+   * It shows that the task itself remains. An item that only a run knows is preferred, since it may be the same one.
    */
   readonly fellow?: Call | undefined;
   /**
@@ -61,7 +61,7 @@ export interface Difference {
   readonly switches?: readonly string[];
   /** Set if the difference only says that the order between hosts changes. */
   readonly move?: Move;
-  /** Set if the calls differ. Gives the old step whose variables stand for those of the new call. */
+  /** Set if the calls differ. Gives the old step at which to look up the variables that the new call would have had. */
   readonly findOldStep?: () => Step | undefined;
   /** Set by `../failures/` if the new call has a fault that the change may have caused. */
   readonly failure?: Failure | undefined;
@@ -154,12 +154,13 @@ export interface CatalogDiff {
   /** For each limit that the work has exceeded: the hosts that were left out, and a step of the first such playbook. */
   readonly leftOut: Map<WorkLimit, { readonly step: Step; readonly hosts: Set<string> }>;
   /**
-   * The hosts with tasks that were not evaluated, because only a lookup reaches them. Each has a step of its playbook.
+   * The hosts with tasks that were not evaluated, because the change reaches them only through a lookup that may read
+   * any variable. Each host is mapped to a step of its playbook.
    */
   readonly lookupReaders: Map<string, Step>;
   /**
-   * The causes of each row that was not evaluated, because the entry of an unreadable file stands for it, with its
-   * hosts.
+   * The rows that were not evaluated because they read the variables of a file which a side cannot read. It maps the
+   * causes of each such row to its hosts.
    */
   readonly hiddenCauses: Map<Causes, Set<string>>;
 }
@@ -177,7 +178,10 @@ export function leaveOut(
 /** False if the limit on the work keeps a step from being evaluated for a host. That host is then noted as left out. */
 export type MayEvaluate = (step: Step, host: string) => boolean;
 
-/** Starts a stage of the work, which has a reserve of its own. For a gate, it goes on up to the gate's limit. */
+/**
+ * Starts a stage of the comparison, and returns the test that ends it. A stage may exceed the limit on the work by a
+ * small reserve. With `--fail-on`, it goes on up to the much higher limit of the gate.
+ */
 export function startWork(compared: CatalogDiff): MayEvaluate {
   const { work, mayStopGate } = compared;
   const isSpent = mayStopGate ? work.isPastGate : work.startStage();
@@ -188,7 +192,9 @@ export function startWork(compared: CatalogDiff): MayEvaluate {
   };
 }
 
-/** The causes that may reach a row which was not evaluated. An entry says so, and nothing may call them harmless. */
+/**
+ * The causes that may reach a row which was not evaluated. Their effect is unknown, so they must not count as harmless.
+ */
 export function findUnfollowed({ hiddenCauses, leftOut }: CatalogDiff, origins: Origins): Causes {
   const ofHosts = [...leftOut.values()].flatMap(({ hosts }) => [...hosts].map(origins.ofHost));
   return unionOf([...hiddenCauses.keys(), ...ofHosts]);

@@ -44,6 +44,7 @@ export function findBumps(
     if (entry.kind !== 'settings' || file === undefined || !/\.ya?ml$/.test(file.new)) return entry;
     const roots = mapBoth(sides, (side, key) => readYaml(side.plays().project, file[key]));
     if (!isOnBothSides(roots)) return entry;
+    // `lone` has the names of the requirements that only one side has.
     const { bumped, lone, hasOtherEdits } = pairRequirements(roots);
     const bumps = bumped.map((pair) => describeBump(sides.new, pair, file.new, changed));
     pushAll(all, bumps);
@@ -67,10 +68,12 @@ function describeBump(
   const { project } = side.allPlays();
   const { files } = project;
   const isEdited = ({ path }: Pick<Copy, 'path'>): boolean => listEditedFolders(changed).has(path);
+  /** Whether a copy is outside Git. Any other copy is `tracked`: it is committed with the project. */
   const isInstalled = ({ path }: Pick<Copy, 'path'>): boolean =>
     side.isInstalled(path) || !(files.isOwn(path) || isEdited({ path }));
   const copies = listCopies(project, pair.new);
   const identity = { type: pair.new.type, name: copies[0]?.name ?? pair.new.name };
+  /** `candidates` are the copies that the requirement may stand for. */
   const toBump = (copy: CopyStatus, candidates: readonly Pick<Copy, 'path'>[] = copies): Bump => ({
     change: {
       ...identity,

@@ -26,6 +26,8 @@ function fitsBound(installed: string, bound: string): boolean | undefined {
   const actual = readNumbers(installed);
   const wanted = readNumbers(bound.slice(operator.length).trim());
   if (actual === undefined || wanted === undefined) return undefined;
+  // Negative if the installed version is lower than the bound, positive if it is higher, and undefined if they are
+  // equal.
   const order = [0, 1, 2]
     .map((index) => (actual[index] ?? 0) - (wanted[index] ?? 0))
     .find((difference) => difference !== 0);

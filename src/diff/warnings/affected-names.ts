@@ -28,6 +28,7 @@ export function listAffectedNames(
   const inEdited = edited.flatMap((file) => {
     const read = mapBoth(sides, (side, key) => listReadNames(side, file[key]));
     const set = mapBoth(sides, (side, key) => listSetNames(side, file[key]));
+    // The names that the file reads only on the new side, and those that it sets only on the old side.
     return [
       ...keepUnshared({ ...read, old: [...read.old, ...listSeemingReads(sides.old, file.old)] })
         .new,
@@ -47,6 +48,7 @@ export function listAffectedNames(
 function listReadNames(side: PlaySide, path: string): readonly string[] {
   const scope = toNameScope(side);
   if (!isEvaluated(scope, path)) return [];
+  // A read `through` the name is a plain one, as in `{{ port }}`. Reads through `hostvars` are left out.
   return listReadsOfFile(scope.project, path).flatMap(({ name, through }) =>
     through === 'name' ? name : [],
   );
@@ -98,13 +100,14 @@ function listSetNames(
  * remaining playbook no longer uses.
  */
 function listNamesOfOtherFiles(sides: Both<PlaySide>): readonly string[] {
-  const reach = mapBoth(sides, listFilesOfPlaybooks);
-  const before = new Set([...reach.old.values()].flatMap((files) => [...files.keys()]));
+  const filesByPlaybook = mapBoth(sides, listFilesOfPlaybooks);
+  const before = new Set([...filesByPlaybook.old.values()].flatMap((files) => [...files.keys()]));
   const gained = new Set<string>();
   const lost = new Set<string>();
-  for (const [playbook, files] of reach.new) {
+  for (const [playbook, files] of filesByPlaybook.new) {
     for (const [id, path] of files) if (!before.has(id)) gained.add(path);
-    for (const [id, path] of reach.old.get(playbook) ?? []) if (!files.has(id)) lost.add(path);
+    for (const [id, path] of filesByPlaybook.old.get(playbook) ?? [])
+      if (!files.has(id)) lost.add(path);
   }
   return [
     ...[...gained].flatMap((path) => listReadNames(sides.new, path)),

@@ -33,6 +33,8 @@ export function listLostValues(
   const hasSetter = oncePerKey((name) => listSetters(toNameScope(sides.new), name).length > 0);
   for (const difference of differences) {
     const call = difference.calls.new;
+    // A failure is reported as such. A call of a made-up host (`standIn`), or one that needs `-e` (`switches`), may
+    // never run.
     if (call === undefined || difference.failure || difference.standIn || difference.switches)
       continue;
     for (const name of listNeededNames(call))
@@ -48,6 +50,7 @@ export function listLostValues(
  */
 export const listNeededNames = oncePerObject((call: Call): readonly string[] => {
   if (hasNeverTag(call)) return [];
+  // The *open inputs* are what the unevaluated parts of the call depend on. `isGiven` is true for Ansible's own names.
   return listUnset(listOpenInputs(call)).filter(
     (name) =>
       !isGiven(name) && call.conditions.every(({ inputs }) => listUnset(inputs).includes(name)),
@@ -63,6 +66,7 @@ function listUnset(inputs: Inputs): readonly string[] {
  * `host_vars` does not count: it may well set the name there, as other hosts do in plain text.
  */
 function isLostOnHost({ host, findOldStep }: Difference, { step }: Call, name: string): boolean {
+  // A guest is a made-up host. `findOldStep` gives the place at which to look up the variables of the old side.
   const oldStep = isGuest(step, host) ? undefined : findOldStep?.();
   const { project } = step.run.interpreter;
   return (
@@ -76,6 +80,7 @@ function isLostOnHost({ host, findOldStep }: Difference, { step }: Call, name: s
 function toWarning(sides: Both<PlaySide>, name: string, { span }: Call): GateWarning | undefined {
   if (isIntended(sides, name, span)) return undefined;
   const unseen = listUnseenOnSide(sides.new, name, span);
+  // There is no warning if something that cannot be read, such as a vault, probably sets the name.
   if (unseen.some(({ isLikely }) => isLikely)) return undefined;
   const { project, sources } = toNameScope(sides.new);
   const read = findReads(project, name, sources).find((candidate) =>

@@ -39,10 +39,12 @@ export function isIntended(sides: Both<PlaySide>, name: string, read: Span): boo
       // A definition that became a comment documents nothing.
       case 'documented':
         return !oldDefiningFiles.has(sides.new.identify(span.source.path));
+      // Another inventory sets the name. That is no excuse if the old side had a definition for this one.
       case 'other environment':
         return oldDefiningFiles.size === 0;
     }
   };
+  // Beside the expectations, the name may be passed with `-e`, or be set by a task that computes the names that it sets.
   return (
     listExpectations(scope, name).some(showsIntent) ||
     isPassed(scope.project, name) ||

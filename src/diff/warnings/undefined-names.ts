@@ -53,12 +53,15 @@ export function listUndefinedNames(
   return unset.flatMap(({ name, read, isLost }): GateWarning | [] => {
     const unseen = listUnseenOnSide(sides.new, name, read);
     const mayBeHidden = unseen.some(({ kind }) => kind === 'vault' || kind === 'secret store');
+    // `meant` is the known name of which this one may be a misspelling.
     const meant = findMeant(name);
     // A known name with one more word, such as `db_host_name` for `db_host`, is no sign of a slip if the name was
     // defined before, or may be in a vault.
     const isSlip =
       meant !== undefined && (meant.difference !== 'last word' || !(isLost || mayBeHidden));
+    // `isGiven` is true for the names that Ansible may provide, which include every `ansible_*`.
     if (!isSlip && isGiven(name) && !isOfProjectFamily(scope, name)) return [];
+    // `unseen` has the unreadable sources that may set the name. One `isLikely` if something points to this name.
     if (!isSlip && !isLost && unseen.some(({ isLikely }) => isLikely)) return [];
     return {
       ...toNameWarning(name, read, unseen, false),
@@ -76,10 +79,12 @@ function findNewlyUnset(
   name: string,
   editedPaths: ReadonlySet<string>,
 ): UnsetName | undefined {
+  // Ansible or a module provides the name. An `ansible_*` name that is none of the well-known ones stays in doubt.
   if ((isGiven(name) && !isDoubtfulAnsibleName(name)) || isModuleFact(name)) return undefined;
   const side = sides.new;
   const scope = toNameScope(side);
   const oldScope = toNameScope(sides.old);
+  // An `optional` read, as in `port | default(80)`, needs no definition.
   const reads = listUnsetReads(scope, name).filter(({ guard }) => guard.kind !== 'optional');
   // The inventory also sets names through `compose`, a host source or a service, which no search of the text finds.
   if (reads.length === 0 || side.side.resolved.names.includes(name)) return undefined;
@@ -121,6 +126,7 @@ function isReportable(side: PlaySide, read: Span): boolean {
  * chance, unless they are the whole value.
  */
 function isInsideSecret(read: Span): boolean {
+  // In the example, `key` is `password`, and `lead` is `x7`.
   const [, key = '', lead = ''] =
     /(\w+)["']? *[:=] *["']?(\S*?)\{[{%].*$/.exec(textBefore(read)) ?? [];
   const isWholeValue = lead === '' && /^.*\}\}["']?(?:\s|$)/.test(textAfter(read));

@@ -22,7 +22,7 @@ export function listUnparsableFiles(
   pairs: readonly WritePair[],
 ): readonly GateWarning[] {
   const warnings = new Map<string, GateWarning>();
-  // Hosts that get the same file share its write.
+  // Hosts that get the same file share its write, so each pair of a new and an old write is checked once.
   const checked = new Map<FileWrite, Set<FileWrite>>();
   for (const { writes } of pairs) {
     const { old, new: current } = writes;
@@ -62,6 +62,7 @@ export function breaksFile(old: FileWrite, current: FileWrite): boolean {
   if (before === undefined || after === undefined) return false;
   const fill = (text: string, filling: string): string =>
     text.replaceAll(marks, (mark) => (mark === hole ? filling : ''));
+  // A syntax error counts only in the part above the first unknown that may stand for whole lines.
   const certainPart = cutAtUnknown(after, new Set(before.split('\n')));
   const isBroken = (filling: string): boolean => {
     const text = fill(after, filling);
@@ -87,7 +88,10 @@ function sketchSegment(segment: Segment): string {
   return openBlock + (segment.branches[0]?.segments ?? []).map(sketchSegment).join('');
 }
 
-/** The lines above the first one with an unknown part that may decide the syntax. */
+/**
+ * The lines above the first one with an unknown part that may decide the syntax: an open branch or loop, a hole that
+ * starts its line, or a hole in an edited line.
+ */
 function cutAtUnknown(text: string, oldLines: ReadonlySet<string>): string {
   const lines = text.split('\n');
   const index = lines.findIndex(

@@ -22,7 +22,10 @@ import { pairEqualGroups } from '../../inventory/pair-lists.js';
 
 /** A task is edited if one side has its text more often, both in its own file and in all edited files together. */
 export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallComparer['isEdited'] {
-  /** Groups the maps that are no values of keys, as tasks and plays are, by their text. */
+  /**
+   * Returns a lazy index of the tasks, blocks and plays in these files, grouped by their text. They are recognised as
+   * the maps that are not the value of a key (`entry`).
+   */
   const indexTexts = (among: Edits['files']): (() => Both<ReadonlyMap<string, readonly Node[]>>) =>
     once(() =>
       mapBoth(sides, (side, key) => {
@@ -38,15 +41,15 @@ export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallCom
         return groupedBy(maps, keyOfValue);
       }),
     );
-  const inAll = indexTexts(files);
+  const textsInAll = indexTexts(files);
   const ofFiles = files.map((file) => ({ paths: file.paths, texts: indexTexts([file]) }));
   const tests = mapBoth(sides, (side, key) => {
     const byPath = new Map(ofFiles.map(({ paths, texts }) => [paths[key], texts]));
     return oncePerObject((node: Node): boolean => {
-      const inFile = byPath.get(realPathOn(side, node.source.path));
+      const textsInFile = byPath.get(realPathOn(side, node.source.path));
       return (
-        inFile !== undefined &&
-        [inAll, inFile].every((texts) => {
+        textsInFile !== undefined &&
+        [textsInAll, textsInFile].every((texts) => {
           const counts = mapBoth(texts(), (byText) => byText.get(keyOfValue(node))?.length ?? 0);
           return counts[key] > counts[otherOf(key)];
         })
@@ -56,7 +59,7 @@ export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallCom
   return ({ node }, key) => tests[key](node);
 }
 
-/** The file of a task, and its name or else its line. Most edits leave that equal. */
+/** A key that is mostly equal for the old and the new version of a task: its file, and its name or else its line. */
 export function identifyTask(side: PlaySide, step: Step): string {
   const { source, start } = step.node;
   return `${side.identify(source.path)} ${writtenName(step) || positionAt(source, start).line}`;

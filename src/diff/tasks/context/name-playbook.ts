@@ -12,6 +12,8 @@ export function namePlaybook(
   { old, new: current }: Both<PlaySide>,
   { playbook, play, interpreter }: PlayRun,
 ): string {
+  // A run may have an empty `playbook`. The file of its play then takes that place, unless the play is that of a
+  // service.
   const path = playbook || (play.service ? '' : play.node.source.path);
   const isOld = interpreter.project === old.plays().project;
   return path && nameOn(current, isOld ? resolve(current.root, old.identify(path)) : path);

@@ -32,6 +32,8 @@ export function pairChangedWrites(
   const { differences, catalogs, reached, digests, work } = compared;
   const writing = differences.filter((difference) => {
     const { host, suspects, switches, hiddenBy } = difference;
+    // A difference does not count if its host is made up, if the call only may differ (`suspects`, `hiddenBy`), or if
+    // it happens only when a run sets a variable (`switches`).
     const isDefinite = host !== otherHost && !suspects && !switches && !hiddenBy;
     return isDefinite && listWrites(difference).length > 0;
   });
@@ -41,7 +43,10 @@ export function pairChangedWrites(
   const newNames = addFormerNames(byHost, formerNames);
   const unfinished = new Set<string>();
   const isSpent = work.startStage();
-  /** Evaluates an unchanged task if it may write one of the paths. */
+  /**
+   * `listHostFiles` calls this for each task that the comparison has not evaluated. It is evaluated only if it may
+   * write one of the changed paths of the host, or is delegated and so may write on another host.
+   */
   const listOthers: Within['listOthers'] = (step, host, evaluate) => {
     if (!isDelegated(step) && byHost.get(host)?.mayBeWrittenAt(step) !== true) return [];
     if (isSpent()) {
@@ -54,7 +59,9 @@ export function pairChangedWrites(
     return entries;
   };
   const hasPlaybook = createPlaybookTest(sides, compared, writing);
+  // For each side, ask which tasks write the changed paths. `within` supplies the calls that are evaluated already.
   const files = mapBoth(catalogs, ({ plays }, key) => {
+    // The stop of the kind `components` writes the files of the services of a typed inventory.
     const components = compared.playbooks.find(({ stops }) => stops[key][0]?.kind === 'components');
     const within: Within = {
       hosts: new Set(byHost.keys()),
@@ -74,6 +81,7 @@ export function pairChangedWrites(
       .filter(({ host, path }) => byHost.get(host)?.paths.has(path))
       .map((file) => ({ ...file, host: newNames.get(file.host) ?? file.host }));
   });
+  // `doubtReplaced` marks a dropped file that may still be written, under a path that only a run knows.
   const pairs = doubtReplaced(
     pairFiles(sides, files, digests).filter(({ host }) => !unfinished.has(host)),
   );
@@ -147,12 +155,14 @@ function createPlaybookTest(
       writing.flatMap(({ calls }) => calls[key]?.step.run.playbook ?? []).map(sides[key].identify),
     ),
   );
+  // The playbooks of each side. The empty name stands for the services.
   const all = mapBoth(
     catalogs,
     ({ planned }, key) =>
       new Set(['', ...planned.map(({ playbook }) => playbook)].map(sides[key].identify)),
   );
-  // A playbook that is new or gone is compared with the others.
+  // Usually only the playbooks with a changed write count. All do if they run as one sequence (`--playbook`), or if a
+  // changed one is new or gone, since its files are then compared with those of the others.
   const takesAll =
     sides.new.plays().project.isNamed ||
     [...changed].some((name) => !all.old.has(name) || !all.new.has(name));

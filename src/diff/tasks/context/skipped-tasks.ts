@@ -25,8 +25,8 @@ export interface SkippedTask {
   /** Its places in the plays of both sides. */
   readonly steps: readonly [EditedStep, ...EditedStep[]];
   /**
-   * Those at which a host would run it if a missing role or an unread file set a variable, as with
-   * `when: backup_key is defined`.
+   * The steps at which a host would run the task if a missing role or an unread file set a variable, as with `when:
+   * backup_key is defined`.
    */
   readonly doubtful: readonly EditedStep[];
 }
@@ -40,9 +40,11 @@ export function findSkippedTasks(
   );
   const respelled = findRespelled(compared);
   const mayRun = ({ step, key }: EditedStep, host: string): boolean => {
+    // `otherHost` is made up, and a respelled task has an edit that changes nothing, such as a new name.
     if (host === otherHost || respelled.has(step)) return false;
     if (areHostsKnown(sides.new)) return isAssumedSkipped(compared.catalogs[key], step, host);
-    // An inventory that is not known can override any default, so the task may run on each host that its play names.
+    // An inventory that is not known can override any default, so the task may run on each host that its play names. A
+    // *guest* is a made-up host that no play names.
     return !isGuest(step, host) && step.run.appliesTo(host) !== 'no';
   };
   return byTask

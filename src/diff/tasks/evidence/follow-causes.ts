@@ -52,13 +52,14 @@ export function followCauses(
     origins.select((origin) => kinds.includes(origin.kind) && origin.name === name);
   const editedPaths = new Set(edits.files.flatMap(({ paths }) => [paths.old, paths.new]));
   const hasHosts = areHostsKnown(sides.new);
-  // A made-up host gets each changed value of its group, even if it runs none of the roles that read it, so that shows
-  // nothing.
+  // If the hosts are made up, a changed value in the inventory does not prove that anything reads it: a made-up host
+  // gets each value of its group, even if it runs none of the roles that read it. Such variables are followed below.
   const unproven = new Set(hasHosts ? [] : edits.changedVariables);
   const shown = [
     ...changes.flatMap(listVariableNames).filter((name) => !unproven.has(name)),
     ...origins.list(differing).flatMap(({ kind, name }) => (kind === 'variable' ? name : [])),
   ];
+  // A variable that the review shows `differs`. Each other changed variable is followed to its readers.
   const variables = new Map(shown.map((name) => [name, findingOf('differs')]));
   for (const { name } of origins.list(origins.select(({ kind }) => kind === 'variable')))
     memo(variables, name, () =>
@@ -73,13 +74,15 @@ export function followCauses(
   const files = new Map<string, Finding>();
   const renderings = mapBoth(sides, () => new Map<string, string>());
   for (const file of edits.files) {
+    // A `near file` or `far file` is the same file, where it only fits a name that a task computes.
     const causes = select(['file', 'near file', 'far file'], file.name);
     const paths = [file.paths.old, file.paths.new];
     const isShown =
       (causes & differing) !== 0n ||
       paths.some((path) => shownPaths.has(path)) ||
       setsDifferingVariable(sides, file, variables);
-    // Without hosts, the ledger also looks for the edited lines that a shown template did not render.
+    // A file that the review shows needs no following. The exception is a template if the hosts are made up: the ledger
+    // then needs its `renderings`, to find the edited lines that were never rendered.
     const isFollowed = !isShown || (!hasHosts && file.kind === 'content');
     const followed = isFollowed
       ? followFile(sides, file, visitsOf(select(['file'], file.name)), renderings)

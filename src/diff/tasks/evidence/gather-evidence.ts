@@ -57,8 +57,8 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
         [...new Set(listPaths(key))].map((path) => realPathOn(sides[key], path)),
       ),
     );
-  // The `group_vars` and `host_vars` that only a play gives to a host count as loaded by it, and the others as the
-  // inventory's.
+  // An *owner* is the group or host of some files in `group_vars` or `host_vars`. If it gets hosts only during a play,
+  // as through `group_by`, its files count as loaded by that play. The others count as the inventory's.
   const ofPlays = new Set(owners.filter((owner) => isOnlyOfPlays(sides.new, owner)));
   const inventoryPaths = collectRealPaths((key) =>
     owners.flatMap((owner) => (ofPlays.has(owner) ? [] : owner.paths[key])),
@@ -67,6 +67,7 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
   const allSteps = mapBoth(sides, (_side, key) =>
     compared.playbooks.flatMap(({ stops }) => stops[key].map(({ step }) => step)),
   );
+  // The findings for the tasks, blocks and plays of the changed files, by their place. `kinds` has only changed files.
   const judged = mapBoth(sides, (side, key) => {
     const realPathOf = oncePerObject(({ path }: Source) => realPathOn(side, path));
     const placeOf = ({ source, start }: Span): string => keyOfPlace(realPathOf(source), start);
@@ -77,7 +78,7 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
       lone: new Set(listLoneNodes(compared, key).map(placeOf)),
     };
   });
-  // These files need no account of each edit.
+  // The ledger need not explain the single edits of these files.
   const wholeFiles = [
     ...request.refused,
     ...edits.files.filter((file) => isOnlyEncryptedAgain(sides, file)),
@@ -116,7 +117,7 @@ function findKinds({ files }: Edits, inventoryPaths: ReadonlySet<string>): Evide
   return kinds;
 }
 
-/** The files that `include_vars` loads under a `name`. */
+/** The files that `include_vars` loads under a `name`. That one variable then *holds* the whole file. */
 function listNestedFiles(step: Step): readonly string[] {
   return step.task?.action === 'include_vars' ? listLoadedPaths(step).holds : [];
 }
@@ -147,8 +148,8 @@ function listLoneNodes({ differences }: CatalogDiff, key: SideKey): readonly Spa
 }
 
 /**
- * The variables in the entries of the missing roles that differ. A role that is not installed may read all that it is
- * given.
+ * Marks as differing the variables that are given to a missing role whose call differs. A role that is not installed
+ * may read all that it is given. A call with a `gap` stands for such a role, or for a file that was not read.
  */
 function findMissingRoleInputs({ differences }: CatalogDiff): readonly [string, Finding][] {
   const calls = unite(differences, (difference) => listPresent(difference.calls));
@@ -202,9 +203,11 @@ function findAssumingRoles(
   );
   const assuming = new Set<string | undefined>();
   for (const { stops, hosts, standIn } of playbooks)
+    // A play with a `standIn` has no real hosts, and is left out.
     for (const { step } of standIn === undefined ? stops.new : []) {
       const { task, use, play, node } = step;
       const loadsFile = task !== undefined && (isInclude(task) || task.action === 'include_vars');
+      // `plays` has the plays that use an edited file.
       if (!loadsFile || !plays.has(play)) continue;
       const text = textAt(node);
       const targets = task.action.endsWith('_role')
@@ -219,5 +222,6 @@ function findAssumingRoles(
 
 /** The file that a step includes, and the files of variables that it loads. */
 export function listLoadedBy(step: Step): readonly string[] {
+  // A task that acts on a host (`isWork`) loads no variables.
   return [step.path ?? [], isWork(step) ? [] : listLoadedPaths(step).all].flat();
 }

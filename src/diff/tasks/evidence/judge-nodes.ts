@@ -15,8 +15,8 @@ import { findingOf, judgeVisits, listVisits } from './visits.js';
 
 /**
  * Maps the place of each node to its finding, and to the nodes around it. A node that holds several steps gets the
- * furthest stage among them. `doubtful` are the skipped steps that the review lists because they may run, and
- * `findPlace` gives undefined outside the changed files.
+ * strongest of their findings, so `differs` wins over `equal`, and that over `skipped`. `doubtful` are the skipped
+ * steps that the review lists because they may run, and `findPlace` gives undefined outside the changed files.
  */
 export function judgeNodes(
   { compared, doubtful }: { readonly compared: CatalogDiff; readonly doubtful: ReadonlySet<Step> },
@@ -27,6 +27,7 @@ export function judgeNodes(
   const findings = new Map<string, Finding>();
   const surroundings = new Map<string, Set<Node>>();
   const differing = new Set(compared.differences.map(({ calls }) => calls[key]?.step));
+  // A task that changes its order with the tasks of other hosts differs too.
   for (const move of new Set(compared.differences.map(({ move }) => move)))
     if (move && 'tasks' in move) for (const task of move.tasks) differing.add(task[key]);
   /** The nodes whose keywords a step has, outermost first. */
@@ -56,7 +57,8 @@ export function judgeNodes(
           memo(surroundings, place, () => new Set()).add(outer);
     }
   }
-  // The entry of a role that is not installed has no steps.
+  // The entry of a role that is not installed has no steps. It differs if the call that stands for it, with a `gap`,
+  // does.
   for (const { calls } of compared.differences) {
     const call = calls[key];
     const entry = call?.gap && entryOf(call.gap, call.step);

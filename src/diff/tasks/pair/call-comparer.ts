@@ -46,6 +46,7 @@ export function createComparer(
     );
     const files = call.files.map(
       (write) =>
+        // The path counts only if it has no part that only a run knows.
         digests.ofWrite(withUndefinedAsHoles(write)) + (showsHole(write.path) ? '' : write.path),
     );
     return digests.ofText(
@@ -61,6 +62,8 @@ export function createComparer(
       ]),
     );
   });
+  // Equal digests are not enough, since they ignore the collection of a module, refused conditions, the name of a
+  // source file, and the types of values.
   const answers = oncePerObject((old: Call) =>
     oncePerObject((current: Call) => {
       const calls = { old, new: current };

@@ -4,7 +4,8 @@
  * file in `templates/`. The review then says that the task may change.
  *
  * A *cause* is a changed variable, group, file or task, and the *spread* has the *words*, mostly names of variables,
- * that each cause may change.
+ * that each cause may change. A set of causes is a bit mask, in which `0n` means none. A call is *opaque* if a part of it
+ * was not evaluated. A call with a `gap` stands for a whole role or file that was not read.
  */
 import { basename, dirname } from 'node:path';
 import { findVariableReads, isOpaque } from '../../../analysis/catalog/compared-calls.js';
@@ -50,7 +51,7 @@ export function findSuspects(
 ): readonly string[] {
   const { result, standIn, mayEvaluate } = playbook;
   const { step } = calls.new;
-  // A made-up host has none if it stands for a play without hosts, or for a group or host that no play names.
+  // Made-up hosts get no suspects. A `standIn` runs a play without hosts, and a guest is a host that no play names.
   const isMadeUp = standIn !== undefined || isGuest(step, host);
   if (causes === noCauses || isMadeUp || !isOpaque(calls.new) || !mayEvaluate(step, host))
     return [];
@@ -72,17 +73,19 @@ function listSuspects(
   // The unevaluated parts read any variable, or those whose names some expressions pick, as `vars[name ~ '_port']`
   // does.
   const reads = findVariableReads(calls.new);
-  const ofReads =
+  const readCauses =
     reads === 'any'
       ? causes
       : reads.reduce((sum, code) => sum | (findPickedCauses(playbook, code) ?? causes), 0n) &
         causes;
-  if (ofReads === 0n) return [...new Set(files)];
+  if (readCauses === 0n) return [...new Set(files)];
+  // The changed groups and inventory variables that the call may read from other hosts are named without evaluating
+  // them.
   const ofOtherHosts = origins
-    .list(calls.new.gap ? 0n : ofReads & origins.fromOthers())
+    .list(calls.new.gap ? 0n : readCauses & origins.fromOthers())
     .filter(({ kind, isOfPlay }) => kind === 'group' || (kind === 'variable' && !isOfPlay))
     .map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name));
-  const variables = listSuspectVariables(playbook, calls, host, ofReads);
+  const variables = listSuspectVariables(playbook, calls, host, readCauses);
   return [...new Set([...variables, ...files, ...ofOtherHosts])];
 }
 
@@ -94,6 +97,7 @@ const pickedCauses = oncePerObject((_spread: Spread) => new Map<string, Causes |
  */
 function findPickedCauses({ edits, spread }: PlaybookComparison, code: string): Causes | undefined {
   return memo(pickedCauses(spread), code, () => {
+    // Each computed name gives a pattern, such as `*_port` for `vars[name ~ '_port']`.
     const patterns = listOpenReads(parseText(code, 'expression').statements).map(
       ({ pattern }) => pattern,
     );
@@ -110,7 +114,8 @@ const indexFiles = oncePerObject(
 );
 
 /**
- * Whether a cause is a file that the calls may read. A call with a `gap` stands for a role or file that was not read.
+ * Whether a cause is a file that the calls may read. A cause of the kind `file` reaches the tasks that name the file. A
+ * `near file` or `far file` reaches those that compute a name which may fit it.
  */
 function isSuspectFile(
   playbook: PlaybookComparison,
@@ -123,8 +128,7 @@ function isSuspectFile(
   if (calls.new.gap)
     return isHandedFile(playbook, calls, host, { file, isByName: kind === 'file' });
   if (kind === 'file' && isOnlyLoaded(playbook, file)) return false;
-  // A file that only fits a computed name counts if a run chooses the source, but not if a template is merely
-  // unreadable.
+  // A computed name matters only if a run chooses the source of a written file, which then has no known `source`.
   if (kind !== 'file' && calls.new.files.every(({ source }) => source !== undefined)) return false;
   return (
     mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old)
@@ -132,8 +136,8 @@ function isSuspectFile(
 }
 
 /**
- * Whether a file of tasks or variables is named only to be loaded. What it holds is then compared, and no lookup reads
- * its text.
+ * Whether a file of tasks or variables is only loaded, and no variable or task names it for another purpose. Its tasks
+ * or values are then compared as such, and no lookup reads its text. `hidden` is set if a side cannot read it.
  */
 function isOnlyLoaded(
   { spread, rows }: PlaybookComparison,
@@ -161,9 +165,9 @@ const listWordsOfTasks = oncePerObject(
 );
 
 /**
- * Whether the project hands a file to a role or include that was not read: the entry of that, or a variable of the
- * host, names the file. A file of variables that the play loads counts only through its variables. `isByName` is false
- * if the file only fits a computed name.
+ * Whether the project hands a file to a role or include that was not read: the entry of that role or include, or a
+ * variable of the host, names the file. A file of variables that the play loads counts only through its variables.
+ * `isByName` is false if the file only fits a computed name.
  */
 function isHandedFile(
   { spread, catalogs }: PlaybookComparison,
@@ -176,6 +180,7 @@ function isHandedFile(
   const key = catalogs.new.plays.project.files.system.kindOf(file.paths.new) ? 'new' : 'old';
   const path = file.paths[key];
   const { step, gap } = calls[key];
+  // The *readers* of a word are the variables whose values have it.
   const listReaders = (word: string): readonly string[] => [...spread.readersOf(word)];
   const namesFile = (variable: string): Verdict =>
     judgeHanding(catalogs[key], { step, host }, variable, path);
@@ -210,7 +215,7 @@ function listSuspectVariables(
   causes: Causes,
 ): readonly string[] {
   const all = origins.list(causes);
-  // A `near file` or `far file` only fits a computed name.
+  // The causes without the files that only fit a computed name.
   const definite =
     causes & ~origins.select(({ kind }) => kind === 'near file' || kind === 'far file');
   const isReached = (name: string): boolean => (spread.causesOf([name]) & definite) !== 0n;
@@ -220,6 +225,7 @@ function listSuspectVariables(
   // An edited task may give other variables to code that was not read.
   const hasUnreadCode = calls.new.gap !== undefined || listUnrendered(calls.new).length > 0;
   if (hasUnreadCode && all.some(({ kind }) => kind === 'task')) {
+    // The maps of variables that plays, roles and tasks give the step, in two levels of precedence.
     const layers = mapBoth(calls, ({ step }) => listLayersAt(step, host));
     const mapsAt = (level: 'below' | 'above'): Both<readonly MapNode[]> =>
       mapBoth(layers, (ofSide) => ofSide[level].map(({ vars }) => vars));
@@ -243,13 +249,14 @@ function listSuspectVariables(
 }
 
 /**
- * The variables that are edited or set by a task, and those that read a file, a group or another host. Any other
- * differs only if one of these does.
+ * The variables at which a difference can start: those that are edited or set by a task, and those that read a changed
+ * file, a group or another host. Any other variable differs only if one of these does. `entrances` are the words that
+ * were given a cause directly, and `ofOtherHost('')` is the prefix of the words for reads through `hostvars`.
  */
 const listRoots = oncePerObject(({ words, variables, entrances, readersOf }: Spread) => {
-  const outer = [...words].filter(
+  const nonVariables = [...words].filter(
     (word) => word.startsWith(ofOtherHost('')) || (entrances.has(word) && !variables.has(word)),
   );
-  const readers = new Set(outer.flatMap((word) => [...readersOf(word)]));
+  const readers = new Set(nonVariables.flatMap((word) => [...readersOf(word)]));
   return [...variables].filter((name) => entrances.has(name) || readers.has(name));
 });

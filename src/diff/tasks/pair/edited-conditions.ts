@@ -2,6 +2,9 @@
  * Finds the edited `when` because of which a host starts or stops running a task. It may be that of the task, or that
  * of a block, include or entry of a role around it. The review then shows the old and the new condition beside the
  * task.
+ *
+ * A *step* is one place at which a play gets to a task, and its *chain* is the step with the includes and roles that
+ * lead to it. The two sides of a playbook are lined up in *rows*, and an edited task has a separate row on each side.
  */
 import { mayRunTask } from '../../../analysis/catalog/stops.js';
 import { fromWhen, listChain, type Step } from '../../../analysis/traces/steps.js';
@@ -30,10 +33,12 @@ export function findEditedCondition(
   const otherCatalog = result.catalogs[otherOf(key)];
   if (called.task === undefined || !otherCatalog.hasHost(host)) return undefined;
   const pairs = pairEditedTasks(rows);
-  // If no host takes an include on the other side, its tasks have no steps there, so the include itself is compared.
+  // Take the innermost edited step of the chain. That may be an include: if no host takes it on the other side, its
+  // tasks have no steps there.
   const step = listChain(called).findLast((outer) => pairs.has(outer));
   const steps = step && pairs.get(step);
   if (steps === undefined) return undefined;
+  // An edited include explains nothing if the host may take it on the other side too.
   if (step !== called && mayRunTask(otherCatalog, steps[otherOf(key)], host)) return undefined;
   const isSame = (describe: (step: Step) => string): boolean =>
     describe(steps.old) === describe(steps.new);
@@ -58,6 +63,7 @@ const pairEditedTasks = oncePerObject((rows: readonly Row[]): ReadonlyMap<Step, 
   const pairs = pairBy({ old: listTasks('old'), new: listTasks('new') }, [
     (step) => `${placeOf(step)} ${textOfTask(step)} ${listConditions(step).join('\n')}`,
     (step) => `${placeOf(step)} ${textOfTask(step)}`,
+    // A task without a name gets the name of its side as its key, which pairs it with nothing.
     (step, key) => (writtenName(step) ? `${placeOf(step)} ${writtenName(step)}` : key),
   ]);
   const byStep = new Map<Step, Both<Step>>();

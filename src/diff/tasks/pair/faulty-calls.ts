@@ -1,7 +1,15 @@
 /**
  * Collects the calls of the new side that have a *fault*, such as an undefined variable or a missing template.
- * `diff/failures/` later decides whether each is new, and needs the old version of its task for that. A *row* is one
- * place in the two lined-up sides of a playbook, and an edited task has another row on each side.
+ * `diff/failures/` later decides whether each fault is new, so this file also finds the old version of the task.
+ *
+ * A *step* is a task, or the start of a play, role or file. A *call* is one use of a module that a host makes at a step.
+ * The two sides of a playbook are lined up in *rows*, as in a diff of texts. Each side of a row holds a *stop*, which
+ * wraps a step. An edited task has two rows, each with one empty side:
+ *
+ *     row   old                  new
+ *     0     command: sync        command: sync
+ *     1     command: start 80    -
+ *     2     -                    command: start 81
  */
 import type { Stop } from '../../../analysis/catalog/stops.js';
 import { getsTo, otherHost, type Step } from '../../../analysis/traces/steps.js';
@@ -15,10 +23,7 @@ import { itemAt } from '../../../base/data/arrays.js';
 import { isOnBothSides, latestOf } from '../../inventory/pair-lists.js';
 import { splitBy } from '../../model/lists.js';
 
-/**
- * Adds the new call of a pair to `faulty`, unless the change leaves the call and its fault as they are. A handler that
- * nothing notifies does not count, nor does a call that reads a variable of an unreadable file.
- */
+/** Adds the new call of a pair to `result.faulty` if it has a fault that the change may have caused. */
 export function noteFaultyCall(
   playbook: PlaybookComparison,
   pair: CallPair,
@@ -28,14 +33,17 @@ export function noteFaultyCall(
   const { call, row } = latestOf(pair);
   const { old } = calls;
   const fault = calls.new?.fault;
-  // A missing role or file is left to `load-failures.ts`, and a made-up host stops no gate.
+  // A missing role or file is left to `load-failures.ts`. `otherHost` is made up, so its faults cannot fail a review.
   if (fault === undefined || fault.kind === 'missing part' || host === otherHost) return;
-  // A call whose `when`, loop or entry of `hostvars` fails can look like one that works.
-  const mayBeOld =
-    (old?.fault !== undefined || fault.kind !== 'expression') && old?.fault?.code === fault.code;
-  if (mayBeOld && playbook.comparer.isSame(calls)) return;
-  if (isIdleHandler(playbook, host, pair) || playbook.hiddenFiles.findFile(causes) !== undefined)
+  // `isSame` ignores faults, and a call whose `when` or loop fails can look like one that works. So the faults are
+  // compared too. The `code` of a fault is the text of the condition, loop or keyword that fails, if there is one.
+  const isNewJinjaError = old?.fault === undefined && fault.kind === 'expression';
+  if (!isNewJinjaError && old?.fault?.code === fault.code && playbook.comparer.isSame(calls))
     return;
+  // An idle handler is one that nothing notifies on this host.
+  if (isIdleHandler(playbook, host, pair)) return;
+  // If a side cannot read a file with variables that the call reads, the fault may only come from lacking them.
+  if (playbook.hiddenFiles.findFile(causes) !== undefined) return;
   playbook.result.faulty.push({
     host,
     call,
@@ -49,8 +57,8 @@ export function noteFaultyCall(
 }
 
 /**
- * Maps the new row of each edited task to its old version. That is where the calls of any host have found their
- * counterparts. If no host runs both versions, it is the only other edited task with the same role and name.
+ * Maps the new row of each edited task to the stop of its old version. In the example above, row 2 gives `start 80`.
+ * The versions are matched by their names first, and the result is then corrected by their calls.
  */
 const indexEditedStops = oncePerObject(({ rows, displaced }: PlaybookComparison) => {
   const byName = splitBy(rows.keys(), (index) => {
@@ -59,28 +67,35 @@ const indexEditedStops = oncePerObject(({ rows, displaced }: PlaybookComparison)
     const name = !isOnBothSides(row) && step.task && writtenName(step);
     return name ? `${step.use?.role.name ?? ''} : ${name}` : undefined;
   });
+  // If exactly two one-sided rows have the same role and name, they are taken for two versions of one task. Either may
+  // be the new one, so each gets the old side of the other.
   const stops = new Map<number, Stop | undefined>();
   for (const [first, second, third] of byName)
     if (second !== undefined && third === undefined)
       stops.set(first, rows[second]?.old).set(second, rows[first]?.old);
+  // `displaced` has the old and new calls that were paired across different rows, on any host. Such a pair is better
+  // evidence than a name.
   for (const pair of displaced) stops.set(pair.new.row, rows[pair.old.row]?.old);
   return stops;
 });
 
 /**
- * Finds the old step whose variables stand for those of a new call. That is the same task if the host got to it, or
- * else the start of its role or play. Other roles and plays have other variables.
+ * Finds a step of the old side at which to look up the variables that a new call would have had there. That is the same
+ * task if the host got to it, or else the nearest earlier start of its role or play. Other roles and plays have other
+ * variables.
  */
 export function findOldStep(
   { rows, catalogs }: PlaybookComparison,
   host: string,
   pair: CallPair,
 ): Step | undefined {
-  if (pair.old || !pair.new || !catalogs.old.hasHost(host)) return pair.old?.call.step;
+  if (pair.old) return pair.old.call.step;
+  if (!pair.new || !catalogs.old.hasHost(host)) return undefined;
   const { row } = pair.new;
   const current = rows[row]?.new?.step;
   for (let index = row; index >= 0; index--) {
     const { old, new: earlier } = itemAt(rows, index);
+    // A `run` is one run of a play, so the search ends where the rows of the previous play begin.
     if (earlier && earlier.step.run !== current?.run) break;
     if (old === undefined || getsTo(old.step, host) === 'no') continue;
     const { kind, use } = old.step;

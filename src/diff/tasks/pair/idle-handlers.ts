@@ -45,9 +45,11 @@ export function isIdleHandler(
 ): boolean {
   const { call, row } = latestOf(pair);
   if (!call.step.isHandler) return false;
+  // Each side that calls the handler must have one of the two reasons.
   return sideKeys.every((key) => {
     const step = pair[key]?.call.step;
     if (step === undefined) return true;
+    // A row holds the same handler on both sides of the playbook.
     const counterpart = rows[row]?.[otherOf(key)]?.step;
     if (
       counterpart &&

@@ -63,9 +63,12 @@ export function openLoneCalls(
     const otherSide = bySide[otherOf(key)];
     const role = call.gap?.name ?? step.use?.role.name;
     const isRoleOnOtherSide = role !== undefined && otherSide.roles().has(role);
-    // A role that enters Git is shown as added, so its absence on the old side says nothing more.
+    // The old side lacks a role that the new side has. The role's tasks are shown as added, so the call that stood for
+    // the missing role is not shown as removed.
     if (key === 'old' && call.gap?.kind === 'missing-role' && isRoleOnOtherSide)
       return { hiddenBy: role, editedCondition };
+    // The call may only look lone because the other side could not read its role or file. A role that only the old side
+    // lacks is no such excuse, since its tasks are shown as added.
     const hiddenBy = otherSide.gaps.find(
       (gap) => (key === 'old' || gap.kind !== 'missing-role') && isInside(gap, step),
     )?.name;
@@ -81,7 +84,10 @@ export function openLoneCalls(
   };
 }
 
-/** Whether a step lies in what the other side has not read. A gap for a whole file has a span without text. */
+/**
+ * Whether a step lies in what the other side has not read. A gap of the kind `limit` means that the reading gave up,
+ * and may hide anything. Any other names a role or a file, or has a span without text in the unread file.
+ */
 function isInside({ kind, name, span: { source } }: Gap, step: Step): boolean {
   return (
     kind === 'limit' ||

@@ -25,6 +25,9 @@ export function withoutLookupRows(
   const withoutLookups = { ...playbook, ...playbook.reachWithoutLookups() };
   const candidates = rows.filter((row) => causesAt(withoutLookups, row, host) === noCauses);
   if (candidates.length <= maxLookupRows) return rows;
+  // `candidates` are the rows that only a lookup reaches. `shown` collects, as a bit mask, the causes (changed
+  // variables and files) of the differences found so far. A row is evaluated only if it has a cause that is not among
+  // them.
   const leftOut = new Set<number>();
   let shown = noCauses;
   for (const row of candidates) {

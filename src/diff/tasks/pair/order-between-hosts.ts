@@ -5,7 +5,8 @@
  *     - {hosts: db, tasks: [command: migrate]}
  *
  * A task *passes* another if they run in the opposite order on the new side. All tasks that pass the same task together
- * are one move.
+ * are one move. A *step* is a task or the start of a play, a *row* is its position in the two lined-up sides of the
+ * playbook, and a *run* is one run of a play.
  */
 import type { Call } from '../../../analysis/catalog/model.js';
 import { listCallsAt } from '../../../analysis/catalog/stops.js';
@@ -56,6 +57,7 @@ export function listMovesBetweenHosts(
     ),
   ];
   return moves.flatMap(({ callsByHost, move }) => {
+    // If only a run decides whether the passed task happens, the move is only possible.
     const mayStay = move.kind !== 'batches' && move.passed.conditions.length > 0;
     return Array.from(callsByHost, ([host, calls]): Difference => ({
       host,
@@ -69,7 +71,10 @@ export function listMovesBetweenHosts(
   });
 }
 
-/** Handlers run only if they are notified, and the files that a computed name gives have no order of their own. */
+/**
+ * Whether a step is a task that acts on a host at a fixed place in the order. Handlers run only if they are notified,
+ * and the files that a computed name of an include may give (`isChosen`) have no order of their own.
+ */
 function hasFixedPlace(step: Step): boolean {
   const { task, isHandler, scope } = step;
   const isChosen = scope.hosts !== undefined || scope.conditions.some(({ isGuess }) => isGuess);
@@ -77,7 +82,8 @@ function hasFixedPlace(step: Step): boolean {
 }
 
 /**
- * The steps that both sides have, in their new order. A host that only changes from one play to another moves no task.
+ * The steps that both sides have, in their new order. Some share a row. The others are found through `displaced`, which
+ * has the old and new calls of one host that were paired across different rows.
  */
 function listPairedSteps({
   rows,
@@ -93,6 +99,8 @@ function listPairedSteps({
     const callsByHost = once(() => indexFirstCalls(catalogs, steps, hosts, mayEvaluate));
     return { rows: { old: row, new: row }, steps, callsByHost };
   });
+  // Only a pair whose two rows are both one-sided shows a task that has moved. Otherwise a host has only changed from
+  // one play to another.
   const pairs = displaced.filter((pair) => !rows[pair.old.row]?.new && !rows[pair.new.row]?.old);
   const elsewhere = splitBy(pairs, (pair) => `${pair.old.row} ${pair.new.row}`).map(
     (group): PairedStep => {
@@ -140,6 +148,7 @@ function haveSwapped({ rows: left }: PairedStep, { rows: right }: PairedStep): b
 
 /** The fewest tasks that have to move to give the new order. `shown` has those whose move some host sees. */
 function findPassing(tasks: readonly PairedStep[], shown: ReadonlySet<Step>): readonly Passing[] {
+  // The longest series of tasks that keeps its old order stays. The index only breaks ties between equal old rows.
   const staying = longestIncreasingSubsequence(
     tasks.map(({ rows }, index) => rows.old * tasks.length + index),
   );
@@ -153,6 +162,7 @@ function findPassing(tasks: readonly PairedStep[], shown: ReadonlySet<Step>): re
       !shown.has(other.steps.new) &&
       other.callsByHost().size > 0 &&
       !listHosts(other).some((host) => task.callsByHost().has(host));
+    // Look outwards from the task for the nearest one that it has passed, and that shares no host with it.
     for (let distance = 1; distance < tasks.length; distance++) {
       const passed = [tasks[index - distance], tasks[index + distance]].find(isPassed);
       if (passed === undefined) continue;
@@ -216,6 +226,7 @@ function compareBatches({ steps, callsByHost }: PairedStep): FoundMove | [] {
   const batches = mapBoth(steps, listBatches);
   const isInBoth = (host: string): boolean => batches.old.has(host) && batches.new.has(host);
   const order = mapBoth(batches, (byHost) => [...byHost.keys()].filter(isInBoth));
+  // The first position at which the old and the new order have hosts of different batches.
   const start = order.new.findIndex(
     (host, index) => batches.new.get(host) !== batches.new.get(itemAt(order.old, index)),
   );

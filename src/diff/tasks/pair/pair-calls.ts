@@ -37,7 +37,8 @@ export function pairCalls(
   const nameOf = ({ step, name }: Call): string =>
     step.task ? writtenName(step) : (textOfArgument(name) ?? '');
   const names = mapBoth(calls, (list) => new Set(list.map(({ call }) => nameOf(call))));
-  // A key function that returns the name of the side pairs nothing.
+  // Makes a loose key from some parts of a call. The name of the side (`key`) is returned if a part is missing, and
+  // pairs the call with nothing.
   const by =
     (listParts: (call: Call) => readonly (string | undefined)[]) =>
     ({ call }: PlacedCall, key: SideKey): string => {
@@ -45,8 +46,10 @@ export function pairCalls(
       const parts = [
         ...listParts(call),
         step.isHandler,
-        // An item that moves between two loops leaves one task, and joins another.
+        // If the other side has a loop task's name too, the name must match. An item that moves between two loops is
+        // then removed from one task and added to another.
         isInLoop(step) && names[otherOf(key)].has(nameOf(call)) ? nameOf(call) : '',
+        // An unedited task adds its whole text, so that it is paired only with a task of the same text.
         step.task === undefined || isEdited(step, key) ? '' : keyOfValue(step.node),
       ];
       return parts.includes(undefined) ? key : parts.join('\n');
@@ -56,17 +59,19 @@ export function pairCalls(
       ? [keyOfValue(call.step.node), moduleOf(call), keyOfSubject(call)].join(' ')
       : key;
   const pairs = pairBy(calls, [
+    // A digest is equal for equal calls. So this pairs the equal calls in one row.
     ({ call, row }) => `${row} ${digestOf(call)}`,
-    // Most plays have the same keywords, so their names come before their digests.
+    // The start of a play is a call too. Most have equal digests, so they are paired by their names first.
     ({ call }, key) =>
       call.module === 'play' && nameOf(call)
         ? `play ${nameOf(call)} ${patternOf(call.step.play)}`
         : key,
-    // Two assertions may differ in nothing but their variables.
+    // Assertions are paired by name too: two that differ only in the variables that they check have equal digests.
     ({ call }, key) =>
       call.module === 'assert' && nameOf(call)
         ? [call.role, nameOf(call), keyOfSubject(call)].join(' ')
         : key,
+    // Equal calls in any row.
     ({ call }) => digestOf(call),
     ({ call, row }) => [row, moduleOf(call), nameOf(call), keyOfSubject(call)].join(' '),
     // A play can enter one role both with and without the tag `never`.
@@ -74,12 +79,13 @@ export function pairCalls(
     byTask,
     by((call) => [moduleOf(call), nameOf(call), keyOfSubject(call)]),
     by((call) => [moduleOf(call), keyOfSubject(call)]),
-    // A task with a name may change its module.
+    // A task with a name is paired by its role and that name, even if its module has changed.
     by((call) => [
       call.role ?? '',
       nameOf(call),
       call.step.task && !call.gap && nameOf(call) ? '' : moduleOf(call),
     ]),
+    // The last resort is the same module at the same place of the same file.
     by((call) => [
       moduleOf(call),
       call.step.task || call.module === 'play' ? formatLocation(call.span) : undefined,
@@ -101,7 +107,8 @@ export function findMoves(
 ): (pair: CallPair) => Verdict {
   const oldIndexes = new Map(old.map((placed, index) => [placed, index]));
   /**
-   * The pairs that pass an unchanged call which `counts`, and the fewest of the others that explain their new order.
+   * Finds the moved pairs among the candidates. A pair has moved if an unchanged call that `counts` lies between its
+   * old and its new row. Of the other pairs, the longest series that keeps its order stays, and the rest has moved.
    */
   const findMoved = (
     candidates: readonly Both<PlacedCall>[],
@@ -122,7 +129,7 @@ export function findMoves(
     for (const [index, pair] of rest.entries()) if (!inOrder.has(index)) moved.add(pair);
     return moved;
   };
-  // Passing `flush_handlers` matters only if a handler is notified.
+  // A `meta` task does not count, since passing `flush_handlers` matters only if a handler is notified.
   const alwaysRuns = (call: Call): boolean =>
     call.conditions.length === 0 && call.module !== 'meta';
   const paired = pairs.filter(isOnBothSides);

@@ -38,6 +38,7 @@ export function pairItems(
       comparer.digestOf(old.call) !== comparer.digestOf(current.call),
   );
   if (edited.length === 0) return pairs;
+  // Maps each paired call to its counterpart, in both directions.
   const partners = new Map<PlacedCall, PlacedCall>();
   const join = (pair: Both<PlacedCall>): void =>
     void partners.set(pair.old, pair.new).set(pair.new, pair.old);
@@ -55,8 +56,8 @@ export function pairItems(
       mapBoth(all, (items) => items.filter((placed) => !partners.has(placed)));
     for (const nameOf of [subjectOf, ({ item }: Call) => item])
       pairByName(comparer.digests, listFree(), nameOf).forEach(join);
-    // Items that differ only in what a run decides keep all their arguments. The first turn pairs these, and the second
-    // the edited ones.
+    // The first turn pairs the items whose arguments are all equal, and that differ only in what a run decides. With
+    // these out of the way, fewer arguments count as kept, and the second turn pairs the edited items.
     for (let turn = 0; turn < 2; turn++)
       pairByArguments(comparer.digests, listFree(), all).forEach(join);
     const free = listFree();
@@ -98,6 +99,7 @@ const findOutermostLoop = oncePerObject((step: Step) =>
   listChain(step).find(({ task }) => task && findLoop(task)),
 );
 
+/** Gives one object for each combination of a loop and a task inside it, to be used as a key. */
 const tasksBelow = oncePerObject((_outermostLoop: Step) =>
   oncePerObject((node: Step['node']) => ({ node })),
 );
@@ -142,8 +144,9 @@ function pairByArguments(digests: Digests, items: Items, all: Items): readonly B
   const groups = pairEqualGroups(items, ({ call }) =>
     JSON.stringify(kept.map((name) => valueOf(call, name))),
   );
+  // The pairs are trusted if the kept arguments tell the items apart, or if at most one argument has changed.
   if (groups.length > 1 || names.size - kept.length < 2) return groups.flat();
-  // Nothing tells these items apart, and several arguments differ, so only an item that stays in its place is the same.
+  // Otherwise only an item that keeps its position in the loop is the same.
   const places = new Map(
     [all.old, all.new].flatMap((list) => list.map((placed, index) => [placed, index])),
   );

@@ -37,6 +37,8 @@ interface Reader {
 /** Adds to the `differences` of `compared`. */
 export function compareSkippedReaders(compared: CatalogDiff, origins: Origins): void {
   const { catalogs, differences, work } = compared;
+  // Only the causes that the review does not show yet are followed. A difference with `suspects` only may be one, and
+  // does not count. `hiddenCauses` are those for which the review names an unreadable file.
   const shown =
     unionOf(compared.hiddenCauses.keys()) |
     unionOf(differences.map(({ causes, suspects }) => (suspects ? noCauses : causes)));
@@ -52,13 +54,15 @@ export function compareSkippedReaders(compared: CatalogDiff, origins: Origins): 
     );
   const isSpent = work.startStage();
   for (const ofTask of splitBy(readers, ({ steps }) => steps.new.node)) {
+    // Once the limit on the work is spent, the hosts are only noted as left out. Until then, a task that some host runs
+    // is passed over, since it was compared already.
     const isLeftOut = isSpent();
     if (!isLeftOut && ofTask.some(isRun)) continue;
     for (const reader of ofTask) {
       const { steps, causes, playbook } = reader;
       const hosts = playbook.hosts
         .filter((host) => host !== otherHost && commonOf(causes, origins.ofHost(host)) !== noCauses)
-        // The host must get to the `when` of the task, or to that of an include around it.
+        // The host must get to the *gate*: the `when` of the task, or that of an include around it.
         .filter(
           (host) => isLeftOut || sideKeys.every((key) => findGate(catalogs[key], steps[key], host)),
         );
@@ -75,6 +79,7 @@ function listReaders(playbook: AlignedPlaybook, wanted: Causes): readonly Reader
     const causes = commonOf(playbook.byRow[index] ?? noCauses, wanted);
     const steps = stepsOfRow(row);
     if (causes === noCauses || steps === undefined || steps.new.isHandler) return [];
+    // `isWork` is true for a task that acts on a host, unlike an include.
     return isWork(steps.new) || steps.new.task?.action === 'set_fact'
       ? { playbook, steps, causes }
       : [];

@@ -32,6 +32,7 @@ export function compareSwitchedCalls(
   const switched = mapBoth(catalogs, (catalog, key) =>
     indexes.flatMap((row): readonly PlacedCall[] => {
       const stop = rows[row]?.[key];
+      // `touched` has the steps that are edited, or that a changed file reaches.
       if (stop?.kind !== 'step' || stop.step.isHandler || !result.touched.has(stop.step)) return [];
       if (!mayEvaluate(stop.step, host)) return [];
       const { names = [], calls = [] } = findSwitchedOff(catalog, stop.step, host) ?? {};
@@ -40,9 +41,11 @@ export function compareSwitchedCalls(
     }),
   );
   const [first] = switches.keys();
-  // Beyond the limit on the work, a call may lack its counterpart.
+  // If the limit on the work was reached meanwhile, a call may only seem to lack its counterpart, so nothing is
+  // reported.
   if (first === undefined || !mayEvaluate(first.step, host)) return [];
-  // A task that gains or loses its switch is already listed as one that stops or starts running.
+  // A task that gains or loses its switch is already listed as one that stops or starts running. Its real call is added
+  // here so that it takes the switched call as its partner. That call has no switches, so the pair is dropped below.
   const all = mapBoth(switched, (calls, key) => [...calls, ...listUnpaired(pairs, key)]);
   return pairCalls(comparer, all).flatMap((pair) => {
     const names = listPresent(pair).map(({ call }) => switches.get(call));

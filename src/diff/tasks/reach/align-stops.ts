@@ -4,7 +4,7 @@
  * apart from the names of blocks and includes, and the variables that these give. An edited task thus has two rows:
  *
  *     old                    new
- *     command: stop          command: stop
+ *     command: sync          command: sync
  *     command: start 80      -
  *     -                      command: start 81
  */
@@ -59,6 +59,8 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
   const { ofNode, withVariables, withoutVariables } = createStepKeys(sides);
   return (stops) => {
     const resolve = createResolver(stops);
+    // Beside its step, a stop may have a role or file that was not read (`missed`). That of a handler may be overruled
+    // by another handler of its name (`isReplaced`), or be merged with a later use of its role (`counterpart`).
     const keyOf = (
       { kind, step, missed, isReplaced, counterpart }: Stop,
       ofStep: StepKey,
@@ -74,6 +76,8 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
         resolve(step, listNotified(step)),
       ].join(' ');
     };
+    // The stops are paired by each key in turn: first equal ones, then those that are given other variables, and then
+    // equal ones in a play with another name or other hosts.
     const pairs = pairBy(stops, [
       (stop, key) => `${keyOf(stop, withVariables[key])} ${titleOfPlay(stop.step.play)}`,
       (stop, key) => `${keyOf(stop, withoutVariables[key])} ${titleOfPlay(stop.step.play)}`,
@@ -92,6 +96,7 @@ export const titleOfPlay = oncePerObject((play: Play) => `${play.name ?? ''} ${p
  */
 function toRows(stops: Both<readonly Stop[]>, pairs: readonly Row[]): readonly Row[] {
   const oldIndexes = new Map(stops.old.map((stop, index) => [stop, index]));
+  // Maps each new play to its old version. The start of a play is paired before its tasks are looked at.
   const oldRuns = new Map<PlayRun, PlayRun>();
   const candidates = pairs.filter(isOnBothSides).flatMap(({ old, new: current }) => {
     const startsPlay =
@@ -101,6 +106,7 @@ function toRows(stops: Both<readonly Stop[]>, pairs: readonly Row[]): readonly R
       ? { current, index: oldIndexes.get(old) ?? 0 }
       : [];
   });
+  // The longest series of pairs that keeps its order gets shared rows. The other pairs count as moved.
   const inOrder = longestIncreasingSubsequence(candidates.map(({ index }) => index));
   const oldIndexOf = new Map(
     candidates.filter((_pair, at) => inOrder.has(at)).map(({ current, index }) => [current, index]),
@@ -139,7 +145,8 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
   const byRun = groupedBy([...handlers.old, ...handlers.new], ({ run }) => run);
   const answers = oncePerObject((_run: PlayRun) => new Map<string, readonly string[]>());
   /**
-   * The handlers that a name notifies. If none has it, or one has a template as its name, the name itself counts too.
+   * The new names of the handlers that a name notifies. The name itself is added if no handler has it, or if one of
+   * these handlers has a template as its name.
    */
   const resolveOne = (run: PlayRun, name: string): readonly string[] => {
     const names = (byRun.get(run) ?? [])

@@ -3,6 +3,9 @@
  * the same text, but they may still differ in what they load or inherit: the `vars` and hosts of a play, the defaults
  * of a role, or a file of `include_vars`. Each such difference becomes a *cause*, which `reach.ts` follows to the tasks
  * that read it.
+ *
+ * A *step* is a task, or the start of a play, role or file. A *word* is something that a task may read, mostly a
+ * variable, and the *spread* records the causes of each word.
  */
 import { itemAt } from '../../../base/data/arrays.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
@@ -39,6 +42,7 @@ export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row)
   const { edits, spread } = search;
   if (!isOnBothSides(row)) {
     const { step } = latestOf(row);
+    // All variables of an added or removed play count as changed.
     if (step.kind === 'play')
       addChanged(
         search,
@@ -48,13 +52,17 @@ export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row)
     return true;
   }
   const steps = stepsOfRow(row);
+  // Of the rows that are no step, only the one for the services of a typed inventory (`components`) can be edited.
   if (steps === undefined) return row.new.kind === 'components' && edits.changesServices;
   const { kind, task, use, run } = steps.new;
-  // The given variables count for the whole play, since some versions of Ansible show it the `vars` of a role.
+  // The *given* variables are the `vars` and parameters of the role entries, includes and blocks around the step. They
+  // count for the whole play, which starts at `run.steps[0]`, since some versions of Ansible show it a role's `vars`.
   const ofGiven = addChanged(search, itemAt(run.steps, 0), mapBoth(steps, listGivenMaps));
-  // They also decide whether two entries of a role are equal, so that it runs only once.
+  // They also reach the check of the role's arguments (`roleParameters`), and decide whether two entries of the role
+  // are equal, so that it runs only once (`wordOfRole`).
   if (kind === 'role')
     for (const word of [roleParameters, wordOfRole(steps.new)]) spread.addWord(word, ofGiven);
+  // Only these three kinds of step load variables.
   if (kind !== 'play' && kind !== 'role' && task?.action !== 'include_vars') return false;
   const maps = mapBoth(steps, listDefinitions);
   const loaded = mapBoth(steps, listLoadedPaths);
@@ -67,7 +75,9 @@ export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row)
       .join(),
   );
   if (loadedFiles.old !== loadedFiles.new) return true;
-  // An edited file counts as a whole if its variables were not compared by name above, or if it is the role's `meta`.
+  // An edited file makes the row edited if it is in the role's `meta`, or if its variables were not compared by name
+  // above. That is so for the files in `holds`, which `include_vars` loads into one variable, and for those not in
+  // `maps`.
   const isLoadedAsWhole = (path: string): boolean =>
     loaded.new.holds.includes(path) ||
     (loaded.new.all.includes(path) && !maps.new.some(({ source }) => source.path === path));
@@ -115,6 +125,7 @@ function comparePlay(
     old.run.listHosts().has(host) !== current.run.listHosts().has(host) ||
     old.run.appliesTo(host) !== current.run.appliesTo(host);
   const hosts = new Set([...hostsOfRuns([old.run, current.run])].filter(isMoved));
+  // Every step reads the word `courseOfRun`, so this cause reaches all tasks of the hosts that join or leave the play.
   if (hosts.size > 0) spread.addWord(courseOfRun, origins.add({ kind: 'host', name: '', hosts }));
   const hasOtherPattern = patternOf(old.play) !== patternOf(current.play);
   if (hosts.size > 0 || hasOtherPattern) addWord(playHosts, playHosts);

@@ -23,6 +23,7 @@ interface CreatedHost {
 export function listCreatedBefore({ state, index, interpreter }: PlayRun): readonly CreatedHost[] {
   const isNew = (created: Created): boolean =>
     created.kind === 'host' && !interpreter.hosts.read().hosts.has(fixedNameOf(created) ?? '');
+  // `joins` has the `group_by` and `add_host` tasks of the whole playbook, and `index` is the place of a play in it.
   return state.joins
     .filter(
       ({ step, written }) =>
@@ -36,7 +37,10 @@ export function listCreatedBefore({ state, index, interpreter }: PlayRun): reado
     }));
 }
 
-/** The name of a created host or group, unless it has a template. */
+/**
+ * The name of a created host or group, unless it has a template. A pattern is the list of the fixed texts between the
+ * templates, so a plain name has one part. `isOpen` means that the name has no fixed text at all.
+ */
 function fixedNameOf({ isOpen, patterns: [parts] }: Created): string | undefined {
   return !isOpen && parts?.length === 1 ? parts[0] : undefined;
 }
@@ -64,6 +68,7 @@ export function selectsCreated(run: PlayRun, { written }: CreatedHost): boolean 
           !inventory.hosts.has(name) &&
           inventory.membersOf(name).length === 0),
     );
+  // A term is one name or glob of the pattern. It fits a created name, or a group that has one among its descendants.
   const fitsTerm = (term: string): boolean =>
     term === 'all' ||
     written.some((created) => compileGlob(term)(fixedNameOf(created) ?? '')) ||

@@ -104,17 +104,21 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
   for (const [name, ofVariable] of variables)
     spread.addVariable(name, addForHosts({ kind: 'variable', name, hosts: ofVariable }));
   const changesServices = changes.some(({ subject }) => subject !== 'variable');
-  // The hosts that may run other tasks altogether. An option of the inventory may change anything.
+  // `moved` collects the hosts that may run other tasks altogether. An option of the inventory may change anything.
   const moved = new Set(
     changes.some(({ subject }) => subject === 'option') ? sides.new.inventory.listHosts() : [],
   );
+  // Groups can differ only if more than variables has changed. Any host can read the members of a group, so the cause
+  // is widened to all hosts.
   for (const name of changesServices ? findChangedGroups(sides, moved) : [])
     for (const word of [groupWord(name), anyGroup, playHosts, 'hostvars'])
       spread.addWord(word, origins.widen(origins.add({ kind: 'group', name })));
-  // An unreadable file that hides no known variable has nothing to follow.
+  // An empty `hidden` means that a side cannot read the file, and no name in it is known. There is nothing to follow
+  // then.
   for (const file of files.filter(({ hidden }) => hidden?.length !== 0)) {
     const origin: Origin = { kind: 'file', name: file.name };
     const reachesAll = reachesAllTasks(sides, file);
+    // A file of settings matters only if it changes the text of `ansible_managed`, or may affect every task.
     if (changesSetting(sides, file, /^ansible_managed.*/gm))
       spread.addWord('ansible_managed', origins.add(origin));
     else if (file.kind === 'settings' && !reachesAll) continue;
@@ -122,10 +126,12 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
     for (const play of file.users.filter(isPlay))
       plays.set(play, reachesAll || plays.get(play) === true);
     if (reachesAll) spread.addWord('hostvars', origins.widen(origins.add(origin)));
+    // A *user* of a file is a play, or else the inventory or one of its groups and hosts.
     const isUsedByInventory = !file.users.every(isPlay);
     if (isUsedByInventory && (reachesAll || file.kind === 'content'))
       for (const host of file.listHosts()) (reachesAll ? moved : hosts).add(host);
   }
+  // Every step of a play reads the word `courseOfRun`, so this cause reaches all tasks of these hosts.
   if (moved.size > 0)
     spread.addWord(courseOfRun, addForHosts({ kind: 'host', name: '', hosts: moved }));
   const formerNames = new Map(
@@ -182,7 +188,7 @@ function listEditedFiles(
     .map((pair) => mapBoth(pair, (path) => path ?? ''));
   return [...files, ...varsFiles].flatMap((file): EditedFile | [] => {
     const latest = existsOn(sides.new, file.new) ? 'new' : 'old';
-    // With `--playbook`, the uses in other playbooks do not count.
+    // `findReaches` also looks in the playbooks that `--playbook` does not name. Only the uses in the named ones count.
     const uses = findReaches(sides, file, latest).filter(
       ({ plays, key }) => plays === sides[key].plays(),
     );
@@ -193,6 +199,7 @@ function listEditedFiles(
     const isLoaded =
       use.kind === 'variables' ||
       findDirectUse(use.plays.project, paths[latest])?.kind === 'variables';
+    // One item for each side that has the file as variables. It is undefined if that side cannot read the file.
     const maps = sideKeys
       .filter((key) => isLoaded && existsOn(sides[key], file[key]))
       .map((key) => readVariables(sides[key], file[key]));
@@ -251,6 +258,8 @@ function findChangedVariables(
     );
     for (const name of findChangedInMaps(maps)) add(name, kind === 'host_vars' ? [owner] : members);
   }
+  // An edited variable of a group also counts if only `group_by` or `add_host` fills the group. It is listed without
+  // hosts.
   for (const { names, listFillers } of listEditedGroups(sides))
     if (listFillers().length > 0) for (const name of names) add(name, []);
   for (const name of findChangedInMaps(mapBoth(sides, listExtraMaps))) add(name, all);
@@ -309,7 +318,7 @@ function indexInventory(side: PlaySide, namesFiles: boolean): Readers {
   const all: Pick<Entry, 'key' | 'value'>[] = [...ofFiles, ...listExtraMaps(side)].flatMap(
     entriesOf,
   );
-  // Hosts share most values, each under the same name.
+  // Hosts share most nodes of values, so a node is skipped if it was last added under the same name.
   const names = new Map<Node, string>();
   for (const host of side.side.resolved.hosts)
     for (const { name: key, value } of host.variables()) {

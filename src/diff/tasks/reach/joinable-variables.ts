@@ -28,10 +28,12 @@ export function selectJoinable(
     )
   )
     return names;
-  const keys = joins.flatMap(({ written }) => written);
-  // A host that joins any group loses the values of `ungrouped`.
+  const groupNames = joins.flatMap(({ written }) => written);
+  // A name that `isOpen` is wholly computed, and may be any. A host that joins any group loses the values of
+  // `ungrouped`.
   const mayJoin = (group: string): boolean =>
-    group === 'ungrouped' || keys.some((key) => key.isOpen || canCreate(key, group));
+    group === 'ungrouped' || groupNames.some((name) => name.isOpen || canCreate(name, group));
+  // Each folder of playbooks has its own `group_vars`, so each gets a test for whether a joinable group sets a name.
   const tests = sides.flatMap((runs) =>
     Array.from(
       groupedBy(runs, ({ play }) => play.folder),

@@ -2,6 +2,9 @@
  * Pairs each playbook of the old side with its version on the new side, and leaves out those that no edit can reach.
  * Further pairs stand for the services of a typed inventory, and for the edited plays that select no host of the
  * inventory.
+ *
+ * A *planned* play is known only from its text. To *trace* it, with `run()`, is to follow its roles and includes, which
+ * is slow and gives a `PlayRun`.
  */
 import { openCatalog, isDeploy, type Catalog } from '../../../analysis/catalog/catalog.js';
 import { listAssignedServices, writerOf } from '../../../analysis/catalog/services.js';
@@ -126,7 +129,7 @@ function* pairForMadeUpHosts(
     );
     return { catalogs, stops, hosts: [otherHost], standIn };
   };
-  // In an inventory with no host at all, a changed variable counts too, since nothing else would show it.
+  // In an inventory with no host at all, a changed variable makes every play count, since nothing else would show it.
   const reachesAll =
     edits.changedVariables.length > 0 &&
     sideKeys.every((key) => sides[key].inventory.listHosts().length === 0);
@@ -147,6 +150,7 @@ function* pairForMadeUpHosts(
     const created = all.flatMap((run) =>
       run.listHosts().has(otherHost) ? [] : listCreatedBefore(run),
     );
+    // Created hosts with the same groups share one made-up host. `web:&eu` is the pattern for a host in both groups.
     for (const [pattern, hosts] of groupedBy(created, ({ groups }) => groups.join(':&'))) {
       const selecting = mapBoth(
         runs,
@@ -167,6 +171,7 @@ function pairPlanned(
   catalogs: Both<Catalog>,
 ): readonly Both<readonly PlannedPlay[]>[] {
   const nameOf = ({ play, playbook }: PlannedPlay, key: SideKey): string => {
+    // Plays with the same name form one sequence. With `--playbook` (`isNamed`), all named playbooks are one.
     if (play.service) return `service ${play.name ?? ''}`;
     return sides[key].plays().project.isNamed ? '' : sides[key].identify(playbook);
   };
@@ -203,11 +208,12 @@ function hasEditedHost(planned: PlannedPlay, { hosts }: Edits): boolean {
 
 /** Returns a function that says, without tracing a play, whether the change may reach it. */
 function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) => boolean {
+  // `spread` has the *words* that the change may affect: variables, groups, and `playHosts` for the hosts of a play.
   const { spread, origins, changedVariables } = edits;
   /** Whether a host may see a change of another host in one of these words, as through `hostvars`. */
   const isFromOthers = (words: Words): boolean =>
     (spread.causesOf(words) & origins.fromOthers()) !== 0n;
-  const sharedNames = [...spread.variables].filter((name) => isFromOthers([name]));
+  const namesFromOthers = [...spread.variables].filter((name) => isFromOthers([name]));
   const movesHosts = spread.words.has(playHosts);
   const mayReadOthers = createTextTest(
     project,
@@ -215,11 +221,11 @@ function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) 
       isFromOthers([
         ...wordsOfHosts(text),
         ...(text.includes('inventory_hostnames') ? [anyGroup] : []),
-      ]) || sharedNames.some((name) => hasWord(text, name)),
+      ]) || namesFromOthers.some((name) => hasWord(text, name)),
   );
   // Without such a change, the files of the plays need not be searched.
   const changesOthers =
-    changedVariables.length > 0 || sharedNames.length > 0 || spread.words.has('hostvars');
+    changedVariables.length > 0 || namesFromOthers.length > 0 || spread.words.has('hostvars');
   return (planned) => {
     const { play } = planned;
     // The order of a group decides who is in `web[0]`, and who runs a task once, so a change of it reaches every play.

@@ -6,6 +6,8 @@
  *
  * The cause then reaches neither the readers of `db_host` nor, for an include, the included tasks. To find that out,
  * the outcome of the task is *traced*, that is, evaluated on both sides.
+ *
+ * `Causes` is a bit mask: `a & b` keeps what both have, and `a & ~b` takes `b` out of `a`.
  */
 import { playHosts } from '../../../analysis/catalog/host-words.js';
 import { traceOutcome, listRunners, delegatesFacts } from '../../../analysis/catalog/outcomes.js';
@@ -54,6 +56,8 @@ export function createCauseFilter(
       wasted > maxWasted ||
       work.isOverLimit() ||
       openHiddenFiles(edits).findFile(causes) !== undefined;
+    // The *runners* are the hosts that may run a task for all others, as with `run_once`. If they differ, all causes
+    // pass.
     if (isWorthless || listRunners(steps.old).join() !== listRunners(steps.new).join())
       return widenIfShared(steps.new, causes);
     const ofGroups = origins.select(({ kind, name }) => kind === 'group' || name === playHosts);
@@ -62,13 +66,16 @@ export function createCauseFilter(
     let differs = false;
     for (const host of hosts) {
       const ofHost = causes & origins.ofHost(host);
+      // A trace can add nothing if all causes of this host have passed already.
       if ((widenIfShared(steps.new, ofHost) & ~passed) === noCauses) continue;
-      // A host that only one side has needs no trace, and is no reason to look at the others.
+      // A host that the play has on only one side needs no trace. Its own causes pass, but not those that would make
+      // the other hosts count as reached too: what is read from other hosts, and the changed groups.
       if (steps.old.run.listHosts().has(host) !== steps.new.run.listHosts().has(host)) {
         passed |= ofHost & ~origins.fromOthers() & ~ofGroups;
         continue;
       }
       const outcomes = mapBoth(steps, (step, key) => traceOutcome(catalogs[key], step, host));
+      // An outcome is undefined if the host does not get to the task.
       if (outcomes.old === undefined && outcomes.new === undefined) continue;
       isReached = true;
       const isKnown = isOnBothSides(outcomes) && !readsAnything(outcomes.new);
@@ -87,11 +94,13 @@ export function createCauseFilter(
   return (step, causes) => {
     if (causes === noCauses) return causes;
     const steps = partners.get(step);
+    // No trace is made for an edited task (`ofEdit`), one that only one side has, or one with `delegate_facts`.
     if (steps === undefined || (causes & ofEdit) !== noCauses || delegatesFacts(step))
       return widenIfShared(step, causes);
     return memo(answers(steps), causes, () => {
-      // A changed file always passes, since an equal value may be its name. A file that is only loaded as tasks or
-      // variables is compared as such, and need not.
+      // `ofFiles` are the causes that pass without a trace. An equal outcome may be the name of a changed file, which a
+      // later task reads. That does not hold for a file of tasks, nor at an `include_vars`, since what is loaded is
+      // compared itself.
       const ofFiles =
         step.task?.action === 'include_vars'
           ? noCauses

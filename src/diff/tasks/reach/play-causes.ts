@@ -4,7 +4,8 @@
  * tasks and the handlers see its variables.
  *
  * A *cause* is one changed thing, here a variable. It leaves its play or role only if a task stores something that is
- * made from it, as `set_fact` does.
+ * made from it, as `set_fact` does. `Causes` is a bit mask, and `origins.ofPlays()` masks the causes that are bound to
+ * a play or role. A *step* is a task, or the start of a play, role or file.
  */
 import { isPrivateRole } from '../../../analysis/catalog/step-writes.js';
 import { listChain, type Step } from '../../../analysis/traces/steps.js';
@@ -23,30 +24,31 @@ export interface PlayCauses {
 }
 
 export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCauses {
+  // The maps below are keyed by the steps of the new side, so that both sides of a play share their entries.
   const newSteps = new Map<Step, Step>();
   for (const { old, new: current } of rows)
     if (old && current) newSteps.set(old.step, current.step);
   const onNewSide = (step: Step): Step => newSteps.get(step) ?? step;
-  const startOf = (step: Step): Step => onNewSide(step.run.steps[0] ?? step);
+  const startOfPlay = (step: Step): Step => onNewSide(step.run.steps[0] ?? step);
   /** The causes that are seen below the start of each play or private role. */
   const forTasks = new Map<Step, Causes>();
-  /** All causes of each play, by its start. */
+  /** Maps the start of each play to all its causes, since its handlers also see those of its private roles. */
   const forHandlers = new Map<Step, Causes>();
   const findSeen = (step: Step): Causes =>
     step.isHandler
-      ? (forHandlers.get(startOf(step)) ?? noCauses)
+      ? (forHandlers.get(startOfPlay(step)) ?? noCauses)
       : unionOf(
-          [startOf(step), ...listChain(step).map(onNewSide)].map(
+          [startOfPlay(step), ...listChain(step).map(onNewSide)].map(
             (outer) => forTasks.get(outer) ?? noCauses,
           ),
         );
   return {
     ofVariable(step, name) {
       const cause = origins.add({ kind: 'variable', name, isOfPlay: step.kind !== 'task' });
-      const add = (seen: Map<Step, Causes>, owner: Step): unknown =>
+      const showTo = (seen: Map<Step, Causes>, owner: Step): unknown =>
         seen.set(owner, (seen.get(owner) ?? noCauses) | origins.widen(cause));
-      add(forTasks, isPrivateRole(step) ? onNewSide(step) : startOf(step));
-      add(forHandlers, startOf(step));
+      showTo(forTasks, isPrivateRole(step) ? onNewSide(step) : startOfPlay(step));
+      showTo(forHandlers, startOfPlay(step));
       return cause;
     },
     seenAt(step, causes) {
@@ -54,18 +56,20 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
       return ofPlays === noCauses ? causes : causes & ~(ofPlays & ~findSeen(step));
     },
     passedBy(step, causes) {
-      const freed = causes & origins.ofPlays();
-      if (freed === noCauses || !outlastsScope(step)) return causes;
+      const bound = causes & origins.ofPlays();
+      if (bound === noCauses || !outlastsScope(step)) return causes;
+      // Each bound cause is replaced with one of the same name that lacks `isOfPlay`.
       return (
-        (causes & ~freed) |
-        unionOf(origins.list(freed).map(({ kind, name }) => origins.add({ kind, name })))
+        (causes & ~bound) |
+        unionOf(origins.list(bound).map(({ kind, name }) => origins.add({ kind, name })))
       );
     },
   };
 }
 
 /**
- * What a task sets lasts beyond its play. The variables of a public role last beyond a private one that includes it.
+ * Whether the variables that a step sets remain after its play or private role has ended. Those of a task do, as with
+ * `set_fact`. So do those of a public role that a private role includes.
  */
 function outlastsScope(step: Step): boolean {
   return step.kind === 'task' || (!isPrivateRole(step) && listChain(step).some(isPrivateRole));

@@ -45,10 +45,15 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
           isHandler,
           parent && keyOf(parent),
           identify(place),
+          // Whether it is in the `block`, the `rescue` or the `always` of each block around it.
           task?.blocks.length ? listSections(step) : [],
+          // Whether its role lacks the file that `tasks_from` names.
           checkEntryPoint(step).length,
+          // This tells apart equal tasks that register a result, such as a `stat` before and after a change.
           countEarlierRepeats(step),
+          // Whether it runs only if its role has not run before.
           isRepeated(step),
+          // The YAML of the step and of the play, role entries and blocks around it, without the tasks inside these.
           listWritten(step).map((node) => ofNode(strip(node))),
           // A handler, and any task but an include, counts with its whole text, so also with its name and its `vars`.
           task && (isHandler || !isInclude(task)) && ofNode(step.node),

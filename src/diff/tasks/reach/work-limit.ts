@@ -57,7 +57,9 @@ export function startReviewWork(isAsked: boolean): ReviewWork {
   return { limit: isAsked ? 'asked' : 'unasked', maxOfGate: 2_000_000, spent: [] };
 }
 
-/** How many of each take about as much time and memory as one unit. */
+/**
+ * How many of each take about as much time and memory as one unit. For example, ten evaluated expressions count as one.
+ */
 const perUnit = {
   expressions: 10,
   reads: 14,
@@ -96,14 +98,16 @@ export interface WorkCounter extends Pick<ReviewWork, 'limit'> {
  */
 export function createWorkCounter(catalogs: readonly Catalog[], ofReview: ReviewWork): WorkCounter {
   const max = maxCalls[ofReview.limit];
+  // What the earlier inventories of the review have left over.
   const left = ofReview.spent.reduce((rest, spent) => rest - spent(), max);
   const limit = Math.max(left, max * shareOfInventory);
   const reserve = limit * shareOfReserve;
   const counted = new WeakSet<Call>();
   const weighEfforts = openEfforts(catalogs);
-  const earlier = weighEfforts();
+  const effortAtStart = weighEfforts();
+  // The units so far. `guests` and `doubts` are parts of the total, which have limits of their own.
   const work = { calls: 0, guests: 0, doubts: 0 };
-  const total = (): number => work.calls + weighEfforts() - earlier;
+  const total = (): number => work.calls + weighEfforts() - effortAtStart;
   ofReview.spent.push(total);
   return {
     limit: ofReview.limit,
@@ -146,7 +150,9 @@ export function createWorkCounter(catalogs: readonly Catalog[], ofReview: Review
   };
 }
 
-/** Returns a function that weighs all that has been evaluated for the catalogs so far. */
+/**
+ * Returns a function that gives, in units, the expressions and variables that were evaluated for the catalogs so far.
+ */
 function openEfforts(catalogs: readonly Catalog[]): () => number {
   const efforts = unite(catalogs, ({ plays }) => effortOf(plays.project));
   const runners = unite(catalogs, ({ interpreter }) => interpreter.templates);
