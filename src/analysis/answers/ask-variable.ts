@@ -55,7 +55,7 @@ export async function askVariable(
   if (!evaluates || !looks.some(isEvaluated)) return toAnswers(looks);
   const options = { ...question, skipsPlays: at !== 'starts' };
   return await withTasks(subject, options, (_listTasks, opener) => {
-    // To decrypt what a template reads, the plays are followed again.
+    // This function runs again after each decryption, which can change the starts of plays, so their looks are made anew.
     const current = at === 'starts' ? lookInPlays(openPlaysOf(subject), shown, keys, at) : looks;
     const chosen = new Set(limitEvaluations(current.filter(isEvaluated), at));
     const evaluate = createEvaluation(opener, keys, question);
@@ -131,6 +131,7 @@ function createEvaluation(
         ? { ...task, scope: task.evaluator.scopeInHostvars(host.host.name, task.scope) }
         : task;
     };
+    // `whole` is the variable as it is written, and is undefined if nothing sets it.
     if (whole === undefined) return evaluateUnset(openTask, keys, question);
     const template = findTemplate(whole, keys, question);
     return template && evaluateTemplate(openTask(), template, question);

@@ -2,6 +2,9 @@
  * The question `readers` of `explain`: what a variable is at each task that reads it, in the plays that can apply to a
  * host. The result is a list of *looks*, each of which is what the host sees at one step. A step is a task, or the start
  * of a play or role, which stands for all its tasks.
+ *
+ * A look has the certain value, split into *leaves* (its single values, each with the places that win it), and in
+ * `uncertainty` the values that a run may put in its place.
  */
 import { itemAt, pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -28,6 +31,8 @@ export function lookAtReaders(looker: Looker, host: ResolvedHost): readonly Look
   const lookAt = oncePerObject((step: Step) => itemAt(looker.lookAt(step, [host]), 0));
   const showsStart = plays.project.isNamed || isReadByAnsible(name);
   return plays.listStarts(hostName).flatMap((start) => {
+    // Without a direct reader, those of a variable that is made from this one count. That search is needless if the start
+    // is shown.
     const { readers, through } = findThroughAliases(
       name,
       () => (showsStart ? [] : itemAt(looker.view(start, [host]), 0).layers),
@@ -63,11 +68,12 @@ function lookInPlay(
   const seenPlaces = new Set(
     seenValues.flat().flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))),
   );
-  // The start of a play or role need not call a value possible that one of its readers certainly sees.
+  // Whether no reader certainly sees a possible value, or any key of it.
   const isUnseen = ({ span, value }: PossibleValue): boolean =>
     ![span, ...entriesOf(value).map((entry) => entry.value)].some((place) =>
       seenPlaces.has(keyOfSpan(place)),
     );
+  // The start of a play or role need not call a value possible that one of its readers certainly sees.
   const lookBriefly = (step: Step): Look =>
     step.task ? lookAt(step) : keepPossible(lookAt(step), isUnseen);
 
@@ -76,7 +82,8 @@ function lookInPlay(
   // If a reader sees the value that the play starts with, the play as a whole is named as a place of that value.
   if (seenValues.map(keyOfLeaves).includes(keyOfLeaves(atStart.origin.leaves)))
     looks.push(keepPossible(atStart, () => false));
-  // What `get` answers and warns of is shown where it holds, although no task visibly reads it there.
+  // With `showsStart`, the start is shown as `get` answers for it: if no reader outside roles shows that already, or if
+  // it has possible values, of which `get` warns.
   const isReadOutsideRoles = readingSteps.some(
     ({ step }) => step.use === undefined && !step.isLoading,
   );

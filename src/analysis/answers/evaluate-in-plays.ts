@@ -43,9 +43,11 @@ export function evaluateInPlays<T>(
     host,
     evaluate: (node, path) => agree(evaluateInEach(tasks, { node, path }, isPublished)),
     test: (condition, span) => ({
+      // Outside a play, a name such as `environment` means the variable of the host, and not Ansible's own.
       evaluations: tasks.map(({ evaluator, scope, play }) =>
         evaluator.evaluateExpression(scope, condition, span, play === undefined),
       ),
+      // A scope has a frame for each template that it has evaluated.
       hasTemplate: tasks.some(({ scope }) => scope.frames.size > 0),
     }),
   });

@@ -114,9 +114,11 @@ function createExplainer(withReads: boolean): Explainer {
 
 /** Where the value is set that a template reads. A map has one origin for each layer that contributes to it. */
 function findOrigins({ scope, path }: Read): ExplainedRead['origins'] {
+  // A list is set as a whole, so the path ends before its first index.
   const index = path.findIndex((key) => typeof key === 'number');
   const [name = '', ...below] = (index < 0 ? path : path.slice(0, index)).map(String);
   const layers = scope.variables.listLayers?.(name) ?? [];
+  // A typed inventory may spell the variable otherwise than Ansible, and its layers have that spelling.
   const isSpelled = layers.some(({ vars }) => findEntry(vars, name) !== undefined);
   const key = isSpelled
     ? name

@@ -2,6 +2,8 @@
  * For the editor: finds where a position in a file is evaluated, which means at which steps of which plays, and for which
  * hosts. A file of the inventory counts for the hosts that get its variables. Any other file counts for the hosts of the
  * plays that use it.
+ *
+ * A *step* is a task, or the start of a play or role, at one place of a run.
  */
 import { dirname, sep } from 'node:path';
 import type { Definition } from '../search/definitions.js';
@@ -100,6 +102,7 @@ export function findPlaces(
     hostsByStep: new Map(),
     reach: 'whole',
   };
+  // `hostvars` lacks the variables of plays, so the hosts that it can mean count without a step.
   if (variable?.hostvars !== undefined) {
     const { hostvars } = variable;
     const named = shown.hosts.filter(({ host }) => hostvars === true || hostvars === host.name);
@@ -149,13 +152,16 @@ function addOwners(places: Collected, source: Source, variable: WrittenVariable 
   const { project } = places.plays;
   const owners = listOwners(places.shown, source, variable, project);
   if (owners.length > 0) places.hostsByStep.set(undefined, [...owners]);
-  // Any host may join a group while a play runs.
+  // The file may be that of a group without hosts, which any host may join while a play runs.
   const mayJoin = owners.length === 0 && listCreated(project).length > 0;
   if (variable && (variable.definition || mayJoin))
     addSteps(places, project.plays, readerLister(source, variable), mayJoin ? undefined : owners);
 }
 
-/** For any other file: adds the steps of the plays that use it. */
+/**
+ * For any other file. It tries three things, and ends at the first that gives a place: the steps that read the variable,
+ * the starts of the roles or plays that use the file, and the hosts with only their inventory.
+ */
 function addUsers(
   places: Collected,
   source: Source,
@@ -166,8 +172,8 @@ function addUsers(
   const { project } = plays;
   const use = findUse(project, source.path);
   const users = listPlaysAt(use, source, offset);
-  const kind = variable?.definition?.kind;
-  const outlivesPlay = /^(?:set_fact|register|add_host|include_vars)$/.test(kind ?? '');
+  const definitionKind = variable?.definition?.kind;
+  const outlivesPlay = /^(?:set_fact|register|add_host|include_vars)$/.test(definitionKind ?? '');
   if (variable)
     addSteps(places, outlivesPlay ? project.plays : users, readerLister(source, variable));
   if (hostsByStep.size > 0) return;
@@ -175,17 +181,19 @@ function addUsers(
   // What a task sets or loads is there only after it, so the end of the play counts too.
   const file = classifyPath(project, source.path);
   const isLate =
-    outlivesPlay || (kind !== undefined && file.kind === 'vars' && !/^main\b/.test(file.inner));
+    outlivesPlay ||
+    (definitionKind !== undefined && file.kind === 'vars' && !/^main\b/.test(file.inner));
   addSteps(places, users, (run, host) => [
     ...listStarts(run, host),
     ...(isLate ? [endOf(run)] : []),
   ]);
-  if (places.hostsByStep.size > 0 || kind !== undefined) return;
+  if (places.hostsByStep.size > 0 || definitionKind !== undefined) return;
   if (use?.kind === 'playbook' || findVarsParent(project, source.path) !== undefined) return;
-  // Plays may name a role of this name, while Ansible's settings for finding it are not in the project.
-  const isNamed = ({ host }: ResolvedHost): boolean =>
+  // No play gets to the file, perhaps because the settings that find its role are not in the project. The hosts of the
+  // plays that use it count, or all hosts if there are none.
+  const mayUseFile = ({ host }: ResolvedHost): boolean =>
     users.length === 0 || users.some((play) => plays.appliesTo(play, host.name) !== 'no');
-  hostsByStep.set(undefined, shown.hosts.filter(isNamed));
+  hostsByStep.set(undefined, shown.hosts.filter(mayUseFile));
   places.reach = 'none';
 }
 
@@ -204,7 +212,7 @@ export function listPlaysAt(
 ): readonly Play[] {
   const plays = use?.users.filter(isPlay) ?? [];
   if (use?.kind !== 'playbook' || offset === undefined) return plays;
-  // What is being typed at the end of a play is not yet part of its node.
+  // What is being typed at the end of a play is not yet part of its node, so a play reaches up to the next `- `.
   const isAround = (span: Span): boolean =>
     span.source.text === source.text &&
     span.start <= offset &&
@@ -234,6 +242,7 @@ function listOwners(
     (variable === undefined ||
       isInDefinition(variable, value) ||
       (value.start <= variable.start && variable.start <= value.end));
+  // A file in `group_vars` or `host_vars` is one map. In a source of the inventory, the cursor picks the map.
   const isWhole = findVarsParent(project, source.path) !== undefined;
   return shown.hosts.filter((host) =>
     layersOf(host, shown.inventory).some(({ vars }) =>

@@ -63,6 +63,8 @@ export function openLooker(whole: Plays, keys: Keys, adapt?: (plays: Plays) => P
   const lookAt: Looker['lookAt'] = (step, hosts) =>
     viewer.view(step, hosts).map(({ host, layers, playLayers, warnings }) => {
       const origin = originsIn(step.play.folder)(layers, { playLayers, warnings });
+      // What a run may change depends on the step, the origin, and the groups that the host may join. It is cached by
+      // these.
       const joinable = viewHost(step, host.host.name).viewJoinable();
       const uncertainty = memo(uncertainties(step)(origin), joinable, () =>
         findUncertainty(plays, step, host, keys[0]),

@@ -42,6 +42,7 @@ export function createOriginFinder(
   };
 }
 
+/** A *leaf* is a single value inside the part that `keys` name. A *contribution* is what one layer gives to a leaf. */
 function foldLayers(
   layers: readonly Layer[],
   keys: Keys,
@@ -49,7 +50,7 @@ function foldLayers(
   const [key, ...below] = keys;
   const whole = foldValue(layers, key);
   const leaves = explainLeaves(layers, keys);
-  // A path may lead through a template or a list. What sets that then sets the part too.
+  // If no layer sets the part, the path may lead through a template or a list. What sets the whole variable then counts.
   const deciding = leaves.some(({ winners }) => winners.length > 0)
     ? leaves
     : explainLeaves(layers, [key]);
@@ -83,6 +84,7 @@ function foldLayers(
     losers: listByLayer((leaf) => leaf.losers).filter(
       ({ layer }) => !winners.some((contribution) => contribution.layer === layer),
     ),
+    // The unread files that would win. If nothing sets the variable, any of them would.
     rivals: whole
       ? [...new Set(deciding.flatMap((leaf) => leaf.rivals ?? []))]
       : layers.filter(({ isUnread }) => isUnread),

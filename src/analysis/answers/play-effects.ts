@@ -39,6 +39,8 @@ function compareOpenings(plays: Plays, shown: ResolvedInventory): PlayEffects {
   const replaced = new Set<string>();
   const added = new Set<string>();
   const inFolders = new Map<string, ReadonlyMap<string, Node>>();
+  // Each play is seen at its start: `inFolder` has the values with its `group_vars` and `host_vars`, and `inPlay` its
+  // own.
   for (const scope of applying.map(openingOf)) {
     const { groups } = findMembership(scope, host.host.name).joined;
     const key = [scope.play.folder.path, ...groups].join('\n');

@@ -58,9 +58,11 @@ export async function findPreferredAliases(
       }),
     );
   const playOf = ({ places }: Answer): Play | undefined => places[0]?.play;
+  // Each play of the host gives an answer about any variable, so this lists its plays.
   const plays = new Set((await ask('ansible_connection', 'starts')).map(playOf));
   const skipsInventory = subject.play.playbooks.length > 0 && plays.size > 0;
   const aliases: PreferredAlias[] = [];
+  // `undefined` stands for the inventory without a play.
   for (const play of skipsInventory ? plays : [undefined, ...plays]) {
     const read: Reader = async (variable) =>
       (await ask(variable, play ? 'starts' : 'inventory')).find(

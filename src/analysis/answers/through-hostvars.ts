@@ -21,8 +21,11 @@ export function lookThroughHostvars(plays: Plays, keys: Keys, host: ResolvedHost
   const placeOf = createPlaceFinder(plays);
   return findHostvarsReaders(plays, host.host.name, name).flatMap(
     ({ step, runner, span, isCertain }): Look | [] => {
+      // A look is what the host has at the step. `fromOutside` drops the conditions that only the host of the task has
+      // met.
       const look = itemAt(lookAt(fromOutside(step), [host]), 0);
-      // A missing value counts only for a certain read by a task. A role's variable may be read once a task has set it.
+      // That the variable is unset is shown only for a certain read by a task. A read in the variables of a role may
+      // happen later, once a task has set it.
       const isExact = isCertain && step.task !== undefined;
       if (!isExact && look.origin.whole === undefined) return [];
       return {

@@ -16,6 +16,7 @@ const maxSteps = 10;
 /** The layers that may apply there, each map once. If no host gets there, those of the inventory. */
 export function listLayersInFile(subject: Subject, position: FilePosition): readonly Layer[] {
   const { plays, shown, hostsByStep } = findPlaces(subject, position);
+  // In place of a step, `undefined` stands for the inventory without a play.
   const places = hostsByStep.size === 0 ? [[undefined, shown.hosts] as const] : [...hostsByStep];
   const layers = places.slice(0, maxSteps).flatMap(([step, hosts]) => {
     const view = step ? plays.view(step, hosts).value : { ...shown, hosts };

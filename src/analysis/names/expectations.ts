@@ -72,6 +72,7 @@ function classifyAssignment(scope: NameScope, mention: Span): Expectation['kind'
   if (isEvaluated(scope, path) || /^(?:tasks|handlers|meta)$/.test(kind)) return undefined;
   if (kind === 'group_vars' || kind === 'host_vars')
     return /sample|example|dist/.test(basename(path)) ? 'documented' : 'other environment';
+  // What is left outside roles is taken for a document, a script or an example.
   return role === undefined ? 'documented' : undefined;
 }
 
@@ -104,6 +105,7 @@ export function asksFor(scope: NameScope, run: PlayRun, name: string): boolean {
     const runs = run.state.runs.filter(({ index }) => index <= run.index);
     const assertions = runs.flatMap(listAssertions);
     if (reads.some((read) => assertions.some((task) => isChecked(task, read)))) return true;
+    // A `mandatory` or `is defined` counts if one of these plays uses its file, or the inventory does.
     const plays = new Set(runs.map(({ play }) => play));
     return reads
       .filter(
@@ -124,6 +126,7 @@ const listAssertions = oncePerObject(({ steps }: PlayRun): readonly Task[] =>
  * messages.
  */
 function isChecked(assertion: Task, { guard, span }: NameRead): boolean {
+  // A read in a condition has a guard because of the assertion. A read without one counts only in the loop.
   const checked = guard.kind === 'none' ? findLoop(assertion)?.value : assertion.node;
   return checked !== undefined && encloses(checked, span);
 }

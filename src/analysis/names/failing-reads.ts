@@ -46,6 +46,8 @@ export function openFailingReads(
   );
   const stepsAround = indexBySpan(project, listEvaluatedParts(catalog));
   const findHosts = oncePerObject((step: Step) => findLackingHosts(catalog, step));
+  // First tries the steps that evaluate the place. If it is in the value of a variable, the reads of that variable are
+  // next.
   const findAt = (place: Span, key: string, depth: number): FailingStep | undefined => {
     for (const { step } of stepsAround(place)) {
       const host = findHosts(step).get(key);
@@ -60,7 +62,7 @@ export function openFailingReads(
   const followed = new Map<string, FailingStep | undefined>();
   const findAtReaders = (name: string, key: string, depth: number): FailingStep | undefined =>
     memo(followed, `${name} ${key}`, (question) => {
-      // Variables may read each other in a circle.
+      // Variables may read each other in a circle. This provisional answer ends it.
       followed.set(question, undefined);
       for (const { span, guard } of findReads(project, name, inventory)) {
         const failing = expectsUnset(guard) ? undefined : findAt(span, key, depth);

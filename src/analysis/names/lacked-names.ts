@@ -37,6 +37,7 @@ export function listLackedNames(
   step: Step,
   host: string,
 ): ReadonlySet<string> | undefined {
+  // The doubts are the conditions of the task that only a run decides. They are undefined if the host skips it.
   const doubts = step.task ? findTaskDoubts(step as TaskStep, host) : [];
   if (doubts === undefined) return undefined;
   const engine = engineOf(step.run);
@@ -46,6 +47,7 @@ export function listLackedNames(
       readAll(renderer, renderer.scopes.open({ step, host }), itemsOf(nodeAt(step.node, 'hosts')));
     else evaluateTask(renderer, step as TaskStep, host, describeDoubts({ step, host }, doubts));
   };
+  // `leniently` goes on after a missing name, and `observe` collects those names as `excused`.
   return engine.evaluate(() => engine.leniently(() => engine.observe(evaluate)))?.excused;
 }
 

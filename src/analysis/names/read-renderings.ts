@@ -67,7 +67,7 @@ export function findRenderings(project: Project, path: string): readonly Renderi
   const searchedRoles = role === undefined ? [undefined] : [system.realPath(role), undefined];
   for (const searched of searchedRoles) {
     const index = memo(indexesOf(project), searched, () => indexNamings(project, searched));
-    // A copy of `{{ folder }}/{{ name }}` fits most of a project, but means only what lies in `files`.
+    // A `copy` of `{{ folder }}/{{ name }}` fits most of a project, so such a guess counts only for a file in `files`.
     const listAt = (place: string): readonly Naming[] =>
       (index.get(place) ?? []).filter(
         ({ rendering, isGuess }) => rendering !== undefined || !isGuess || kind === 'files',
@@ -92,7 +92,8 @@ function indexNamings(project: Project, role: string | undefined): NamingIndex {
   const byRole = indexScopes(project);
   const scopes = role === undefined ? [...byRole.values()].flat() : (byRole.get(role) ?? []);
   for (const alike of groupedBy(scopes, keyOfFiles).values()) {
-    // Scopes with the same files are read once, but each may inherit other `module_defaults`.
+    // A scope is one use of a role, or the tasks of a play outside roles. Scopes with the same files are read once, but
+    // each may inherit other `module_defaults`.
     const inherited = lastOfEach(alike.map(findInheritedDefaults), (defaults) => defaults?.start);
     for (const task of listTasks(project, alike[0], mayNameFile)) {
       for (const defaults of inherited) addTask(index, task, defaults);
@@ -126,6 +127,7 @@ function addTask(index: NamingIndex, task: PlacedTask, inherited: Node | undefin
   const defaults = findTemplateDefaults([...task.blocks, task.node]) ?? inherited;
   const options = readDelimiters([...entriesIn(defaults), ...task.args.entries]);
   const rendering = task.action === 'copy' ? undefined : { task: task.node, options, bound: [] };
+  // For `{{ item }}`, the names are the strings in the loop. A star in a glob becomes a template, which fits any text.
   for (const name of listSpellings(src, task))
     addName(index, task.place, name.replaceAll('*', '{{ _ }}'), rendering);
 }
@@ -183,6 +185,7 @@ function addName(
   for (const path of locate(place, rendering ? 'templates' : 'files', name).paths) {
     if (rendering && files.system.kindOf(path) !== 'file') continue;
     const namings = memo(index, files.system.realPath(path), () => []);
+    // A template is followed once for each task, which also ends cycles.
     const isFollowed = namings.some((naming) => naming.rendering?.task === rendering?.task);
     namings.push({ rendering, isGuess: isTemplated(name) });
     if (rendering === undefined || isFollowed) continue;

@@ -24,7 +24,7 @@ import { readTaskFile } from '../playbooks/task-reads.js';
 export function isTestedAround(project: Project, file: string, tested: string): boolean {
   const answers = answersOf(project);
   return memo(answers, `${tested}\n${file}`, (question) => {
-    // Files may include each other in a circle.
+    // Files may include each other in a circle. This provisional answer ends it.
     answers.set(question, false);
     const entrances = listEntrances(project, file);
     return entrances.length > 0 && entrances.every((nodes) => nodes.some(isTestedAt));
@@ -32,6 +32,7 @@ export function isTestedAround(project: Project, file: string, tested: string): 
 
   function isTestedAt({ source: { path }, start }: Node): boolean {
     const { root } = project.files.parseIf(path);
+    // `testedAt` has what the conditions of this file have tested, by the start of each task or entry.
     const inFile = root && readTaskFile(root).testedAt.get(start);
     return holds(inFile, tested) || isTestedAround(project, path, tested);
   }
@@ -51,6 +52,7 @@ export function listEntrances(project: Project, file: string): readonly (readonl
   const isMain = kind === 'meta' || (kind === 'tasks' && inner.startsWith('main.'));
   const tasks = isMain ? [] : listNamingTasks(project, file);
   if (tasks.length > 0 || role === undefined) return tasks.map((task) => [task]);
+  // Any other file of a role is entered through each use of that role.
   return (indexScopes(project).get(system.realPath(role)) ?? []).map(({ use }) =>
     use ? [use.node] : [],
   );

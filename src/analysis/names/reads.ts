@@ -49,6 +49,7 @@ export function findReads(
     return source !== undefined && mayRead(source, name);
   };
   const ofInventory = new Set(inventory.map(({ path }) => files.system.realPath(path)));
+  // `passesNone` adds no files to those that have the name.
   const inFiles = indexNames(project)
     .list(name, passesNone)
     .filter((path) => !ofInventory.has(files.system.realPath(path)) && hasName(path))
@@ -108,6 +109,7 @@ function readFile(project: Project, source: Source): readonly NameRead[] {
 }
 
 function readYaml(project: Project, source: Source): readonly NameRead[] {
+  // These kinds are a typed inventory, and the configuration of an inventory plugin.
   if (['typed', 'dynamic'].includes(findKind(source))) return readInventory(project, source);
   const { root } = project.files.parseIf(source.path);
   if (root === undefined) return [];

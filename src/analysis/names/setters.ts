@@ -30,15 +30,16 @@ export function listSetters(scope: NameScope, name: string): readonly Definition
  */
 export function listUnsetReads(scope: NameScope, name: string): readonly NameRead[] {
   const { project, sources } = scope;
-  const setters = listSetters(scope, name).flatMap(({ span }) => listUsers(scope, span));
+  // A user of a file is a play, or a host or group of the inventory.
+  const definingUsers = listSetters(scope, name).flatMap(({ span }) => listUsers(scope, span));
   // A definition in the inventory counts everywhere.
-  if (!setters.every(isPlay)) return [];
-  const definingPlaybooks = new Set(setters.flatMap((play) => listPlaybooks(project, play)));
-  // A value of the inventory is evaluated in whichever play reads it.
+  if (!definingUsers.every(isPlay)) return [];
+  const definingPlaybooks = new Set(definingUsers.flatMap((play) => listPlaybooks(project, play)));
+  // A value of the inventory or of a service may be evaluated in any play, so any definition counts for it.
   const isSetFor = (user: FileUser): boolean =>
     isPlay(user) && user.service === undefined
       ? listPlaybooks(project, user).some((playbook) => definingPlaybooks.has(playbook))
-      : setters.length > 0;
+      : definingUsers.length > 0;
   return findReads(project, name, sources).filter(
     ({ through, span }) =>
       through === 'name' &&
@@ -68,6 +69,7 @@ export function sortSetters(
   const { system } = use.project.files;
   const findOrigin = ({ kind, owner = '', span: { source } }: Definition): SetterOrigin => {
     if (kind !== 'inventory' && kind !== 'group_vars' && kind !== 'host_vars') return 'run';
+    // A play loads this file by its path, whichever group or host it belongs to.
     if (use.findReader(source.path)?.span !== undefined) return 'run';
     if (!homes.some((home) => isWithin(home, system.realPath(source.path))))
       return 'other environment';

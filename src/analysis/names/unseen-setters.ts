@@ -75,12 +75,12 @@ const hasVarsFiles = oncePerObject((project: Project): boolean =>
 /** The entries of `vars_files` and `include_vars` that lead to no file of the project, under any of their names. */
 const listAbsentVariables = oncePerObject((project: Project): readonly FileReference[] => {
   const named = listNamedFiles(project);
-  const served = new Set(
+  const withFile = new Set(
     named.flatMap(({ paths, span }) =>
       paths.some((path) => project.files.admits(path)) ? span : [],
     ),
   );
-  return named.filter(({ span }) => !served.has(span));
+  return named.filter(({ span }) => !withFile.has(span));
 });
 
 /**
@@ -113,6 +113,7 @@ function isLoadedAt(
 ): boolean {
   if (files.length === 0) return false;
   const users = new Set(listUsers(scope, read));
+  // A user of a file that is no play is a host or group of the inventory.
   const isOfInventory = ![...users].every(isPlay);
   return isOfInventory || files.some(({ plays }) => plays.some((play) => users.has(play)));
 }

@@ -74,9 +74,10 @@ class TooDeep extends Error {
 /** Without `isShared`, each host computes all its results itself. */
 export function createSharing(isShared = true): Sharing {
   const all: Kept<unknown>[] = [];
-  // The questions of the computation that is running.
+  // The list that collects the questions of the running computation. While it is undefined, they are dropped.
   let asked: Asked[] | undefined;
   const runShallow = createStack();
+  // Runs `compute`, and collects its questions in `into`.
   const record = <T>(into: Asked[] | undefined, compute: ByHost<T>, host: string): T => {
     const outer = asked;
     asked = into;
@@ -87,6 +88,7 @@ export function createSharing(isShared = true): Sharing {
     }
   };
   const run = <T>(compute: ByHost<T>, host: string): Case<T> => {
+    // Without sharing, each case starts with the question for the name of the host, which no other host answers alike.
     const questions = isShared ? [] : [{ question: String, answer: host }];
     return { asked: questions, result: record(questions, compute, host) };
   };
@@ -95,7 +97,8 @@ export function createSharing(isShared = true): Sharing {
     const kept: Kept<T> = { first: undefined, results: undefined };
     const compute = keyOf ? withEqualResults(plain, keyOf) : plain;
     all.push(kept);
-    // A first case without questions holds for all hosts. To its callers, any other result is itself a question.
+    // If the first case has asked no question, its result holds for all hosts. Any other result depends on the host, so
+    // the computation that calls this function records the call as one of its own questions.
     const question = (host: string): T => {
       if (kept.first?.asked.length !== 0 && kept.results?.has(host) !== true)
         runShallow(() => {
@@ -149,22 +152,28 @@ function classify<T>(
   const asked: Asked[] = [];
   for (const host of listHosts()) {
     const result = resultOf(host, classes.size === 0 ? asked : undefined);
+    // The first host was asked no question, so all hosts have its result.
     if (asked.length === 0) return new Map([[result, undefined]]);
     memo(classes, result, () => []).push(host);
   }
   return classes;
 }
 
-/** The result of the case whose answers the host gives too. If there is none, `compute` adds one. */
+/**
+ * The result of the case whose answers the host gives too. The search follows the questions of a case, and at the first
+ * other answer goes on in the fork for that answer. If there is no such fork, `compute` adds it.
+ */
 function findOrAdd<T>(kept: Kept<T>, host: string, compute: () => Case<T>): T {
   const isAnsweredAlike = ({ question, answer }: Asked): boolean => question(host) === answer;
   if (kept.first === undefined) return (kept.first = compute()).result;
+  // `start` is the first question of `current` after the fork that has led to it.
   let [current, start] = [kept.first, 0];
   for (;;) {
     const { asked } = current;
     let index = start;
     while (index < asked.length && isAnsweredAlike(itemAt(asked, index))) index++;
     const differing = asked[index];
+    // A fork need not have asked the same questions before `start` as its parent, so these are checked last.
     if (differing === undefined)
       return asked.slice(0, start).every(isAnsweredAlike) ? current.result : compute().result;
     const forks = memo((current.forks ??= new Map()), index, () => new Map<unknown, Case<T>>());

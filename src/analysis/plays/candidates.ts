@@ -29,7 +29,9 @@ export function findCandidates(
   match: () => Pick<Match, 'listSelections' | 'admits'>,
   joined: ByHost<Membership>,
 ): Candidates {
+  // `joined` is `beforeAnyJoin` itself as long as no earlier play has changed a group.
   const hasJoins = joined !== beforeAnyJoin;
+  // The sets of hosts that the parts of the pattern select. Undefined if a part may select any host.
   const listSelected = once(() => {
     const selections = match().listSelections();
     return selections && [...selections, implicitOf(hosts)];
@@ -51,6 +53,7 @@ export function findCandidates(
   };
 }
 
+/** The implicit `localhost` as a set. It is in no group, so it is a candidate of every play. */
 const implicitOf = oncePerObject(
   ({ implicit }: Hosts): ReadonlySet<string> => new Set(implicit === undefined ? [] : [implicit]),
 );

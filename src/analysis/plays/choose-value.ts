@@ -46,6 +46,7 @@ export function chooseValue<Question>(
       if (layer.isUnread === true && !ignoresUnread) unread = layer;
     }
   }
+  // No layer has decided the value, so the variable may also be unset, unless maps were merged.
   if (maps.length > 0) return fold(maps, name);
   return unread ? unknownValue('input', unread.vars) : oneOf([...options, notSet], nowhere);
 }
@@ -61,13 +62,16 @@ function take(
   maps: PlayLayer[],
 ): Value | undefined {
   const node = findEntry(layer.vars, name)?.value;
+  // A layer has a `result` if its value is not simply the written one.
   const value = layer.result ?? knownValue(node);
   const isMerged = layer.combines === 'merge' && node?.kind === 'map';
+  // `hidesLower` marks a task that has certainly run, although its result is not known.
   const isCertain = layer.condition === undefined || layer.hidesLower === true;
   // An unknown value keeps its known parts only if it is the sole value.
   const isAlone = (isCertain || layer.kind === 'loop_var') && options.length + maps.length === 0;
   if (value.kind === 'unknown')
     return isAlone && layer.combines !== 'merge' ? value : alsoUnknown(value);
+  // Merging is not tried for each combination of layers that only may apply, so such a value is unknown.
   if (isMerged && (layer.condition !== undefined || options.length > 0))
     return unknownValue('order', node);
   if (isMerged) maps.push(layer);

@@ -2,6 +2,8 @@
  * Decides whether a step runs for a host, from the conditions that it inherits, its own `when` and tags, and the `meta`
  * tasks that can end a play. The answer is a list of *doubts*, the conditions that only a run decides. It is empty if the
  * step runs, and undefined if it does not.
+ *
+ * A *step* is a task at one place of a run. Its *scope* has the conditions and keywords that it inherits.
  */
 import { isSelected } from './tags.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -33,6 +35,7 @@ export function withKeywords(outer: Scope, node: Node): Scope {
   if (node.kind !== 'map') return outer;
   const when = itemsOf(nodeAt(node, 'when'));
   const scope = { ...outer, keywords: [...outer.keywords, node] };
+  // A tag such as `never`, or a `failed_when`, adds a condition without a test, which only may hold.
   const tagged = isOptional(node)
     ? withCondition(scope, maySetNothing(node) ? {} : { reason: 'tags' })
     : scope;
@@ -89,16 +92,18 @@ export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts 
   const ended = entry && (step.hasEnded?.(host) ?? 'no');
   if (entry === undefined || ended === 'yes') return undefined;
   const { conditions } = step.scope;
-  // That the host may have ended counts as a doubt about the play, which any later task in it can take as true.
+  // If the play may have ended for the host, its first condition, which is the play itself, becomes a doubt.
   const doubts = new Set([...entry, ...(ended === 'may' ? conditions.slice(0, 1) : [])]);
   const open = (isTesting: boolean): Variables => {
     const variables = variablesAt({ step, host, isTesting });
     return overlay ? variables.overlay(overlay) : variables;
   };
+  // The variables for the inherited `when`s. With `isTesting`, a lookup does not take these as true already.
   let testing: Variables | undefined;
   for (const condition of conditions) {
     // With a command line, `isSelected` has judged the tags.
     const isJudgedByFlags = condition.reason === 'tags' && step.run.interpreter.flags !== undefined;
+    // The conditions with `enters` are the play and the includes, which `findEntryDoubts` has judged.
     if (condition.enters !== undefined || isJudgedByFlags) continue;
     const verdict = condition.when ? decideAll((testing ??= open(true)), condition.when) : 'may';
     if (verdict === 'no') return undefined;
@@ -114,6 +119,7 @@ export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts 
 function decideOwn(step: Step, openVariables: () => Variables): Verdict {
   const { task, mayHaveLeftRole } = step;
   const when = itemsOf(nodeAt(task?.node, 'when'));
+  // `isOptional` is `maySetNothing` plus a guess from the tags, which a command line makes needless.
   const mayDoNothing = step.run.interpreter.flags ? maySetNothing : isOptional;
   const isSure =
     !mayHaveLeftRole && !(task && mayDoNothing(task.node)) && isSelected(step) === 'yes';

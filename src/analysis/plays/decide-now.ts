@@ -43,12 +43,14 @@ export function decideNow<T extends { readonly iteration: Iteration }>(
   };
   const results = share(decide, (list) => list.map(keyOf).join('\n'));
   const listHosts = (): Iterable<string> => scope.hosts ?? run.listHosts();
+  // The result of each host is fixed here, since `runStretch` may clear `results`.
   const classes = classify(results, listHosts);
   const byHost = new Map<string, readonly T[]>();
   for (const [list, hosts] of classes) for (const host of hosts ?? []) byHost.set(host, list);
   const [only = []] = classes.keys();
   const none: readonly T[] = [];
   const lookUp = (host: string): readonly T[] => byHost.get(host) ?? none;
+  // If a second evaluation leads to files that were not entered, that is recorded as a gap: something that was not read.
   run.rechecks.push(() => {
     const targets = new Set([...classes.keys()].flat().map(describe));
     const again = [...classify(results, listHosts).keys()].flat();
@@ -59,8 +61,10 @@ export function decideNow<T extends { readonly iteration: Iteration }>(
 }
 
 /**
- * Lets `body` append the steps of a play, or of one iteration of an include. If one of them may have read a variable that
- * a later one sets, the results so far are cleared, and the names of its includes are evaluated again.
+ * Lets `body` append the steps of a *stretch*: a play, or one iteration of an include. If one of them may have read a
+ * variable that a later one sets, the shared results of the stretch are cleared, and the names of its includes are
+ * evaluated again. `order` says what can come before a step: with `unordered` the later tasks of other hosts, and with
+ * `repeats` also those of the host itself.
  */
 export function runStretch(
   run: PlayRun,
@@ -69,17 +73,19 @@ export function runStretch(
   body: (stretch: Stretch) => void,
 ): void {
   const { counts } = run.state;
-  const before = { ...counts };
+  const countsBefore = { ...counts };
   const firstRecheck = run.rechecks.length;
   const forget = run.interpreter.sharing.mark();
   const stretch: Stretch = { start: now() - 1, end: Infinity, order, isInStep: order === 'linear' };
   body(stretch);
   stretch.end = now();
   stretch.isInStep = stretch.order === 'linear';
-  // The order is of no importance if nothing was written that an earlier step could see.
+  // `counts` has the number of all writes, and of those that reach other hosts. Without a new write of the kind that an
+  // earlier step could see, the stretch is as good as linear.
   const count = stretch.order === 'repeats' ? 'all' : 'shared';
-  if (counts[count] === before[count]) stretch.order = 'linear';
+  if (counts[count] === countsBefore[count]) stretch.order = 'linear';
   const isStale = stretch.order !== 'linear' && mayHaveReadEarly(run, stretch);
+  // `wasReadEarly` is set if a step of the stretch has read `hostvars` while `body` was running.
   if (!isStale && stretch.wasReadEarly !== true) return;
   forget();
   for (const recheck of run.rechecks.slice(firstRecheck)) recheck();

@@ -1,7 +1,10 @@
 /**
  * Finds the files that a task such as `include_tasks`, `include_vars` or `template` names for one host, directly or
  * through `first_found`. If a template in the name cannot be evaluated, the result has all files that fit its fixed text
- * as candidates. It also has a gap, unless the task can name no other file.
+ * as candidates. It also has a *gap*, a note that something was not read, unless the task can name no other file.
+ *
+ * The `reach` of an evaluated name is `known` if no template is left in it, `fitting` if only files with its fixed text
+ * can be meant, and `open` if any file can.
  */
 import { dirname, join } from 'node:path';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -43,7 +46,7 @@ export function subfolderOf({ run, task, node }: Step): string {
   return liesIn(run.interpreter.project, node.source.path, 'handlers') ? 'handlers' : 'tasks';
 }
 
-/** A task that runs again in the same roles is not looked up again. */
+/** Looks up a name. The result is kept, so a task that runs again in the same roles is not looked up again. */
 function locateAt(step: Step, subfolder: string, name: ResolvedName, task?: Task): Found {
   const { run, play, node } = step;
   const key = [
@@ -193,8 +196,10 @@ function searchTerms(
     const located = locateAt(step, subfolder, name);
     const files = located.paths.filter((path) => project.files.system.kindOf(path) === 'file');
     for (const path of files) paths.add(path);
+    // The result stays known if a name certainly has no file, or is known and has one.
     isKnown &&= files.length === 0 ? name.reach !== 'open' : name.reach === 'known';
     isKnown &&= paths.size <= 1;
+    // The name may lead to files that were not listed: anywhere, outside the project, or beyond a limit.
     if (name.reach === 'open' || located.isOutside === true || located.isCut === true)
       gap ??= noteUnlocated(project, { ...located, paths: [] }, { ...name, written }, step.node);
     if (name.reach === 'known' && files.length > 0) break;
@@ -215,6 +220,7 @@ export function findInFolder(step: Step, variables: Variables, written: string):
   const { files } = project;
   const name = resolveOne(variables, written, step.node);
   const role = step.use?.role.path;
+  // In a role, the folder is below `vars`, which the name may already start with.
   const base =
     role === undefined
       ? dirname(step.node.source.path)

@@ -3,6 +3,8 @@
  * handlers run. Each use of a role *loads* its file again, and a later handler replaces an earlier one of the same name.
  * Ansible's order is: `roles` and their dependencies, the play's own handlers, each `import_role`, and then each
  * `include_role` that runs.
+ *
+ * A role is represented by its *start*, the step at which the run enters it. Times count the steps of the run.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -41,12 +43,12 @@ export function listLoads(
     listUses(role)
       .map(({ node }) => numberOf(node))
       .join();
-  const passed = entered.filter((role) => !isIncluded(role));
-  const keys = new Set(passed.map(keyOf));
+  const staticEntered = entered.filter((role) => !isIncluded(role));
+  const keys = new Set(staticEntered.map(keyOf));
   // The roles that are loaded with the play have their handlers before the run gets to them.
-  const coming = isLast ? [] : listStaticRoles(start).filter((role) => !keys.has(keyOf(role)));
+  const staticAhead = isLast ? [] : listStaticRoles(start).filter((role) => !keys.has(keyOf(role)));
   const loads = [
-    ...[...passed, ...coming].sort((left, right) =>
+    ...[...staticEntered, ...staticAhead].sort((left, right) =>
       comparePositions(positionOf(left), positionOf(right)),
     ),
     ...entered.filter(isIncluded),
@@ -70,13 +72,17 @@ export function readHandlerFile({ run }: Step, path: string): readonly Task[] {
   return root ? readTasks(root) : [];
 }
 
-/** Whether the handlers of a role come before those of its play, which holds unless an include or import leads to it. */
+/**
+ * Whether the handlers of a role come before those of its play. That holds unless an include or import leads to the role.
+ * A use of a role has `args` only if it is such a task.
+ */
 export function isBeforePlay(role: Step): boolean {
   return listUses(role).every(({ args }) => args === undefined);
 }
 
 /** Whether a step is inside an include, so that Ansible loads it only while the play runs. */
 export function isIncluded({ scope }: Step): boolean {
+  // Only the condition of an include has `isOnlyWay`.
   return scope.conditions.some(({ isOnlyWay }) => isOnlyWay !== undefined);
 }
 
@@ -88,8 +94,9 @@ export function isAlwaysLoaded(role: Step): boolean {
 type Load = Pick<FileLoad, 'role' | 'path'>;
 
 /**
- * Takes the loads of one file, and returns those that still count, each with its full description. `meta` is the task that
- * asks for the flush.
+ * Takes the loads of one file, and returns those that still count, each with its full description. It goes from the last
+ * load to the first. A load is dropped if a later one has replaced it by the time at which its handlers could run, unless
+ * the file or an old version of Ansible keeps it. `meta` is the task that asks for the flush.
  */
 function dropReplaced(
   loads: readonly [Load, ...Load[]],
@@ -98,17 +105,18 @@ function dropReplaced(
 ): readonly (readonly [Load, FileLoad])[] {
   const uses = loads.map(({ role }) => role);
   const tasks = loads.length > 1 ? readHandlerFile(loads[0].role, loads[0].path) : [];
-  // Only a fixed name lets one handler replace another.
+  // Only a fixed name lets one handler replace another, so all loads count if any handler lacks one.
   const keepsAll = tasks.some(({ node, action }) => {
     const name = textOf(nodeAt(node, 'name'));
     return name === undefined || isTemplated(name) || /^(?:import_|include$)/.test(action);
   });
-  // The oldest versions run a handler with `listen` for each use that they do not take for the same.
+  // With `listen`, the oldest versions run a handler once for each use that they take for another role.
   const listens = tasks.some(({ node }) => nodeAt(node, 'listen'));
-  // The loads that ansible-core 2.14 takes for one role. Of those that equal the last entry, it keeps the first.
+  // ansible-core 2.14 takes the loads with one key for one role, and runs the handlers of the first of them. `lastKey` is
+  // the key of the last load that no include has led to.
   const alike = groupedBy(loads, ({ role }) => keyInOldCore(role) ?? role);
   const lastKey = keyInOldCore((loads.findLast(({ role }) => !isIncluded(role)) ?? loads[0]).role);
-  // The time from which a later load certainly replaces the current one.
+  // The earliest time at which one of the later loads is certainly there.
   let replacedFrom = Infinity;
   return loads.toReversed().flatMap((load) => {
     const { role } = load;
@@ -119,11 +127,11 @@ function dropReplaced(
     const isReplaced = replacedFrom <= Math.max(since, flushedAt);
     const { conditions } = role.scope;
     if (isAlwaysLoaded(role)) replacedFrom = Math.min(replacedFrom, since);
-    // Each host that gets to a flush inside this use has loaded it.
+    // The flush is inside this use if it has the innermost condition of the use. Each host that gets there has loaded it.
     else if (meta?.scope.conditions[conditions.length - 1] === conditions.at(-1))
       replacedFrom = -Infinity;
-    const counts = !isReplaced || keepsAll || isForOldCore || (listens && isFirstAlike);
-    return counts ? [[load, { ...load, uses, since, isForOldCore }] as const] : [];
+    const isKept = !isReplaced || keepsAll || isForOldCore || (listens && isFirstAlike);
+    return isKept ? [[load, { ...load, uses, since, isForOldCore }] as const] : [];
   });
 }
 
@@ -147,8 +155,8 @@ const indexUses = oncePerObject(
 );
 
 /**
- * Numbers that sort the roles which are loaded with the play, one for each level of nesting. A role follows those that it
- * leads to.
+ * Numbers that sort the roles which are loaded with the play, one for each level of nesting. The first number puts
+ * imports last. The final one puts a role after the roles that it leads to.
  */
 const positionOf = oncePerObject((role: Step): readonly number[] => {
   const { project } = role.run.interpreter;

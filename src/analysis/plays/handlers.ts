@@ -32,8 +32,9 @@ export interface Handlers {
 
 export function openHandlers(start: Step, walker: Walker): Handlers {
   const { run, play } = start;
+  // The starts of the roles with handlers that the play has entered so far.
   const entered: Step[] = [];
-  // The number of steps whose notifications are used up.
+  // How many steps of the play came before the last flush that has used up their notifications.
   let flushed = 0;
   let isFlushing = false;
   const runHandlers = (flush: Flush): void => {
@@ -45,6 +46,7 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
         if (isLast || isNotified(parent, task, notified))
           walker.runTasks(parent, parent.scope, [task]);
     };
+    // A load is the file of handlers that one use of a role adds to the play.
     const runFile = (load: FileLoad): void => {
       const { path } = load;
       const parent = asHandlers(start, flush, load);
@@ -70,7 +72,8 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
       const { meta } = flush;
       const isCertain = meta !== undefined && isForEveryHost(meta);
       if (meta && !isCertain && run.steps.length > stepsBefore) run.conditionalFlushes.push(meta);
-      // A host that has skipped this flush still has its notifications at the next one.
+      // A host that has skipped this flush still has its notifications at the next one. Only lists of tasks, which are
+      // made with `takesVisible`, need that.
       if (!run.interpreter.takesVisible || isCertain) flushed = run.steps.length;
     },
   };
@@ -80,6 +83,7 @@ function isForEveryHost({ scope, node }: Step): boolean {
   return nodeAt(node, 'when') === undefined && isReachedByAll(scope);
 }
 
+/** The doubts, or open conditions, of every handler: only a run knows whether it is notified. */
 const mayRun = [ownDoubt];
 
 /**
@@ -90,6 +94,7 @@ function asHandlers(start: Step, flush: Flush, load?: FileLoad): Step {
   const role = load?.role ?? start;
   const outer = {
     ...role.scope,
+    // The first condition says that a host is in the play.
     conditions: start.scope.conditions.slice(0, 1),
     guessed: start.scope.guessed,
     hosts: load && joinHosts(load.uses),
@@ -147,6 +152,7 @@ function isNotified({ use }: Step, { node, action, blocks }: Task, notified: Set
   };
   if (!action.startsWith('import') && blocks.length === 0 && ![...notified].some(fits))
     return false;
+  // Of the actions that the analysis follows, the includes and imports are those that start with `i`.
   const next = action.startsWith('i') ? ['{{ any }}'] : stringsAt(node, 'notify');
   for (const text of next) notified.add(text);
   return true;

@@ -76,6 +76,7 @@ export function openFolderViews(
   ): Outcome<ResolvedInventory> => {
     const folders = { ...request, playbookDir: request.playbookDir ?? folder.path };
     const outcome = viewAsPlay(inventory, selected, folders);
+    // A diagnostic beyond the warnings of the inventory is about a variables file that cannot be read.
     if (outcome.diagnostics.length > inventory.warnings.length)
       withUnread.push([selected, { ...folders, playLayers: () => undefined }]);
     return outcome;
@@ -104,6 +105,7 @@ export function openFolderViews(
     see(folder, host, joined) {
       const { links } = joined;
       const effective = keepEffective(joined, () => listEffective(folder));
+      // A host is viewed together with those that were asked about, with all hosts, or alone if it is the implicit one.
       const isAsked = byName(resolved).has(host);
       const isImplicit = host === inventory.implicitHost;
       const key = JSON.stringify([folder.path, effective, links, isAsked, isImplicit]);
@@ -128,8 +130,8 @@ export function openFolderViews(
 }
 
 /**
- * Drops the joined groups that cannot change a value, so that more hosts share a view. The first always stays, since any
- * group takes a host out of `ungrouped`.
+ * Drops the joined groups that cannot change a value, so that more hosts share a view. A group that a task gives a parent
+ * (`links`) stays. So does the first, since any group takes a host out of `ungrouped`.
  */
 function keepEffective(
   { groups, links }: Joined,
@@ -157,8 +159,8 @@ function selectListed(
 }
 
 /**
- * Returns a function that views a host. The first few hosts with joined groups are viewed alone, since the others have
- * mostly joined other groups.
+ * Returns a function that views a host, normally by viewing all hosts at once. Of the hosts that have joined groups, the
+ * first few are viewed alone, since most other hosts have joined other groups and will not use the view.
  */
 function openViews(
   all: ResolvedInventory,
@@ -174,8 +176,9 @@ function openViews(
 }
 
 /**
- * Returns a test whether the groups or their parents set a variable. The last argument is a host that has joined them all.
- * Its layers lack what its own groups in a typed inventory give to new members, so the layers of all groups are added.
+ * Returns a test whether the groups or their parents set a variable. The last argument is a host that has joined them
+ * all. Its layers (maps of variables) can lack those of a typed inventory's groups that it was in anyway, so the layers
+ * of all groups are searched too.
  */
 function indexGroupNames(
   inventory: OpenInventory,

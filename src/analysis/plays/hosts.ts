@@ -2,6 +2,9 @@
  * The inventory as the interpreter of plays reads it: its hosts and groups (`Hosts`), and the variables of one host
  * (`HostView`). These variables depend on the folder of the playbook, which may have its own `group_vars`, and on the
  * groups that the host has joined through `group_by` or `add_host`.
+ *
+ * A *layer* is a map of variables, and one with a `condition` only may apply. A *stand-in* is a made-up host that takes
+ * the place of those which an unreadable inventory has.
  */
 import { memo, once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -25,7 +28,7 @@ import { listJoinable, listJoinings, viewJoinable, type JoinableView } from './j
 import type { Joined, Membership } from './joins.js';
 import { openMatcher, type Matcher } from './match-hosts.js';
 import { listRivalLayers, openWorld, type OpenWorld } from './open-world.js';
-import { type PlayLayer, plainLayer } from './written-layers.js';
+import { type PlayLayer, plainLayer, mayApply } from './written-layers.js';
 import { createNumbering } from '../playbooks/numbering.js';
 
 /** Stands for the hosts that the inventory lacks, such as the implicit `localhost`. Its variables are unknown. */
@@ -138,6 +141,7 @@ export function openHosts(
     const joinable = once(() =>
       viewJoinable(hosts, folders, folder, { ...membership, name: host }),
     );
+    // A quick test whether a group that the host only may join can set the variable. It spares viewing these groups.
     const mayChange = (name: string): boolean =>
       membership.possible.length > 0 &&
       memo(setByGroups, folder, () => folders.indexJoinable(folder, host, () => true))(name);
@@ -146,6 +150,7 @@ export function openHosts(
       const value = get(name);
       if (value === undefined && hasUnreadFiles === true && !takesVisible) return unknownLayers;
       const ofJoins = mayChange(name) ? joinable() : undefined;
+      // The layers of a stand-in that would win if its groups were nested otherwise. Undefined if it may have any value.
       const rivals = world?.standIns.has(host) ? listRivalLayers(world, read(), seen(), name) : [];
       return rivals === undefined ? unknownLayers : toLayers(name, value, ofJoins, rivals);
     };
@@ -241,7 +246,7 @@ function layerMaker(inventory: OpenInventory, takesVisible: boolean): LayerMaker
       ? keyOfValue(node)
       : node;
   return (name, value, joinable, contenders) => {
-    // A map that is merged can be changed by lower groups too.
+    // A map that is merged can be changed by lower groups too. Without a name, `listJoinable` gives these as well.
     const isMerged = mergesMaps && value?.kind === 'map';
     const rivals = joinable
       ? [...contenders, ...listJoinable(joinable, isMerged ? undefined : spell(name))]
@@ -267,7 +272,7 @@ function layerMaker(inventory: OpenInventory, takesVisible: boolean): LayerMaker
       key,
       () => [
         ...(value ? [toLayer(value)] : []),
-        ...possible.map(({ group, node }) => toLayer(node, group, '')),
+        ...possible.map(({ group, node }) => toLayer(node, group, mayApply)),
       ],
     );
   };
@@ -282,6 +287,7 @@ function groupNameLister(
   listGroups: Hosts['listGroups'],
 ): (host: string, membership: Membership) => Value {
   const links = once(() => inventory.listGroups().map((group) => ({ ...group, hosts: [] })));
+  // The groups of a host that the inventory has in `listed`, after it has joined more, with all their parents.
   const listAfter = (listed: readonly string[], joined: Joined): readonly string[] => {
     if (joined.groups.length === 0) return listed;
     const direct = [...listed.filter((name) => name !== 'ungrouped'), ...joined.groups];
@@ -292,6 +298,7 @@ function groupNameLister(
     const listed = listGroups(host);
     return memo(values(membership), listed.join('\n'), () => {
       const certain = listAfter(listed, membership.joined);
+      // A possible join changes nothing if the host is in its groups anyway.
       const isCertain = membership.possible.every(({ group = '', parents }) =>
         [group, ...parents].every((name) => certain.includes(name)),
       );

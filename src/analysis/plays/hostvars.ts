@@ -35,7 +35,10 @@ export function lookupsOfHost(reader: Viewpoint, host: string): Lookups {
   };
 }
 
-/** The value of `hostvars[host][name]` as it is written. Without the host of the reader, it holds for any reader. */
+/**
+ * The value of `hostvars[host][name]` as it is written. `reader` is the step, and the host that runs it. Without that host,
+ * the value holds for any.
+ */
 export function readOfHost(
   reader: Pick<Viewpoint, 'step'> & Partial<Viewpoint>,
   host: string,
@@ -43,17 +46,20 @@ export function readOfHost(
 ): Value {
   const { step } = reader;
   const { apart, ask } = step.run.interpreter.sharing;
+  // Alike hosts share results (`by-host.ts`). `apart` keeps the questions about `host` from counting as ones about the
+  // reader.
   const value = apart(() =>
     mayRace(step, host, name)
       ? unknownValue('order', step.node)
       : readRanks(inHostvars, { step: fromOutside(step), host }, name),
   );
-  // A host that reads itself knows which conditions it has met. Asking this last lets all readers share a known value.
-  const isOwn =
+  // A host that reads itself knows which conditions it has met, so it may know more. Asking whether it is that host ends
+  // the sharing with other readers, so that is asked only if the value is not known.
+  const readsItself =
     value.kind !== 'known' &&
     reader.host !== undefined &&
     ask((asked) => asked === host, reader.host);
-  return isOwn ? readRanks(inHostvars, { ...reader, host }, name) : value;
+  return readsItself ? readRanks(inHostvars, { ...reader, host }, name) : value;
 }
 
 /** Of Ansible's own variables, `hostvars` lacks those of the play and the role. */
@@ -76,11 +82,13 @@ export function listWritesOf({ run: { state } }: Step, name: string): readonly W
 
 /** Whether it is open if the other host has already run a task that sets the name, as with `serial` or `strategy: free`. */
 function mayRace(step: Step, host: string, name: string): boolean {
+  // The outermost part of the run around the step in which hosts may be at different tasks.
   const stretch = step.scope.conditions.find(
     (condition) => condition.stretch?.isInStep === false,
   )?.stretch;
   if (stretch === undefined) return false;
-  // The name of an include is evaluated before the later tasks are known, which an earlier batch has already run.
+  // The stretch has no end yet while the name of an include in it is evaluated. Its later tasks are not known then,
+  // although another host may have run them. The mark makes `runStretch` evaluate the name again.
   if (stretch.end === Infinity) {
     stretch.wasReadEarly = true;
     return true;

@@ -22,7 +22,7 @@ export interface JoinableView {
   readonly joins: ReadonlyMap<Layer, Join>;
 }
 
-/** A host with its joins at one place of a run. */
+/** A host at one place of a run, with the groups that it has certainly `joined`, and its `possible` joins. */
 interface JoiningHost extends Membership {
   readonly name: string;
 }
@@ -54,19 +54,22 @@ export function viewJoinable(
   const newGroups = [...folders.listEffective(folder)].filter(
     (group) => !certainGroups.has(group) && findJoin(group),
   );
-  // A new parent makes a group deeper, so that its variables may overtake those of others.
+  // The groups that the host is in anyway, and that may get a parent. That makes a group deeper, so that its variables
+  // may overtake those of others.
   const deepened = new Map(
     possible.flatMap((join) => {
       const { group = '', parents } = join;
       return parents.length > 0 && certainGroups.has(group) ? [[group, join] as const] : [];
     }),
   );
+  // Any join that can change a value. It is named for the layers that have no join of their own, such as those of
+  // parents.
   const firstJoin = newGroups[0] === undefined ? [...deepened.values()][0] : findJoin(newGroups[0]);
   if (firstJoin === undefined) return undefined;
   const listLayers = (groups: Joined): readonly Layer[] =>
     folders.see(folder, host, groups).listLayers();
   const certainNames = new Set(listLayers(joined).map(({ name }) => name));
-  // The parents of a join without a name give their depth to each group that fits it.
+  // A join whose group is not known may give its parents to each new group that fits it.
   const guessed = unnamed.flatMap((join) =>
     newGroups.flatMap((group) =>
       join.parents.length > 0 && !join.parents.includes(group) && fits(join, group)
@@ -76,12 +79,13 @@ export function viewJoinable(
   );
   const links = [...joined.links, ...toJoined([...possible, ...guessed], []).links];
   const layers = listLayers({ groups: [...joined.groups, ...newGroups], links });
-  const moved = reachableFrom<string | undefined>(
+  const deepenedWithChildren = reachableFrom<string | undefined>(
     deepened.keys(),
     (group = '') => inventory.read().groups.get(group)?.children,
   );
   const added = layers.filter(
-    ({ kind, name }) => kind.startsWith('group') && (!certainNames.has(name) || moved.has(name)),
+    ({ kind, name }) =>
+      kind.startsWith('group') && (!certainNames.has(name) || deepenedWithChildren.has(name)),
   );
   return {
     layers,

@@ -39,7 +39,7 @@ export interface Pass<Item> {
   readonly locals: ReadonlyMap<string, Item>;
   /** Set if it is not known how often it happens. `candidate`: at most once. `any`: any number of times. */
   readonly doubt?: 'candidate' | 'any' | undefined;
-  /** Set beside the candidates of `with_first_found`, if there may be others. */
+  /** Set on one more pass after the candidates of `with_first_found`, if it may find files that were not listed. */
   readonly gap?: Gap | undefined;
   /** Set if the loop has more items than this limit, so that the pass stands for all of them. */
   readonly limit?: number | undefined;
@@ -75,7 +75,9 @@ export function listPasses<Item>(
       if (name === itemName) return items[index] as Item;
       return name === indexName ? reader.scalar(BigInt(index)) : describeLoop(reader, items, index);
     });
+  // The single pass that stands for all items of a loop that is not known.
   const any = (): Pass<Item> => ({ index: 0, locals: bind(reader.anyItem), doubt: 'any' });
+  // A loop over `first_found` has one item, and each file that may be the first is a candidate for it.
   const located = findFirst(step, variables, loop);
   if (located !== undefined) {
     const { paths, isKnown, gap } = located;
@@ -161,6 +163,7 @@ export function listIterations(step: TaskStep, ofTask: Variables): readonly Iter
       ? unknownValue('run-time', loop)
       : undefined,
   );
+  // `listItems` sets these two while `listPasses` runs.
   let anyItem = unknownValue('input', loop);
   let orderNotes: readonly ResultNote[] = [];
   const passes = listPasses<Node>(step, variables, loop, {
@@ -200,6 +203,7 @@ function isPlainList(plugin: string | undefined, written: Node): boolean {
   );
 }
 
+/** Looks up the variables of an iteration, such as `item`, which beat all others. Undefined without a loop. */
 export function overlayOf({ vars, anyItem }: Iteration): Overlay | undefined {
   if (vars === undefined) return undefined;
   return (name) => {
@@ -226,7 +230,10 @@ export function withItem(variables: Variables, iteration: Iteration): Variables 
   return overlay ? variables.overlay(overlay) : variables;
 }
 
-/** Whether the task runs in this iteration. */
+/**
+ * Whether the task runs in this iteration. The result lists the conditions that only a run decides, and is undefined if
+ * it does not run.
+ */
 export function findDoubtsIn(
   step: TaskStep,
   host: string,

@@ -67,6 +67,7 @@ export const readMapLoop = oncePerObject((task: Task): WrittenLoop | undefined =
 /** Finds the maps that the variable may hold for a host, and the name that each of their keys gives. */
 function listKeys(step: Step, host: string, loop: WrittenLoop): MapLoop | undefined {
   const possible = listPossibleValues({ step, host }, loop.holder);
+  // A value of another step is the unevaluated template of a `set_fact`, which would need the variables of that step.
   if (possible?.every((value) => value.step === step) !== true) return undefined;
   const values = possible.map(({ node }) => node);
   const isPlainMap = (node: Node): node is MapNode => node.kind === 'map' && !isSensitive(node);
@@ -74,6 +75,7 @@ function listKeys(step: Step, host: string, loop: WrittenLoop): MapLoop | undefi
   const allKeys = new Set(values.flatMap(({ entries }) => entries.map(({ key }) => key)));
   if (allKeys.size > maxIterations) return undefined;
   const variables = variablesAt({ step, host });
+  // The words of the task that may be names of variables.
   const words = new Set(
     stringsIn([step.node])
       .join()

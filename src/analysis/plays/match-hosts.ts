@@ -26,7 +26,9 @@ import type { Join } from './joins.js';
 import { type JoinTests, isPlainName, openJoinTests } from './match-joins.js';
 import { holdsForAny } from './verdicts.js';
 
-/** The pattern of one play. `joins` gives what a host has joined in earlier plays. */
+/**
+ * The pattern of one play. `joins` gives the groups that `group_by` and `add_host` have put a host into in earlier plays.
+ */
 export interface Match {
   readonly appliesTo: (host: string, joins: () => readonly Join[]) => Verdict;
   /**
@@ -57,10 +59,12 @@ export function openMatcher(inventory: ReadInventory): Matcher {
   const { fits, leadsTo } = openJoinTests(inventory);
   const matchJoins = joinMatcher(leadsTo);
   const matchPart = (part: string, host: string, joins: () => readonly Join[]): Verdict => {
+    // A part differs from its glob only if it has a template that is not known.
     const glob = toGlob(part);
     const { hosts, isUnsupported } = select(glob);
     if (isUnsupported) return 'may';
     if (!hosts.has(host)) return matchJoins(part, joins());
+    // A host leaves `ungrouped` when it joins any group.
     if (glob === 'ungrouped' && joins().length > 0)
       return joins().some(({ isCertain }) => isCertain) ? 'no' : 'may';
     return glob === part ? 'yes' : 'may';
@@ -73,6 +77,7 @@ export function openMatcher(inventory: ReadInventory): Matcher {
           mayShift(part, host, select, variables) ? 'may' : matchPart(part, host, joins);
         const isAdded = holdsForAny(added.map(has));
         if (isAdded === 'no') return 'no';
+        // The host must also be in each part with `&` and in none with `!`. `lowest` is the verdict for "both hold".
         const limits = [...required.map(has), ...excluded.map(has).map(negate)];
         return limits.reduce(lowest, isGuess ? 'may' : isAdded);
       },
@@ -84,6 +89,7 @@ export function openMatcher(inventory: ReadInventory): Matcher {
       }),
       admits: (joins) => added.some((part) => matchJoins(part, joins) !== 'no'),
       listRequired(host, joins) {
+        // A part without a sign is required only if no other one can select the host.
         const matching = added.filter((part) => matchPart(part, host, joins) !== 'no');
         return [...(matching.length === 1 ? matching : []), ...required]
           .map(withoutSubscript)
@@ -144,9 +150,9 @@ function joinMatcher(
 }
 
 /**
- * Whether only a run knows if a part with an index, such as `web[0]`, picks this host of the group. That is so for a host
- * that stands in for unknown ones, for an index from the end once a task may have added hosts, and where Ansible does not
- * fix the order of the hosts.
+ * Whether only a run knows if a part with an index, such as `web[0]`, picks this host of the group. That is so for a
+ * made-up host that stands in for those of an unreadable inventory, for an index from the end once a task may have added
+ * hosts, and where Ansible does not fix the order of the hosts.
  */
 function mayShift(
   part: string,
@@ -170,6 +176,7 @@ function toGlob(part: string): string {
   return part.replaceAll(wildcard, '*');
 }
 
+/** The name in a part, without a subscript such as `[0]`, and with a star for each template that is not known. */
 function toTerm(part: string): string {
   return withoutSubscript(toGlob(part));
 }
@@ -203,7 +210,10 @@ function readPattern(play: Play, variables: Variables): Pattern {
   };
 }
 
-/** An expression that reads nothing but `groups['name']` gives hosts of that group. Any other may give any. */
+/**
+ * The pattern that takes the place of a template which cannot be evaluated. An expression that reads nothing but
+ * `groups['name']` gives hosts of that group. Any other may give any host.
+ */
 function guessPattern(code: string): string {
   const pattern = /\bgroups *(?:\[ *(["'])([^"']*)\1 *\]|\.(\w+))/g;
   const names = Array.from(code.matchAll(pattern), ([, , quoted, plain]) => quoted ?? plain);

@@ -24,8 +24,10 @@ export function openJoinTests(inventory: ReadInventory): JoinTests {
   const fits: JoinTests['fits'] = (join, group) => {
     if (join.group === group || join.parents.includes(group)) return true;
     if (join.group !== undefined || group === 'all' || group === 'ungrouped') return false;
+    // From here on, the name of the join has a template. It `isOpen` if it has no fixed text at all.
     if (!join.isOpen) return canCreate(join, group);
-    // A fact is no name that users choose, and `add_host` mostly creates hosts for groups that lack any.
+    // An open name may mean any group without hosts, which such a task is probably there to fill. Of the other groups, a
+    // name made of facts means only those that look like a fact, and `add_host` only those that its task mentions.
     const isHost = inventory.hosts.has(group);
     if (!isHost && inventory.membersOf(group).length === 0) return true;
     return join.isOfFacts
@@ -33,6 +35,7 @@ export function openJoinTests(inventory: ReadInventory): JoinTests {
       : canCreate(join, group) || (join.how === 'group_by' && !isHost);
   };
   const parentsByGroup = once(() => findParents([...inventory.groups.values()]));
+  // The groups whose full names a join has, with their parents in the inventory.
   const listKnownGroups = oncePerObject(({ group, parents }: Join) =>
     reachableFrom([group ?? [], parents].flat(), (name) => parentsByGroup().get(name)),
   );
@@ -44,6 +47,7 @@ export function openJoinTests(inventory: ReadInventory): JoinTests {
         groups.has(part) ||
         (isUnnamed && listGroupsBelow(inventory, part).some((group) => fits(join, group)))
       );
+    // The part has a wildcard or a subscript, or is a regular expression, which starts with `~`.
     if ([...groups].some((group) => selectsGroup(part, group))) return true;
     return (
       isUnnamed &&

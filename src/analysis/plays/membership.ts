@@ -1,6 +1,9 @@
 /**
  * Says which groups a host is in at a step, and whether `groups` may have gained hosts by then. Both differ from the
  * inventory only through *joins*, which are the groups that `group_by` and `add_host` put hosts into.
+ *
+ * Each such task leaves a *write* in `run.joins`, and a step sees the writes with a smaller time. A *stretch* is a play,
+ * or one iteration of an include. If its order is not `linear`, as with `serial`, a step may see later writes too.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -33,17 +36,20 @@ export function membershipAt({
 }: Omit<Viewpoint, 'host'>): ByHost<Membership> {
   const { run, scope, time, until } = step;
   const count = countWrites(run.joins, until);
-  const last = run.joins[count - 1]?.step;
+  const lastJoinStep = run.joins[count - 1]?.step;
   const isOutOfOrder = scope.conditions.some(
     ({ stretch }) => stretch && stretch.order !== 'linear',
   );
-  if (last === undefined && !isOutOfOrder) return run.joinedBefore;
-  // The innermost condition that can make a difference. One that was entered after the last join cannot be among its doubts.
+  if (lastJoinStep === undefined && !isOutOfOrder) return run.joinedBefore;
+  // The function is cached under the innermost condition of the step that can change which joins it sees, so that the
+  // steps below share it. That is a condition which the last join has too, or one whose stretch has a join or is not
+  // linear.
   const innermost = scope.conditions.findLast((condition, depth) => {
-    if (last?.scope.conditions[depth] === condition) return true;
+    if (lastJoinStep?.scope.conditions[depth] === condition) return true;
     const { stretch } = condition;
     return (
-      stretch !== undefined && (stretch.order !== 'linear' || stretch.start <= (last?.time ?? 0))
+      stretch !== undefined &&
+      (stretch.order !== 'linear' || stretch.start <= (lastJoinStep?.time ?? 0))
     );
   });
   const { keep, sharing } = run.interpreter;
@@ -78,6 +84,7 @@ const asPossible = oncePerObject((join: Join): Join => ({ ...join, isCertain: fa
 function extend(before: Membership, viewpoint: Viewpoint): Membership {
   const { run } = viewpoint.step;
   const joins: Join[] = [];
+  // This visits the latest join first. Returning false asks for all of them.
   visitChanges(run.joins, viewpoint, (join, isCertain) => {
     joins.push(isCertain || !join.isCertain ? join : asPossible(join));
     return false;
@@ -99,6 +106,7 @@ function listSharedLinks(joins: readonly Join[], { run, until }: Step): readonly
   const finders = writes.flatMap(({ listLinks }) => (listLinks ? finderIn(listLinks()) : []));
   if (finders.length === 0) return [];
   const { fits } = run.interpreter.hosts.matcher();
+  // Whether a join can mean the group that a link gives a parent. If neither name is known, they must be written alike.
   const leadsTo = (join: Join, link: Join): boolean => {
     if (link.group !== undefined) return fits(join, link.group);
     return join.group === undefined
@@ -151,6 +159,7 @@ export function toMembership(
 /** What `groups` and `hostvars` have at a step. */
 export function membersAt(step: Step): Members {
   const { hosts, takesVisible } = step.run.interpreter;
+  // `world` is set if the hosts are made up for an unreadable inventory. The members of its groups are not known.
   if (hosts.world) return { ...unknownMembers, read: hosts.read };
   return {
     read: hosts.read,
@@ -159,6 +168,7 @@ export function membersAt(step: Step): Members {
       if (!hosts.isComplete && !takesVisible) return true;
       if (kind === 'host') return mayHaveGained(step, 'all');
       return (
+        // A typed inventory may give Ansible extra groups that only carry shared values.
         hosts.hasCarriers() ||
         mayHaveCreated(step, 'new group', (created) => mayBeNewGroup(created, hosts.read()))
       );
@@ -175,6 +185,7 @@ function mayBeNewGroup({ kind, isOpen, patterns }: Created, { groups }: ReadInve
 /** Whether an earlier task may have changed the hosts of a group. */
 function mayHaveGained(step: Step, group: string): boolean {
   const { hosts } = step.run.interpreter;
+  // A name without fixed text (`isOpen`) may mean any group, unless it is made of facts.
   const mayName = (created: Created, name: string): boolean =>
     created.isOpen
       ? !created.isOfFacts ||
@@ -200,7 +211,7 @@ function mayHaveCreated(
   if (joins.length === 0) return false;
   const count = countWrites(joins, time);
   const end = listOutOfOrder(scope.conditions)[0]?.end ?? 0;
-  // With `serial` or in a loop, later tasks may have run too.
+  // With `serial` or in a loop, later tasks may have run too. Only their written names count, so that none is evaluated.
   const early = joins.slice(count, countWrites(joins, end));
   return (
     early.some(({ written }) => written.some(test)) ||

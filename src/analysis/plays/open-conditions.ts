@@ -26,6 +26,7 @@ export function describeDoubts(
   { step, host }: Viewpoint,
   doubts: readonly Condition[],
 ): readonly Doubt[] {
+  // Without doubts, only the tags of the play can give a reason, so the steps around this one are mostly skipped.
   const chain = doubts.length === 0 && !needsTags(step.play.node) ? [] : listChain(step);
   const around = chain.flatMap((outer, index) => {
     const inner = chain[index + 1];
@@ -37,6 +38,7 @@ export function describeDoubts(
       ...(isOpen ? describeInclude(outer, inner, entry.isOnlyWay(host)) : []),
     ];
   });
+  // `ownDoubt` stands for any doubt about the task itself.
   const ownWhen = doubts.includes(ownDoubt) ? itemsOf(nodeAt(step.node, 'when')) : [];
   return [
     ...listDoubtsOfPlay(step, host),

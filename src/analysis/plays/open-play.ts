@@ -2,6 +2,9 @@
  * Prepares one run of a play without walking through its tasks. It decides lazily which hosts the play applies to, from
  * its pattern, `--limit` and the groups that earlier plays have changed. The result is the first step of the play, whose
  * `run` is still empty.
+ *
+ * A *join* is a group that `group_by` or `add_host` has put a host into. A *stand-in* is a made-up host that takes the
+ * place of those which an unreadable inventory has; `hosts.world` is set if there are any.
  */
 import { memo, once, oncePerKey } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -52,11 +55,14 @@ export function openPlay(
 ): Step {
   const { play, isForAnyHost = false } = entry;
   const { hosts, sharing } = interpreter;
+  // A play that is made up for a service has a list of hosts instead of a pattern.
   const usesPattern = !isForAnyHost && !play.service;
+  // These functions are lazy, so they can refer to `run` and `start`, which are built from them below.
   const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
   const withStandIns = matchStandIns(hosts, play, match);
+  // The groups that a stand-in counts as a member of while it visits this play.
   const listBorrowed = usesPattern ? withStandIns.listBorrowed : () => [];
-  // A made-up host that stands in for unknown ones may visit a play whose pattern does not select it.
+  // The hosts that the pattern can select at all. A stand-in may visit a play whose pattern does not select it.
   const candidates =
     usesPattern && !hosts.world ? findCandidates(hosts, match, before) : everyHost(hosts);
   const verdictOf = onlyFor(candidates, (host) => {
@@ -150,8 +156,9 @@ export function isConditional(imported: MapNode): boolean {
 }
 
 /**
- * The first step of a run. With `takesVisible`, each task inherits the keywords of `import_playbook`. Otherwise a
- * condition there leaves the whole play in doubt.
+ * The first step of a run. Its scope has one condition: that the host is in the play. With `takesVisible`, which is for
+ * lists of tasks, each task inherits the keywords of `import_playbook`. Otherwise a condition there leaves the whole play
+ * in doubt.
  */
 function toStart(run: PlayRun, time: number, imports: readonly MapNode[]): Step {
   const { play } = run;
@@ -165,6 +172,7 @@ function toStart(run: PlayRun, time: number, imports: readonly MapNode[]): Step 
       return verdict === 'yes' && !isInDoubt ? noDoubts : doubts;
     },
   };
+  // This list is both the conditions of the scope, and what `enters` gives for a host that only may be in the play.
   const doubts = [condition];
   const { search, taskFiles } = linksOf(project, play);
   const none = layers.stack([]);

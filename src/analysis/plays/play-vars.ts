@@ -1,6 +1,9 @@
 /**
  * The variables that a play has from its start: `vars`, `vars_prompt`, `vars_files`, and those of `-e`. Each function
  * gives the layers (maps of variables) that set one of `names`, lowest first.
+ *
+ * A *stack* is a cached function from names to such layers. A *gap* is a note that a file could not be read. `noHost`
+ * stands for Ansible while it loads the play.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -27,7 +30,7 @@ import { noHost } from './hosts.js';
 import { askView, membershipAt } from './membership.js';
 import { readAnsibleValue } from './situation.js';
 import type { PlayRun, Step, Viewpoint } from './trace.js';
-import { type Names, type PlayLayer, type Stack, listVarsOf } from './written-layers.js';
+import { type Names, type PlayLayer, type Stack, listVarsOf, mayApply } from './written-layers.js';
 
 /** A question about some variables of a host at a step. */
 interface NamesAt extends Viewpoint {
@@ -62,7 +65,7 @@ export function listPrompts({ step, names }: NamesAt): readonly PlayLayer[] {
   const toSource = (prompt: Node): VarsSource => ({
     kind: 'vars_prompt',
     from: mapAt(prompt, [[textOf(nodeAt(prompt, 'name')) ?? '', undecidedAt(prompt)]]),
-    condition: '',
+    condition: mayApply,
     result: unknownValue('input', prompt),
   });
   const sources = interpreter.keep(play, listPrompts, () =>
@@ -102,6 +105,7 @@ export function listVarsFiles(viewpoint: Viewpoint, names: Names): readonly Play
   const { run, play } = step;
   if (nodeAt(play.node, 'vars_files') === undefined) return [];
   const { keep, sharing, layers } = run.interpreter;
+  // Hosts that name the same files get the same stack.
   const find = (asked: string): Stack => {
     const sources = findVarsFiles({ ...viewpoint, step: { ...step, use: undefined }, host: asked });
     const key = JSON.stringify(
@@ -109,6 +113,7 @@ export function listVarsFiles(viewpoint: Viewpoint, names: Names): readonly Play
     );
     return keep(play, key, () => layers.stack(sources));
   };
+  // The search is repeated only if the groups that hosts have joined differ, so it is cached under these.
   const stack =
     host === noHost
       ? keep(run, listVarsFiles, () => find(host))
@@ -125,6 +130,7 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
   const { run, play } = step;
   const { project, templates, layers } = run.interpreter;
   const sources: VarsSource[] = [];
+  // What the name of a file can read, lowest precedence first. `sources` grows in the loop below.
   const ranks: readonly Rank<NamesAt & { readonly name: string }>[] = [
     ({ names }) => listLoadedRoleVars(run, 'defaults', names),
     ({ name }) => (host === noHost ? [] : askView(viewpoint, (view) => view.listLayers(name))),
@@ -148,7 +154,10 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
   return [...dropRepeats(sources.filter(({ gap }) => !gap)), ...gaps];
 }
 
-/** Of a nested list, Ansible loads the first file that exists. */
+/**
+ * The files for one entry of `vars_files`. Of a nested list, Ansible loads the first file that exists. From the first
+ * name that only a run decides, each file gets a `condition`, since it only may be that first one.
+ */
 function findFirstOf(
   { play, interpreter: { project, keep } }: PlayRun,
   variables: Variables,
@@ -157,7 +166,7 @@ function findFirstOf(
   const place = startOfPlay(project, play);
   const sources: VarsSource[] = [];
   let condition: string | undefined;
-  // The gap of a name that may lead anywhere counts before that of the last name tried.
+  // The gap of a name that may lead to files which were not listed is preferred to that of the last name tried.
   let openGap: Gap | undefined;
   let lastGap: Gap | undefined;
   for (const node of nodes) {

@@ -31,6 +31,8 @@ function locateAll(step: TaskStep, host: string): readonly string[] | undefined 
 
   // The filter `fileglob` starts in the working directory, which is not known.
   const globs = findLoop(step.task)?.key === 'with_fileglob' ? listGlobs(step, host) : undefined;
+  // For each iteration: the files of `first_found`, or of each text that `src` may give, or of the globs. `anyOf` joins
+  // the lists, and is undefined if one of them is.
   const paths = anyOf(
     mapIterations(
       step,

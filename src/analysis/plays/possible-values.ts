@@ -48,6 +48,7 @@ function listValuesOf(
   const value = result ?? knownValue(findEntry(vars, name)?.value);
   if (value.kind !== 'unknown')
     return optionsOf(value).flatMap((node) => (node ? { node, step } : []));
+  // The recipe of an unknown value says where it was computed. That of a `set_fact` has its template and its step.
   const recipe = recipeOf(value);
   return recipe?.kind === 'fact' ? [recipe] : undefined;
 }

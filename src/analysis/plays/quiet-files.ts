@@ -18,8 +18,8 @@ const activeWord = new RegExp(
 );
 
 /**
- * The file and all that it includes, or undefined if any of them may write. In the `tasks` folder of a
- * role, a quiet file may include its neighbours by their plain names.
+ * The file and all that it includes, or undefined if any of them is not quiet. In the `tasks` folder of a role, a quiet
+ * file may include its neighbours by their plain names.
  */
 export function listQuietFiles(
   interpreter: Interpreter,

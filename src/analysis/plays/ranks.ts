@@ -2,6 +2,10 @@
  * Ansible's order of precedence for the variables of a play. A *rank* is one row of that order, such as role defaults,
  * `vars_files` or `set_fact`. It is a function that gives the *layers* (maps of variables) which a host has in that row at
  * a step, lowest first. A layer with a `condition` only may apply.
+ *
+ * Each function gets a `Question`: a step (a task at one place of a run), a host, and the names of some variables. What
+ * earlier tasks have set comes from their *writes*, which `visitChanges` goes through, latest first, until its callback
+ * returns true. The host `noHost` stands for Ansible while it loads a play.
  */
 import { pushAll, addIfNew } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -32,7 +36,14 @@ import {
 import { readAnsibleValue } from './situation.js';
 import { visitChanges } from './state.js';
 import type { Exposure, Log, PlayRun, Step, Viewpoint, Write } from './trace.js';
-import { keyOfNames, setsAny, type Names, type PlayLayer, type Stack } from './written-layers.js';
+import {
+  keyOfNames,
+  setsAny,
+  type Names,
+  type PlayLayer,
+  type Stack,
+  mayApply,
+} from './written-layers.js';
 
 export interface Question extends Viewpoint {
   readonly names: Names;
@@ -75,6 +86,7 @@ export const aboveInventory: readonly Rank<Question>[] = [
   (question) => listExposed(question, 'vars'),
   ({ step, names }) => step.scope.role().vars(names),
   ({ step, names }) => replacing(step.run.interpreter.layers.load(listTaskVars(step), names)),
+  // An explanation shows the unread files of `include_vars` in their rank. For a value, they are the lowest rank.
   (question) => (question.wants === 'layers' ? listUnread(question) : []),
   ...ofTasks,
   ({ step, names }) => step.scope.role().params(names),
@@ -150,6 +162,7 @@ export function listTaskVars({ scope, task }: Step): readonly VarsSource[] {
 function listParams({ step, host, names, wants }: Question): readonly PlayLayer[] {
   const { scope, run } = step;
   const sources = scope.params.flatMap((param) => {
+    // Only the item of a loop that differs between hosts has `sourceOf`.
     if (!('sourceOf' in param)) return param;
     const isWanted = host !== noHost && (names?.some((name) => param.names.includes(name)) ?? true);
     return (isWanted ? param.sourceOf(host) : undefined) ?? [];
@@ -172,9 +185,11 @@ const itemSources = oncePerObject((task: NonNullable<Step['task']>): readonly Va
 );
 
 /**
- * The defaults or `vars/` of all roles that the play has made visible to its tasks. The roles that includes add come after
- * those that are loaded with the play. A repeated import comes that late only in some versions of Ansible, but it applies
- * in all, so it is also the lowest layer.
+ * The defaults or `vars/` of all roles that the play has *exposed*, that is, made visible to all its tasks. The roles
+ * that includes add come after those that are loaded with the play.
+ *
+ * An import in a role that was loaded before is *repeated*. Newer versions of Ansible apply it at its late place, and the
+ * oldest at its earlier one. So it only may apply at the late place, and is certain as the lowest layer.
  */
 function listExposed(question: Question, part: keyof RoleSources): readonly PlayLayer[] {
   const { run } = question.step;
@@ -197,6 +212,7 @@ function listExposed(question: Question, part: keyof RoleSources): readonly Play
     return question.wants === 'value' && layers.some(isWinner);
   });
   const layers = [...loaded, ...added.reverse()];
+  // A repeated import that is certain at another place needs no copy at the bottom.
   for (const layer of layers) repeated.delete(layer);
   return [...[...repeated].reverse(), ...layers];
 }
@@ -207,18 +223,19 @@ const asUnexposed = oncePerObject(({ use, defaults, vars }: Exposure): RoleSourc
   return { defaults: onCondition(defaults, condition), vars: onCondition(vars, condition) };
 });
 
-/** The includes so far whose roles expose one of the names. */
+/** The includes so far whose roles expose one of the names. The list is kept, and only new includes are checked. */
 export function findExposures(run: PlayRun, names: Names): readonly Write<Exposure>[] {
   const { keep, layers } = run.interpreter;
   const list = keep(run.exposures, keyOfNames(names), () => ({
     writes: [] as Write<Exposure>[],
-    taken: 0,
+    checked: 0,
   }));
   const setsName = ({ defaults, vars }: Exposure): boolean =>
     layers.load([...defaults, ...vars], names).length > 0;
-  for (const write of run.exposures.slice(list.taken))
+  // The guesses of an exposure are all its roles, and are the same for any host.
+  for (const write of run.exposures.slice(list.checked))
     if (write.guesses(noHost).some(setsName)) list.writes.push(write);
-  list.taken = run.exposures.length;
+  list.checked = run.exposures.length;
   return list.writes;
 }
 
@@ -241,7 +258,7 @@ const maxWrites = 32;
 /** The layer of a task that only may have run. */
 const asPossible = oncePerObject((layer: PlayLayer): PlayLayer => ({
   ...layer,
-  condition: layer.condition ?? '',
+  condition: layer.condition ?? mayApply,
   hidesLower: false,
 }));
 
@@ -257,17 +274,21 @@ function findLoads({ step, names }: Question, as: 'variables' | 'facts'): readon
   return loaded.find(names).filter((write) => loadedAsFacts.has(write) === (as === 'facts'));
 }
 
-/** The layers of the files that `include_vars` has loaded before the step, as far as the question needs them. */
+/**
+ * The layers of the files that `include_vars` has loaded before the step, as far as the question needs them. Each write
+ * has a *stack*, which gives the layers of its files for some names.
+ */
 function listLoaded(writes: readonly Write<Stack>[], question: Question): readonly PlayLayer[] {
   const { names, host, wants, step } = question;
   if (writes.length === 0 || host === noHost || wants === 'written') return [];
-  // One file that cannot be read is enough to know that there is one.
+  // Of the files that cannot be read, a question about a value needs only one.
   const isUnread = writes === step.run.state.unread;
   const layers = new Set<PlayLayer>();
   const seen = new Set<Stack>();
   const endsAtWinner = wants === 'value' || wants === 'options';
   visitChanges(writes, question, (stack, isCertain) => {
     if (!isCertain && !addIfNew(seen, stack)) return false;
+    // `giveUp` gives an unknown value if too many large files have the name to parse them.
     const unknown = endsAtWinner ? stack.giveUp?.(names?.[0] ?? '') : undefined;
     if (unknown !== undefined) {
       layers.add(unknown);
@@ -288,10 +309,12 @@ function listWritten(log: Log, question: Question): readonly PlayLayer[] {
   const writes = host === noHost || wants === 'written' ? [] : log.find(names);
   if (writes.length === 0) return [];
   const layers = new Set<PlayLayer>();
-  // An answer about many variables does without the values that they replace, so it skips the earlier writes of these.
+  // The names that a later write certainly sets. A question about many variables skips the writes that have only such
+  // names.
   const settled = new Set<string>();
   const isSettled = (write: Write<PlayLayer>): boolean => {
     const written = log.namesOf(write);
+    // In place of a list of names, a write may have a test for them.
     return typeof written === 'object' && written.every((name) => settled.has(name));
   };
   // Returns true once no earlier write is needed.
@@ -314,6 +337,7 @@ function listWritten(log: Log, question: Question): readonly PlayLayer[] {
 /** Whether a layer has one of the names, or a computed name that may be one of them. */
 function maySet({ vars, result }: PlayLayer, names: Names): boolean {
   if (setsAny(vars, names)) return true;
+  // A layer with a computed name has an unknown `result`, and the template of the name as its one key.
   const key = result && vars.entries[0]?.key;
   return key !== undefined && names?.some((name) => mayBe(key, name)) === true;
 }

@@ -33,6 +33,10 @@ import type { Interpreter, Step, Viewpoint } from './trace.js';
 import { keyOfNames, type Names, type PlayLayer } from './written-layers.js';
 import { sharedAt } from './shared-at.js';
 
+/**
+ * A *rank* is one row of Ansible's order of precedence, such as role defaults, and gives *layers*: maps of variables. The
+ * lowest comes first.
+ */
 const allRanks = [listUnread, ...belowInventory, askInventory, ...aboveInventory];
 
 /** The value as it is written, so it may be a template. Those of `set_fact` are evaluated. */
@@ -112,7 +116,10 @@ export interface ScopeLayers extends PlayLayers {
   readonly possible: Readonly<Record<keyof PlayLayers, readonly PlayLayer[]>>;
 }
 
-/** Steps and hosts with the same layers get the same object. */
+/**
+ * The layers that the play adds at a step. Steps and hosts with the same layers get the same object. A step that
+ * `isLoading` is evaluated while Ansible loads the play, when it has no host.
+ */
 export function listLayers(step: Step, host: string, names: Names): ScopeLayers {
   const list = (asked: string): ScopeLayers =>
     collect({ step, host: asked, names, wants: 'layers' });

@@ -7,6 +7,9 @@
  *
  * `createRepeatTest` decides this for all hosts together. Where it cannot, `unlessEntered` and `unlessRun` add a condition
  * that decides it for each host.
+ *
+ * That condition has a function `enters`. It gives undefined for a host that skips the role, and otherwise the *doubts*:
+ * the conditions that only a run decides.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { ByHost } from './by-host.js';
@@ -46,8 +49,10 @@ export type RepeatTest = (
 
 export function createRepeatTest(): RepeatTest {
   const counts = new Map<RoleUse, number>();
+  // For each distinct entry so far, whether all hosts have got to it at least once.
   const earlier = new Map<string, boolean>();
   return (parent, use, isForAllHosts) => {
+    // Only `include_role` and `import_role` have `args`. They allow duplicates by default.
     if (use.args !== undefined && flagOf(nodeAt(use.args, 'allow_duplicates')) !== false)
       return 'yes';
     const count = (counts.get(use) ?? 0) + 1;
@@ -115,14 +120,14 @@ export function listSkippedRoles(run: PlayRun, host: string): readonly Step[] {
 const earlierEntries = oncePerObject((_run: PlayRun) => new Map<string, ByHost<boolean>>());
 
 /**
- * Records the start of a role that has no condition but the includes around it. Unlike `noteRun`, it evaluates none of its
- * tasks.
+ * Records the start of a role that has no condition but the includes around it, for `unlessEntered`. This is the cheap
+ * alternative to `noteRun`, since it evaluates none of the role's tasks.
  */
 export function noteEntry(step: Step, use: RoleUse): void {
   const entries = earlierEntries(step.run);
   const key = describeEntry(use);
   const before = entries.get(key);
-  // Every later entry shares the doubt whether the host is in the play.
+  // The doubt at depth 0 is whether the host is in the play. Every later entry has it too, so it does not count.
   const hasEntered = (host: string): boolean =>
     before?.(host) === true ||
     findEntryDoubts(step, host)?.every(({ depth }) => depth === 0) === true;
@@ -139,16 +144,19 @@ export function unlessEntered(parent: Step, outer: Scope, use: RoleUse): Scope {
 /** For each entry of a role, whether a host has run it so far in a play. */
 const earlierRuns = oncePerObject((_run: PlayRun) => new Map<string, ByHost<Verdict>>());
 
-/** Records which hosts have run a task of a role. `role` is its start, and all its steps must have been appended. */
+/**
+ * Records which hosts have run a task of a role, for `unlessRun`. `role` is its start, and all its steps must have been
+ * appended.
+ */
 export function noteRun(role: Step, use: RoleUse): void {
   const { run } = role;
   const before = earlierRuns(run).get(describeEntry(use));
-  const counts = (step: Step): step is TaskStep =>
+  const isOwnTask = (step: Step): step is TaskStep =>
     step.task !== undefined && step.use === use && !/^(?:import_|meta$)/.test(step.task.action);
   const hasRun = (host: string): Verdict => {
     let verdict = before?.(host) ?? 'no';
     if (verdict === 'yes') return verdict;
-    for (const step of listStepsWithin(role).filter(counts)) {
+    for (const step of listStepsWithin(role).filter(isOwnTask)) {
       const runs = holdsForAny(
         mapIterations(step, host, (_variables, iteration) =>
           toVerdict(findDoubtsIn(step, host, iteration)),
@@ -168,11 +176,12 @@ export function unlessRun(parent: Step, outer: Scope, use: RoleUse): Scope {
   if (hasRun === undefined) return withCondition(outer, { reason: 'repeated role' });
   // In the newest versions, `--skip-tags` can also skip the step that marks a role as run.
   const skipTags = parent.run.interpreter.flags?.skipTags ?? [];
-  const isMarked =
+  const isMarkedAsRun =
     !importsRoles(parent, use) && !skipTags.some((tag) => tag === 'always' || tag === 'tagged');
   const enters = (host: string): Doubts => {
     if (hasRun(host) === 'no') return noDoubts;
-    return hasRun(host) === 'yes' && isMarked ? undefined : scope.conditions.slice(-1);
+    // If the host only may skip the role, the doubt is this new condition itself.
+    return hasRun(host) === 'yes' && isMarkedAsRun ? undefined : scope.conditions.slice(-1);
   };
   const scope = withCondition(outer, { enters, reason: 'repeated role' });
   return scope;

@@ -44,6 +44,7 @@ export function planProject(interpreter: Interpreter): readonly PlannedPlay[] {
   const { numberOf } = interpreter.sharing;
   const keyOfEntry = ({ play, imports = [] }: Entry): string =>
     `${numberOf(play)} ${interpreter.takesVisible ? imports.map(numberOf).join(' ') : imports.some(isConditional)}`;
+  // Named playbooks make one list of plays. Found playbooks with the same plays are planned only once.
   const distinct = isNamed
     ? [entries.flat()]
     : lastOfEach(entries, (list) => list.map(keyOfEntry).join());
@@ -59,14 +60,17 @@ export function planForAnyHost(interpreter: Interpreter, play: Play): PlannedPla
 /** The plays of a playbook are followed for this many steps in all. */
 const maxStepsInAll = 300_000;
 
-/** Plans plays that run one after the other. */
+/**
+ * Plans plays that run one after the other. `open` finds the hosts of a play, for which only the earlier plays that may
+ * change groups must have run. `runUpTo` runs the plays in their order, each once, and opens each first.
+ */
 function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly PlannedPlay[] {
   const state = createState();
   const { runs } = state;
   // What the hosts have joined after each play that has run.
   const memberships: ByHost<Membership>[] = [];
   const membershipAt = (index: number): ByHost<Membership> => memberships[index] ?? beforeAnyJoin;
-  // For each play, the index of the last play before it that has run or may change groups. It needs no later one to find its hosts.
+  // For each play, the index of the last play before it that has run or may change groups, or -1. It is filled on demand.
   const lastNeeded = [-1];
   const open = (entry: Entry, index: number): Step => {
     for (let earlier = lastNeeded.length - 1; earlier < index; earlier++) {
@@ -83,6 +87,7 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
     while (runs.length <= last) {
       const start = itemAt(planned, runs.length).open();
       const { run, node } = start;
+      // Beyond the limit, a play gets only a start, an end, and a gap, which is a note that it was not followed.
       if (stepCount >= maxStepsInAll) {
         const gap = interpreter.project.files.note(
           'limit',

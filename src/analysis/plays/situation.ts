@@ -25,12 +25,14 @@ import { mayHaveAddedHosts } from './state.js';
  * for an unknown value that is not set everywhere, such as `role_name`.
  */
 export function readAnsibleValue(viewpoint: Viewpoint, name: string): Value | undefined {
+  // The table gives undefined for a value that is not known, and null if Ansible certainly sets none.
   const value = magicVariables.get(name)?.(situationAt(viewpoint));
   if (value === undefined)
     return isReplaceable(name) ? unknownValue('run-time', nowhere, name) : undefined;
   if (value === null) return notSet;
   if (typeof value === 'string') return knownValue(textAt(nowhere, value));
   if (typeof value === 'boolean') return knownValue({ ...nowhere, kind: 'bool', value });
+  // What is left is a finished `Value`, which has a `kind`, or a list of texts.
   return 'kind' in value ? value : knownValue(listAt(nowhere, value));
 }
 
@@ -40,8 +42,9 @@ function situationAt(viewpoint: Viewpoint): Situation<Value> {
   const role = step.use?.role;
   return {
     host() {
+      // A host that is made up for an unreadable inventory has no real name, and neither have `noHost` and `otherHost`.
       if (hosts.world && sharing.ask(isStandInName, host)) return undefined;
-      // The answer is the host itself, so no other host shares the result.
+      // `ask(String, host)` records that the result depends on the name itself, so that no other host shares it.
       return [noHost, otherHost].includes(sharing.ask(String, host)) ? undefined : host;
     },
     groupNames: () =>

@@ -1,6 +1,9 @@
 /**
  * Finds and reads the templates and files of a task. It reads nothing outside the project, nothing of
  * Git's own, and nothing that Git ignores, where a vault password often lies.
+ *
+ * Each read also reports its *inputs*: what the result depends on, such as the name and text of a file. `diff` compares
+ * these for two revisions where a result is not known.
  */
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -139,12 +142,14 @@ export function openSources(
         .find((candidate) => system.kindOf(candidate) === 'file');
       if (path === undefined && isInclude) return undefined;
       if (path === undefined || !mayRead(path)) {
-        // The lookup has named its file, so it reads no other.
+        // An input without a name or text says that the lookup has named this one file, and so reads no other.
         if (use === 'file') note([{ kind: 'file', name: '', text: '' }]);
         return stop(notReadable);
       }
       const content = read(path);
+      // A lookup always reports its file as an input. An `{% include %}` does so only if its text is not known.
       if (!isInclude || content.unknown) note(content.inputs);
+      // A template that cannot be read may itself read any variable or file.
       if (use !== 'file' && content.unknown) note([anything]);
       return content.unknown ? stopAt(content.unknown) : { name: path, text: content.text };
     },
@@ -169,6 +174,7 @@ function listGlob(access: Access, search: SourceSearch, pattern: string): readon
   const mayRead = (path: string): boolean => isReadable(access, path, search.home);
   if (/[?[]/.test(pattern) || dirname(pattern).includes('*'))
     return stop('this pattern is not supported');
+  // A folder that is not found gives no files, unless it is absolute, and so may exist on the controller.
   const folder = search.locate('files', dirname(pattern));
   if (folder === undefined ? /^[/~]/.test(pattern) : !mayRead(folder)) return stop(notReadable);
   const name = basename(pattern);
@@ -272,6 +278,7 @@ function readContent({ files, root, decrypt, reveals }: Access, path: string): F
   const text =
     (bytes.toString('utf8', 0, 3) === byteOrderMark ? byteOrderMark : '') + read.value.text;
   const file = { kind: 'file', name, text } as const;
+  // An unlocked file is an encrypted one that was decrypted already, so `text` is its plain text.
   const isUnlocked = files.all.isUnlocked(path);
   if (!isVaultText(text) && !isUnlocked) return { text, inputs: [file] };
   const open = isUnlocked ? (): string => text : decrypt;

@@ -40,12 +40,14 @@ interface Template extends Viewpoint {
   readonly work: { left: number };
 }
 
+/** To *spell* a template is to list the texts that it may give. */
 export function spellTemplate(template: Omit<Template, 'work'>): Spellings {
   return spellText({ ...template, work: { left: maxWork } });
 }
 
 function spellText(template: Template): Spellings {
   const parsed = parseVariable(template.text);
+  // A text that cannot be parsed has no `template`.
   if (!('template' in parsed)) return undefined;
   const spellBody = (body: readonly Statement[]): Spellings =>
     inSequence(
@@ -84,6 +86,7 @@ function spell(template: Template, node: ExpressionNode): Spellings {
   if (filtered !== undefined) return filtered;
   const values = listValues(template, node);
   if (values !== undefined) return anyOf(values.map((value) => spellValue(template, value)));
+  // A fact may be any word, so a template stays in its place, which later fits the names of files.
   return readsOnlyFacts(codeOf(template, node)) ? ['{{ fact }}'] : undefined;
 }
 

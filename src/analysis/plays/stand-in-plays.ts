@@ -23,7 +23,8 @@ export function matchStandIns(hosts: Hosts, play: Play, match: () => Match): Sta
   const hasOwnHosts = once(() =>
     hosts.listAll().some((host) => match().appliesTo(host, noJoins) !== 'no'),
   );
-  // A guest joins no play that excludes it, or that is for single hosts.
+  // Only a guest has `visits`, the patterns of its plays. It borrows nothing in a play that excludes it, or is for single
+  // hosts.
   const listBorrowed = (host: string): readonly string[] => {
     const { groups = [], visits } = hosts.world?.standIns.get(host) ?? {};
     if (visits === undefined) return [];
@@ -40,7 +41,7 @@ export function matchStandIns(hosts: Hosts, play: Play, match: () => Match): Sta
     if (standIn.visits?.includes(patternOf(play)) === false) return 'no';
     if (listBorrowed(host).length > 0) return 'yes';
     const verdict = match().appliesTo(host, joins);
-    // The stand-in of the play's own group already stands for the hosts that `group_by` may put there.
+    // A stand-in that gets into the play only through `group_by` adds nothing if the play has a stand-in of its own.
     const mayOnlyJoin = verdict === 'may' && match().appliesTo(host, noJoins) === 'no';
     return mayOnlyJoin && hasOwnHosts() ? 'no' : verdict;
   };

@@ -1,6 +1,10 @@
 /**
  * Keeps the *writes* of a playbook, which are the tasks that may change variables or groups, and decides which of their
  * changes a host sees at a step, and how certainly.
+ *
+ * A *step* is a task at one place of a run, and its `time` counts the steps. It sees the writes with a smaller time. In a
+ * *stretch* (a play, or one iteration of an include) that is not `linear`, as with `serial`, it may also see later
+ * writes. Their changes are called *early*. The *doubts* of a change are its conditions that only a run decides.
  */
 import { countBefore, itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
@@ -32,9 +36,11 @@ export function createState(): State {
   };
 }
 
+/** A log keeps the writes of one kind, with a list for each variable that is written or asked about. */
 function createLog<Change>(): Log<Change> {
   const all = new Map<Write<Change>, readonly string[] | NameTest>();
-  // These may set names that are not written down. The list of a name catches up with them when it is used.
+  // The writes that may set names which are not written down. `listFor` adds those that fit a name to its list, and
+  // `checked` counts how many of them it has tried.
   const unnamed: { readonly write: Write<Change>; readonly fits: NameTest }[] = [];
   const byName = new Map<string, { readonly writes: Write<Change>[]; checked: number }>();
   const listFor = (name: string): Write<Change>[] => {
@@ -82,7 +88,8 @@ type Visit<Change> = (change: Change, isCertain: boolean) => boolean;
 
 /**
  * Visits the changes that may have happened before a host gets to a step, the latest first. A write for which `skips` is
- * true is not evaluated.
+ * true is not evaluated. The early changes are visited once, just before the first write that is older than
+ * `early.since`.
  */
 export function visitChanges<Change>(
   writes: readonly Write<Change>[],
@@ -91,9 +98,11 @@ export function visitChanges<Change>(
   skips?: (write: Write<Change>) => boolean,
 ): void {
   const { step: reader, host } = viewpoint;
+  // `until` is later than `time` for the start of a play or role, which stands for all its tasks. The writes in between
+  // are never certain.
   const end = countWrites(writes, reader.until);
   let early = end < writes.length ? findEarly(writes, end, viewpoint) : undefined;
-  // The last round has no write, and visits the early changes if no write was older than they are.
+  // The last round, at index -1, has no write. It visits the early changes if no write was older than they are.
   for (let index = end - 1; index >= -1; index--) {
     const write = writes[index];
     if (early !== undefined && (write === undefined || write.step.time < early.since)) {
@@ -123,6 +132,8 @@ function findEarly<Change>(
   const [outermost, innermost] = [stretches[0], stretches.at(-1)];
   if (outermost === undefined || innermost === undefined) return undefined;
   const repeatsUntil = stretches.find(({ order }) => order === 'repeats')?.end ?? 0;
+  // A later write counts if it reaches other hosts, or if the host itself may have run it in an earlier iteration. It may
+  // depend on this step, so its `guesses` are taken, which need no evaluation.
   const changes = writes
     .slice(start, countWrites(writes, outermost.end))
     .flatMap((write) =>
@@ -151,11 +162,12 @@ function judge(
   let verdict: Verdict = 'yes';
   for (const doubt of doubts) {
     const ofReader = scope.conditions[doubt.depth];
+    // While an inherited `when` is being evaluated, it does not count as true yet.
     const isBeingTested = isTesting === true && doubt.when !== undefined;
     if (ofReader === doubt && !isBeingTested) continue;
-    const isRival = doubt.stretch !== undefined && doubt.stretch === ofReader?.stretch;
+    const isOtherBranch = doubt.stretch !== undefined && doubt.stretch === ofReader?.stretch;
     if (
-      isRival &&
+      isOtherBranch &&
       !isShared &&
       !scope.conditions.some(({ stretch }) => stretch?.order === 'repeats')
     )

@@ -32,11 +32,14 @@ export function readTags(step: Step, owner: Node): readonly string[] {
   const evaluate = (node: Node): Node =>
     (containsTemplate(node) ? nodeOf(variablesAt({ step, host: noHost }).evaluate(node)) : node) ??
     node;
-  return itemsOf(written)
-    .map(evaluate)
-    .flatMap(itemsOf)
-    .flatMap(itemsOf)
-    .map((tag) => (tag.kind === 'string' ? tag.value : `${textOf(tag) ?? ''} (no text)`));
+  return (
+    itemsOf(written)
+      .map(evaluate)
+      // A template may give a list of tags, or a list of such lists.
+      .flatMap(itemsOf)
+      .flatMap(itemsOf)
+      .map((tag) => (tag.kind === 'string' ? tag.value : `${textOf(tag) ?? ''} (no text)`))
+  );
 }
 
 /**
@@ -46,6 +49,7 @@ export function readTags(step: Step, owner: Node): readonly string[] {
 export function isSelected(step: Step): Verdict {
   const { flags } = step.run.interpreter;
   if (flags === undefined || step.task === undefined || step.isHandler) return 'yes';
+  // The tasks that are made up for a service only lead to its roles and files, as an import does.
   const isOfService = step.play.service !== undefined && step.parent?.kind === 'play';
   if (isOfService || /^(?:import_|include$)/.test(step.task.action)) return 'yes';
   const tags = listTags(step);

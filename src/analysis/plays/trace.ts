@@ -2,6 +2,13 @@
  * The types of the interpreter, which goes through the plays of a playbook for all hosts at once without running them. It
  * leaves a list of *steps* for each play, about one for each task. A task that sets variables or groups also leaves a
  * *write*, which is evaluated only when a later step reads it. `README.md` in this folder has an example.
+ *
+ * Some words that the types below use:
+ * - A *layer* is a map of variables with its kind, and a *stack* is a function that gives the layers of some files.
+ * - A *join* is a group that `group_by` or `add_host` puts a host into.
+ * - A *gap* is a note that a role or file could not be read.
+ * - A *verdict* is `yes`, `no`, or `may` if only a run decides.
+ * - `ByHost<T>` is a function from the name of a host to a result.
  */
 import type { Node } from '../../formats/yaml/node.js';
 import type { RoleSearch } from '../playbooks/locations.js';
@@ -176,7 +183,9 @@ export interface Condition {
   readonly reason?: 'tags' | 'repeated role';
   /** True for an include that no host can skip, and that leads all hosts to the same file or role. */
   readonly isForAll?: boolean;
-  /** The part of the run that it leads into. Of the conditions that share one, a host meets at most one. */
+  /**
+   * The part of the run that it leads into. The branches of one include share it, and a host takes at most one of them.
+   */
   readonly stretch?: Stretch;
 }
 
@@ -212,7 +221,7 @@ export interface Stretch {
   end: number;
   /** `unordered`: other hosts may be further on in it. `repeats`: the host itself may have run through it before. */
   order: 'linear' | 'unordered' | 'repeats';
-  /** False if its hosts may be at different tasks. Unlike `order`, it stays so if no write reaches another host. */
+  /** False if its hosts may be at different tasks. `order` is reset to `linear` if no write matters, but this is not. */
   isInStep: boolean;
   /** Set if `hostvars` was read before all writes of the stretch were known. */
   wasReadEarly?: true;
@@ -224,8 +233,8 @@ export interface Write<Change> {
   /** What it changes for a host. */
   readonly effects: ByHost<readonly Effect<Change>[]>;
   /**
-   * All that it may change, without evaluating anything. This is for an earlier step of a stretch that is not linear, on
-   * which the effects may depend.
+   * All that it may change, judged from its text. An earlier step of a stretch that is not linear gets these, since
+   * evaluating the effects could need the result of that step.
    */
   readonly guesses: ByHost<readonly Change[]>;
   /** True if it reaches other hosts than those that run it. */

@@ -2,6 +2,10 @@
  * The loop of the interpreter. It goes once through the sections, roles, files and tasks of a play, for all its hosts
  * together, and appends a step for each to `run.steps`. For a task that affects later ones, such as `set_fact` or
  * `include_tasks`, it calls the function in `actions/`. What cannot be read or followed is recorded as a *gap*.
+ *
+ * A *step* is a task, or the start of a play, role or file. Its *scope* has the conditions and variables that it
+ * inherits, and its *time* counts the steps. A file that changes nothing for later tasks is *postponed*: it gets one step
+ * here, and a second walk goes through its tasks only if a question needs them.
  */
 import { once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
@@ -58,6 +62,7 @@ export function runPlay(loading: Step): void {
     return list !== undefined;
   };
   const isUnordered = isOutOfStep(start) && run.listHosts().size > 1;
+  // The play is one stretch. If it is unordered, as with `serial`, a step may see what later tasks set on other hosts.
   runStretch(run, walk.now, isUnordered ? 'unordered' : 'linear', (stretch) => {
     // The first condition says that a host is in the play.
     Object.assign(itemAt(start.scope.conditions, 0), { stretch });
@@ -77,8 +82,8 @@ export function runPlay(loading: Step): void {
 }
 
 /**
- * `file` is set for a walk through a postponed file. That happens later, so its steps take the effects of `meta` tasks
- * from there.
+ * `file` is set for the walk through a postponed file, and is its step. The run has gone on by then, so the new steps
+ * take from that step what `meta` tasks have ended.
  */
 function createWalk(steps: Step[], now: () => number, file?: Step): Walk {
   const walk: Walk = {
@@ -148,13 +153,14 @@ function enterBlocks(outer: Scope, { blocks, parts }: Task, scopes: Map<Node, Sc
   return scope;
 }
 
-/** A file that changes nothing for later tasks is postponed: its tasks get steps only when a question needs them. */
+/** Walks through a file at once, or leaves that to `listSteps` if the file can be postponed. */
 function enterFile(walk: Walk, parent: Step, scope: Scope, path: string): void {
   if (walk.isFull() || !mayEnter({ ...parent, scope }, path)) return;
-  const paths = listQuietFiles(parent.run.interpreter, path, parent.use?.role.path);
+  // The file and those that it includes, if none of them changes anything. Undefined if it cannot be postponed.
+  const quietPaths = listQuietFiles(parent.run.interpreter, path, parent.use?.role.path);
   const runFile = (inner: Walk): void => {
     const { root, gap } = parseTasks(step, path);
-    if (paths === undefined) noteGap(step, gap);
+    if (quietPaths === undefined) noteGap(step, gap);
     if (root !== undefined) runTasks(inner, step, scope, readTasks(root));
   };
   // A postponed file changes nothing, so all its steps have one time.
@@ -163,8 +169,11 @@ function enterFile(walk: Walk, parent: Step, scope: Scope, path: string): void {
     runFile(createWalk(steps, () => step.time, step));
     return steps;
   });
-  const step = walk.addStep(parent, scope, { path, postponed: paths && { paths, listSteps } });
-  if (paths === undefined) runFile(walk);
+  const step = walk.addStep(parent, scope, {
+    path,
+    postponed: quietPaths && { paths: quietPaths, listSteps },
+  });
+  if (quietPaths === undefined) runFile(walk);
 }
 
 /** The tasks of an encrypted file are not followed even with the password, since any name in them may be a secret. */
@@ -190,12 +199,14 @@ function mayEnter(parent: Step, path: string): boolean {
   const [lastVisit, earlierVisit] = openFiles.filter(
     (step) => system.realPath(step.path ?? '') === system.realPath(path),
   );
-  // The condition of each include has a `stretch`. Without a new one, the file has come back to itself through imports alone.
+  // Each include adds a condition with a `stretch`. If none was added since the last visit, imports alone have led back
+  // here.
   const isImportCycle =
     lastVisit !== undefined &&
     !parent.scope.conditions
       .slice(lastVisit.scope.conditions.length)
       .some(({ stretch }) => stretch);
+  // The second visit stands for the further ones, so its steps may see what its own later tasks set.
   const stretch = lastVisit?.scope.conditions.findLast((condition) => condition.stretch)?.stretch;
   if (earlierVisit !== undefined && stretch !== undefined) stretch.order = 'repeats';
   if (earlierVisit !== undefined && !isImportCycle) {
@@ -221,7 +232,7 @@ function enterRoles(
   uses: readonly RoleUse[],
   gaps: readonly GapWrite[],
 ): void {
-  // The last round has no role, and takes the missing ones at the end of the list.
+  // The missing roles, with the first one at the end. The last round has no role, and takes those after all others.
   const waiting = gaps.filter(({ gap }) => gap.isRole).reverse();
   for (const use of [...uses, undefined]) {
     while ((waiting.at(-1)?.gap.span.start ?? Infinity) < (use?.node.start ?? Infinity))
@@ -239,9 +250,13 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
     noteGap(parent, gap);
     return;
   }
+  // Only an entry of `roles` or `dependencies` lacks `args`. The caller has dealt with the keywords of an include or
+  // import.
   const inherited = use.args === undefined ? withKeywords(outer, use.node) : outer;
   const isUnconditional = hasOnlyIncludes(run, inherited);
   const isForAllHosts = isUnconditional && isReachedByAll(inherited);
+  // Ansible skips a role that has run before. `may` means that this depends on the host, and undefined that a limit is
+  // hit.
   const runs = walk.isFull() ? undefined : walk.runsAgain(parent, use, isForAllHosts);
   if (runs === undefined) {
     noteCut(
@@ -275,6 +290,7 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
     enterFile(walk, step, inner, path);
   run.mayHaveLeftRole = mayHaveLeftRole;
   step.until = walk.now();
+  // Later entries of the role need to know who has run it. For lists of tasks (`takesVisible`) its tasks are evaluated.
   if (run.interpreter.takesVisible) noteRun(step, use);
   else if (isUnconditional) noteEntry(step, use);
 }
@@ -282,6 +298,7 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
 /** Whether nothing but the includes around a role can keep a host of the play from its tasks. */
 function hasOnlyIncludes(run: PlayRun, { conditions, keywords }: Scope): boolean {
   return (
+    // The first condition is the play, and only that of an include has `isOnlyWay`.
     conditions.slice(1).every(({ isOnlyWay }) => isOnlyWay !== undefined) &&
     !run.mayHaveLeftRole &&
     selectsAll(run) &&
@@ -290,8 +307,8 @@ function hasOnlyIncludes(run: PlayRun, { conditions, keywords }: Scope): boolean
 }
 
 /**
- * Records that a repetition is not followed further. That matters only for a list of tasks, since the earlier rounds have
- * all values that the rest could set.
+ * Records that a repetition is not followed further. That matters only for a list of tasks (`takesVisible`), since the
+ * earlier rounds have all values that the rest could set.
  */
 function noteCut(step: Step, message: string): void {
   const { project, takesVisible } = step.run.interpreter;

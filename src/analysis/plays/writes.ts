@@ -2,6 +2,10 @@
  * Builds the *write* of a task such as `set_fact`: what it changes for each host. The caller says what the task does for
  * the host that runs it, and this file decides who gets the result. That is the same host, or with `run_once` every host
  * of the play, or with `delegate_facts` the host of `delegate_to`.
+ *
+ * A write has `effects`, the changes for a host, each with its *doubts*: the conditions that only a run decides.
+ * `ownDoubt` says only that a change may not happen. A write `isShared` if it reaches other hosts than the one that runs
+ * it.
  */
 import { nodeOf } from '../playbooks/value.js';
 import { noHost } from './hosts.js';
@@ -57,13 +61,14 @@ export function toWrite<Change extends object>(
   const write = { step, effects, guesses: () => guesses, isShared: false };
   if (target !== undefined) {
     const name = textOf(target);
+    // If the name in `delegate_to` is not known, any host may be the target.
     const isTarget = (host: string): boolean =>
       name === undefined || isTemplated(name) || ask((asked) => asked === name, host);
-    const all = joinEffects(step, effects, () => listArriving(step));
+    const ofAllRunners = joinEffects(step, effects, () => listArriving(step));
     return countWrite({
       step,
       effects: share((host) =>
-        isTarget(host) ? all().map(({ change }) => ({ change, doubts: [ownDoubt] })) : [],
+        isTarget(host) ? ofAllRunners().map(({ change }) => ({ change, doubts: [ownDoubt] })) : [],
       ),
       guesses: (host) => (isTarget(host) ? guesses : []),
       isShared: true,
@@ -72,6 +77,7 @@ export function toWrite<Change extends object>(
   if (!hasFlag(step, 'run_once')) return countWrite(write);
   const ofFirstHost = runOnce(step, effects);
   const inPlay = share((host) => {
+    // The first condition is the play. It gives undefined for a host that is not in it.
     const doubts = step.scope.conditions[0]?.enters?.(host);
     return doubts
       ? ofFirstHost(host).map((effect) => ({ ...effect, doubts: [...doubts, ...effect.doubts] }))
@@ -102,7 +108,7 @@ export function runOnce<Change>(step: Step, effects: Effects<Change>): Effects<C
   const first = once(() => findFirstHosts(step));
   const all = joinEffects(step, effects, () => first().hosts);
   return share((host) => {
-    // Some host runs it if this one gets there.
+    // The doubts whether any host runs the task. If no host certainly gets there, some host does whenever this one does.
     const ifRun = first().isCertain ? noDoubts : findEntryDoubts(step, host);
     return all().map(({ change, isAgreed }) => ({
       change,
@@ -116,9 +122,12 @@ export function findFirstHosts(step: Step): { hosts: readonly string[]; isCertai
   const { run, scope, hasEnded } = step;
   const arrives = (host: string): boolean =>
     toVerdict(findEntryDoubts(step, host)) === 'yes' && (hasEnded?.(host) ?? 'no') === 'no';
-  // Hosts with different items include a file one after the other, and each group has a first host.
+  // A parameter with `sourceOf` is an item that differs between hosts. These include the file in turns, each with a first
+  // host.
   const hasOwnItems = scope.params.some((param) => 'sourceOf' in param);
   const hosts: string[] = [];
+  // If the order of the hosts is known, the search ends at the first that certainly arrives. Otherwise any may be the
+  // first.
   for (const host of hasOwnItems || followsUnevenFlush(step) ? [] : run.listFirstHosts()) {
     if (mayReach(step, host)) hosts.push(host);
     if (arrives(host)) return { hosts, isCertain: true };
@@ -136,9 +145,11 @@ function joinEffects<Change>(
   effects: Effects<Change>,
   listHosts: () => readonly string[],
 ): () => readonly { readonly change: Change; readonly isAgreed: boolean }[] {
+  // The conditions with `enters` are the play and the includes, which hold once a host has got to the step.
   const isOfEntry = ({ enters }: Condition): boolean => enters !== undefined;
   return step.run.interpreter.sharing.once(() => {
     const lists = new Set(listHosts().map(effects));
+    // For each change, the distinct lists of effects in which it is certain.
     const agreeing = new Map<Change, Set<unknown>>();
     for (const list of lists)
       for (const { change, doubts } of list) {

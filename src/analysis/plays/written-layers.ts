@@ -2,6 +2,8 @@
  * Turns the maps and files of variables that plays name into *layers*: maps with a kind, such as `vars_files`, from which
  * the value of a variable is chosen by precedence. A question about some variables parses only the files that have their
  * names. Equal sources give the same layer.
+ *
+ * A *source* is such a map or file with its kind. A *gap* is a note that a file could not be read.
  */
 import { itemAt } from '../../base/data/arrays.js';
 import { memo, once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
@@ -32,6 +34,11 @@ export interface PlayLayer extends Layer, Pick<VarsSource, 'condition' | 'gap' |
 /** The variables that a question is about; undefined for all. */
 export type Names = readonly string[] | undefined;
 
+export const allNames = undefined;
+
+/** The `condition` of a layer that only may apply, if there are no words for when it does. */
+export const mayApply = '';
+
 /**
  * A list of sources that can be asked about variables. It gives the layers that set one of them or cannot be read, lowest
  * first.
@@ -39,8 +46,8 @@ export type Names = readonly string[] | undefined;
 export interface Stack {
   (names: Names): readonly PlayLayer[];
   /**
-   * Set if a run chooses one of many large files. It gives a layer with an unknown value if too many of them have the
-   * variable to parse them.
+   * Set if a run chooses one of many large files. If the files that have the variable are too large to parse, it gives a
+   * layer with an unknown value, which the caller takes in place of asking the stack.
    */
   readonly giveUp?: (name: string) => PlayLayer | undefined;
   /** Set with `giveUp`: these files. */
@@ -75,6 +82,7 @@ export function openWrittenLayers(
     const source =
       installed && given.onlyIn === installed ? { ...given, condition: undefined } : given;
     if (!mayHave(files, source, names)) return [];
+    // In the key, a line break stands for no condition, since an empty text is a condition too.
     const { kind, role = '', condition = '\n', from, gap } = source;
     const byKey = memo(loaded, gap ?? from, () => new Map<string, readonly PlayLayer[]>());
     const layers = memo(byKey, `${kind} ${role} ${condition}`, () => toLayers(source));
@@ -91,7 +99,7 @@ export function openWrittenLayers(
     const layer = {
       ...plainLayer(kind, mapAt(span, [])),
       result: unknownValue('limit', span),
-      condition: '',
+      condition: mayApply,
     };
     const giveUp = oncePerKey((name) => {
       const having = texts.filter(
@@ -182,6 +190,7 @@ function readMaps(
   return { maps: [mapAt(startOf(source), [])], gap };
 }
 
+/** A stack with an index of the words in its sources, so that a question loads only those that have one of its names. */
 function openStack(
   files: ProjectFiles,
   sources: readonly VarsSource[],
@@ -220,5 +229,6 @@ export function keyOfNames(names: Names): Names | string {
 function findSearchedText(files: ProjectFiles, { from, gap }: VarsSource): string | undefined {
   if (gap !== undefined) return undefined;
   if (typeof from !== 'string') return from.entries.map(({ key }) => key).join(' ');
+  // `mentions([])` is true for a text with escapes in a key, which may spell any name.
   return files.readIf(from, (text) => !isVaultText(text) && mentions([])?.(text) !== true)?.text;
 }

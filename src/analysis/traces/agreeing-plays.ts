@@ -14,8 +14,9 @@ import { toScopeLayers } from '../plays/read.js';
 import { withLayers, type Plays } from './open-plays.js';
 import { findValue, type PlayLayer, type ScopeLayers } from './values.js';
 import { agree, isDisagreement } from '../answer-model/agree.js';
-import { filterLayer, listNamesIn } from '../plays/written-layers.js';
+import { filterLayer, listNamesIn, mayApply } from '../plays/written-layers.js';
 
+/** The same plays with other *layers*, which are the maps of variables that a play adds for a host. */
 export function asAgreeing(plays: Plays): Plays {
   const isDisputed = (host: string, name: string): boolean => {
     const starts = plays.listStarts(host);
@@ -57,6 +58,6 @@ function weaken(layer: PlayLayer, names: ReadonlySet<string>): readonly PlayLaye
   if (!isOfTask(layer) || !layer.vars.entries.some(({ key }) => names.has(key))) return [layer];
   return [
     filterLayer(layer, (name) => !names.has(name)),
-    { ...filterLayer(layer, (name) => names.has(name)), condition: '' },
+    { ...filterLayer(layer, (name) => names.has(name)), condition: mayApply },
   ];
 }

@@ -30,11 +30,11 @@ export function combineViews(
     const seen = byHost.get(listed.host.name) ?? [];
     const { owners, disputed } = compareViews(seen.map(([host]) => host));
     for (const name of disputed) allDisputed.add(name);
-    // Each variable comes from the first view that has it.
+    // Each variable comes from the first view that has it. With a single view, `owners` is empty, so that view has all.
     const isOwner = (index: number, name: string): boolean =>
       !disputed.has(name) && (owners.get(name) ?? 0) === index;
     const first = seen[0]?.[0] ?? listed;
-    // The rank of a variable is the index of its name, which differs between the views.
+    // The rank of a variable is the index of its name in `names`, which differs between the views. The id -1 means none.
     const variables = (): readonly Variable[] =>
       seen
         .flatMap(([host, view], index) =>
@@ -55,6 +55,7 @@ export function combineViews(
           .filter(({ vars }) => index === 0 || vars.entries.length > 0),
       );
     const allFiles = seen.flatMap(([{ files }]) => files ?? []);
+    // `isAlone` says that the host shares its lists with no other.
     const combined = { ...first, isAlone: true, variables };
     if (seen.length === 1 || allFiles[0] === undefined) return combined;
     const fileNames = new Map(allFiles.flatMap((files) => [...files.names]));

@@ -69,6 +69,7 @@ export function findReaders(
   );
   const rendered = new Set(inTemplates.flat().map(({ source }) => source));
   return candidates.flatMap(({ step, spans: inText, inFiles }, index) => {
+    // A task gets the reads in its template. The start of a role or play gets those in the files that no task renders.
     const elsewhere = step.task
       ? (inTemplates[index] ?? [])
       : inFiles.filter(({ source }) => !rendered.has(source));
@@ -76,6 +77,7 @@ export function findReaders(
       isWanted,
     );
     if (spans.length === 0) return [];
+    // `startOf` gives the start of the play with what its tasks outside roles see.
     return { step: step === run.steps[0] ? startOf(run, host) : step, spans };
   });
 }
@@ -90,6 +92,7 @@ export function maySee({ step, spans }: Reader, host: string): boolean {
     when !== undefined && spans.some((span) => isInside(span, when));
   if (step.task?.blocks.some((block) => isRead(nodeAt(block, 'when')))) return true;
   const isOwnCondition = step.task === undefined || isRead(nodeAt(step.node, 'when'));
+  // Without its task, a step has only its inherited conditions. The doubts are undefined if the host skips it.
   const doubts = isOwnCondition
     ? findDoubts({ ...step, task: undefined }, host)
     : findTaskDoubts(step as TaskStep, host);
@@ -110,12 +113,12 @@ function listCandidates(
   only: Source | undefined,
 ): readonly Candidate[] {
   const { project, keep } = run.interpreter;
-  // This object only owns the cached results for this question.
-  const byFiles = keep(project, `reads ${name} ${only?.path ?? ''}`, () => ({}));
+  // `keep` stores each result under an object, and this one stands for the question.
+  const cache = keep(project, `reads ${name} ${only?.path ?? ''}`, () => ({}));
   const listInFiles = (step: Step): readonly Span[] =>
-    keep(byFiles, keyOfFiles(step), () => listReadsInFiles(project, step, name, only));
+    keep(cache, keyOfFiles(step), () => listReadsInFiles(project, step, name, only));
   const test = only ? (text: string) => text === only.text : mayReadByName(name);
-  const mayRead = (source: Source): boolean => keep(byFiles, source, () => test(source.text));
+  const mayRead = (source: Source): boolean => keep(cache, source, () => test(source.text));
   const steps = listSteps(
     run.steps,
     (source, step) =>
@@ -138,10 +141,11 @@ function listCandidates(
 }
 
 /**
- * Whether two tasks of one file see the same variables, so that the first stands for both. Tasks have the same time only
- * in a file that sets nothing.
+ * Whether two tasks of one file see the same variables, so that the first stands for both. The `time` of a step says
+ * which earlier tasks it sees, and tasks share one only in a file that sets nothing.
  */
 function seesTheSame(step: Step, earlier: Step): boolean {
+  // The action is empty for each module that the analysis does not follow, unlike `template` or `set_fact`.
   const isPlain = ({ task }: Step): boolean =>
     task?.action === '' && task.vars.length === 0 && findLoop(task) === undefined;
   return (

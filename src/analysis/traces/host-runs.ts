@@ -53,6 +53,7 @@ function judgePlay({ steps: [start] }: PlayRun, host: string): Verdict {
 /** A missing role has no step of its own, so the `when` of its entry or task is judged here. */
 function judgeMissingRole({ gap, step, time = step.time }: GapWrite, host: string): Verdict {
   if (step.task !== undefined) return toVerdict(findTaskDoubts(step as TaskStep, host));
+  // The span of the gap is the entry of the role. Only an entry that is a map can have a `when`.
   const scope = 'entries' in gap.span ? withKeywords(step.scope, gap.span as Node) : step.scope;
   return toVerdict(findDoubts({ ...step, scope, time }, host));
 }

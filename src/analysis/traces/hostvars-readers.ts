@@ -99,6 +99,7 @@ function findInRun(
   for (const runner of new Set([...(hosts.has(search.host) ? [search.host] : []), ...hosts])) {
     for (const { step, spans } of listCandidates(search, run, runner, sources))
       for (const span of spans) {
+        // A place that is certain already is not judged again. Otherwise `yes` replaces `may`, and the first `may` stays.
         const key = `${span.source.path}:${span.start}`;
         const verdict = byPlace.get(key)?.isCertain === true ? 'no' : judge(step, span, runner);
         if (verdict === 'yes' || (verdict === 'may' && !byPlace.has(key)))
@@ -130,7 +131,10 @@ function listCandidates(
   return [...listReaders('hostvars'), ...throughAliases];
 }
 
-/** Returns a function that says whether a place reads the variable of the host in question. Runners share its work. */
+/**
+ * Returns a function that says whether a place reads the variable of the host in question when `runner` runs the step.
+ * Runners that are alike share its work.
+ */
 function createJudge(
   { host, name }: ReaderSearch,
   { interpreter: { sharing } }: PlayRun,
@@ -140,6 +144,7 @@ function createJudge(
     oncePerObject((span: Span) =>
       sharing.share((runner): Verdict => {
         const read = readAt(span);
+        // Without `read`, the place reads another variable. Without `hostCode`, the text does not show of which host.
         if (read?.hostCode === undefined) return read ? 'may' : 'no';
         // The template prints `yes` if the expression for the host gives the one in question.
         const test = templateAt(span, toHostTest(read.hostCode, read.loops, host));

@@ -5,6 +5,8 @@
  *       - {role: acme.clock, ntp_poll: 128}
  *
  * For such an entry, this file makes up the step at which the role would start.
+ *
+ * The interpreter records each missing role as a *gap*, with the place that names it and the step that needs it.
  */
 import { join } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -48,6 +50,7 @@ function toUse({ gap: { name, span }, step: { task, play, use } }: GapWrite): Ro
     const how = task.action === 'import_role' ? 'import_role' : 'include_role';
     return { role, how, node: task.node, vars: task.vars };
   }
+  // An entry that is no map is only a name, and gives the role nothing.
   return 'entries' in span
     ? useOfEntry(role, span as MapNode, use ? 'dependency' : 'roles')
     : undefined;

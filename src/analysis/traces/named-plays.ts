@@ -63,7 +63,10 @@ export function openNamedPlays(
   return openPlays(openExplainedProject(inventory, options), inventory, resolved);
 }
 
-/** One view for each play, or several if its hosts start to work at different tasks. */
+/**
+ * A *view* has some hosts with the variables that they see in a play. A play gets one, or several if its hosts start to
+ * work at different tasks.
+ */
 function viewEachPlay(plays: Plays, hosts: readonly ResolvedHost[]): readonly PlayView[] {
   return plays.listPlanned().flatMap((planned) => {
     const reached = hosts.filter(({ host }) => appliesTo(planned, host.name) !== 'no');

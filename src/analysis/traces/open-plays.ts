@@ -27,6 +27,7 @@ import { openInterpreter } from './interpreter.js';
 import { startOf, type PlannedPlay, type Step } from './steps.js';
 import { findMembership, listLayers, type ScopeLayers } from './values.js';
 import { commonVerdict, holdsForAny } from '../plays/verdicts.js';
+import { allNames } from '../plays/written-layers.js';
 
 export interface Plays {
   readonly project: Project;
@@ -95,6 +96,9 @@ export function openPlays(
   );
 }
 
+/**
+ * One interpreter with its plays. A *planned* play is a play at one place of a playbook, which is run when it is needed.
+ */
 interface Runs {
   readonly interpreter: Interpreter;
   readonly byPlay: ReadonlyMap<Play, readonly PlannedPlay[]>;
@@ -129,7 +133,8 @@ export function createPlays(
     const settings = inventory.readSettings(undefined);
     return planRuns(openInterpreter(project, { hosts, settings, isShared, takesVisible, flags }));
   };
-  // The key is `false` for the usual runs, and the flags or `true` for those of `takeVisible`.
+  // There are two kinds of interpreter. The usual one, under the key `false`, allows for files that cannot be read. Those
+  // of `takeVisible` ignore such files, and are kept under their flags, or under `true` without any.
   const kept = new Map<RunFlags | boolean, Runs>();
   const runs = (): Runs => memo(kept, false, () => open(false));
   const plays: Plays = {
@@ -150,7 +155,7 @@ export function createPlays(
         .listPlanned(play)
         .flatMap((planned) => listJoins(planned, host))
         .find((join) => runs().interpreter.hosts.matcher().fits(join, group)),
-    listLayers: (step, host) => listLayers(step, host, undefined),
+    listLayers: (step, host) => listLayers(step, host, allNames),
     view(step, hosts, request) {
       const joined = new Map(
         hosts.map(({ host: { name } }) => [name, findMembership(step, name).joined]),
@@ -158,7 +163,7 @@ export function createPlays(
       return folders.view(step.play.folder, hosts, {
         addedGroups: (host) => joined.get(host)?.groups ?? [],
         addedLinks: [...new Set(joined.values())].flatMap(({ links }) => links),
-        playLayers: (host) => listLayers(step, host, undefined),
+        playLayers: (host) => listLayers(step, host, allNames),
         ...request,
       });
     },
@@ -219,6 +224,7 @@ function listJoins(planned: PlannedPlay, host: string): readonly Join[] {
 function appliesInAll(places: readonly PlannedPlay[], host: string): Verdict {
   const [only] = places;
   if (only !== undefined && places.length === 1) return appliesTo(only, host);
+  // The plays of one playbook share their `state`.
   const byPlaybook = groupedBy(places, (planned) => planned.open().run.state).values();
   return commonVerdict(
     Array.from(byPlaybook, (ofPlaybook) =>

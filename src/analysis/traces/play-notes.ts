@@ -1,6 +1,9 @@
 /**
  * Notes for the result of a template, which say what plays may do to a variable that it reads, such as "a play may set
  * `port` (site.yml:7)". Each function in `PlayNotes` takes the name of a variable, and computes its notes once.
+ *
+ * A *gap* is a role or file that could not be read, and may therefore set anything. A *broken* file is one with errors
+ * whose text has the name in question.
  */
 import { once, oncePerKey } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
@@ -58,6 +61,7 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
       ? []
       : [{ kind: 'run-time', text: `a play changes the groups (${placesOf(spans)})` }];
   });
+  // Caches the notes by name. The two variables about groups get the note on `group_by` and `add_host` instead.
   const perName = (find: NoteFinder): NoteFinder => {
     const notesOn = oncePerKey(find);
     return (name) => (name === 'groups' || name === 'group_names' ? groupNotes() : notesOn(name));
@@ -71,7 +75,7 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
       ];
       return [...noteSetters(name, spans, setters.gaps), ...gaps()];
     });
-  // The defaults of roles lose to any value of the inventory.
+  // The defaults of roles lose to any value of the inventory, so they count only for a variable that it does not set.
   const ofUnset = inAnyPlay(true);
   const ofSet = inAnyPlay(false);
   return {

@@ -1,6 +1,8 @@
 /**
  * Warns of the values in the plays of `--playbook` that are not certain, as in "`port` may be overridden while the plays
  * run, on web1". Each warning sums up for many hosts and variables what `get` says for one.
+ *
+ * A *gap* is a role or file that could not be read, and may therefore set any variable.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
@@ -33,6 +35,9 @@ export interface PlayView extends Outcome<ResolvedInventory> {
   readonly hidden: readonly string[];
 }
 
+/** No variable has this name, so a question about it finds only what may set any. */
+const anyName = '';
+
 export function warnOfUncertainty(
   plays: Plays,
   views: readonly PlayView[],
@@ -53,7 +58,7 @@ export function warnOfUncertainty(
       for (const name of listDoubtful(plays, scope, host, { used, isUsed, gaps })) {
         const uncertainty = findUncertainty(plays, scope, host, name);
         for (const gap of uncertainty.gaps) gaps.add(gap);
-        if (name === '' || uncertainty.values.length === 0) continue;
+        if (name === anyName || uncertainty.values.length === 0) continue;
         names.add(name);
         hosts.add(host.host.name);
       }
@@ -88,6 +93,7 @@ function findPossiblePlays(
       host.variables().flatMap(({ name }) => (isUsed(name) ? { name, isCertain } : [])),
     );
     for (const [name, having] of groupedBy(seen, (variable) => variable.name)) {
+      // The host has the variable for sure if all its plays have it, or one that certainly runs on it.
       if (having.length === inPlays.length || having.some(({ isCertain }) => isCertain)) continue;
       names.add(name);
       hosts.add(hostName);
@@ -106,7 +112,7 @@ interface Interest {
 
 /**
  * The variables that matter and that something uncertain may set. If that may set any name and none matters, the result
- * has the empty name, so that the caller still finds its gaps.
+ * has `anyName`, so that the caller still finds its gaps.
  */
 function listDoubtful(
   plays: Plays,
@@ -115,6 +121,8 @@ function listDoubtful(
   { used, isUsed, gaps }: Interest,
 ): ReadonlySet<string> {
   const layers = listAllLayers(plays.listLayers(step, host.host.name));
+  // The layers (maps of variables) of the groups that the host only may join. Those with a `condition` only may apply
+  // too.
   const joinable = [...(viewHost(step, host.host.name).viewJoinable()?.joins.keys() ?? [])];
   const keys = listNamesIn([
     ...layers.filter(({ condition }) => condition !== undefined),
@@ -123,7 +131,7 @@ function listDoubtful(
   const hasNewGap = layers.some(({ gap }) => gap !== undefined && !gaps.has(gap));
   const maySetAny =
     hasNewGap || keys.some(isTemplated) || joinable.some(({ isUnread }) => isUnread);
-  const all = used.length > 0 ? used : [''];
+  const all = used.length > 0 ? used : [anyName];
   return new Set([
     ...keys.filter((key) => !isTemplated(key) && isUsed(key)),
     ...(maySetAny ? all : []),

@@ -62,8 +62,10 @@ export function findUncertaintyIn(
 ): Uncertainty {
   const result = foldValue(layers, name);
   const isMerged = result?.kind === 'map' && step.run.interpreter.layers.combines === 'merge';
+  // The layer that gives the certain value. A merged map has none, since every layer can add to it.
   const winner = isMerged ? undefined : findDecidingLayer(layers, name);
   const { possible } = plays.listLayers(step, host);
+  // The layers that could beat the winner. `fromLayer` later drops the certain ones.
   const rivals = listAbove(winner, possible, () =>
     step.isLoading ? [] : listJoinedLayers(step, host, name, isMerged),
   );
@@ -78,15 +80,17 @@ export function findUncertaintyIn(
     .toReversed()
     .flatMap((layer) => fromLayer(layer, name))
     .filter(({ value }) => differs(value));
-  // The start of a play stands for its tasks outside roles. Values do not count if they are replaced before any of these sees them.
+  // Whether a task may see another value than the certain one.
   const seesOther = (task: Step): boolean => {
     const value = readValue(task, host, plays.nameInAnsible(name));
     return value.kind !== 'known' || (value.node !== result && differs(value.node));
   };
-  // Any layer may have decided what a winning task has set.
+  // If a task has set the winner, any unread file of the play may have decided its value, and not only a higher one.
   const isSetByTask = winner?.kind === 'set_fact' || winner?.kind === 'include_vars';
+  // Nothing beats `-e`, and no task has run while Ansible loads the play.
   const gapsOfRun = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
   const isStartOfPlay = step.kind === 'play' && !step.isLoading;
+  // The start of a play stands for its tasks outside roles. The values do not count if none of these tasks can see them.
   const areUnseen =
     isStartOfPlay &&
     values.length > 0 &&
@@ -115,6 +119,7 @@ function listAbove(
     vars.start === winner.vars.start;
   const after = (layers: readonly PlayLayer[]): readonly PlayLayer[] =>
     layers.slice(layers.findLastIndex(isWinner) + 1);
+  // A winner in `below` is a default of a role. One in neither list is of the inventory.
   const beatsDefaults = winner !== undefined && !below.some(isWinner);
   return [
     ...(beatsDefaults ? [] : after(below)),

@@ -1,6 +1,8 @@
 /**
  * Finds the places at which some plays set a variable for some hosts, at whichever step: in their `vars`, in their roles,
  * and in tasks such as `set_fact`. Nothing is evaluated.
+ *
+ * A *layer* is a map of variables, and a *gap* is a note that a file could not be read.
  */
 import type { Span } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
@@ -50,6 +52,7 @@ function layerLister(
   const { layers, sharing } = run.interpreter;
   const { facts, loaded, added } = run.state;
   const hosts = askedHosts.filter((host) => run.appliesTo(host) !== 'no');
+  // For each role, the functions (stacks) that give the layers of its defaults, `vars/` and parameters for some names.
   const roles = new Set(
     run.steps.flatMap(({ kind, scope }) => (kind === 'role' ? [scope.role()] : [])),
   );
@@ -60,7 +63,8 @@ function layerLister(
       (host) => listWrittenLayers(endOf(run), host, names),
       () => hosts,
     );
-    // What its tasks may write. Only a write that reaches other hosts can differ between hosts before it is evaluated.
+    // What its tasks may set. `guesses` gives that from the text of a task. It is the same for all hosts, so one is
+    // asked, unless the task reaches other hosts (`isShared`).
     const listWritten = <T>(log: Log<T>): readonly T[] =>
       log
         .find(names)

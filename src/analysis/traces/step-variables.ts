@@ -1,6 +1,8 @@
 /**
  * Gives the evaluator of templates the variables that a host has at a step of a play, for commands such as `explain` and
  * `get`. Each variable has its certain value, and notes on what only may replace it, such as "a play may set `port`".
+ *
+ * The values come from *layers*, the maps of variables that a play puts `below` and `above` those of the inventory.
  */
 import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
@@ -66,6 +68,7 @@ export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePla
     ...toMagic(step, hostName, (name) => readMagic({ step, host: hostName }, name)),
     facts: listGivenFacts(step),
     openFinder: finderAt(step),
+    // The notes of the host's view are about its unread files, and are the same for any ordinary name, such as ''.
     hasUnreadFiles: whole
       ? viewHost(step, hostName).listNotes('').length > 0
       : hasUnreadFiles(step, hostName),
@@ -74,7 +77,7 @@ export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePla
       return (view && variablesOfHost(view.resolved, view.host).listLayers?.()) ?? [];
     },
     listNotes(name) {
-      // `groups` has no value where an earlier task may have changed it.
+      // After a task that may change `groups`, it has no value, so it needs a note only for such a task within the step.
       if (name === 'groups') return hasJoinsWithin(step) ? listNotes(name) : [];
       return findParts(layersOf(name), name) ? [] : listNotes(name);
     },
@@ -85,6 +88,7 @@ export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePla
 function findParts({ possible }: ScopeLayers, name: string): Node | undefined {
   const { result, hidesLower, combines } =
     possible.above.findLast(({ vars }) => findEntry(vars, name)) ?? {};
+  // `hidesLower` marks a task that has certainly run, although its result is not known.
   return result?.kind === 'unknown' && hidesLower === true && combines === 'replace'
     ? result.parts
     : undefined;

@@ -57,8 +57,8 @@ export function endOf({ steps }: PlayRun): Step {
 }
 
 /**
- * Returns a function that gives those of the steps which a host may get to. It judges one step in each play or include,
- * and hosts with the same verdicts share a list.
+ * Returns a function that gives those of the steps which a host may get to. The steps with the same *gate*, the innermost
+ * play or include, have the same verdict, so one sample is judged for each. Hosts with the same verdicts share a list.
  */
 function openStepFilter(steps: readonly Step[]): (host: string) => readonly Step[] {
   const samples = new Map<Condition | undefined, Step>();
@@ -72,7 +72,7 @@ function openStepFilter(steps: readonly Step[]): (host: string) => readonly Step
   });
 }
 
-/** The innermost play or include around a step. */
+/** The condition of the innermost play or include around a step. Only such conditions have `enters`. */
 function gateOf({ scope }: Step): Condition | undefined {
   return scope.conditions.findLast(({ enters }) => enters);
 }
@@ -114,6 +114,8 @@ export function startOf(run: PlayRun, host: string): Step {
     const start = itemAt(steps, 0);
     const vars = combine(outside.map(listTaskVars));
     const params = combine(outside.map((step) => [...step.scope.params, ...listOwnItems(step)]));
+    // A step certainly sees what is set before its `time`, and may see what is set up to its `until`, the end of the
+    // play.
     return { ...start, time: first.time, scope: { ...start.scope, vars, params } };
   });
 }
@@ -138,6 +140,7 @@ function hasWork({ postponed, run }: Step): boolean {
  * differ between hosts are left out.
  */
 function combine(lists: readonly Scope['params'][]): readonly VarsSource[] {
+  // An item that differs between hosts has no `from`.
   const all = lists.flat().filter((source) => 'from' in source);
   return Array.from(groupedBy(all, ({ from }) => from).values(), (uses) => {
     const source = itemAt(uses, -1);

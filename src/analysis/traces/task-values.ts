@@ -1,6 +1,9 @@
 /**
  * Says from which places a task may get the value of a variable, in any play and for any host. `lint` needs this to judge
  * a condition only by the definitions that can win at its task.
+ *
+ * A *step* is the task at one place in the run of a play. Its values come from *layers*: maps of variables, which the
+ * play puts `below` and `above` those of the inventory.
  */
 import { dirname, relative, sep } from 'node:path';
 import type { Span } from '../../base/source/source.js';
@@ -50,23 +53,26 @@ export function listCandidates(
   );
 }
 
+/** Goes down the order of precedence, and ends at the first value that is certain. */
 function listPlaces(step: Step, host: string, name: string): Candidates {
   const { below, above } = listLayers(step, host, [name]).possible;
   const spans: Candidates[number][] = [];
   // Adds the value of a layer, and says whether that hides all lower ones.
-  const takes = ({ vars, written = vars, condition, hidesLower }: PlayLayer): boolean => {
+  const addValue = ({ vars, written = vars, condition, hidesLower }: PlayLayer): boolean => {
     const value = findEntry(written, name)?.value;
     if (value !== undefined) spans.push(value);
     return value !== undefined && (condition === undefined || hidesLower === true);
   };
-  if (above.toReversed().some(takes)) return spans;
+  if (above.toReversed().some(addValue)) return spans;
   const view = viewHost(step, host);
   const inInventory = view.get(name);
+  // The groups that the host only may join can beat its value in the inventory.
   const joinable = view.viewJoinable();
-  for (const layer of joinable ? listJoinable(joinable, name).toReversed() : []) takes(layer);
+  for (const layer of joinable ? listJoinable(joinable, name).toReversed() : []) addValue(layer);
   if (inInventory !== undefined) return [...spans, inInventory];
+  // `otherHost` stands for the hosts that the inventory does not list.
   if (host === otherHost) spans.push('inventory');
-  below.toReversed().some(takes);
+  below.toReversed().some(addValue);
   return spans;
 }
 
@@ -111,6 +117,8 @@ function findViewpoints(
 function mayJudge(step: Step, owner: Node, host: string): boolean {
   const isOuter = ({ when }: Condition): boolean =>
     when?.[0]?.source !== owner.source || when[0].start < owner.start;
+  // The `when` of `owner` and those inside it are replaced by conditions without a test, which only may hold. Dropping
+  // the task removes its own `when`.
   const conditions = step.scope.conditions.map((condition) =>
     isOuter(condition) ? condition : { depth: condition.depth },
   );

@@ -65,9 +65,10 @@ export function listDifferences(
       const listed = foldValue(layers, entry.key);
       if (listed === undefined) return [];
       const unlisted = foldValue(ofGroups, name);
-      // Without `group_variables`, that is a default, which is meant for such hosts.
+      // Without `group_variables`, any value that the unlisted host has is from `defaults`, and is meant for such hosts.
       if (!ansible.groupVariables) return unlisted ? [] : { name, entry, hasOther: false };
-      // `ansible/not-on-group` reports what `group_variables` leaves out.
+      // A missing value is left to the rule `ansible/not-on-group`. With `hash_behaviour=merge`, Ansible merges maps
+      // itself.
       if (unlisted === undefined || (unlisted.kind === 'map' && mergesMaps)) return [];
       return keyOfValue(unlisted) === keyOfValue(listed) ? [] : { name, entry, hasOther: true };
     });
@@ -109,6 +110,8 @@ function listAdded(
         kind === 'group' && !mayBeListed ? patterns : [],
       );
       return groups.flatMap((parts) => {
+        // The parts are the fixed texts around the templates in the name. Only a name without templates can be a tag's
+        // group.
         const group = parts.join('*');
         const tag = byGroup.get(group);
         const plays = project.plays.filter(

@@ -61,6 +61,7 @@ export function findValue(
 ): Node | undefined {
   const { below, above } = layers;
   const top = above.at(-1);
+  // If the highest layer replaces the value, the inventory need not be asked.
   const winner = top?.combines === 'replace' ? findEntry(top.vars, name) : undefined;
   if (winner !== undefined) return winner.value;
   const listed = layerOfInventory(step, host, name);
@@ -99,6 +100,7 @@ export function listOwnGaps(
 export function listGaps(run: PlayRun, host: string): readonly Gap[] {
   const { project, keep } = run.interpreter;
   const gaps = keep(run, listGaps, () => listGapsUpTo(run));
+  // Without gaps in the plays, all hosts share one answer.
   return keep(gaps, gaps.length === 0 ? '' : host, () =>
     distinctGaps([...(project.isNamed ? project.gaps : []), ...listOwnGaps({ gaps }, host)]),
   );

@@ -60,8 +60,9 @@ interface TaskOptions extends Pick<EvaluatorOptions, 'reveals'> {
 }
 
 /**
- * Calls `attempt` with the tasks, and again whenever something that it needs has been decrypted. The hosts of `subject`
- * need their variables files.
+ * Calls `attempt` with the tasks, and again whenever something that it needs has been decrypted: a `!vault` value
+ * (`withVault`), a file of a play (`withDecrypted`), or a variables file of another host (`complete`). The hosts of
+ * `subject` need their variables files.
  */
 export async function withTasks<T>(
   subject: Subject,
@@ -72,10 +73,10 @@ export async function withTasks<T>(
   const { playbooks, openKeyring } = request;
   const { reveals, readsFew = false } = options;
   const isNamed = playbooks.length > 0 && options.skipsPlays !== true;
-  const named = once(() => openPlaysOf(subject));
+  const namedPlays = once(() => openPlaysOf(subject));
   const none = (): [] => [];
   const notes = {
-    ...createPlayNotes(named, shown),
+    ...createPlayNotes(namedPlays, shown),
     ...(options.skipsNotes && { inAnyPlay: none, inHostvars: none }),
   };
 
@@ -104,13 +105,13 @@ export async function withTasks<T>(
           return open(
             start,
             listed,
-            variablesAtStep(start, listed, { plays: named(), notes, readsFew }),
+            variablesAtStep(start, listed, { plays: namedPlays(), notes, readsFew }),
           );
         },
         atStep: (step, host) => open(step, host, variablesAtStep(step, host)),
       };
       const listTasks: ListTasks = (host) => {
-        const starts = isNamed ? named().listStarts(host.host.name) : [];
+        const starts = isNamed ? namedPlays().listStarts(host.host.name) : [];
         return starts.length === 0
           ? [opener.inInventory(host)]
           : starts.map((start) => opener.atStart(start, host));
@@ -118,7 +119,7 @@ export async function withTasks<T>(
       return attempt(listTasks, opener);
     });
   const runDecrypted = (): Promise<T> =>
-    isNamed ? named().withDecrypted(openKeyring, run) : run();
+    isNamed ? namedPlays().withDecrypted(openKeyring, run) : run();
   // If a template has met variables files of other hosts that can still be read, it is evaluated again.
   const result = await runDecrypted();
   return (await others.complete()) ? await runDecrypted() : result;
@@ -177,6 +178,7 @@ function createOtherHosts(start: OpenInventory, options: PlaybookOptions): Other
       const unread = [...views.values()]
         .flatMap(({ hosts }) => listAllFiles(hosts))
         .filter((file) => file.unread !== undefined);
+      // Ansible may be able to read a plain file that this tool cannot. `loadWhole` asks it for the values of all hosts.
       if (unread.some(({ isEncrypted }) => !isEncrypted))
         inventory = (await start.loadWhole?.()) ?? start;
       const decrypts = unread.some(({ isEncrypted }) => isEncrypted) && openKeyring().isConfigured;

@@ -14,7 +14,7 @@ import { openWithoutInventory } from './interpreter.js';
 import { listStepsIn, openingOf, type PlannedPlay, type Step } from './steps.js';
 import { listWrittenLayers, type PlayLayer, type ScopeLayers } from './values.js';
 import type { Interpreter, PlayRun } from '../plays/trace.js';
-import { listVarsOf } from '../plays/written-layers.js';
+import { listVarsOf, allNames } from '../plays/written-layers.js';
 import { listAllLayers } from '../plays/read.js';
 
 /**
@@ -40,6 +40,7 @@ function listGiven(scope: TaskScope): readonly VarsSource[] {
     if (how !== 'include_role' || isOfService) return [];
     return [
       ...listVarsOf(node, 'role_params', role.name),
+      // The role around the task is the use before this one, if there is any.
       ...scope.parents.slice(0, index).slice(-1).flatMap(parameters),
     ];
   });
@@ -56,7 +57,7 @@ export function listPossibleVars(project: Project): ScopeLayers['possible'] {
       );
       const inRoles = contentsOf(project, play).scopes.flatMap((scope) => {
         const { defaults, vars, params } = listInside(project, scope);
-        return interpreter.layers.load([...defaults, ...vars, ...params], undefined);
+        return interpreter.layers.load([...defaults, ...vars, ...params], allNames);
       });
       for (const layer of [...inPlay, ...inRoles]) all.add(layer);
     }

@@ -2,6 +2,8 @@
  * Ansible *exposes* the defaults and `vars/` of some roles to all later tasks of the play. This file records which roles
  * an include adds to these: its own role if it has `public: true`, and those that the included file or role imports. It is
  * enough that one host runs the include; all hosts then see the variables.
+ *
+ * The record is a *write*: a change that later steps see. Its *doubts* are the conditions for it that only a run decides.
  */
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
@@ -16,7 +18,7 @@ import type { Exposure, PlayRun, Scope, TaskStep } from '../trace.js';
 import { countWrite, listArriving } from '../writes.js';
 import type { Target } from './find-targets.js';
 
-/** `time` is that of the first step in the included file or role, which sees the roles already. */
+/** `target` is the file or role that the task includes. `time` is that of the first step in it. */
 export function exposeTarget(task: TaskStep, time: number, scope: Scope, target: Target): void {
   const { run } = task;
   const { keep, sharing } = run.interpreter;
@@ -26,12 +28,13 @@ export function exposeTarget(task: TaskStep, time: number, scope: Scope, target:
     () => listExposures(task, scope, target),
   );
   if (exposures.length === 0) return;
-  // A step sees only the writes before its time.
+  // A step sees only the writes with a smaller time, and the first step of the target must see this one.
   const step = { ...task, scope, time: time - 0.5 };
-  const isAddedByAny = sharing.once(() => listArriving(step).length > 0);
-  const listMarked = sharing.once(noteLoads(run, exposures, isAddedByAny));
+  const isReachedByAnyHost = sharing.once(() => listArriving(step).length > 0);
+  const listMarked = sharing.once(noteLoads(run, exposures, isReachedByAnyHost));
   const effects = sharing.share((host) => {
-    const doubts = findEntryDoubts(step, host) ?? (isAddedByAny() ? [ownDoubt] : undefined);
+    // A host that does not enter the target may still see the roles if another host does. `ownDoubt` says "may".
+    const doubts = findEntryDoubts(step, host) ?? (isReachedByAnyHost() ? [ownDoubt] : undefined);
     return doubts ? listMarked().map((change) => ({ change, doubts })) : [];
   });
   run.exposures.push(countWrite({ step, effects, guesses: () => exposures, isShared: true }));
@@ -48,6 +51,7 @@ function listExposures(
 ): readonly Exposure[] {
   const { play, task, run } = step;
   const { project } = run.interpreter;
+  // The roles of an import are exposed from the start of the play, unless its name was not known then.
   if (!task.action.startsWith('include') && !hasLateName(step)) return [];
   const mayImport =
     path !== undefined && project.files.readIf(path, (text) => text.includes('import_'));
@@ -68,8 +72,8 @@ function listExposures(
 type IsLoaded = () => boolean;
 
 /**
- * Records the roles that a task loads. The returned function gives `exposures`, with `isRepeated` on each nested import
- * that an earlier task has loaded too.
+ * Records that a task loads the roles of `exposures`; `isLoaded` says whether any host gets to that task. The returned
+ * function gives `exposures`, with `isRepeated` on each nested import that the play or an earlier task has loaded too.
  */
 function noteLoads(
   run: PlayRun,
@@ -77,6 +81,7 @@ function noteLoads(
   isLoaded: IsLoaded,
 ): () => readonly Exposure[] {
   const { project, keep } = run.interpreter;
+  // For each use of a role, its loads in the order of the run. The imports of the play itself are always loaded.
   const loadsByUse = keep(run.exposures, noteLoads, () => {
     const imports = listImports(project, run.play, linksOf(project, run.play));
     return new Map(imports.map(({ use }): [RoleUse, IsLoaded[]] => [use, [() => true]]));
@@ -84,6 +89,7 @@ function noteLoads(
   const markers = exposures.map((exposure) => {
     const loads = memo(loadsByUse, exposure.use, () => []);
     const position = loads.push(isLoaded) - 1;
+    // The search ends at this load, so that later ones are not evaluated.
     const wasLoadedBefore = (): boolean =>
       loads.findIndex((isReached, index) => index === position || isReached()) < position;
     return () => (exposure.isNested && wasLoadedBefore() ? asRepeated(exposure) : exposure);

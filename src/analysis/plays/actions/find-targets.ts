@@ -1,7 +1,7 @@
 /**
  * Finds the files of tasks or the roles that one iteration of an include or import leads to, for one host. If the name has
  * a template that cannot be evaluated, as in `"{{ ansible_os_family }}.yml"`, each file or role that fits it is a
- * candidate. What is missing, or cannot be listed, is returned as a gap.
+ * candidate. What is missing, or cannot be listed, is returned as a *gap*: a note that something was not read.
  */
 import { join, relative, sep } from 'node:path';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
@@ -43,12 +43,13 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
   const { files } = step.run.interpreter.project;
   const name = nameOfFile(step.task);
   const { paths, isKnown, gap } = findNamed(step, variables, name);
-  // A name such as `{{ hook }}` fits every file.
+  // A name without fixed text, such as `{{ hook }}`, fits every file.
   const isWild = !isKnown && gap !== undefined && !hasFixedText(toPattern(name));
   const targets = paths
     .filter((path) => (isKnown || /\.ya?ml$/.test(path)) && files.system.kindOf(path) === 'file')
     .filter((path) => !isWild || !leadsBack(step, path, name))
     .map((path) => ({ key: path, path }));
+  // For a known name, a path was dropped above only if it is not a file.
   const missing =
     isKnown && targets.length < paths.length
       ? noteUnfound(files, 'missing-file', { name, span: step.node, noun: 'task file' })
@@ -68,6 +69,10 @@ function leadsBack({ use, run }: TaskStep, path: string, name: string): boolean 
   );
 }
 
+/**
+ * The roles of `include_role` or `import_role`. The `reach` of an evaluated name is `known` if no template is left in it,
+ * `fitting` if only names with its fixed text can be meant, and `open` if any can.
+ */
 function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteration'> {
   const { task, node, run } = step;
   const gaps: Gap[] = [];
@@ -79,13 +84,13 @@ function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteratio
     if (reach === 'open') gaps.push(noteOpenName(step, written));
     return withText(entry, text);
   });
-  const given = nodeAt(task.args, 'name') ?? nodeAt(task.args, 'role');
-  const written = textOf(given) ?? '';
-  const names = resolveName(variables, written, given ?? node);
+  const nameNode = nodeAt(task.args, 'name') ?? nodeAt(task.args, 'role');
+  const written = textOf(nameNode) ?? '';
+  const names = resolveName(variables, written, nameNode ?? node);
   const targets = names.flatMap(({ text, reach }) => {
-    const entries = args.map((entry) => (entry.value === given ? withText(entry, text) : entry));
+    const entries = args.map((entry) => (entry.value === nameNode ? withText(entry, text) : entry));
     const results = readTargets(step, entries);
-
+    // Only a `Target` has a `key`, and only a `Gap` has a `message`.
     const fitting = results.filter((result) => 'key' in result);
     if (reach === 'open' || (reach === 'fitting' && fitting.length === 0))
       gaps.push(

@@ -1,8 +1,11 @@
 /**
- * `group_by` and `add_host`. Each records a write that says which groups a host *joins*:
+ * `group_by` and `add_host`. Each records a *write*, a change that later steps see, which says what groups a host *joins*:
  *
  *     - group_by: {key: "os_{{ os }}", parents: [linux]}    # the host that runs it joins
  *     - add_host: {name: db9, groups: [db], port: 5432}     # runs once; `db9` joins, and gets `port`
+ *
+ * A write has `effects`, the evaluated joins of a host, each with its *doubts*: the conditions that only a run decides.
+ * It also has `guesses`, the joins that the text of the task allows, for a step that must not evaluate the task.
  */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
@@ -47,15 +50,18 @@ export function groupBy(step: TaskStep): void {
       ...possibleParents.map((name) => toJoin(step, name)),
     ];
   });
-  const all = sharing.once(() => [
+  const listJoinsOfAllHosts = sharing.once(() => [
     ...new Set([...new Set(listArriving(step).map(joinsOf))].flat().map(({ change }) => change)),
   ]);
   const hasParents = nodeAt(step.task.args, 'parents') !== undefined;
-  const listLinks = sharing.once(() => all().filter(({ parents }) => parents.length > 0));
+  // A link is a join that gives its group a parent.
+  const listLinks = sharing.once(() =>
+    listJoinsOfAllHosts().filter(({ parents }) => parents.length > 0),
+  );
   const listInventoryLinks = sharing.once(() =>
     listLinks().filter(({ group = '' }) => hosts.read().groups.has(group)),
   );
-  // A group that gets a parent brings the hosts along that it has in the inventory.
+  // If a group of the inventory gets a parent, its members may get that parent too, without running the task.
   const withMembers: Effects<Join> = (host) => [
     ...joinsOf(host),
     ...listInventoryLinks()
@@ -73,9 +79,13 @@ export function groupBy(step: TaskStep): void {
     guesses: () => guesses,
     isShared: false,
     written,
+    // A name without fixed text (`isOpen`) says nothing, so the names that the hosts evaluate it to are used.
     listCreated: () =>
       written.some(({ isOpen }) => isOpen)
-        ? all().flatMap((join) => [join, ...join.parents.map((name) => describe(step, name))])
+        ? listJoinsOfAllHosts().flatMap((join) => [
+            join,
+            ...join.parents.map((name) => describeGroup(step, name)),
+          ])
         : written,
   });
 }
@@ -87,6 +97,7 @@ interface Addition {
   readonly layers: readonly PlayLayer[];
 }
 
+/** Records two writes: one for the groups of the added hosts, and one for their variables. */
 export function addHost(step: TaskStep): void {
   const { keep, sharing } = step.run.interpreter;
   const entries = listAssigned(step.task);
@@ -100,13 +111,14 @@ export function addHost(step: TaskStep): void {
       const layers = entries.map((entry) =>
         toLayer(step, 'add_host', assign(step, variables, entry)),
       );
+      // Equal additions must be one object, so that the hosts which get them share their results.
       const key = [...joins, ...layers].map(sharing.numberOf).join();
       return resolveArguments(step, variables, ['name', 'host', 'hostname']).map((name) =>
         keep(step, `${name.isCertain} ${name.text} ${key}`, () => ({ name, joins, layers })),
       );
     }),
   );
-  // Of the additions, a host gets the joins or the variables of those that may name it.
+  // Builds the effects of a write. `list` picks the joins or the layers from each addition that may name the host.
   const select = <Change>(list: (addition: Addition) => readonly Change[]): Effects<Change> =>
     sharing.share((host) => {
       const find = finderIn(additions(host));
@@ -215,7 +227,7 @@ function splitGroups({ text, isOneOfSeveral }: Argument): readonly Argument[] {
   }));
 }
 
-function describe({ play, task }: TaskStep, text: string): Created {
+function describeGroup({ play, task }: TaskStep, text: string): Created {
   return describeCreated(play, task, 'group', text);
 }
 
@@ -227,9 +239,9 @@ function toJoin(
 ): Join {
   const key = [text, isCertain, ...parents.map((parent) => parent.text)].join('\n');
   return step.run.interpreter.keep(step, key, () => {
-    const spell = (name: string): string => describe(step, name).patterns[0]?.join('') ?? name;
+    const spell = (name: string): string => describeGroup(step, name).patterns[0]?.join('') ?? name;
     return {
-      ...describe(step, text),
+      ...describeGroup(step, text),
       ...(!isTemplated(text) && { group: spell(text) }),
       parents: parents.map((parent) => spell(parent.text)).filter((parent) => parent !== 'all'),
       // The newest versions keep the spaces in a name.

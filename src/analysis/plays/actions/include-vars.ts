@@ -1,6 +1,9 @@
 /**
  * `include_vars`. It finds the files that the task loads for each host, and records them as a write. A file is parsed, and
  * its templates are evaluated, only where a later step reads one of its variables.
+ *
+ * A *write* is a change that later steps see. This one holds a *stack*: a function that takes the names of variables, and
+ * gives the *layers* (maps of variables) of those files that set them.
  */
 import { once } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
@@ -20,7 +23,7 @@ import { findDoubtsIn, type Iteration, mapIterations } from '../loops.js';
 import { replacing } from '../ranks.js';
 import type { Effect, TaskStep } from '../trace.js';
 import { toWrite } from '../writes.js';
-import { type PlayLayer, type Stack, plainLayer } from '../written-layers.js';
+import { type PlayLayer, type Stack, plainLayer, allNames, mayApply } from '../written-layers.js';
 import { lastOfEach } from '../../../base/data/distinct.js';
 
 /** What one iteration of the task loads. Equal files give the same stack. */
@@ -33,9 +36,10 @@ interface Load {
   readonly unread?: Stack | undefined;
 }
 
-/** The names in a file are not known before the file is, so its name is evaluated at once. */
+/** The name of the file is evaluated at once and for all hosts, since the write must say which variables it may set. */
 export function includeVars(step: TaskStep): void {
   const { state, interpreter } = step.run;
+  // Hosts whose loads have equal descriptions are treated as one.
   const describe = ({ isKnown, loaded, unread }: Load): string =>
     [
       isKnown,
@@ -46,13 +50,14 @@ export function includeVars(step: TaskStep): void {
     (host) => mapIterations(step, host, (variables, iteration) => load(step, variables, iteration)),
     describe,
   );
-  const all = [...loads.classes.keys()].flat();
+  const loadsOfAllHosts = [...loads.classes.keys()].flat();
   // The files that were found make one write, and those that were not make another.
   for (const part of ['loaded', 'unread'] as const) {
-    const stacks = [...new Set(all.flatMap((each) => each[part] ?? []))];
+    const stacks = [...new Set(loadsOfAllHosts.flatMap((each) => each[part] ?? []))];
     if (stacks.length === 0) continue;
     const listEffects = (host: string): readonly Effect<Stack>[] =>
       loads.of(host).flatMap(({ iteration, isKnown, [part]: change }) => {
+        // The doubts are the conditions that only a run decides. They are undefined if the host skips the iteration.
         const doubts = change && findDoubtsIn(step, host, iteration);
         return change && doubts ? { change, doubts: isKnown ? doubts : withDoubt(doubts) } : [];
       });
@@ -60,6 +65,7 @@ export function includeVars(step: TaskStep): void {
     if (part === 'loaded' && loadsFacts(step.task, interpreter.controller?.version))
       state.loadedAsFacts.add(write);
     if (part === 'unread') state.unread.push(write);
+    // The test says whether the write may set a name. `giveUp` answers for files that are too large to parse.
     else
       state.loaded.append(write, (name) =>
         stacks.some((stack) => stack.giveUp?.(name) !== undefined || stack([name]).length > 0),
@@ -85,7 +91,9 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
   const isKnown = located.isKnown && !hasOwnMerging;
   const toUnread = (missed: Found['gap']): Stack | undefined =>
     missed &&
-    keep(missed, kind, () => layers.stack([{ kind, from: node, condition: '', gap: missed }]));
+    keep(missed, kind, () =>
+      layers.stack([{ kind, from: node, condition: mayApply, gap: missed }]),
+    );
   const files = keep(layers, `${isKnown} ${paths.join('\n')}`, (): Stack => {
     if (!isKnown) return layers.stackCandidates(kind, paths);
     const stack = layers.stack(paths.map((from) => ({ kind, from })));
@@ -104,13 +112,15 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
   const holder = resolveOne(variables, name, node);
   if (holder.reach !== 'known')
     return { iteration, isKnown, unread: toUnread(noteOpenName(step, name)) };
-  const isFound = isKnown && paths.length > 0 && gap === undefined;
-  const holdsOneFile = !isFound && gap === undefined && !nodeAt(args, 'dir') && !hasOwnMerging;
-  const key = [kind, holder.text, isFound, holdsOneFile, ...paths].join('\n');
+  const areFilesKnown = isKnown && paths.length > 0 && gap === undefined;
+  // The variable then has the content of exactly one of the paths, and only a run knows which.
+  const holdsOneFile =
+    !areFilesKnown && gap === undefined && !nodeAt(args, 'dir') && !hasOwnMerging;
+  const key = [kind, holder.text, areFilesKnown, holdsOneFile, ...paths].join('\n');
   const loaded = keep(node, key, (): Stack => {
     const list = once(() => [
       {
-        ...toHolder(step, holder.text, isFound ? files(undefined) : undefined),
+        ...toHolder(step, holder.text, areFilesKnown ? files(allNames) : undefined),
         holds: paths,
         holdsOneFile,
       },
@@ -130,7 +140,7 @@ function toHolder(
   const isRead = files !== undefined && !files.some(({ isUnread }) => isUnread);
   const vars = mapAt(node, [[name, isRead ? joinMaps(step, files) : undecidedAt(node)]]);
   const layer = { ...plainLayer(kind, vars), combines: run.interpreter.layers.combines };
-  return isRead ? layer : { ...layer, condition: '', result: unknownValue('input', node) };
+  return isRead ? layer : { ...layer, condition: mayApply, result: unknownValue('input', node) };
 }
 
 function joinMaps({ node }: TaskStep, layers: readonly PlayLayer[]): MapNode {

@@ -6,6 +6,10 @@
  *     - include_tasks: "{{ os }}.yml"
  *
  * If only a run knows the name, each file that fits it is entered as a *guess*.
+ *
+ * The interpreter makes a *step* of each task. Its *scope* has the conditions and variables that it inherits, and this
+ * file builds the scope inside each branch. A *doubt* is a condition that only a run decides, and a *gap* is a note that
+ * a file or role could not be read.
  */
 import { itemAt, addIfNew } from '../../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
@@ -59,10 +63,12 @@ export function include(step: TaskStep, walker: Walker): void {
       enter(step, walker, withKeywords(step.scope, step.node), { target: first.target, items: [] });
       continue;
     }
-    // Hosts in different branches run them in no known order.
+    // A branch has `hosts` only if some hosts do not take it. Hosts in different branches run them in no known order.
     const isSplit = branches.some(({ hosts }) => hosts !== undefined) && branches.length > 1;
     const order = isSplit ? 'unordered' : 'linear';
+    // The steps of one iteration form a stretch. Unless its order is linear, a step in it may see what later ones set.
     runStretch(step.run, walker.now, first?.repeats === true ? 'repeats' : order, (stretch) => {
+      // The outermost include with a guess starts the set of entered guesses, and the includes inside it share that.
       const guessed =
         step.scope.guessed ??
         (branches.some(({ isGuess }) => isGuess) ? new Set<string>() : undefined);
@@ -81,10 +87,12 @@ export function include(step: TaskStep, walker: Walker): void {
  */
 function choose(step: TaskStep, isImport: boolean): Decided<Choice> {
   const { task, run, scope, play } = step;
+  // Ansible resolves an import while it loads the play, when it has no host.
   const decide = (host: string): readonly Choice[] =>
     mapIterations(step, isImport ? noHost : host, (variables, iteration) =>
       findTargets(step, variables, iteration),
     );
+  // Hosts whose choices have equal descriptions are treated as one.
   const describe = ({ targets, isKnown, gaps }: Choice): string =>
     [isKnown, ...targets.map(({ key }) => key), ...gaps.map(({ name }) => name)].join('\n');
   if (!isFixed(task)) return decideNow(step, decide, describe);
@@ -113,7 +121,10 @@ interface Branch {
   isGuess: boolean;
 }
 
-/** For each iteration, the branches among which a host chooses. */
+/**
+ * For each iteration, the branches among which a host chooses. `classes` maps each distinct list of choices to the hosts
+ * that have it.
+ */
 const listBranches = oncePerObject(
   ({ classes }: Decided<Choice>): readonly (readonly Branch[])[] => {
     const iterations = new Map<number, Map<string, Branch>>();
@@ -155,7 +166,10 @@ function isCandidate({ isKnown, iteration }: Choice): boolean {
   return !isKnown || (iteration.isGuess && iteration.anyItem === undefined);
 }
 
-/** In older versions, such as 2.18, all hosts that include a role get the `tasks_from` and `vars_from` of one of them. */
+/**
+ * In older versions, such as 2.18, all hosts that include a role get the `tasks_from` and `vars_from` of one of them. So
+ * if a role has several branches, each of their hosts becomes a possible host of all of them.
+ */
 function shareFromFiles(branches: readonly Branch[]): void {
   for (const ofRole of groupedBy(branches, ({ target }) => target.use?.role.path).values()) {
     const all = ofRole.length < 2 ? [] : ofRole.flatMap(({ choices }) => [...choices]);
@@ -184,7 +198,8 @@ function withEntry(
     const choice = branch.choices.get(of(host));
     const doubts = choice && findDoubtsIn(step, host, choice.iteration);
     if (choice === undefined || doubts === undefined) return undefined;
-    // A doubt about the task itself becomes one about the new condition, which the steps inside take as true.
+    // `ownDoubt` stands for any doubt about the include itself. It is replaced by the condition that is added below, the
+    // last of `scope`, because the steps inside can take that as true.
     const inherited = doubts.filter((doubt) => doubt !== ownDoubt);
     const isOpen = inherited.length < doubts.length || !choice.isKnown || isForFirstHost;
     return isOpen ? withDoubt(inherited, itemAt(scope.conditions, -1)) : inherited;
@@ -192,6 +207,7 @@ function withEntry(
 
   const choices = [...branch.choices.values()];
   const isGuess = choices.every(({ isKnown }) => !isKnown);
+  // The file is entered only because the name may be any at all, as with `{{ hook }}`.
   const isWild =
     isGuess &&
     includesTasks(step.task) &&
@@ -200,6 +216,7 @@ function withEntry(
   const isSameForAll = !branch.isGuess && !branch.repeats && branch.hosts === undefined;
   const maySkip = nodeAt(step.node, 'when') !== undefined || isOptional(step.node);
   const isForAll = isSameForAll && !isForFirstHost && !maySkip && isSelected(step) === 'yes';
+  // Whether the host enters this branch exactly once if the `when` of the include holds.
   const isOnlyWay = (host: string): boolean => {
     const choice = branch.choices.get(of(host));
     return choice?.isKnown === true && !choice.iteration.isGuess && !isForFirstHost;
@@ -255,6 +272,7 @@ function enter(
       ...outer.params,
       ...(isIncluded ? listVarsOf(task.node, kindOfParams, role) : []),
       ...items,
+      // The parameters of the role around the task reach a role that the task includes.
       ...(use && step.use ? parameters(step.use) : []),
     ],
     search: searchBelow(outer.search, task),
@@ -292,7 +310,8 @@ function toItemSource(
   const isUnknown = node.kind === 'unknown' || containsTemplate(node);
   const isKnown = !isUnknown && !(takesVisible && hasUnknownPart(node));
   if (isKnown) return keep(step.node, key, () => source);
-  // With `takesVisible`, the renderer evaluates the item again, and needs the step and the index for that.
+  // The renderer of files, whose interpreter has `takesVisible`, evaluates an unknown item again. The recipe gives it the
+  // step and the index for that, so these are part of the key.
   const unknown = { ...unknownValue('input', vars), parts: isUnknown ? undefined : node };
   return keep(takesVisible ? step : step.node, `${key} ${takesVisible && index}`, () => ({
     ...source,

@@ -1,6 +1,9 @@
 /**
  * `set_fact` and `register`. Each records a write, which gives the variables that the task sets for a host, as layers. The
  * templates of `set_fact` are evaluated with the variables at the task, so later steps see their results.
+ *
+ * A *write* is a change that later steps see, and a *layer* is a map of variables. *Doubts* are the conditions for a
+ * change that only a run decides; `ownDoubt` stands for those of the task itself, such as its `when`.
  */
 import { isSelected } from '../tags.js';
 import { spanOf } from '../../../base/source/source.js';
@@ -31,7 +34,7 @@ import { variablesAt } from '../read.js';
 import { withRecipe } from '../recipes.js';
 import type { Condition, Effect, TaskStep } from '../trace.js';
 import { toWrite } from '../writes.js';
-import { type PlayLayer, plainLayer } from '../written-layers.js';
+import { type PlayLayer, plainLayer, mayApply } from '../written-layers.js';
 
 export function setFact(step: TaskStep): void {
   noteComputedArguments(step);
@@ -44,6 +47,7 @@ export function setFact(step: TaskStep): void {
 /** Sets each key to the result of its value. The keys and the values may be templates. */
 export function setFacts(step: TaskStep, entries: readonly Entry[]): void {
   const { keep } = step.run.interpreter;
+  // A step that must not evaluate the task gets these layers instead.
   const guesses = keep(step.node, setFacts, () =>
     entries.map((entry) => guessLayer(step, 'set_fact', entry)),
   );
@@ -65,6 +69,7 @@ export function register(step: TaskStep): void {
     const list = (host: string): Effect<PlayLayer>[] => [
       { change, doubts: findEntryDoubts(step, host) ?? [] },
     ];
+    // `false`: `delegate_facts` does not apply to a registered result.
     step.run.state.facts.append(toWrite(step, list, [change], false), [name]);
   }
 }
@@ -90,15 +95,18 @@ function assignAll(
 ): readonly Effect<PlayLayer>[] {
   const outer = variablesAt({ step, host });
   const facts = new Map<string, Fact>();
+  // What the earlier iterations have set. If that only may have happened, the value from before the task is possible too.
   const readEarlier = (name: string): Value | undefined => {
     const fact = facts.get(name);
     if (fact?.doubts.includes(ownDoubt) !== true) return fact?.value;
     return oneOf([fact.value, outer.read(name)], fact.entry);
   };
   const iterations = listIterations(step, outer);
+  // `anyItem` marks a loop whose items are not known. If it is over a map, its possible entries can often be listed.
   const possible = iterations[0]?.anyItem && listPossibleIterations(step, host);
   for (const iteration of possible ?? iterations) {
     const readItem = overlayOf(iteration);
+    // The variables that beat all others in this iteration: its item, and what the earlier iterations have set.
     const overlay = (name: string): Value | undefined => {
       const mayBeSet = (key: string): boolean => mayBe(key, name);
       // The value is unknown if an unknown number of iterations, or one with an unknown name, may have set it.
@@ -139,12 +147,15 @@ function inOrderOf({ orderNotes = [] }: Iteration, assignment: Assignment): Assi
   return { ...assignment, value: knownValue(withOwnOrigin(node, { ...origin, notes })) };
 }
 
-/** The fact after one more iteration. Unless that runs whenever the earlier one has, the variable may have either value. */
+/**
+ * The fact after one more iteration. If the earlier assignment has all the doubts of the new one, the new one runs
+ * whenever the earlier has, and replaces it. Otherwise the variable may have either value.
+ */
 function replace(earlier: Fact | undefined, next: Assignment, doubts: readonly Condition[]): Fact {
   const fact = { ...next, doubts: isTemplated(next.name) ? withDoubt(doubts) : doubts };
-  const isImplied = (doubt: Condition): boolean =>
+  const isDoubtOfEarlier = (doubt: Condition): boolean =>
     doubt !== ownDoubt && earlier?.doubts.includes(doubt) === true;
-  return earlier === undefined || fact.doubts.every(isImplied)
+  return earlier === undefined || fact.doubts.every(isDoubtOfEarlier)
     ? fact
     : { ...earlier, value: oneOf([next.value, earlier.value], next.entry) };
 }
@@ -185,12 +196,13 @@ export function guessLayer(step: TaskStep, kind: Kind, entry: Entry): PlayLayer 
 }
 
 /**
- * The layer of an assignment; equal assignments give the same object. If the value is not known, the layer has the written
- * one, and counts as only possible.
+ * The layer of an assignment; equal assignments give the same object. If the value is not known, the layer holds the
+ * written text and counts as only possible, but still hides lower layers.
  */
 export function toLayer(step: TaskStep, kind: Kind, { entry, name, value }: Assignment): PlayLayer {
   const { keep, layers, sharing } = step.run.interpreter;
   const node = nodeOf(value);
+  // A recipe lets the renderer of files evaluate the argument again, to show the parts of it that are known.
   const hasRecipe =
     node === undefined && kind === 'set_fact' && !isTemplated(name) && isRepeatable(step);
   const origin = keyOfOrigin(value.kind === 'unknown' ? value.parts : node);
@@ -207,14 +219,14 @@ export function toLayer(step: TaskStep, kind: Kind, { entry, name, value }: Assi
     const written = toMap(isTemplated(name) ? undecidedAt(entry.value) : given);
     const layer = { ...plainLayer(kind, written), combines: layers.combines, written };
     return node === undefined
-      ? { ...layer, condition: '', result, hidesLower: true }
+      ? { ...layer, condition: mayApply, result, hidesLower: true }
       : { ...layer, vars: node === entry.value ? written : toMap(node) };
   });
 }
 
 /**
- * Whether evaluating the argument again, once and for the host that reads it, gives the value. The renderer does that to
- * show its known parts.
+ * Whether evaluating the argument again, once and for the host that reads it, gives the value. Only an interpreter with
+ * `takesVisible` serves the renderer of files, which does that.
  */
 function isRepeatable(step: TaskStep): boolean {
   return (
