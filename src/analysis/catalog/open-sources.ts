@@ -42,7 +42,7 @@ export function mayReadFile(call: Call, host: string, path: string): boolean {
   if (step.task.action === 'copy') return pathAndParents(path).some(fits);
   if (fits(path)) return true;
   // A template that fits may include the file. The words of a template say what it may read (`words.ts`).
-  const wordsOfTemplates = keep(step, `wordsOfTemplates of ${names.join()}`, () => {
+  const wordsOfTemplates = keep(step, `words of ${names.join()}`, () => {
     const roles = [undefined, ...[step.use, ...step.parents].map((use) => use?.role.path)];
     const templates = walkProject(project.files.all, project.root).files.filter(
       (candidate) => fits(candidate) && roles.includes(classifyPath(project, candidate).role),

@@ -2,7 +2,7 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
-import { describeConditions } from '../render/describe-conditions.js';
+import { describeConditions, joinConditions } from '../render/describe-conditions.js';
 import { mayFailLead, type ListedTask, type TaskStatus } from './describe-entry.js';
 import type { ListedPlay } from './list-tasks.js';
 import { shownText, subjectKeys, type Shown } from './show-arguments.js';
@@ -82,11 +82,16 @@ export function describeUnknown({ task, itemCount }: Row): string {
 }
 
 function describeOpen(items: Items, play: ListedPlay): string {
-  const ofTask = [...new Set(items.flatMap(({ conditions }) => conditions))].filter(
-    (text) => !play.conditions.includes(text),
-  );
+  const ofItems = items
+    .map(({ conditions }) =>
+      [...new Set(conditions)].filter((text) => !play.conditions.includes(text)),
+    )
+    .filter((conditions) => conditions.length > 0);
   const fails = items.some(({ reason }) => reason !== null);
-  return describeConditions(ofTask, fails ? Infinity : maxConditionLength).join('');
+  return describeConditions(
+    ofItems.length === 0 ? [] : joinConditions(ofItems),
+    fails ? Infinity : maxConditionLength,
+  ).join('');
 }
 
 /** Tasks in a row that have the same condition show it once. */
