@@ -20,6 +20,8 @@ import type { Inputs, Segment, Input } from '../host-files/model.js';
 import { writesFiles } from '../host-files/task-files.js';
 import type { Call } from './model.js';
 import type { TaskJob } from './job.js';
+import { listRegistered } from '../playbooks/tasks.js';
+import { indexNames, passesNone } from '../search/name-index.js';
 
 /** These arguments name something on the controller, so even a plain word may be a file or a folder. */
 export const sourceKey =
@@ -43,8 +45,7 @@ export function listNamedInputs(
     const isSource = sourceKey.test(key) || module === 'script';
     return listLeaves(value).flatMap((leaf) => listPaths(job, leaf, isSource));
   });
-  // An edit of a file changes the result of `stat` only for those who read such fields.
-  if (module === 'stat' && !/checksum|\.(?:size|mtime)\b/.test(step.node.source.text))
+  if (module === 'stat' && paths.length > 0 && asksOnlyForExistence(step))
     return paths.map((path) => decisive(relativePath(access.root, path), 'exists'));
   const files = new Set<string>();
   const names: Input[] = [];
@@ -72,6 +73,21 @@ export function listNamedInputs(
     ];
   });
   return [...contents, ...names, ...(isOwnAction(step, module) ? [anything] : [])];
+}
+
+/**
+ * Whether an edit of its file cannot matter to a task with `stat`. That is so unless a file of the project has both the
+ * name of its result and that of a field which follows the content, as in `result.stat.checksum`.
+ */
+function asksOnlyForExistence(step: Step): boolean {
+  const { project } = step.run.interpreter;
+  const namesField = (text: string): boolean => /\b(?:checksum|size|mtime)\b/.test(text);
+  const readers = listRegistered(step.node).flatMap(({ name }) =>
+    indexNames(project).list(name, passesNone),
+  );
+  return (
+    !isOwnAction(step, 'stat') && !readers.some((path) => project.files.readIf(path, namesField))
+  );
 }
 
 /** Whether the project has an action plugin of this name. Such a plugin can read any variable. */
