@@ -114,10 +114,9 @@ function isRewritten(change: Change, unit: PlacedUnit, leaf: Leaf, { stage }: Fi
   if (leaf.role === 'plumbing') return true;
   // If a `set_fact` is added or removed as a whole, its facts are judged as variables, and its `no_log` needs no fate of
   // its own.
-  const isLoneFact = (part: Leaf): boolean =>
-    part.scope === 'set_fact' && !change.counterparts.survives(unit, part);
-  if (key === 'no_log' && unit.leaves.some(isLoneFact)) return true;
-  // The rules below need calls that were compared.
+  const facts = key === 'no_log' ? unit.leaves.filter(({ scope }) => scope === 'set_fact') : [];
+  if (facts.length > 0 && !facts.some((fact) => change.counterparts.survives(unit, fact)))
+    return true;
   if (stage === 'traced') return false;
   if (key === 'when' && leaf.role === 'condition') return true;
   if (key === 'hosts' && leaf.scope === 'play') return !isReorderedPattern(change, unit, leaf);
