@@ -76,6 +76,7 @@ function cutAround(texts: readonly [string, string], maxPlaces: number): readonl
     shorten(from === 0 ? text : `…${text.slice(from)}`, maxValueLength);
   const gap = maxPlaces > 1 ? findGap(old, current, commonLength) : undefined;
   if (gap === undefined) return [cut(old), cut(current)];
+  // Both texts are split inside the gap. The part before it is cut here, and the part after it by the next call.
   const rest = cutAround([old.slice(gap[0]), current.slice(gap[1])], maxPlaces - 1);
   const join = (side: 0 | 1): string =>
     cut(texts[side].slice(0, gap[side])).replace(/…$/, '') + rest[side];
@@ -93,14 +94,15 @@ function findGap(
 ): readonly [number, number] | undefined {
   const searched = current.slice(start, start + maxSearched);
   const last = Math.min(old.length, start + maxSearched) - gapLength;
+  // Maps each text of `gapLength` characters in the new string to the place where it first starts.
   const starts = new Map<string, number>();
   for (let index = searched.length - gapLength; index >= 0; index--)
     starts.set(searched.slice(index, index + gapLength), start + index);
   for (let index = start; index <= last; index++) {
-    const other = starts.get(old.slice(index, index + gapLength));
-    if (other === undefined) continue;
-    const isLast = old.slice(index) === current.slice(other);
-    return isLast ? undefined : [index + trailLength, other + trailLength];
+    const indexInNew = starts.get(old.slice(index, index + gapLength));
+    if (indexInNew === undefined) continue;
+    const isRestEqual = old.slice(index) === current.slice(indexInNew);
+    return isRestEqual ? undefined : [index + trailLength, indexInNew + trailLength];
   }
   return undefined;
 }

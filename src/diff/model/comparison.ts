@@ -28,7 +28,10 @@ export interface Remainder {
   /** False if only the inventories and their variables were compared. */
   readonly comparesTasks: boolean;
   readonly doubts: readonly Doubt[];
-  /** The edits that reach no host, for a known reason. They are found once for all inventories, so no `Comparison` has any. */
+  /**
+   * The edits that reach no host, for a known reason. They are found once for the whole change, so only the remainder
+   * of the files that no inventory uses has them.
+   */
   readonly idleEdits?: readonly Edit[];
 }
 
@@ -76,7 +79,7 @@ export interface Entries {
   readonly taskNotices: readonly TaskNotice[];
   /** The sides on which a line, or a part of one, was hidden because it may be a secret. */
   readonly redactedSides: Diff['exposedSides'];
-  /** The words of the printed lines. By them, `ledger/` checks that each edit shows up in the review. */
+  /** The words of the printed lines. `ledger/` looks them up to check that each edit shows up in the review. */
   readonly printedWords: ReadonlySet<string>;
   /** The hosts of the compared `tasks`. Made-up hosts still have the names under which they were compared. */
   readonly namedHosts: ReadonlySet<string>;
@@ -103,7 +106,10 @@ export interface WordedComparison extends Comparison, Entries {
 export type Doubt =
   /** A changed file that a play or the inventory may reach, and whose effect is not known. */
   | { readonly kind: 'uncompared-file'; readonly uncompared: UncomparedFile }
-  /** A role or collection that is required in another version. Unless both were read, its file is an `uncompared-file` too. */
+  /**
+   * A role or collection that is required in another version. Unless both versions were read, its file of requirements
+   * is an `uncompared-file` too.
+   */
   | ({ readonly kind: 'version-change' } & VersionChange)
   /** A changed file that nothing is known to use. */
   | ({ readonly kind: 'other-file' } & OtherFile)
@@ -113,7 +119,10 @@ export type Doubt =
   | ({ readonly kind: 'unexplained-edit' } & Edit)
   /** A role that Ansible's search path lacks on both sides. The review has read the folder that is probably meant. */
   | ({ readonly kind: 'guessed-role' } & RoleOffPath)
-  /** A guessed role that Ansible found before the change, or that needs another setting since. */
+  /**
+   * Like `guessed-role`, but Ansible found the role before the change, or needs another setting for it after the
+   * change.
+   */
   | ({ readonly kind: 'lost-role' } & RoleOffPath)
   /** A role that was guessed before the change, and that Ansible finds now. */
   | ({ readonly kind: 'regained-role' } & RoleOffPath)
@@ -221,7 +230,7 @@ export interface InventoryEntry<Result> {
 
   /** True if a changed file reaches it only through its plays, or through a variable that names the file. */
   readonly isReached: boolean;
-  /** True if JSON has the fields of its review at the top level too. */
+  /** True for the main inventory, whose fields the JSON output has at its top level. */
   readonly isMain: boolean;
   /**
    * With `errors`, the command fails. `reason` says why the inventory cannot be read, and is undefined if a side has

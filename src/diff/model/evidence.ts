@@ -9,9 +9,10 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { Both } from './both.js';
 
 /**
- * How far the comparison got with a task, variable or file, from least to most:
- * - `unread`: it has seen that a variable changes, and no task that it follows reads it.
- * - `skipped`: it has evaluated the task, or the readers, and no host runs any.
+ * How far the comparison got with a task, variable or file, from least to most. A *reader* is a task that reads the
+ * variable or file, and a *call* is one use of a module on one host.
+ * - `unread`: the variable changes, but no task that the comparison follows reads it.
+ * - `skipped`: the task or the readers were evaluated, and no host runs any of them.
  * - `overridden`: the readers of a variable run, and get its value from somewhere else.
  * - `traced`: a play gets to the task, but it was not evaluated, because it looked unchanged.
  * - `equal`: calls were compared, and are the same.
@@ -42,9 +43,12 @@ interface StepEvidence {
 
 export interface Evidence {
   readonly projects: Both<Project>;
-  /** False if stand-ins were compared. */
+  /** False if the real hosts are not known, so that made-up ones were compared. */
   readonly areHostsKnown: boolean;
-  /** The changed files that were compared as a whole: the sources of the inventory, vaults with the same plain text, and what Ansible refuses on one side. */
+  /**
+   * The changed files that were compared as a whole: the sources of the inventory, vaults with the same plain text, and
+   * the files that Ansible refuses to load on one side.
+   */
   readonly sources: ReadonlySet<string>;
   /** The changed files that the inventory or a play can reach. `inventory` stands for `group_vars` and `host_vars`. */
   readonly kinds: ReadonlyMap<string, FileUse['kind'] | 'inventory'>;
@@ -59,7 +63,9 @@ export interface Evidence {
   /** The files of tasks that a playbook runs only on this side. */
   readonly gained: Both<ReadonlySet<string>>;
   readonly steps: Both<StepEvidence>;
+  /** The findings for the changed variables, by name. */
   readonly variables: ReadonlyMap<string, Finding>;
+  /** The findings for the changed files, by path. */
   readonly files: ReadonlyMap<string, Finding>;
   /** For the changed templates: the known text of all files that were rendered with them. */
   readonly renderings: Both<ReadonlyMap<string, string>>;

@@ -45,6 +45,7 @@ function describeStandIns(
   maxNames: number,
   quote: Quote,
 ): readonly string[] {
+  // For `⟦web:&prod⟧`, `first` is `web` and `also` is `prod`. `host` is empty unless the stand-in is for a named host.
   const standIns = names.map(readStandInName).map(({ groups: [first = '', ...others], host }) => ({
     first: first && quote(first),
     host: host && quote(host),
@@ -58,6 +59,8 @@ function describeStandIns(
       maxNames,
     ),
   }));
+  // Phrases with a host may differ only in that host. The others may differ in `also`, but must all have or all lack
+  // one.
   const byFirstGroups = splitBy(phrases, ({ firstGroups, also, host }) =>
     [firstGroups, host === '' ? also === '' : also].join('\n'),
   );

@@ -25,9 +25,9 @@ export interface Side {
   readonly resolved: ResolvedInventory;
   /** Its files, the entry file first; empty if there is no inventory on this side. */
   readonly documents: readonly Document[];
-  /** Its exports, including values that only its state contains. */
+  /** The values that it offers to other inventories, including those that only its stored state contains. */
   readonly exports: readonly OwnExport[];
-  /** Every reference to an upstream, with its result. */
+  /** Every reference to an *upstream*, another inventory whose exports it reads, with the result. */
   readonly uses: readonly ReferenceUse[];
   /** The variables of plays and of other files that are compared too. */
   readonly otherVars?: readonly MapNode[];
@@ -188,7 +188,7 @@ export interface Change<Value = ComparedValue> {
   readonly tags?: readonly string[] | undefined;
   /** For a template: the units that restart or reload when its file is rewritten. */
   readonly effects?: Readonly<Record<'restarts' | 'reloads', readonly string[]>> | undefined;
-  /** For a value of an upstream: where the newer value comes from. */
+  /** For a value that is read from another inventory, an *upstream*: where the newer value comes from. */
   readonly origins?: readonly ExportOrigin[] | undefined;
   /** For a play: true if only a run decides it. */
   readonly isUncertain?: boolean | undefined;
@@ -247,8 +247,8 @@ export type TemplateResult =
   | { readonly kind: 'secret' };
 
 /**
- * The plain text that a reference to a secret replaces, or is replaced by. From `pin 1234` to
- * `pin {{ vault_pin }}`, that is `1234`. A review hides each copy of it, and nothing else for that edit.
+ * The plain text that a reference to a secret replaces, or is replaced by. From `pin 1234` to `pin {{ vault_pin }}`,
+ * that is `1234`. A review hides each copy of this text, and shows the rest of the edit.
  */
 export interface ReplacedText {
   /** It must not be printed. */
@@ -261,6 +261,7 @@ export interface ReplacedText {
 
 /** A value of a host as it is written. */
 export interface WrittenValue {
+  /** The host on the old and on the new side. */
   readonly pair: Readonly<Record<SideKey, ResolvedHost>>;
   readonly node: Node;
   readonly path: Path;
@@ -307,7 +308,10 @@ export interface UncomparedFile<Why = FileReason> {
   readonly hasOtherEdits?: boolean;
   /** For a file of requirements: the names of the roles and collections that only one side asks for. */
   readonly loneRequirements?: Readonly<Record<SideKey, readonly string[]>>;
-  /** True for a file of requirements in which only versions change. The review lists those in its place. */
+  /**
+   * True for a file of requirements in which only versions change. The review then lists the versions, and not the
+   * file.
+   */
   readonly hasOnlyBumps?: boolean;
   /** True for a removed variables file that a play still names, without an alternative. */
   readonly isStillNamed?: boolean;
@@ -332,7 +336,7 @@ export interface Diff {
   readonly changes: readonly Change[];
   /** The maps whose keys have moved, without an effect on a template in a variable. */
   readonly reordered: readonly Change[];
-  /** True for an ordinary inventory, which has groups in place of tags. */
+  /** True for an inventory in one of Ansible's own formats. It has groups where a typed inventory has tags. */
   readonly isOrdinary: boolean;
   /**
    * The sides that lack encrypted text which the other side has, and so may have that secret as plain text anywhere.

@@ -39,6 +39,7 @@ export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {
   return (path, scalar) =>
     byName.get(String(path[0]))?.some(({ keys, label }) => {
       if (keys.length > path.length || !overlap(keys, path)) return false;
+      // A value below the secret is judged by its own last key, with the label as the name of the map that holds it.
       const inner = path.slice(keys.length).findLast((key) => typeof key === 'string');
       const place = { name: inner ?? label, holder: holderBelow({ name: label }) };
       const text = String(scalar.value);
@@ -50,8 +51,8 @@ export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {
 }
 
 /**
- * Turns the `keys` of a change into a path that starts with the variable's name. For a group, the first key is
- * skipped. Empty if only the order of keys changes.
+ * Turns the `keys` of a change into a path that starts with the variable's name. The keys of a group's change have one
+ * more key in front, which is skipped. Empty if only the order of keys changes.
  */
 export function variablePathOf(
   { subject, reorders }: Pick<Change, 'subject' | 'reorders'>,

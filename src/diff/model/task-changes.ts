@@ -61,7 +61,7 @@ interface Failing {
   readonly status: 'fails';
   /** The name that is not defined, if that is why it fails. */
   readonly missingName?: MissingName | undefined;
-  /** True if it stops `--fail-on failure`. Only `failures/` decides that. */
+  /** True if it makes `--fail-on failure` fail. Only `failures/` decides that. */
   readonly isNewFailure: boolean;
 }
 
@@ -168,11 +168,11 @@ export function mayChangeBecause(reason: string): Finding {
   return { ...mayChange, lines: [], reason };
 }
 
-/** What is said of an entry that no call stands behind. The fields that it lacks are empty. */
+/** The fields that a caller of `toEntry` gives. Those that it leaves out are empty. */
 type EntryParts = Pick<CallChange, 'span' | 'hosts'> &
   Partial<Written & Conditions & Recipients & Pick<Finding, 'lines' | 'reason'>>;
 
-/** An entry that no call stands behind, such as that of a file which was not read. */
+/** Makes an entry that does not come from a call of a module, such as that of a file which was not read. */
 export function toEntry(parts: Subject & Outcome & EntryParts): CallChange {
   return {
     isHandler: false,
@@ -207,7 +207,7 @@ export function startsOrStops<Entry extends Outcome>(entry: Entry): entry is Ent
   return entry.status === 'added' || entry.status === 'no longer run';
 }
 
-/** Why an entry only may change, if it has this kind of reason. */
+/** Gives the `why` of an entry if its status is "may change" and the reason is of this `kind`. */
 export function findUncertainty<Kind extends Uncertainty['kind']>(
   entry: Outcome,
   kind: Kind,

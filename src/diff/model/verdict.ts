@@ -69,6 +69,7 @@ export function weigh(doubt: Doubt, { comparesTasks, doubts }: Remainder): Weigh
     // If tasks are compared, those that the unread values may affect are among the differences.
     case 'unread-values':
       return comparesTasks ? 'remark' : 'caveat';
+    // A missing role matters only if it might use a changed file that nothing else is known to use.
     case 'missing-code':
       return hasUnclaimedContent(doubts) ? 'assumption' : 'remark';
     default:
@@ -98,13 +99,14 @@ export function judge(comparison: Remainder & Findings, failOn?: GateLevel): Ver
   const mayPassOn =
     changes.some(({ subject }) => subject === 'variable') &&
     doubts.some(({ kind }) => kind === 'unread-values' || kind === 'unread-vault');
-  // A play that gains or loses hosts leaves nothing open if its tasks were compared.
+  // The `notices` are plays that gain or lose hosts. Their effect is known only if tasks were compared.
   const isExhaustive =
     [...weights].every((weight) => weight === 'remark') &&
     (comparesTasks || notices.length === 0) &&
     !mayPassOn &&
     comparison.mayReachCreatedHosts !== true;
   const unknownHosts = doubts.find((doubt) => doubt.kind === 'unknown-hosts');
+  // The gate gives up if the change reaches more tasks than it may check.
   const givesUp = tasks.some((task) => findUncertainty(task, 'over limit')?.gate === 'gave up');
   const hasErrors = givesUp || (unknownHosts !== undefined && lacksSource(unknownHosts));
   const fails =
@@ -158,19 +160,24 @@ export const hasUnclaimedContent = oncePerObject((doubts: readonly Doubt[]): boo
     if (doubt.kind === 'other-file') return !documentation.test(doubt.file);
     if (doubt.kind !== 'uncompared-file') return false;
     const { kind, file, isUncertain } = doubt.uncompared;
-    // An uncertain one belongs to a role that is not found, which the review says.
+    // A file with `isUncertain` belongs to a role that is not found, and the review says that already.
     return kind === 'content' && !isUncertain && !documentation.test(file);
   }),
 );
 
-/** The verdict on the whole change. It says no more than holds for each inventory. */
+/**
+ * The verdict on the whole change. It says no more than holds for each inventory. `rest` is the result for the changed
+ * files that no inventory uses.
+ */
 export function joinVerdicts(
   entries: readonly InventoryEntry<{ readonly verdict: Verdict }>[],
   rest: { readonly verdict: Verdict; readonly comparesTasks: boolean },
   failOn: GateLevel | undefined,
 ): Verdict {
   const verdicts = [...listResults(entries), rest].map(({ verdict }) => verdict);
+  // The inventories that were not compared, although they are affected or have errors.
   const lacking = entries.filter(isLacking);
+  // A lacking inventory counts as different if the change reaches its plays, or affects it while tasks are compared.
   const isDifferent =
     verdicts.some(({ outcome }) => outcome === 'different') ||
     lacking.some((entry) => entry.isReached || (rest.comparesTasks && isAffected(entry)));

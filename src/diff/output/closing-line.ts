@@ -60,7 +60,9 @@ function describeSides({ reviews: [review], isVerbose }: MergedReview, quote: Qu
   const nameSide = (side: SideName): string =>
     nameInventory(side) + (side.kind === 'path' ? '' : ` in ${nameVersion(side)}`);
   const versions = `Compared ${nameVersion(old)} with ${nameVersion(current)}`;
+  // Whether both revisions have the same inventory.
   const isSame = old.kind !== 'path' && nameInventory(old) === nameInventory(current);
+  // No inventory is named if several are compared (only then is `review.inventories` filled), or if there is none.
   if (review.inventories.length > 0 || (isSame && (old.path === '' || !old.exists)))
     return versions;
   return isSame

@@ -41,10 +41,12 @@ export function composePage(review: Review, options: PageOptions = {}): Page {
     return result ? { ...result, inventories: inventories.length > 1 ? [inventory.file] : [] } : [];
   });
   const whole = mergeReviews(reviews, review.rest, isVerbose);
+  // Without `-v`, the findings that only repeat another one are dropped.
   const merged = isVerbose ? whole : withoutEchoes(whole);
   const unusedFiles = new Set(selectDoubts(merged, 'other-file').map(({ file }) => file));
   // A file that a compared inventory includes or reads is no separate inventory.
   const unfound = options.unfoundInventories?.filter((name) => unusedFiles.has(name)) ?? [];
+  // The inventories that were not compared, although they are affected or have errors.
   const lacking = inventories.filter(isLacking);
   const unknowns = listUnknowns(merged);
   const notKnown = [
@@ -54,6 +56,7 @@ export function composePage(review: Review, options: PageOptions = {}): Page {
   ];
   const leftOut = selectDoubts(merged, 'left-out-source').map(({ file }) => file);
   const uncompared = [...lacking.map(({ file }) => file), ...unfound, ...leftOut];
+  // The edits that reach no host are listed only if nothing else differs, or with `-v`.
   const idleEdits = isVerbose || verdict.outcome !== 'different' ? merged.idleEdits : [];
 
   const sections = [

@@ -37,6 +37,7 @@ export function describeWays(
   ];
   const label = labels.length === 0 ? '' : `(${labels.join(', ')})`;
   const describe = (some: readonly Guarded[]): string => describeAny(some, isVerbose, edited);
+  // Each host gets the condition of its own ways. With a single way, all hosts have the same, so that is skipped.
   const visits =
     ways.length > 1 ? ways.flatMap((way) => way.hosts.map((host) => ({ host, way }))) : [];
   const ofHosts = splitBy(visits, ({ host }) => host).map((ofHost) => ({
@@ -69,6 +70,7 @@ function describeAny(ways: readonly Guarded[], isVerbose: boolean, edited: strin
   // Whether there are conditions beside `when`. The one that every handler has, that it is notified, does not count.
   const hasOthers = all.length > guards.length + Number(ways[0]?.isHandler === true);
   const unedited = (isVerbose && hasOthers ? all : guards).filter((text) => !edited.includes(text));
+  // Conditions are kept from the start, for as long as they fit. If not even the first does, a short form is printed.
   let room = isVerbose ? Infinity : maxLength;
   const fitting = unedited.filter(({ length }) => (room -= length) >= 0);
   const [words] = describeConditions(fitting, Infinity);

@@ -33,11 +33,12 @@ export function withoutEchoes(whole: MergedReview): MergedReview {
   // The files that a failure or an unread task names already.
   const named = new Set([...unloadedFiles, ...mayBeRead]);
   const isOfConnection = createConnectionTest(merged);
+  // An *effect* is a task or file that changes on some host. Only a task has a `kind`.
   const hasEffects = listEffects(merged).some(
     (effect) => !('kind' in effect && isSpecCheck(effect)),
   );
-  // If tasks or files change, they show the effect of a changed host or group, so the results of templates are not
-  // needed.
+  // `derived` has the results of the templates in variables that read a changed host or group. If tasks or files
+  // change, they show that effect already.
   const withoutDerived = <Item>(item: Item): Item =>
     hasEffects ? { ...item, derived: undefined } : item;
   return {

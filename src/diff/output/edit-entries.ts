@@ -17,6 +17,7 @@ export function listUnexplainedEdits(merged: MergedReview): readonly Entry[] {
   );
   return groups.map((group) => {
     const [{ key, place }] = group;
+    // A reason with `isBare` only says that no effect was found, which the row says anyway.
     const hints = unite(group, ({ reason, isBare }) => (isBare ? [] : reason));
     return [
       row('?', [

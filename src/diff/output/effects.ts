@@ -39,8 +39,12 @@ export function keyOfScope({ hosts, inventories, standIn }: Scope): string {
   return JSON.stringify([hosts.toSorted(), inventories, hosts.length === 0 && standIn]);
 }
 
-/** Without this, a changed line with `{{ inventory_hostname }}` would take one entry for each host. */
+/**
+ * Shows the first `maxVariants` variants of each task or template, and one row for the rest. Otherwise a changed line
+ * with `{{ inventory_hostname }}` would take one entry for each host.
+ */
 function foldVariants(effects: readonly Effect[]): readonly Effect[] {
+  // An effect without an origin is its own key, and so stays alone.
   return splitBy(effects, (effect) => effect.origin ?? effect).flatMap((all) => {
     const [first, second] = all;
     // Git shows a newly written task, so one example is enough.
@@ -48,14 +52,14 @@ function foldVariants(effects: readonly Effect[]): readonly Effect[] {
       const example = aside('(values differ by host)');
       return { ...join(all), rows: extendEntry(first.rows, example) };
     }
-    // The longest results have the most to say.
-    const [next, ...others] = all
+    // The variants with the most rows have the most to say, so the others are folded.
+    const [firstFolded, ...otherFolded] = all
       .toSorted((left, right) => right.rows.length - left.rows.length)
       .slice(maxVariants);
     // Folding a single variant would save nothing.
-    if (next === undefined || others.length === 0) return withoutSharedLines(all);
-    const folded = new Set([next, ...others]);
-    const rest = join([next, ...others]);
+    if (firstFolded === undefined || otherFolded.length === 0) return withoutSharedLines(all);
+    const folded = new Set([firstFolded, ...otherFolded]);
+    const rest = join([firstFolded, ...otherFolded]);
     const cells = [nameSome(rest.names), 'with other values', aside('(-v lists them)')];
     return [
       ...withoutSharedLines(all.filter((effect) => !folded.has(effect))),
@@ -78,6 +82,7 @@ function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
     if (room[kind] <= 0) overflow.add(effect);
     room[kind] -= effect.rows.length;
   }
+  // An effect within the limits is its own key, and so stays alone. A group of up to three is not worth folding.
   const groups = splitBy(effects, (effect) =>
     overflow.has(effect)
       ? [effect.sign, effect.noun, effect.isEdited, keyOfScope(effect)].join()

@@ -32,6 +32,7 @@ import {
 } from './merged-review.js';
 import { countPlaces, titleOf } from './task-entries.js';
 
+/** A task or a file that fails. Only a file has a `path`, so `'path' in failing` tells them apart. */
 type Failing = WithInventories<ShownTask> | WithInventories<ShownFile>;
 
 /** A variable that the play expects from `-e` is undefined on purpose, so that is no failure. */
@@ -43,7 +44,7 @@ export function listFailing({ tasks, files }: MergedReview): readonly Failing[] 
   return [...tasks, ...files].filter(isFailing);
 }
 
-/** The title is "Fails" only if something in the section would stop `--fail-on failure`. */
+/** The title is "Fails" only if something in the section would make `--fail-on failure` fail. */
 export function titleOfFailures(merged: MergedReview): string {
   const isSure =
     listFailing(merged).some(isNewFailure) ||
@@ -52,6 +53,8 @@ export function titleOfFailures(merged: MergedReview): string {
 }
 
 export function listFailures(merged: MergedReview): readonly Entry[] {
+  // Undefined names share an entry if they have the same `loss`: the reason why their definitions no longer count, such
+  // as a role that the play has dropped.
   const byCause = splitBy(listFailing(merged), (failing) => {
     const missingName = findMissingName(failing);
     return missingName
@@ -71,6 +74,7 @@ export function listFailures(merged: MergedReview): readonly Entry[] {
   return [...listLostRoles(merged), ...unloaded, ...entries];
 }
 
+/** One entry for the roles that the change has moved out of Ansible's search path. */
 function listLostRoles(merged: MergedReview): readonly Entry[] {
   const lost = selectDoubts(merged, 'lost-role');
   const names = listNames(lost);

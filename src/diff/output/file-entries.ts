@@ -40,6 +40,7 @@ export function listFileEffects(merged: MergedReview, files: readonly File[]): r
         names: unite(group, (file) => file.path),
         // The user may have edited its template, so a changed file counts as an edit.
         isEdited: status === 'changed' || status === 'may change',
+        // Effects with the same origin are results of one template on different hosts, which the page may fold.
         origin: `${status} ${lines.length === 0 && status === 'may change' ? path : source}`,
       };
     });
@@ -54,8 +55,9 @@ function keyOfResult({ isVerbose }: MergedReview, file: File): string {
 }
 
 /**
- * Hosts that each get their own destinations may share an entry. But if `a` gains one file, and the new host `b` gains
- * that and another, one entry would say that both gain both.
+ * Splits a group of files with the same lines by their hosts, if one entry would mislead. Hosts that each get their own
+ * destinations may share an entry. But if `a` gains one file, and the new host `b` gains that and another, one entry
+ * would say that both gain both.
  */
 function splitOverlapping(group: Group<File>): readonly Group<File>[] {
   if (group.every(({ path }) => path === group[0].path)) return [group];

@@ -41,7 +41,8 @@ export function describeVerdict(
   { unknowns, uncompared }: Unknowns,
   quote: Quote,
 ): string {
-  // The *gate* is `--fail-on`. Its verdict does not count if the command fails with 2.
+  // The *gate* is `--fail-on`. Its verdict does not count if the command fails with 2. A *doubt*, which `selectDoubts`
+  // picks by its kind, is something that could not be checked.
   const passes = verdict.gate === 'passes' && verdict.exitCode !== 2;
   const warnings = unite(
     merged.warnings,
@@ -55,18 +56,20 @@ export function describeVerdict(
     regained > 0 && `${counted(regained, 'role is', 'roles are')} now found`,
     describeHostChanges(merged),
     describeEffects(merged, quote),
+    // The changes of the inventory are named only if no task or file changes, or if some hosts were not compared.
     (unseen !== '' || listEffects(merged).length === 0) &&
       describeInventoryChanges(merged, verdict, quote),
   ].filter(Boolean);
   const unread = selectDoubts(merged, 'unknown-hosts').flatMap(({ sources }) => sources);
-  const knowsOthers = merged.reviews.some(
+  // Whether some hosts are known all the same, from another inventory or another source.
+  const knowsSomeHosts = merged.reviews.some(
     (review) => review.verdict.areHostsKnown || review.names.new.otherSources,
   );
   // The sentences about what is not known, which end the line.
   const gaps = [
     unseen,
     !verdict.areHostsKnown &&
-      `${describeUnreadSources(unread, quote)}, so ${knowsOthers ? 'some' : 'the'} hosts are not known`,
+      `${describeUnreadSources(unread, quote)}, so ${knowsSomeHosts ? 'some' : 'the'} hosts are not known`,
     unknowns > 0 && `${counted(unknowns, 'thing is', 'things are')} not known`,
     uncompared.length > 0 &&
       `${nameSome(uncompared.map(quote))} ${plural(uncompared.length, 'was', 'were')} not compared`,
@@ -135,6 +138,7 @@ function describeHostChanges(merged: MergedReview): string {
       ? 'the order of hosts changes'
       : `${counted(count, 'host is', 'hosts are')} ${word}`,
   );
+  // The sentence starts with a number, or else with "the order", which needs a capital.
   return joinWithAnd(counts).replace(/^t/, 'T');
 }
 
@@ -205,11 +209,12 @@ function countHosts(merged: MergedReview, scope: Scope, quote: Quote): string {
     isStandInName(host) || reviews.some(({ outsideHosts }) => outsideHosts.includes(host));
   if (length === 0 || scope.hosts.some(isOutside)) return names;
   // Several inventories may have the same host, so they have no total.
-  const [review, other] = reviews;
+  const [review, secondReview] = reviews;
   const count =
-    review?.verdict.areHostsKnown && !other
+    review?.verdict.areHostsKnown && !secondReview
       ? `${length} of ${counted(Math.max(review.hosts.old, review.hosts.new, length), 'host')}`
       : counted(length, 'host');
+  // "all 13 hosts" has the count already.
   return names.startsWith('all ') ? names : `${count} (${names})`;
 }
 

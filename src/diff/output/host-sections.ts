@@ -50,6 +50,7 @@ export function listEffects({
 export function listHostSections(merged: MergedReview): readonly Section[] {
   const isUnderPlays = createPlayTest(merged);
   const entries = listEffects(merged);
+  // Only a task has a `kind`, and only a file has a `path`. Plays that just start or stop are in the section "Plays".
   const all = [
     ...listVersionEffects(merged),
     ...listTaskEffects(
@@ -62,18 +63,22 @@ export function listHostSections(merged: MergedReview): readonly Section[] {
     ),
   ];
   const shown = merged.isVerbose ? all : foldEffects(all);
-  const { unnamed, withCauses } = matchCauses(merged, shown);
-  const effects = [...shown, ...unnamed];
-  // The first line names the hosts of all tasks and files, or else those of all variables.
+  const { ofVariables, withCauses } = matchCauses(merged, shown);
+  const effects = [...shown, ...ofVariables];
+  // The first line names the hosts of all tasks and files, or else those of all variables. With `-v`, the empty key
+  // matches no set of hosts, so that every entry names its own.
   const inFirstLine = merged.isVerbose
     ? ''
     : keyOfScope(joinScopes(entries.length > 0 ? entries : effects));
+  // A *scope* is a set of hosts with their inventories. Removals come first.
   const byScope = groupedBy(
     effects.toSorted((left, right) => Number(right.sign === '-') - Number(left.sign === '-')),
     keyOfScope,
   );
-  const others = [...byScope].flatMap(([key, ofHosts]) => (key === inFirstLine ? [] : [ofHosts]));
-  const alone = others.flatMap((ofHosts) => (ofHosts.length === 1 ? ofHosts : []));
+  const otherScopes = [...byScope].flatMap(([key, ofHosts]) =>
+    key === inFirstLine ? [] : [ofHosts],
+  );
+  const alone = otherScopes.flatMap((ofHosts) => (ofHosts.length === 1 ? ofHosts : []));
   return [
     ...section('', [
       ...(byScope.get(inFirstLine) ?? []).map(withCauses),
@@ -84,7 +89,7 @@ export function listHostSections(merged: MergedReview): readonly Section[] {
         }),
       ),
     ]),
-    ...others
+    ...otherScopes
       .filter(({ length }) => length > 1)
       .flatMap((ofHosts) =>
         section(
@@ -99,7 +104,7 @@ interface Causes {
   /**
    * The changed variables that are the cause of no effect, and so need their own entries. With `-v`, these are all.
    */
-  readonly unnamed: readonly Effect[];
+  readonly ofVariables: readonly Effect[];
   /**
    * The rows of an effect, with its causes. Call it in the order of the output, since only the first mention of a
    * variable has its values and its place.
@@ -123,7 +128,7 @@ function matchCauses(merged: MergedReview, effects: readonly Effect[]): Causes {
   const named = new Set(effects.flatMap(listCauses).flatMap(({ changes }) => changes));
   const described = new Set<Variable>();
   return {
-    unnamed: variables
+    ofVariables: variables
       .filter((variable) => merged.isVerbose || !named.has(variable))
       .map((variable) => toVariableEffect(merged, variable)),
     withCauses: (effect) => {

@@ -47,6 +47,7 @@ export function describeInventories(
   { inventories }: Review,
   listsAll: boolean,
 ): readonly Section[] {
+  // A single compared inventory needs no row, since the whole page is about it.
   if (inventories.length === 1 && listResults(inventories).length === 1) return [];
   const listed = inventories.filter(
     (inventory) => !isLacking(inventory) && (listsAll || isOnOneSide(inventory)),
@@ -100,6 +101,7 @@ function isIncomplete(inventory: Inventory): boolean {
   const { outcome, causes } = inventory;
   if (outcome.status !== 'compared') return isAffected(inventory);
   const leftOut = selectDoubts(outcome.result, 'left-out-source');
+  // A changed file counts if it is a left-out source, or a file of variables, which the hosts of such a source may get.
   return causes.some(({ file, role }) =>
     leftOut.some((source) => source.file === file || role === 'variables'),
   );

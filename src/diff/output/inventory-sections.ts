@@ -128,6 +128,8 @@ function describeSubject(change: ShownChange): Entry {
   const prefix = `${subject.replace('_', ' ')} `;
   const subjectName = prefix + (keys.length === 0 ? name : `${name} ${pathText(keys)}`);
   if (action === 'joined' || action === 'left') return describeMembers(change, subjectName);
+  // The key `listed` marks a change in whether hosts list a tag themselves, or get it through the `tags` that include
+  // it.
   if (keys[0] === 'listed') return describeListing(change);
   if (action === 'moved')
     return pairRows(`group ${name}, order of hosts`, contrast(valueText(old), valueText(current)), [

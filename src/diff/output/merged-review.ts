@@ -79,7 +79,10 @@ export function gather<Part, Finding extends object>(
 /** The fields in which the copies of a finding may differ, at any depth. */
 const unitedLists = new Set(['hosts', 'inventories', 'causes']);
 
-/** Equal for the copies of a finding. One that shows a single host as an example is never merged. */
+/**
+ * Equal for the copies of a finding. A changed variable whose hosts `differ` shows one of them as an example. It is its
+ * own key, and so is never merged.
+ */
 function keyOf(finding: object): unknown {
   if ('differ' in finding && finding.differ !== 'nothing') return finding;
   return JSON.stringify(finding, (key, part: unknown) => (unitedLists.has(key) ? undefined : part));
@@ -143,7 +146,8 @@ export function joinScopes(scopes: readonly Scope[]): Scope {
   // The longest list comes first, so that as many hosts as possible keep their order.
   const bySize = scopes.toSorted((left, right) => right.hosts.length - left.hosts.length);
   const hosts = unite(bySize, (scope) => scope.hosts);
-  // If there are real hosts, only they are named, so the inventory of a made-up host is left out.
+  // A scope with a `standIn` and no hosts is a play that matches none. If other scopes have real hosts, only those are
+  // named, so the inventories of such a scope are left out.
   const named = scopes.filter((scope) => scope.hosts.length > 0 || !scope.standIn || !hosts.length);
   return {
     hosts,

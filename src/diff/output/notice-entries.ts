@@ -26,6 +26,7 @@ export function listPlayEntries(changes: readonly ChangeHead[]): readonly Entry[
   });
 }
 
+/** A play lacks `old` if the change adds it, and `new` if the change removes it. `count` is the number of plays. */
 function verbOf({ action, isUncertain, old, new: current }: ChangeHead, count: number): string {
   const possibly = isUncertain ? 'possibly ' : '';
   if (old === undefined) return `added, ${possibly}for`;

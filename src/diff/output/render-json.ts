@@ -37,7 +37,11 @@ import { lastOfEach } from '../../base/data/distinct.js';
 
 type JsonReview = InventoryReview<ChangesForPrograms>;
 
-/** The JSON text with a final newline. Its top level has the fields of the main inventory, and those of the whole change. */
+/**
+ * The JSON text with a final newline. Its top level has the fields of the main inventory, and those of the whole
+ * change. `rest` is the result for the changed files that no inventory uses. A *doubt* is something that could not be
+ * checked.
+ */
 export function renderReviewJson(
   { inventories, rest, verdict }: Review<ChangesForPrograms>,
   listsInventories: boolean,
@@ -81,6 +85,8 @@ function inventoryFields(review: JsonReview): object {
   const { names, hosts, verdict, changes } = review;
   const numberOf = hostSets();
   const sets: (readonly string[])[] = [];
+  // Gives the fields by which an entry refers to its hosts, and adds the list to `sets` if it is new. So `host_sets`
+  // must come after all fields that call this.
   const hostFields = oncePerObject((members: readonly string[]) => {
     const number = numberOf(members);
     sets[number] ??= members;
@@ -175,6 +181,7 @@ function listFailures(review: JsonReview): readonly object[] {
     })),
     ...[...tasks, ...files].filter(isNewFailure).map((entry) => {
       const { name, wasAt, loss } = findMissingName(entry) ?? {};
+      // Only a file has a `path`.
       const reason =
         'path' in entry ? entry.remarks.join('; ') : (entry.reason ?? entry.lines.at(-1)?.text);
       return { place: entry.place.text, reason, variable: name, was_at: wasAt, loss };

@@ -90,6 +90,7 @@ function cut(block: Block, room: number): { readonly text: string; readonly omit
   const noteRest = (count: number): string => `  … ${counted(count, 'more line')}`;
   let left = room - (whole.length - lines.join('\n').length) - noteRest(lines.length).length;
   if (left < 0) return { text: '', omitted: lines.length };
+  // Lines are kept from the start, for as long as they fit.
   const kept = lines.filter(({ length }) => (left -= length + 1) >= 0);
   const omitted = lines.length - kept.length;
   return { text: fence(block, [...kept, noteRest(omitted)]), omitted };
@@ -106,9 +107,11 @@ function shareRoom(lengths: readonly number[], room: number): readonly number[] 
   const reserved = first <= room / 4 ? first : 0;
   const others = [...lengths.entries()].slice(1);
   let free = room - Math.max(reserved, Math.min(first, minSectionLength));
+  // Each admitted section takes its minimum from `free`, the last two first. Once that is used up, none is admitted.
   const admitted = [...others.slice(-2), ...others.slice(0, -2)].filter(
     ([, length]) => (free -= Math.min(length, minSectionLength)) >= 0,
   );
+  // The smallest need is served first, so that what it leaves of its equal share goes to the larger ones.
   const needs = [[0, first - reserved] as const, ...admitted].sort(
     ([, left], [, right]) => left - right,
   );

@@ -45,8 +45,8 @@ import { keepShared } from '../../query/render/describe-conditions.js';
 type Task = WithInventories<ShownTask>;
 
 /**
- * All findings with the same task and result. Its `ways` are these findings, which differ in hosts, playbooks or
- * conditions.
+ * All findings with the same task and result, as one. Its `ways` are the single findings, which differ in their hosts,
+ * playbooks or conditions.
  */
 type Joined = Task & {
   readonly ways: Group<Task>;
@@ -58,6 +58,7 @@ type Joined = Task & {
 const maxInline = 100;
 
 export function listTaskEffects(merged: MergedReview, tasks: readonly Task[]): readonly Effect[] {
+  // With `-v`, each task is its own key, and so gets an entry of its own.
   const byCause = splitBy(pairMoves(joinWays(tasks)), (task) =>
     merged.isVerbose ? task : keyOfCause(task),
   );
@@ -107,7 +108,8 @@ function pairMoves(tasks: readonly Joined[]): readonly Joined[] {
     if (starting.length !== stopping.length) continue;
     for (const [index, task] of starting.entries()) {
       const source = stopping[index];
-      if (source && keyOfRun(source) !== keyOfRun(task)) sources.set(task, source);
+      if (source && keyOfHostsAndPlaybooks(source) !== keyOfHostsAndPlaybooks(task))
+        sources.set(task, source);
     }
   }
   const gone = new Set(sources.values());
@@ -117,7 +119,7 @@ function pairMoves(tasks: readonly Joined[]): readonly Joined[] {
 }
 
 /** Equal for tasks that run on the same hosts in the same playbooks. */
-function keyOfRun(task: Joined): string {
+function keyOfHostsAndPlaybooks(task: Joined): string {
   return keyOfScope(task) + task.playbooks.join();
 }
 
@@ -128,7 +130,7 @@ function keyOfCause(task: Joined): unknown {
   const key = (...parts: readonly unknown[]): string =>
     JSON.stringify([status, keyOfScope(task), parts]);
   // Tasks that have moved together.
-  if (movedFrom) return key(role, keyOfRun(movedFrom), task.playbooks);
+  if (movedFrom) return key(role, keyOfHostsAndPlaybooks(movedFrom), task.playbooks);
   // Unedited tasks that may change for the same reason.
   if (status === 'may change' && lines.length === 0 && !task.isEdited) return key(task.reason);
   // Plays with the same changed keywords.
@@ -136,7 +138,7 @@ function keyOfCause(task: Joined): unknown {
   // Tasks below the same edited `when`.
   if (inheritedCondition !== undefined) return key(role, inheritedCondition);
   if (!task.isOfRole || kind === 'play') return task;
-  // The tasks of a role that starts or stops, or that inherit the same keyword.
+  // With `isOfRole`, the task starts or stops with its whole role, or only inherits a changed keyword.
   return startsOrStops(task)
     ? JSON.stringify([status, role, isNewlyWritten(task)])
     : key(role, lines);
@@ -144,8 +146,8 @@ function keyOfCause(task: Joined): unknown {
 
 function toEffect(merged: MergedReview, group: Group<Joined>): Effect {
   const [first] = group;
-  const isSameRun = first.movedFrom && keyOfScope(first.movedFrom) === keyOfScope(first);
-  const sign = isSameRun ? '~' : signs[first.status];
+  const hasMovedOnSameHosts = first.movedFrom && keyOfScope(first.movedFrom) === keyOfScope(first);
+  const sign = hasMovedOnSameHosts ? '~' : signs[first.status];
   const isSingle = group.length === 1;
   return {
     ...joinScopes(group),
@@ -158,6 +160,7 @@ function toEffect(merged: MergedReview, group: Group<Joined>): Effect {
       ({ causes }) => causes,
     ),
     isEdited: first.isEdited && !first.isOfRole,
+    // Effects with the same origin are results of one task on different hosts, which the page may fold.
     ...(isSingle && { origin: first.status + first.place.text }),
   };
 }
@@ -241,6 +244,7 @@ function describeGroup(merged: MergedReview, sign: Sign, group: Group<Joined>): 
       roles.length === 0 ? count : `${nameSome(roles)} : ${count}`,
       describeStatus(merged, group),
       inline,
+      // Added tasks show the `when` (`guards`) and the labels, such as "rescue", that all of them have.
       ...(first.status === 'added' && shared.length === 0
         ? describeWays([{ hosts: [], conditions: guards, guards, labels }], false)
         : []),
@@ -275,6 +279,7 @@ function describeStatus(merged: MergedReview, group: Group<Joined>): string {
   );
   if (isOfItems)
     return status === 'added' ? `${runs} for more items` : `no longer ${runs} for some items`;
+  // `isRepeat` says that the task goes with its play, while the host keeps its role in another play.
   const isRepeat = group.every((member) => startsOrStops(member) && member.isRepeat);
   if (status === 'no longer run')
     return `no longer ${runs}${isRepeat ? ' in this play, but another play has the role' : ''}`;

@@ -18,12 +18,14 @@ type File = WithInventories<UncomparedFile>;
 const maxSingle = 12;
 
 /**
- * The files of a role share an entry, and so do those that the same file names. Files that reach no host come last.
+ * The files of a role share an entry, and so do those that the same file names. Files that reach no host come last. A
+ * file of requirements in which only versions change (`hasOnlyBumps`) is left to the entries for those versions.
  */
 export function listUncomparedFiles(merged: MergedReview): readonly Entry[] {
   const files = selectDoubts(merged, 'uncompared-file')
     .map(({ uncompared, inventories }) => ({ ...uncompared, inventories }))
     .filter(({ hasOnlyBumps }) => !hasOnlyBumps);
+  /** The part of a name that the files of one entry share. It is the whole name for a file that stays alone. */
   const folderOf = ({ file, role, namedIn }: File): string => {
     if (merged.isVerbose) return file;
     if (namedIn !== undefined) return '';

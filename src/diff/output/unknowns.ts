@@ -52,7 +52,10 @@ type PrintedElsewhere =
   | 'regained-role'
   | 'other-file';
 
-/** Makes the entries for each other kind, in the order of the output. Its type sees to it that no kind lacks a place. */
+/**
+ * Makes the entries for each remaining kind of doubt, in the order of the output. Its type sees to it that no kind
+ * lacks a place.
+ */
 const entriesByKind: Readonly<
   Record<
     Exclude<ShownDoubt['kind'], (typeof assumptions)[number] | PrintedElsewhere>,
@@ -68,7 +71,8 @@ const entriesByKind: Readonly<
 };
 
 export function listUnknowns(merged: MergedReview): readonly Entry[] {
-  // All missing roles share an entry, and so do all unread files. Other tasks share one if they have the same reason.
+  // Tasks with the same key share an entry: all roles with the same `absence` (such as "not installed"), all files that
+  // could not be read, and other tasks with the same reason. With `-v`, each task is its own key.
   const byCause = splitBy(merged.tasks.filter(isUnknown), (task) => {
     if (merged.isVerbose) return task;
     const part = findUncertainty(task, 'unread part');
@@ -114,19 +118,22 @@ export function isUnknown(task: ShownTask): boolean {
   return task.status === 'may change' && (task.why.kind === 'unread part' || isUnread);
 }
 
-/** The tasks of a group are unknown for the same reason, such as roles that are not installed. */
+/**
+ * One entry for tasks that are unknown for the same reason. There are three cases: a role that is absent, something
+ * else that could not be read, and a task of which a part could not be evaluated.
+ */
 function describeUnknownTasks(merged: MergedReview, group: Group<Task>): Entry {
   const [{ kind, reason = '', place, lines }] = group;
   const { absence, openSource } = findUncertainty(group[0], 'unread part') ?? {};
   const parts = group.flatMap((task) => findUncertainty(task, 'unread part') ?? []);
   const where = `on ${describeScope(merged, joinScopes(group))}`;
-  const read = nameSome(unite(parts, ({ mayRead }) => mayRead));
+  const mayBeRead = nameSome(unite(parts, ({ mayRead }) => mayRead));
   if (absence !== undefined) {
     const advice =
       absence === 'not installed' ? adviseToInstall(merged, group) : 'git submodule update --init';
     return [
       row('?', [
-        `${describeMissingRoles(group, absence)}, and may use ${read}`,
+        `${describeMissingRoles(group, absence)}, and may use ${mayBeRead}`,
         where,
         toFindOut(advice),
       ]),
@@ -137,13 +144,14 @@ function describeUnknownTasks(merged: MergedReview, group: Group<Task>): Entry {
       kind === 'vault' ? 'add --vault-password-file FILE' : adviseToInstall(merged, group);
     const names = listNames(group);
     const why =
-      read && names.length > 1
-        ? `${nameSome(names)} could not be read, and may use ${read}`
+      mayBeRead && names.length > 1
+        ? `${nameSome(names)} could not be read, and may use ${mayBeRead}`
         : reason;
     return [row('?', [why, where, toFindOut(advice)]), ...lines.map(showLine)];
   }
+  // `openSource` is the verb `be` or `read`, and is set if only a run decides the `src` of the task.
   const why = openSource
-    ? `its source is chosen during the run, and could ${openSource} ${read}`
+    ? `its source is chosen during the run, and could ${openSource} ${mayBeRead}`
     : reason;
   return [
     row('?', [
@@ -203,6 +211,7 @@ function listMissingSources(merged: MergedReview): readonly Entry[] {
   const forMissing = causes.has('submodule')
     ? 'git submodule update --init'
     : 'name an inventory with -i';
+  // A `private` source is on this machine but outside Git, and is withheld from a review that may be published.
   const advice = causes.has('private') ? 'leave out --markdown' : forMissing;
   return [
     [

@@ -49,15 +49,19 @@ function describeVariable({ isVerbose, comparesTasks }: MergedReview, variable: 
   const { results = [], notes = [] } = change.derived ?? {};
   const title = `variable ${titleOfVariable(change)}`;
   const cells = [...describeReach(variable, isVerbose), at(change.new?.place ?? change.old?.place)];
-  const result = results.find(
+  // The variable's own result, if it is the same on all its hosts. Its `words` are an old and a new value, or one
+  // remark.
+  const ownResult = results.find(
     (other) => other.name === change.name && other.hosts.length === hosts.length,
   );
   const words =
-    isVerbose || change.parts || typeof result?.words === 'string' ? undefined : result?.words;
+    isVerbose || change.parts || typeof ownResult?.words === 'string'
+      ? undefined
+      : ownResult?.words;
   return [
     ...(words ? pairRows(title, words, cells) : valueRows(change, title, cells)),
     ...results
-      .filter((other) => !words || other !== result)
+      .filter((other) => !words || other !== ownResult)
       .flatMap((other) => resultRows(other, hosts)),
     ...(isVerbose || !comparesTasks ? notes : []).map((note) => remark(`note: ${note}`)),
   ];
@@ -74,7 +78,8 @@ function titleOfVariable({ name, old, reorders }: ShownChange): string {
 /** The cells that say for which host the values are shown, and why the value changes. */
 function describeReach(variable: Variable, isVerbose: boolean): Cells {
   const { cause, change, differ } = variable;
-  // A value that was simply edited or removed needs no explanation beside its place.
+  // A value that was simply edited or removed needs no explanation beside its place. The reason `silent` says that its
+  // source no longer sets it.
   const isPlain =
     cause?.reason === 'edited'
       ? cause.kind !== 'upstream'
@@ -91,12 +96,12 @@ function describeReach(variable: Variable, isVerbose: boolean): Cells {
 
 /** The changes of one variable as a cause, such as "port 80 → 8080, group_vars/web.yml:3". Only a single short change has values. */
 export function describeAsCause(name: string, variables: readonly Variable[]): string {
-  const [variable, other] = variables;
+  const [variable, secondChange] = variables;
   if (variable === undefined) return name;
   const { old, new: current, isHidden, reorders } = variable.change;
   const values = [old?.value ?? 'unset', current?.value ?? 'unset'];
   const isShort =
-    !other &&
+    !secondChange &&
     variable.differ !== 'values' &&
     !isHidden &&
     !reorders &&

@@ -17,7 +17,7 @@ export function listVersionEffects(merged: MergedReview): readonly Effect[] {
     .map((change) => ({
       hosts: change.hosts,
       inventories: change.inventories,
-      rows: [describeStep('~', change), remark(describeCopy(change))],
+      rows: [describeVersions('~', change), remark(describeCopy(change))],
       sign: '~',
       noun: 'version',
       names: [change.name],
@@ -36,11 +36,11 @@ export function listUnreadVersions(merged: MergedReview): readonly Entry[] {
         change.hosts.length === 0
           ? 'no host is known to use it'
           : `used on ${describeScope(merged, change)}${others}`;
-      return [describeStep('?', change), remark(`${users}; ${describeCopy(change)}`)];
+      return [describeVersions('?', change), remark(`${users}; ${describeCopy(change)}`)];
     });
 }
 
-function describeStep(
+function describeVersions(
   sign: Sign,
   { type, name, file, versions, hasOtherSource }: VersionChange,
 ): Row {

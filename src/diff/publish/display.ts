@@ -89,8 +89,8 @@ function displayValue(value: ComparedValue): DisplayValue {
 }
 
 /**
- * Formats the value at the path `keys`. The words are made from `marked`, a copy in which more parts may be marked
- * as sensitive.
+ * Formats the value at the path `keys`. The JSON is made from `node`, and the words from `marked`: a copy of `node` in
+ * which the caller may have marked more parts as sensitive.
  */
 export function displayNode(
   node: Node,
@@ -115,7 +115,10 @@ export function wordsOf(node: Node): string {
   return nodeToJson(node, words, '');
 }
 
-/** Formats a part of a service. The text of a file that is sensitive on either side is not shown. */
+/**
+ * Formats a part of a service. `sensitiveByPath` has an entry only for the inline text of each file: true hides that
+ * text, and false says that it is plain text.
+ */
 function displayPart({
   data,
   keys,

@@ -36,9 +36,11 @@ const splitCommand = /* @__PURE__ */ oncePerObject((all: readonly Segment[]) => 
 const splitText = /* @__PURE__ */ oncePerObject((all: readonly Segment[]) => split(all, false));
 
 function split(all: readonly Segment[], isCommand: boolean): readonly FileLine[] {
+  // Each call of `findSecrets` gives the secrets of the next text, value or hole, so it is called once for each, in
+  // order.
   const findSecrets = createSecretFinder(all, isCommand);
   const lines: Piece[][] = [[]];
-  const mark = (segment: Segment, written: string): void => {
+  const addMarker = (segment: Segment, written: string): void => {
     const secrets = segment.kind === 'hole' ? findSecrets() : [];
     // A marker such as `⟦if tls⟧` at the start of a line gets that line to itself.
     const isAlone = segment.kind === 'open' && lines.at(-1)?.length === 0;
@@ -56,14 +58,14 @@ function split(all: readonly Segment[], isCommand: boolean): readonly FileLine[]
     }
   };
   const add = (segment: Segment): void => {
-    if (segment.kind === 'hole') mark(segment, segment.written);
+    if (segment.kind === 'hole') addMarker(segment, segment.written);
     else if (segment.kind !== 'open') addText(segment);
     else {
       for (const { written, segments } of segment.branches) {
-        mark(segment, written);
+        addMarker(segment, written);
         segments.forEach(add);
       }
-      mark(segment, `end${segment.statement}`);
+      addMarker(segment, `end${segment.statement}`);
     }
   };
   all.forEach(add);
@@ -91,6 +93,7 @@ export function compareLines(
 ): readonly ChangedLine[] {
   const texts = mapBoth(lines, (ofSide) => ofSide.map(({ text }) => text));
   const aligned = diffArrays(texts.old, texts.new, { maxEditLength });
+  // If the search has given up, all old lines count as removed and all new lines as added.
   const parts = aligned ?? [
     { added: false, removed: true, count: lines.old.length },
     { added: true, removed: false, count: lines.new.length },

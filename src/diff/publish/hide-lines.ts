@@ -23,14 +23,17 @@ import { itemAt } from '../../base/data/arrays.js';
 
 type Value = Extract<Segment, { kind: 'value' }>;
 
-/** The content of one side. */
+/**
+ * The content of one side. A *segment* of a content is plain text, the value of a `{{ … }}`, a *hole* whose value only
+ * a run knows, or an undecided `if` or `for`. Its *inputs* are the variables and files that it has read.
+ */
 export interface FileSide {
   readonly lines: readonly FileLine[];
   /** The texts of all values and files that it has read. */
   readonly read: () => ReadonlySet<string>;
-  /** Its lines by `outlineOf`. */
+  /** Its lines with code in place of their values, as `outlineOf` gives them. */
   readonly outlines: () => ReadonlySet<string>;
-  /** Its lines by `templateOf`. */
+  /** Its lines with code in place of their values and holes, as `templateOf` gives them. */
   readonly templates: () => ReadonlySet<string>;
 }
 
@@ -103,13 +106,17 @@ export function openSide(segments: readonly Segment[], isCommand: boolean | unde
   };
 }
 
-/** Collects the words of a side that may be shown. A line of the other side is harmless if it has no other words. */
+/**
+ * Collects the words of a side that may be shown. `losesSecret` compares a line of the other side with them, to find a
+ * word that has gone and may be a secret.
+ */
 function toSuccessor(
   lines: readonly FileLine[],
   changed: readonly FileLine[],
   shows: ValueTest,
 ): Successor {
   const listWords = (line: FileLine): readonly string[] => splitWords(hideValues(line, shows).text);
+  // A label is the last shown word before a piece that is not shown, such as `pin` in `pin {{ vault_pin }}`.
   const labels = changed.flatMap(({ pieces }) => {
     let label = '';
     return pieces.flatMap((piece) => {
@@ -123,6 +130,7 @@ function toSuccessor(
   return {
     words: new Set(lines.flatMap(listWords)),
     changedWords: new Set(changed.flatMap(listWords)),
+    // The empty label stands for the start of a line. If this side is empty, any line may have become a secret.
     labels: new Set(lines.length === 0 ? [''] : labels),
   };
 }
@@ -171,7 +179,7 @@ function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]
     const code = showCode(segment.written, secrets.length > 0 || readsSecret(segment));
     return segment.isPart === true ? `{{ part of ${code} }}` : `{{ ${code} }}`;
   }
-  // Without `isRest`, since the note on that is added once, at the end of the line.
+  // A range with `isRest` would add "(rest not shown)" here. That note is added once instead, at the end of the line.
   return redactRanges(
     text,
     secrets.map(({ start, end }) => ({ start, end })),

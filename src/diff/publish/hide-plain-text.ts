@@ -49,6 +49,7 @@ export function hidePlainText({ changes, sides, exposedSides, replacedTexts }: D
   for (const key of exposedSides)
     if (apply(createExposedRule(sides[key], key))) redactedSides.push(key);
   const hiders = createCopyHiders(replacedTexts);
+  // Copies are hidden on both sides, but only a side that had the plain text is reported as redacted.
   for (const key of replacedTexts.length === 0 ? [] : sideKeys)
     if (apply(createCopyRule(hiders[key], key)) && replacedTexts.some(({ side }) => side === key))
       redactedSides.push(key);
@@ -88,6 +89,7 @@ export function listSuspectedTexts(diff: Diff): readonly ReplacedText[] {
     diff.exposedSides.flatMap((side) => {
       const value = change[side]?.value;
       if (value?.kind !== 'node' || hidden[index]?.[side]?.value?.isSecret !== true) return [];
+      // The first rule has hidden this value, so its strings are suspected, except for templates.
       const literals = textsIn(value.node).filter((text) => !holdsTemplate(text));
       return suspectTexts(literals, side);
     }),
@@ -102,16 +104,20 @@ function createExposedRule(side: Side, key: SideKey): Rule {
     const { subject, name, keys, cause, isSameLayer, [key]: aspect } = change;
     if (aspect === undefined) return change;
     let shown = change;
+    // A group of `keyed_groups` may be named after the plain text.
     if (subject === 'group' && keyedGroups.has(name)) shown = { ...shown, name: redacted };
-    // A condition may compare a variable with the plain text.
+    // The name of such a cause has a condition of the inventory's `groups`, which may compare a variable with the plain
+    // text.
     if (cause?.kind === 'groups') shown = { ...shown, cause: { ...cause, name: redacted } };
     const { value } = aspect;
     if (!value?.holdsPlainText) return shown;
     const counterpart = change[otherOf(key)]?.value;
-    // The text of a service or an export has no value that could be paired with a secret.
+    // The text of a service or an export belongs to no layer of variables, so only the two values can show that it is
+    // an ordinary edit.
     if (subject !== 'variable')
       return isPlainEdit(value, counterpart) ? shown : hideValue(shown, key);
-    // A variable is harmless if it is edited in its place, or is a quantity that only this side has.
+    // A variable is harmless if the same layer (such as one file) sets it on both sides and `compose` does not compute
+    // it, or if it is a quantity that only this side has.
     const isHarmless = counterpart
       ? isSameLayer && !composed.has(keys[0] ?? '')
       : isQuantity(value);
@@ -119,7 +125,7 @@ function createExposedRule(side: Side, key: SideKey): Rule {
   };
 }
 
-/** Such as `8080` or `720h`. */
+/** Whether a value is a harmless number, such as `8080` or `720h`. Its JSON and its words differ if a part is hidden. */
 function isQuantity({ json, words }: DisplayValue): boolean {
   return json === words && /\d/.test(json) && !mayBePlainSecret(json);
 }

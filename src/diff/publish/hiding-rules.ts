@@ -42,7 +42,7 @@ export function createHidingRules(
   noted: Set<SideKey>,
 ): HidingRules {
   // The name of a host or group is never hidden, since the review prints it anyway.
-  const names = once(
+  const hostsAndGroups = once(
     () =>
       new Set(
         [sides.old, sides.new]
@@ -50,20 +50,25 @@ export function createHidingRules(
           .flatMap(({ hosts, groups }) => [...hosts, ...groups.keys()]),
       ),
   );
+  // A file is asked about as a value without a path and a text, so that only the place that it comes from decides.
   const isSecretFile = (path: string): boolean =>
     namesSecretFile(path) || isSecret([], { kind: 'null' }, path);
-  const test = (input: Input): boolean => {
+  const isSecretInput = (input: Input): boolean => {
     const { kind, name, text, writtenIn } = input;
     if (kind === 'file') return isSecretFile(resolve(sides.new.root, name));
     if (kind !== 'string' && kind !== 'scalar') return false;
     const path = name === '' ? [] : pathOf(input);
-    return isSecret(path, { kind: 'unsafe', value: text }, writtenIn) && !names().has(text);
+    // The kind `unsafe` says that the text is final, even if it has `{{ … }}`.
+    return (
+      isSecret(path, { kind: 'unsafe', value: text }, writtenIn) && !hostsAndGroups().has(text)
+    );
   };
   const hideCopies = createCopyHiders(replacedTexts);
   return {
-    isSecret: oncePerObject(test),
+    isSecret: oncePerObject(isSecretInput),
     isSecretInName: (input) =>
-      test(input) || hideCopies.new(hideCopies.old(input.text)) !== input.text,
+      isSecretInput(input) || hideCopies.new(hideCopies.old(input.text)) !== input.text,
+    // A caller fills this in for each task or file.
     redactedSides: new Set(),
     hideCopies,
     noteHidden: (key) => noted.add(key),

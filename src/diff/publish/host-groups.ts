@@ -29,6 +29,7 @@ export function groupByHosts(changes: readonly Change[]): readonly Group[] {
     changes: groupedChanges,
     differ: 'nothing',
   }));
+  // Groups with equal values are merged first. Then those with any values are merged, if there are many.
   const byValues = fold(hostGroups, 2, 'places', valuesOf);
   return fold(byValues, minGroupsToFold, 'values', () => '');
 }
@@ -43,6 +44,7 @@ export function withoutEchoes(changes: readonly Change[]): readonly Change[] {
     const span = change[key]?.span;
     return span && `${key} ${change.name} ${span.source.name}:${span.start}`;
   };
+  // For each place that defines a variable, the hosts for which that definition is a changed value.
   const changedHosts = new Map<string | undefined, Set<string>>();
   for (const change of changes.filter(({ action }) => action === 'changed'))
     for (const key of sideKeys)
@@ -52,9 +54,9 @@ export function withoutEchoes(changes: readonly Change[]): readonly Change[] {
     if ((change.action !== 'added' && change.action !== 'removed') || change.derived?.length)
       return change;
     const place = placeOf(change, change.action === 'added' ? 'new' : 'old');
-    const others = place && changedHosts.get(place);
-    if (!others) return change;
-    const hosts = (change.hosts ?? []).filter((host) => !others.has(host));
+    const shownAsChanged = place && changedHosts.get(place);
+    if (!shownAsChanged) return change;
+    const hosts = (change.hosts ?? []).filter((host) => !shownAsChanged.has(host));
     return hosts.length === 0 ? [] : { ...change, hosts };
   });
 }

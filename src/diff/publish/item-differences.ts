@@ -44,7 +44,7 @@ function compareLists(before: readonly Item[], after: readonly Item[]): ItemChan
   const removed = before
     .filter((item) => !paired.has(item))
     .map((item) => ({ path: label(item), old: wordsOf(item.shown) }));
-  const others = after.flatMap(
+  const editedOrAdded = after.flatMap(
     (item) => edits.get(item) ?? { path: label(item), new: wordsOf(item.shown) },
   );
   const order = after.flatMap((item) => partners.get(item)?.index ?? []);
@@ -52,7 +52,7 @@ function compareLists(before: readonly Item[], after: readonly Item[]): ItemChan
   return {
     unit: 'keys',
 
-    changes: [...removed, ...others],
+    changes: [...removed, ...editedOrAdded],
     isReordered,
   };
 }
@@ -78,7 +78,10 @@ function nameOf({ shown }: Item, key: string): string | undefined {
   return value.kind === 'string' || value.kind === 'int' ? String(value.value) : undefined;
 }
 
-/** The first of `name`, `id` and the first key of an item for which each item of a list has a different value. */
+/**
+ * Finds the key that names the items. It tries `name`, `id` and the first key of the first new item, and takes the
+ * first that has a different value in each item of a list.
+ */
 function findNameKey(before: readonly Item[], after: readonly Item[]): string | undefined {
   const keys = entriesOf(after[0]?.compared).map(({ key }) => key);
   const tellsApart = (key: string, items: readonly Item[]): boolean =>
@@ -107,6 +110,7 @@ function findPartners(
   const takeSimilar = (item: Item): Item | undefined => {
     const near = unpaired.slice(next, next + maxSkipped + 1);
     const shares = near.map((other) => shareOfEqualKeys(other.compared, item.compared));
+    // `best` is -1 if no share reaches 0.5. Then `next` stays as it is, and the result is undefined.
     const best = shares.indexOf(maxOf(shares, 0.5));
     next += best + 1;
     return near[best];
@@ -123,6 +127,7 @@ function shareOfEqualKeys(old: Node, current: Node): number {
   if (old.kind !== 'map' || current.kind !== 'map') return 0;
   const keys = new Set([...old.entries, ...current.entries].map(({ key }) => key));
   const changed = new Set(differences(old, current).map(({ keys: [key] }) => key));
+  // A difference without a key is about the map as a whole.
   return changed.has(undefined) ? 0 : 1 - changed.size / Math.max(keys.size, 1);
 }
 
@@ -133,7 +138,7 @@ function compareKeys(label: string, old: Item, current: Item): readonly ItemChan
     const before = difference.old && shownAt(old.shown, difference.keys);
     const after = difference.new && shownAt(current.shown, difference.keys);
     const inner =
-      isOpenList(before) && isOpenList(after)
+      isShownList(before) && isShownList(after)
         ? compareLists(toItems(difference.old, before), toItems(difference.new, after))
         : undefined;
     if (inner === undefined || inner.isReordered)
@@ -142,7 +147,7 @@ function compareKeys(label: string, old: Item, current: Item): readonly ItemChan
   });
 }
 
-function isOpenList(node: Node | undefined): boolean {
+function isShownList(node: Node | undefined): boolean {
   return node?.kind === 'list' && !isRedacted(node);
 }
 

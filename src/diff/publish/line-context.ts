@@ -46,6 +46,7 @@ function createHeadingFinder(lines: readonly FileLine[]): (index: number) => str
       const isPlain = pieces.every(
         ({ segment, secrets }) => segment.kind === 'text' && secrets.length === 0,
       );
+      // A line that is a heading itself gets no heading above it.
       if (/^\s*\[[\w .:"-]{1,60}\]\s*$/.test(text)) heading = isPlain && next < index ? text : '';
     }
     return heading;
@@ -65,6 +66,8 @@ function createBranchFinder(lines: readonly FileLine[]): (index: number) => stri
       for (const { segment, text } of lines[next]?.pieces ?? []) {
         if (segment.kind !== 'open') continue;
         const innermost = statements.at(-1);
+        // All markers of one statement share a segment. It has one for each branch, and a last one such as `⟦endif⟧`,
+        // which closes it.
         if (innermost?.segment !== segment) statements.push({ segment, markers: [text] });
         else if (innermost.markers.push(text) > segment.branches.length) statements.pop();
       }

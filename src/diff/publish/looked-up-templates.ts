@@ -19,6 +19,10 @@ import { splitLines } from './file-lines.js';
 import type { HidingRules } from './hiding-rules.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';
 
+/**
+ * A *segment* is plain text, the value of a `{{ … }}`, or a *hole* whose value only a run knows. Its *inputs* are all
+ * that its code has read. An input of the kind `rendered` keeps the segments of a template or block in its `rendering`.
+ */
 type Contents = Both<readonly Segment[]>;
 
 export interface OpenedTemplates {
@@ -101,7 +105,8 @@ function openBlock(
   const [, word, filters = ''] = blockOutput.exec(segment.written) ?? [];
   if (word === undefined || !holdsRendering(segment.inputs)) return undefined;
   if (segment.kind === 'value' && !readsText(segment.inputs)) return undefined;
-  // Only direct inputs count. Deeper ones belong to a name that was set again, perhaps to an encoded text.
+  // Only direct inputs count, and not those in nested lists, which have no `kind`. A nested one belongs to a name that
+  // was set again, perhaps to an encoded text.
   const block = segment.inputs
     .filter((input) => 'kind' in input)
     .find(({ kind, name }) => kind === 'rendered' && name.split(' ')[0] === word);
@@ -123,21 +128,24 @@ function openTemplate(
   if (!isVariable && !segment.written.startsWith('lookup(')) return undefined;
   if (!holdsRendering(segment.inputs)) return undefined;
   const inputs = listInputs(segment.inputs);
+  // The rendering of a lookup has no name, whereas that of a block has the name of the block.
   const rendering = inputs.find(({ kind, name }) => kind === 'rendered' && name === '')?.rendering;
   if (rendering === undefined || findLabelled(all).has(segment)) return undefined;
   const definition = inputs.find(({ kind, name }) => kind === 'string' && name === segment.written);
   if (isVariable && (!definition || isSecret(definition) || holdsSecret(segment.inputs)))
     return undefined;
+  // For a variable, the lookup is its definition without the `{{` and `}}`.
   const code = definition ? definition.text.trim().slice(2, -2).trim() : segment.written;
   const filters =
     code.length > maxCode ? undefined : lookup.exec(code.replaceAll(/\s+/g, ' '))?.[1];
   if (filters === undefined) return undefined;
   const { segments, hasGivenVariables } = rendering;
   const parts = hasGivenVariables ? withInputs(segments, segment.inputs) : segments;
-  const names = filters.replaceAll(' ', '');
-  return names === '|trim'
+  const filterChain = filters.replaceAll(' ', '');
+  // A lone `trim` is applied here, so that no filter is left.
+  return filterChain === '|trim'
     ? { segments: trimEnds(parts), filters: '' }
-    : { segments: parts, filters: names };
+    : { segments: parts, filters: filterChain };
 }
 
 /** The segments that the text before them labels as secrets, as `--password` does. */

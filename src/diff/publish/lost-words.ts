@@ -23,13 +23,16 @@ export function splitWords(text: string): readonly string[] {
   return text.split(/\\[n"]|[\s=:,;"'()[\]{}<>]/).filter((word) => word !== '');
 }
 
-/** For a value without templates and secrets. */
+/**
+ * The successor for a value that hides nothing. An empty text gets the empty label, so that a lost first word is
+ * suspected even if it is a plain number such as `8080`.
+ */
 function successorOf(text: string): Successor {
   const words = new Set(splitWords(text));
   return { words, changedWords: words, labels: new Set(words.size === 0 ? [''] : []) };
 }
 
-/** For a text that the other side lacks altogether. */
+/** Whether a text that the other side lacks altogether may be a secret. */
 export function mayBePlainSecret(text: string): boolean {
   return losesSecret(text, successorOf(''));
 }
@@ -62,6 +65,7 @@ function isPlainNumber(word: string): boolean {
 
 /** Whether `rest` is `text` with something cut out that may be a secret. */
 export function isCutFrom(rest: string, text: string): boolean {
+  // Counts how much of `rest` is found in `text` in the same order, with any gaps.
   let matched = 0;
   for (const character of text)
     if (rest.startsWith(character, matched)) matched += character.length;

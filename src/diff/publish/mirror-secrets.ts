@@ -30,12 +30,15 @@ export function mirrorSecrets(node: Node, counterpart: Node | undefined): Node {
   const ownIds = new Set(leavesOf(node, '').map(idOf));
   const counterpartLeaves = leavesOf(counterpart, '');
   const counterpartIds = new Set(counterpartLeaves.map(idOf));
+  // The secrets of the other side that this side does not have in the same form.
   const changedSecrets = counterpartLeaves.filter(
     (leaf) => isRedacted(leaf.node) && !ownIds.has(idOf(leaf)),
   );
   const secretPaths = unite(changedSecrets, ({ path }) => path);
   const mirror = (value: Node, path: string): Node => {
     if (isRedacted(value) || value.kind === 'unknown') return value;
+    // Only a value at or above the path of such a secret is looked at. The search goes down to that path, and hides the
+    // value there unless the other side has it too.
     if (!secretPaths.some((secretPath) => secretPath.startsWith(path))) return value;
     if (value.kind === 'list' || (value.kind === 'map' && !secretPaths.includes(path)))
       return mapParts(value, (part, index) => mirror(part, pathOfPart(value, path, index)));

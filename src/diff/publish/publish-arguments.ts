@@ -56,6 +56,7 @@ const secretsOf = oncePerObject(
 /** The variables that a call uses as secrets. */
 export function listSecretsOfCall(call: Call): readonly SecretPath[] {
   const { args, keywords } = partsOfCall(call);
+  // A secret `line` or `block` is treated like the text of a secret file: only the last value of each line counts.
   const lines = new Set([args.get('line'), args.get('block')]);
   return [
     ...[...secretsOf(call)].flatMap((secret) =>
@@ -71,7 +72,7 @@ function holdsCommand(key: string, value: Argument): boolean {
   return value.kind === 'leaf' && isCommandKey(key);
 }
 
-/** Tells the search for secrets whether an argument is shell code. */
+/** Gives the rules for one argument. They say whether it is shell code, in which a secret ends with its word. */
 function forArgument(hiding: HidingRules, key: string, value: Argument): HidingRules {
   return { ...hiding, isCommand: holdsCommand(key, value) };
 }
@@ -87,6 +88,8 @@ export function publishPart(
 ): readonly ChangeLine[] {
   const { old, new: current, keys } = change;
   const label = keys.join('.').replace('_raw_params', '');
+  // *Checks* are the conditions of `that` in `assert`, and of keywords such as `failed_when`. They are compared as
+  // code.
   const checks = mapBoth(calls, (call) => call.checks?.get(label) ?? []);
   const ofChecks = publishChecks(label, checks, hiding);
   if (ofChecks.length > 0) return ofChecks;
@@ -148,7 +151,7 @@ function publishLeaves(
 
 /**
  * Lays out the changed lines of a leaf: beside its label if they are one or two, and else below it. `shown` are the
- * `leaves` with their looked-up templates opened.
+ * `leaves` in which each result of `lookup('template', …)` is replaced with the lines of that template.
  */
 function publishOpened(
   label: string,
@@ -159,6 +162,7 @@ function publishOpened(
   const { lines, hiddenRemark } = publishLines(shown, hiding, maxValueLength);
   const types = mapBoth(leaves, typeOfLeaf);
 
+  // The cases go by the number of changed lines: none, one, two, and more.
   const [first, second, third] = lines;
   if (first === undefined) {
     if (types.old !== types.new) return [line(' ', [label, `${types.old} → ${types.new}`])];
@@ -183,8 +187,8 @@ function publishOpened(
 
 /** Whether only trailing spaces differ, which a reader could not see in the lines. */
 function changesOnlyLineEnds(lines: readonly ChangeLine[]): boolean {
-  const [old = '', current = ''] = ['+', '-'].map((other) =>
-    lines.flatMap(({ sign, text }) => (sign === other ? [] : `${text}\n`)).join(''),
+  const [old = '', current = ''] = ['+', '-'].map((signOfOtherSide) =>
+    lines.flatMap(({ sign, text }) => (sign === signOfOtherSide ? [] : `${text}\n`)).join(''),
   );
   const trim = (text: string): string => text.replaceAll(/(?<![ \t])[ \t]+\n/g, '\n');
   return old !== current && trim(old) === trim(current);
@@ -232,6 +236,7 @@ export function publishCall(
   hiding: HidingRules,
 ): readonly ChangeLine[] {
   const { task } = call.step;
+  // The arguments as the task has written them, without those that `module_defaults` adds.
   const written = new Map(
     (task ? [...entriesOf(nodeAt(task.node, 'args')), ...callOf(task).entries] : []).map(
       (entry) => [entry.key, entry.value],

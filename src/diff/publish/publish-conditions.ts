@@ -44,7 +44,8 @@ export function publishWhen(
   conditions: Both<readonly string[]>,
   hiding: HidingRules,
 ): string | undefined {
-  // A string of a `when` may be the plain text of a secret only if a variable has taken its place.
+  // A string of a `when` may be the plain text of a secret only if a variable has taken its place. So a side stays
+  // redacted only if the other side has a new name, which is a word that starts with no quote.
   const words = keepUnshared<string>(
     mapBoth(conditions, (codes) => codes.join(' ').match(stringOrName) ?? []),
   );
@@ -58,6 +59,7 @@ export function publishWhen(
         .map((code) => (codes.length > 1 && code.includes(' or ') ? `(${code})` : code))
         .join(' and '),
   );
+  // If edited conditions look the same, they differ only in a hidden part.
   if (old === current) return old === '' ? undefined : 'when  changed (not shown)';
 
   if (old === '' || current === '')
@@ -75,11 +77,12 @@ export function publishChecks(
   hiding: HidingRules,
 ): readonly ChangeLine[] {
   const codes = mapBoth(checks, (list) => list.map(({ written }) => written));
+  // `holds` is the result of a condition, and is undefined if only a run decides it.
   const oldResults = new Map(checks.old.map(({ written, holds }) => [written, holds]));
   const results = checks.new.flatMap(({ written, holds }) => {
-    const held = oldResults.get(written);
-    const isNewlyViolated = label === 'that' && holds === false && held !== false;
-    const hasTurned = holds !== undefined && held === !holds;
+    const heldBefore = oldResults.get(written);
+    const isNewlyViolated = label === 'that' && holds === false && heldBefore !== false;
+    const hasTurned = holds !== undefined && heldBefore === !holds;
     const code = shorten(publishCondition(written, 'new', hiding), maxLength);
     return isNewlyViolated || hasTurned ? line(' ', [label, code, `is now ${String(holds)}`]) : [];
   });

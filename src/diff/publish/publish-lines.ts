@@ -46,6 +46,7 @@ export function publishLines(
   given: HidingRules,
   maxWhole = maxWidth,
 ): Published {
+  // A side is *exposed* if it lacks a secret that the other side reads, and so may have that secret as plain text.
   const exposed = listExposedSides(mapBoth(contents, inputsOf));
   const hiding = { ...given, redactedSides: new Set([...given.redactedSides, ...exposed]) };
   const sides = mapBoth(contents, (segments) => openSide(segments, hiding.isCommand));
@@ -60,13 +61,14 @@ export function publishLines(
   const show = createLinePrinter(sides, all, shows, hiding);
   const findContext = mapBoth(sides, ({ lines: ofSide }) => createContextFinder(ofSide, hiding));
   const hiddenNames = new Set<string>();
+  /** Notes the variables behind the hidden values of a line, if the other side does not read the same text. */
   const noteHidden = ({ key, hidden }: ShownLine): void => {
     for (const { name, text } of listInputs(hidden.map(({ inputs }) => inputs)).filter(isWritten))
       if (name !== '' && !sides[otherOf(key)].read().has(text))
         hiddenNames.add(name.replace(/\[\d+\]$/, ''));
   };
   const lines: ChangeLine[] = [];
-  const joined = new Set<string>();
+  const joinedTexts = new Set<string>();
   let previous: Context = { text: '', isInBranch: false };
   let shownCount = 0;
   // A hunk is a run of changed lines with no unchanged line between them.
@@ -81,7 +83,8 @@ export function publishLines(
       hunk.filter((edited) => edited.key === key).slice(0, maxLines / 2),
     );
     shownCount += firstLines.length;
-    const shown = joinAlike(firstLines.map(show), joined, maxWhole, noteHidden);
+    const shown = joinAlike(firstLines.map(show), joinedTexts, maxWhole, noteHidden);
+    // The lines of a hunk are sorted by their signs.
     for (const sign of '-+~')
       pushAll(
         lines,
@@ -126,6 +129,7 @@ function joinAlike(
   return lines.flatMap((line): ChangeLine | [] => {
     const { key, text, hidden } = line;
     const others = texts[otherOf(key)];
+    // A hidden value with several lines gets a `~` too, since one line of code stands for all of them.
     if (others.includes(text) || hidden.some((value) => value.text.trim().includes('\n'))) {
       noteHidden(line);
       return addIfNew(joined, text) ? { sign: '~', text: escapeLine(text) } : [];

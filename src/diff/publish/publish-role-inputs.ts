@@ -16,10 +16,12 @@ export function publishParameters(
   hiding: HidingRules,
 ): readonly ChangeLine[] {
   const publish = (keys: readonly string[], value: Argument): readonly ChangeLine[] => {
+    // The text is a placeholder, so that only the name of the parameter decides.
     if (hiding.isSecret({ kind: 'string', name: keys.join('.'), text: 'value' }))
       return [line(' ', [keys[0] ?? '', '(not shown)'])];
     const inner = listInner(value);
     if (inner.length > 0) return inner.flatMap(([name, part]) => publish([...keys, name], part));
+    // The parameter is worded like an argument that only the side `key` has.
     const change = { old: undefined, new: undefined, [key]: value, keys, isKeyword: false };
     return publishPart({ old: call, new: call }, change, hiding);
   };

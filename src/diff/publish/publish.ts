@@ -78,6 +78,8 @@ function publishInventory<Reader extends Audience>(
   const { names, hosts, isOrdinary, files, tasks, taskNotices } = comparison;
   const { changes, redactedSides } = hidePlainText(comparison);
   const hideCopies = createCopyHiders(comparison.replacedTexts).new;
+  // Conditions and paths may quote a text that the change has replaced with a secret, so its copies are hidden there
+  // too.
   const withoutCopies = <Entry extends Record<'conditions' | 'guards', readonly string[]>>(
     entry: Entry,
   ): Entry => ({

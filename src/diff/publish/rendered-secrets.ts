@@ -29,6 +29,8 @@ export function listRenderedSecrets(
   segments: readonly Segment[],
   isCommand = false,
 ): readonly SecretPath[] {
+  // A *piece* is the part of a text or value that lies on one line. One that only says which secret to fetch is left
+  // out.
   const secretPieces = splitLines(segments, isCommand).flatMap(({ text: line, pieces }) => {
     let end = 0;
     return pieces.filter(({ text, secrets }) => {
@@ -38,16 +40,17 @@ export function listRenderedSecrets(
   });
   return [...groupedBy(secretPieces, ({ segment }) => segment)].flatMap(([leaf, pieces]) => {
     if (leaf.kind !== 'value') return [];
-    const texts = new Set(
+    const secretTexts = new Set(
       pieces.flatMap(({ text, secrets }) =>
         secrets.map(({ start, end }) => text.slice(start, end).trim()),
       ),
     );
+    /** Whether each line of a text is one of the secrets that were recognised in this value. */
     const isHidden = (text: string): boolean =>
       text
         .trim()
         .split('\n')
-        .every((line) => texts.has(line.trim()));
+        .every((line) => secretTexts.has(line.trim()));
     const inputs = listInputs(leaf.inputs).filter(isVariable);
     // The inputs that stand there as they are. If there are none, the secret was computed, and all inputs count.
     const verbatim = inputs.filter(({ text }) => isHidden(text));
@@ -100,7 +103,8 @@ export function publishName(
     if (value.text === '' || !listInputs(value.inputs).some(isSecret)) continue;
     const copies = findCopies(shown, value.text);
     const code = inBrackets(value.written);
-    // Where the template itself puts the value, the text around it says nothing about the value.
+    // If the value appears only where the template puts it, just the value is replaced. If it has other copies, each is
+    // hidden with the word around it, since the rest of a known word would give the value away.
     const isOnlyInPlace = copies.length <= values.filter(({ text }) => text === value.text).length;
     shown = isOnlyInPlace
       ? shown.replaceAll(value.text, () => code)

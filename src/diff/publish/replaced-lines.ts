@@ -50,15 +50,20 @@ function listWords(segment: Segment | undefined): readonly string[] {
   return segment && 'text' in segment ? splitWords(segment.text) : [];
 }
 
-/** Whether `inputs` have a secret that the `others` lack. */
+/**
+ * Whether `inputs` have a secret that the `others` lack. An input of the kind `string` or `scalar` is a plain value,
+ * and one of the kind `unset` is a name that was looked up and is not defined.
+ */
 function readsOtherSecret(inputs: readonly Input[], others: readonly Input[]): boolean {
   const read = namesOf(inputs, 'string', 'scalar', 'secret');
+  // Whether the other side reads a plain variable that this side does not.
   const hasSubstitute = [...namesOf(others, 'string', 'scalar')].some(
     (name) => name !== '' && !read.has(name),
   );
   // A secret that has become undefined is still read, unless another variable may take its place, as with `default`.
   const stillRead = hasSubstitute ? namesOf(others, 'secret') : namesOf(others, 'secret', 'unset');
-  // An unread vault may set any name that nothing else sets, but that makes no number a secret.
+  // A name is both `secret` and `unset` if only an unread vault could set it. That does not count if the other side has
+  // a number or another `scalar` under that name.
   const unset = namesOf(inputs, 'unset');
   const scalars = namesOf(others, 'scalar');
   return [...namesOf(inputs, 'secret')].some(

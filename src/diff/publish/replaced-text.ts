@@ -18,6 +18,7 @@ export function createCopyHiders(texts: readonly ReplacedText[]): Both<HideCopie
       texts.filter(({ side, isSuspected }) => !isSuspected || side === key).map(({ text }) => text),
     );
     if (hidden.size === 0) return (text) => text;
+    // `matches` has only the longer texts, so the words of up to three characters are added here.
     const redact = textRedactor(hidden, (text, matches) => [
       ...matches,
       ...[...text.matchAll(/(?<![\w.])\w{1,3}(?![\w.])/g)].flatMap(({ 0: word, index }) =>

@@ -55,9 +55,10 @@ function showResults(
     words: memo(byResult, keyOfWholeResult(result), () => describe(result, keys, isSecret)),
     hosts: result.hosts,
   });
+  // Hosts whose results read the same share a row. `joined` is undefined if that leaves more than `maxResults` rows.
   const joined = joinResults(results, (result) => JSON.stringify(show(result).words), maxResults);
   if (joined !== undefined) return joined.map(show);
-  // Several plays may report a host.
+  // `exampleOf` counts the hosts. Several plays may report the same host, which must count only once.
   const exampleOf = isInPlays
     ? new Set(results.flatMap(({ hosts }) => hosts)).size
     : results.reduce((sum, { hosts }) => sum + hosts.length, 0);
@@ -83,7 +84,8 @@ function wordsOf(result: TemplateResult, keys: readonly string[], isSecret: Secr
     case 'value': {
       if (readsHiddenValue(result.origin, isSecret)) return redacted;
       const shown = hideNode(result.node, keys, isSecret);
-      // While it is marked as unsafe, text with `{{ … }}` can be recognised as a password.
+      // Secrets are hidden first: text with `{{ … }}` is recognised as a password only while it is marked as unsafe,
+      // and `toPublishedScalar` takes that mark away.
       return displayNode(mapScalars(hidePlainSecrets(shown, keys), toPublishedScalar)).words;
     }
     case 'unknown':

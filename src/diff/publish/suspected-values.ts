@@ -41,6 +41,8 @@ export function findSuspectedValues(
         .filter(({ paths }) => side.inventory.varsFiles.has(paths[key]) === isOfInventory)
         .flatMap(({ kind, paths }) => readLeaves(side, paths[key], kind)),
     );
+  // `ofPlays` has the leaves of the edited files of plays and roles. `readAll` adds those of the inventory's variables
+  // files.
   const ofPlays = read(false);
   const readAll = once(() => mapBoth(read(true), (leaves, key) => [...leaves, ...ofPlays[key]]));
   return sideKeys.flatMap((side) => {
@@ -124,6 +126,7 @@ function keepReplacedByReference(
     others.filter(({ identity }) => holdsTemplate(identity)),
     ({ path }) => path,
   );
+  // The names of the inventory's variables that hold an encrypted value. The name is the first key of a path.
   const encrypted = once(
     () =>
       new Set(

@@ -73,15 +73,19 @@ export function splitFile(source: TemplatedFile): readonly TemplatedFile[] {
 }
 
 /**
- * Works on the text in which each `{{ … }}` is replaced by a plain word, an *output*, so that the usual search for
- * secrets applies.
+ * Reads the secrets, flows and loops of a file. It works on `filled`, the text in which each `{{ … }}`, an *output*, is
+ * replaced by a plain word such as `Output0Z`, so that the usual search for secrets applies. `listWritten` turns the
+ * outputs in a range back into variables.
  */
 export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): FileFlows => {
   const { path, text } = file;
   const outputs = readOutputs(text);
   const { filled, listWritten } = outputs;
-  // A string in double quotes may hold a whole file, and a secret ends with its line there too.
+  // A string in double quotes may hold a whole file, and a secret ends with its line there too. Each `\n` becomes two
+  // line breaks, so that all offsets stay the same.
   const lines = filled.replaceAll('\\n', '\n\n');
+  // The content of a file such as `.pgpass` has the label `secretFileLabel`, and is narrowed to the last output of each
+  // line.
   const whole = { key: secretFileLabel, start: 0, end: lines.length };
   const secretRanges = [
     ...findWrittenSecrets(lines),
@@ -107,6 +111,8 @@ export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): Fi
       for (const source of value.scalars.filter(outputs.endsWithOutputs).flatMap(listWritten))
         flows.push({ target, source });
     }
+    // The path `[]` says that the keys of this map are the names of variables. A list in that position has tasks or
+    // plays.
     const above = definesVariables(value) ? [] : target;
     for (const part of value.parts) {
       const isTaskOrPlay = above?.length === 0 && part.key === undefined;
@@ -114,7 +120,8 @@ export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): Fi
     }
   };
   if (!isTemplate(file)) visit(outlineTokens(filled, scanTokens(filled)), []);
-  // The variable `api_token: "ci-{{ region }}"` is a secret, but that does not make `region` one.
+  // The variable `api_token: "ci-{{ region }}"` is a secret, but that does not make `region` one. So a secret that is a
+  // whole definition counts only if its last word has nothing but outputs.
   const isComposed = (secret: OffsetRange): boolean =>
     overlappingRanges(definitions, secret).some(({ start }) => start >= secret.start - 1) &&
     !outputs.endsWithOutputs(secret);

@@ -54,6 +54,7 @@ function findLabelled(
   const names = new Set([variable]);
   const secrets: SecretPath[] = [];
   const flows: Flow[] = [];
+  // The loop also visits the names that it adds.
   for (const name of names)
     for (const file of listReaders(name).map(indexByName)) {
       pushAll(secrets, file.secrets.get(name) ?? []);
@@ -63,6 +64,7 @@ function findLabelled(
         if (typeof target === 'string') names.add(target);
       }
       for (const loop of file.loops.get(name) ?? []) {
+        // The item of a loop may be a secret in the task itself, or in the template or file of tasks that it names.
         const taskFiles = loop.fileNames.flatMap((fileName) => byFileName().get(fileName) ?? []);
         const inLoop = [
           ...loop.secrets,
@@ -102,6 +104,7 @@ function withSources(
 ): readonly SecretPath[] {
   const byTarget = groupedBy(flows, ({ target }) => target[0]);
   const all = new Map(secrets.map((secret) => [JSON.stringify(secret), secret]));
+  // The loop also visits the secrets that it adds. `counts` has the number of added paths for each variable.
   const counts = new Map<unknown, number>();
   for (const secret of all.values())
     for (const origin of (byTarget.get(secret.keys[0] ?? null) ?? []).flatMap((flow) =>

@@ -31,6 +31,7 @@ export function readOutputs(text: string): TemplateOutputs {
   let offset = 0;
   for (const { start, end } of listTags(text)) {
     const code = text.slice(start + 2, end - 2).replaceAll(/^[-+]|-$/g, '');
+    // An output is read only when it is asked for, so it keeps the locals that are bound at this point.
     const visible = locals;
     filled += text.slice(offset, start);
     offset = end;
@@ -74,6 +75,7 @@ function bind(statement: string, locals: Locals): Locals {
   const [head, item, name = item] = binding.exec(statement) ?? [];
   if (head === undefined || name === undefined) return locals;
   const given = listResultVariables(statement.slice(head.length), locals).slice(0, maxFollowed);
+  // The variable of a `for` stands for any item of its list, which the key `null` says.
   const paths = item === undefined ? given : given.map((keys) => [...keys, null]);
   return new Map([...locals].slice(-maxFollowed)).set(name, paths);
 }
@@ -95,10 +97,14 @@ function listResultVariables(code: string, locals: Locals): readonly ValueKeys[]
     const level = brackets.at(-1) ?? outermost;
     if (text === 'if' || text === 'else') level.isCondition = text === 'if';
     if (/^[([{]$/.test(text))
-      brackets.push({ gives: isGiving(level) && passesOn(tokens[index - 1]), isCondition: false });
-    // A string with keys names a variable or a part of one, as in `lookup('vars', 'name')`.
+      brackets.push({
+        gives: mayBecomeResult(level) && passesOn(tokens[index - 1]),
+        isCondition: false,
+      });
+    // `keys` is the path of the variable up to this token. A string has one if it names a variable or a part of one, as
+    // in `db['pass']` or `lookup('vars', 'name')`, so it is judged by the level outside its brackets.
     const around = kind === 'string' ? (brackets.at(-2) ?? outermost) : level;
-    if (keys === undefined || !isGiving(around)) continue;
+    if (keys === undefined || !mayBecomeResult(around)) continue;
     // A later token of the same path, as in `db.pass`, has more keys and replaces it.
     if (kind !== 'variable' && paths.at(-1)?.[0] === keys[0]) paths.pop();
     // A variable that is only compared or tested is not written.
@@ -117,7 +123,7 @@ interface Level {
   isCondition: boolean;
 }
 
-function isGiving({ gives, isCondition }: Level): boolean {
+function mayBecomeResult({ gives, isCondition }: Level): boolean {
   return gives && !isCondition;
 }
 

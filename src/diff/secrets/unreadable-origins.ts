@@ -25,8 +25,8 @@ export function createOriginTest(
   isPublished: boolean,
 ): SecretTest {
   const isUnreadable = createFileTest(system, origins, project, isPublished);
-  // A value that comes from an upstream inventory has the place of its reference, so it can only be recognised by
-  // its text.
+  // A value that is read from another inventory, an *upstream*, has the place of its reference here. So if it comes
+  // from a hidden file there, it can only be recognised by its text.
   const listOfUpstreams = once(() =>
     [...loaded.old.side.uses, ...loaded.new.side.uses].flatMap(
       ({ result, scalar, origins: steps }) => {
@@ -64,9 +64,10 @@ function createFileTest(
   const isInstalled = (path: string): boolean =>
     sides.some((side) => side.isInstalled(path)) || isInstalledContent(project, path);
   const test = (file: string): boolean => {
-    // The text of `-e`, or a state that is kept on a server.
+    // A name that is no path is hidden if it stands for the text of `-e`, or is the URL of a state on a server.
     if (!isAbsolute(file)) return /^-e|:\/\//.test(file);
     const isExtra = extraFiles().has(file);
+    // If a side is a plain folder, Git cannot say what is private, and only the files of `-e @FILE` are hidden.
     if (repository === undefined || sides.some(({ kind }) => kind === 'path')) return isExtra;
     const states = sides.map((side) =>
       listFiles(side)(system).get(side.analysis.files.system.realPath(file)),
@@ -82,7 +83,10 @@ function createFileTest(
   return oncePerKey(test);
 }
 
-/** An inventory may lie outside the project, so a foreign file counts only if the plays may load it. */
+/**
+ * Whether a file belongs to an installed role or collection that the plays may load. Lying outside the project is not
+ * enough, since an inventory may do that too.
+ */
 function isInstalledContent({ plays }: PlaySide, path: string): boolean {
   const { files } = plays().project;
   return files.admits(path) && files.isInstalled(path);

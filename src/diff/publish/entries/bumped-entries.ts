@@ -27,6 +27,10 @@ interface Entries {
   readonly tasks: readonly CallChange[];
 }
 
+/**
+ * Gives the entries again, with "may change" for those that a bump touches. `origins` resolves the `causes` of a
+ * difference into the changed variables and files.
+ */
 export function doubtBumped(
   entries: Entries,
   differences: readonly Difference[],
@@ -42,8 +46,10 @@ export function doubtBumped(
   ): readonly Entry[] => {
     const byHost = byPlace.get(keyOfSpan(entry.span));
     if (byHost === undefined) return [entry];
+    // An entry without hosts belongs to a play that was compared for the made-up `otherHost`.
     const all = entry.hosts.length === 0 ? [otherHost] : entry.hosts;
     return Array.from(
+      // `null` is the group of the hosts that get to the task through no bump.
       groupedBy(all, (host) => byHost.get(host) ?? null),
       ([change, hosts]) => {
         const part = { ...entry, hosts: hosts.filter((host) => host !== otherHost) };
@@ -75,7 +81,10 @@ function indexPlaces(
     paths
       .flatMap((path) => pathAndParents(run.interpreter.project.files.system.realPath(path)))
       .flatMap((folder) => byFolder.get(folder) ?? [])[0];
-  /** The bump whose folder holds the play of a step, or a role through which it is reached. */
+  /**
+   * The bump whose folder holds the play of a step (a task, or the start of a play or role), or a role on the way to
+   * that step.
+   */
   const findEnclosing = oncePerObject((step: Step) =>
     findBump(step, [
       step.play.node.source.path,
@@ -90,6 +99,7 @@ function indexPlaces(
     failure,
     suspects,
   }: Difference): VersionChange | undefined => {
+    // Only a call that really differs shows old values. With `suspects`, it looks the same and only has an unread part.
     if (!calls.old || !calls.new || failure || suspects) return undefined;
     const { step } = calls.old;
     const paths = origins
@@ -105,6 +115,8 @@ function indexPlaces(
     const hostsAt = (span: Span): Map<string, VersionChange> =>
       memo(byPlace, keyOfSpan(span), () => new Map());
     hostsAt(call.span).set(host, change);
+    // The entry of a file names the host that receives it. That may be the target of `delegate_to`, or `localhost` for
+    // it.
     for (const write of call.files)
       hostsAt(write.span)
         .set(write.target ?? host, change)
@@ -125,6 +137,7 @@ function explain({ status }: FileChange | CallChange, { name }: VersionChange): 
     : `possibly ${status}; ${remark}`;
 }
 
+/** Whether the installed copy, which both sides have read, is the version that the old side asks for. */
 function hasReadOld({ copy }: VersionChange): boolean {
   return copy.kind === 'installed' && (copy.fits === 'old' || copy.fits === 'both');
 }

@@ -38,6 +38,7 @@ const namelessKinds: ReadonlySet<Input['kind']> = new Set([
  * because only one side reads it. An item is named by its list, since its index may only have shifted.
  */
 function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
+  // `givenName` is an internal name under which a template gets a value, and would mean nothing to the reader.
   const all = mapBoth(inputs, (ofSide) =>
     listInputs(ofSide).filter(
       ({ kind, name }) => name !== '' && name !== givenName && !namelessKinds.has(kind),
@@ -51,7 +52,8 @@ function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
   );
   const differing = keepUnshared(all, ({ name, text }) => `${name}\n${text}`);
   const changed = [...differing.new, ...differing.old].filter(({ name }) => !loneFiles.has(name));
-  // The labels of unknown code and of unread files are named only if no written value differs.
+  // An input of the kind `decides` stands for code that only a run evaluates, and `unread` for a file that was not
+  // read. They are named only if no written value differs.
   const written = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
   return unite(written.length > 0 ? written : changed, ({ name }) =>
     shorten(withoutStandIn(name).replace(/\[\d+\].*/s, ''), 60),

@@ -42,6 +42,7 @@ export function createFileTest(
   pairs: readonly WritePair[],
 ): (difference: Difference) => boolean {
   const shown = new Set(pairs.map(({ host, writes }) => `${host}\n${latestOf(writes).path}`));
+  // A call with `switches` happens only if a run sets some variable, so its task always has an entry of its own.
   return (difference) =>
     !difference.switches &&
     listWrites(difference).some((write) =>
@@ -50,10 +51,10 @@ export function createFileTest(
 }
 
 /**
- * A file may read thousands of values. So among the hosts that get the same lines through the same edits, only this
- * many are searched for causes.
+ * The search for causes is slow, since a file may read thousands of values. So among the hosts that get the same lines
+ * through the same edits, only this many are searched.
  */
-const maxAsked = 20;
+const maxSearchedHosts = 20;
 
 /** `shownFailures` are the failures that these entries show, so that the entries of tasks leave them out. */
 export function describeWrites(
@@ -67,13 +68,14 @@ export function describeWrites(
   const findWriters = indexWriters(sides, differences);
   const shownFailures = new Set<Failure>();
   const changes = new Map<string, FileChange & Record<'hosts' | 'causes', string[]>>();
-  const askedHosts = oncePerObject((_entry: FileChange) => new Map<string, string[]>());
+  const hostsByEdits = oncePerObject((_entry: FileChange) => new Map<string, string[]>());
   for (const pair of pairs) {
     const { host, writes } = pair;
     const description = describe(pair);
     if (description === undefined) continue;
     const write = latestOf(writes);
     const { span, source, notifies } = write;
+    // The changed calls that write this file. They have its failures and its causes.
     const writers = findWriters(host, write);
     const failures =
       description.status === 'fails' ? writers.flatMap(({ failure }) => failure ?? []) : [];
@@ -91,7 +93,8 @@ export function describeWrites(
 
       ...publishGuards(write.conditions),
     };
-    // The source tells apart the files whose destinations have the same hole.
+    // Hosts with the same key share an entry. If a destination has a part that only a run knows, different files may
+    // look the same, so their source is part of the key.
     const key = JSON.stringify([change, showsHole(change.path) && source, keyOfFailure(failure)]);
     const entry = memo(changes, key, () => ({
       ...change,
@@ -103,8 +106,8 @@ export function describeWrites(
     }));
     entry.hosts.push(host);
     // The hosts of this entry that the same edits reach.
-    const alike = memo(askedHosts(entry), writers.map(({ causes }) => causes).join(), () => []);
-    if (alike.push(host) <= maxAsked) pushAll(entry.causes, writers.flatMap(findCauses));
+    const alike = memo(hostsByEdits(entry), writers.map(({ causes }) => causes).join(), () => []);
+    if (alike.push(host) <= maxSearchedHosts) pushAll(entry.causes, writers.flatMap(findCauses));
   }
   const files = Array.from(changes.values(), (change) => orderRecipients(sides.new, change)).sort(
     (left, right) => byCodePoint(left.path, right.path),
@@ -120,7 +123,7 @@ function asOldFault(description: Description): Description {
   return { ...description, status: 'may change', remarks };
 }
 
-/** Returns a function that words a pair of writes. Many hosts have the same pair. */
+/** Returns a function that words a pair of writes. It has a cache, since many hosts have the same pair. */
 function createDescriber(
   tools: Parameters<typeof describeChange>[1],
 ): (pair: WritePair) => Description | undefined {
@@ -132,7 +135,7 @@ function createDescriber(
       return withoutLines('may change', ['only a run knows whether its task still writes it']);
     const description = describe(writes.old, writes.new);
     if (!description || !hasRivals || description.status === 'fails') return description;
-    // Another task writes the same file, and may do so after this one.
+    // With `hasRivals`, another task writes the same file, and may do so after this one.
     const remarks =
       writes.old && writes.new
         ? description.remarks

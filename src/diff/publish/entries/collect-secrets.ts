@@ -30,10 +30,12 @@ export function collectSecrets({ comparison, calls }: Findings): Hidden {
   const ofVariables = [...comparison.replacedTexts, ...listSuspectedTexts(comparison)];
   if (calls === undefined) return { isSecret: comparison.isSecret, replacedTexts: ofVariables };
   const { sides, edits, writes, request } = calls;
+  // A *call* is one use of a module on one host. `pairs` has the old and the new call of each difference.
   const pairs = keepDistinctPairs(calls.compared.differences.map((difference) => difference.calls));
   const ofFiles = keepDistinctPairs(
     writes.map((pair) => mapBoth(pair.writes, (write) => write?.content)),
   );
+  // The old and the new text of each file and of the arguments of each call, in which a secret may replace plain text.
   const contents = [
     ...ofFiles.map((pair) =>
       mapBoth(pair, (content) => (content && 'segments' in content ? content.segments : [])),
@@ -59,7 +61,10 @@ function joinArguments(call: Call | undefined): readonly Segment[] {
   ]);
 }
 
-/** Lists each pair of objects once, since many hosts have the same calls and contents. */
+/**
+ * Lists each pair of objects once, since many hosts have the same calls and contents. A missing side gets the key
+ * `null`, because `splitBy` would drop `undefined`.
+ */
 function keepDistinctPairs<T>(pairs: readonly Both<T>[]): readonly Both<T>[] {
   return splitBy(pairs, ({ old }) => old ?? null).flatMap((sameOld) =>
     firstOfEach(sameOld, (pair) => pair.new ?? null),
@@ -72,6 +77,7 @@ function listPrintedSecrets(
   pairs: readonly Both<Call | undefined>[],
 ): readonly SecretPath[] {
   const isInFiles = createFileTest(sides, writes);
+  // The calls that show their own files. One with `suspects` looks the same on both sides, and shows none.
   const ofCalls = compared.differences.filter(
     (difference) => !difference.suspects && !isInFiles(difference),
   );

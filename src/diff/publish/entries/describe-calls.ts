@@ -125,11 +125,14 @@ function toDescription(difference: Difference, call: Call, finding: Finding): Ca
   const open = conditions.filter(
     (doubt) => doubt.kind !== 'never' && (doubt.kind !== 'play' || difference.host !== otherHost),
   );
+  // A move that is not certain gets a condition, so that the entry does not count as a certain change.
   const mayHaveMoved = finding.status === 'moved' && difference.hasMoved === 'may';
   return {
     ...classifyCall(call),
     name: nameOfCall(call),
     role,
+    // For a removed item of a loop, `fellow` is another item on the new side, which has the place where the task still
+    // is.
     span: difference.calls.new ? span : (difference.fellow?.span ?? span),
 
     ...publishGuards(open),
@@ -146,6 +149,7 @@ function toDescription(difference: Difference, call: Call, finding: Finding): Ca
   };
 }
 
+/** A call with a `gap` stands for a role or file that could not be read. */
 function classifyCall({ gap, step, module }: Call): Subject {
   if (gap !== undefined) return { kind: gap.isRole ? 'role' : 'unread' };
   return step.task === undefined && module === 'play' ? { kind: 'play' } : { kind: 'task', module };
@@ -190,14 +194,14 @@ function comparePair(
     return difference.hasMoved === 'no'
       ? undefined
       : { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };
-  // A secret may take the place of another argument.
+  // If one side reads a secret that the other lacks, any argument of the other side may be its plain text.
   const redactedSides = new Set(listExposedSides(mapBoth(calls, inputsOfArguments)));
   return describeUnequal(difference, calls, isInFiles, { ...hiding, redactedSides });
 }
 
 /**
- * If only a run decides `src`: whether it could `be` one of the `suspects`, which are then all paths, or only `read`
- * one.
+ * For a task whose `src` only a run decides. Gives `be` if all `suspects` are paths, so that the source could be one of
+ * them, and else `read`, since the source could read one of them.
  */
 function findOpenSource(
   { args, files }: Call,
@@ -238,6 +242,7 @@ function describeUnequal(
       ? line(' ', [key, 'changed (not shown)'])
       : ofPart.map((shown) => ({ ...shown, key }));
   });
+  // The remarks on what certainly changes beside the arguments, such as the module or the handlers.
   const certain = [
     ...listOtherChanges(difference, calls),
     ...(hasMoved === 'yes' ? ['it also runs in another order'] : []),
@@ -253,6 +258,7 @@ function describeUnequal(
       ? [remarkLine('its `src` has another name, which the file gets if `dest` is a folder')]
       : []),
   ];
+  // The entry of the file says it all, unless only one side has a condition that Ansible refuses.
   if (isInFiles && parts.length + lines.length === 0 && areRefusedAlike(calls)) return undefined;
   if (lines.length === 0) return describeHoles(calls);
   const isCertain =
@@ -278,6 +284,7 @@ function describeHoles(calls: Both<Call>): Finding {
   const inputs = mapBoth(calls, listOpenInputs);
   const reason = describeReason(inputs);
   const { gap, module, args } = calls.new;
+  // The names and texts of the files that the holes have read. A vault may get a new text without a new content.
   const files = mapBoth(inputs, (ofSide) =>
     listInputs(ofSide).flatMap(({ kind, name, text }) =>
       kind === 'file' && !isVaultText(text) ? name + text : [],
@@ -301,6 +308,7 @@ function describeContents(
 ): readonly Pick<Description, 'status' | 'lines'>[] {
   return pairBy(
     mapBoth(calls, ({ files }) => files),
+    // Files are paired by their destinations, and the remaining ones in their order.
     [({ path }) => path, () => ''],
   ).flatMap(({ old, new: current }) => {
     const change = old && current && compareContents({ old, new: current }, tools);
@@ -326,8 +334,12 @@ function isCertainChange(
 ): boolean {
   if (/(?:_when|^until|^that)$/.test(keys[0] ?? '')) return true;
   if (old?.kind === 'leaf' && current?.kind === 'leaf') {
+    // `exact` has the text of each looked-up template in place of the lookup, so that a hole in it covers only its own
+    // part. A *digest* stands for a text with its holes.
     const { exact } = openTemplates({ old: old.segments, new: current.segments }, hiding);
     const { old: before, new: after } = mapBoth(exact, digests.ofSegments);
+    // If the texts are equal only in this form, just the lookups differ, which proves nothing. If they were equal
+    // anyway, something else has changed, such as the type of the value.
     return before === after
       ? digests.ofSegments(old.segments) === digests.ofSegments(current.segments)
       : certainlyDiffer(before, after);

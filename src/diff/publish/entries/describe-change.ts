@@ -36,6 +36,7 @@ import { showConditions } from '../publish-conditions.js';
 
 export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines'>;
 
+/** The rules on hiding, and `digests`, which turns contents, conditions and inputs into texts that can be compared. */
 interface Tools extends HidingRules {
   readonly digests: Digests;
 }
@@ -47,13 +48,13 @@ export function describeChange(
 ): Description | undefined {
   if (current === undefined) return withoutLines('no longer written', []);
   const { content } = current;
-  // A content without segments is one that cannot be rendered.
+  // A content that cannot be rendered has no `segments`. It is reported here unless the old side failed too.
   if (!('segments' in content) && (old === undefined || 'segments' in old.content))
     return withoutLines('fails', [
       `${formatLocation(content.span ?? current.span)}: ${describeSourceFault(content)}`,
     ]);
-  // If both sides lack the same names, `pairFiles` has turned these into holes. So here the new side lacks another
-  // one.
+  // `withHoles` is set if a content fails only for undefined names. If both sides lacked the same names, `pairFiles`
+  // would have turned them into holes, so here the names differ.
   if ([old?.content, content].every((version) => version?.kind === 'fails' && version.withHoles))
     return withoutLines('fails', ['it now reads another name that is not defined']);
   if (old === undefined) return withoutLines('added', describeSize(content));
@@ -89,13 +90,13 @@ interface Finding extends Description {
   readonly isOfWriting?: boolean;
 }
 
-function remark(isCertain: boolean, text: string): Finding {
-  return withoutLines(isCertain ? 'changed' : 'may change', [text]);
+function remark(status: Description['status'], text: string): Finding {
+  return withoutLines(status, [text]);
 }
 
 /**
- * Notes say why a play may write something else. One that only one side has may change the file; the others are
- * printed only beside a change.
+ * The *notes* of a content are sentences that say why a play may write something else. A note that only one side has
+ * makes the file "may change". The other notes are printed only if the content `hasChanged`.
  */
 function compareNotes(writes: Both<FileWrite>, hasChanged: boolean): readonly Finding[] {
   const { old, new: current } = mapBoth(writes, ({ content }) =>
@@ -103,7 +104,9 @@ function compareNotes(writes: Both<FileWrite>, hasChanged: boolean): readonly Fi
   );
   return [...new Set([...current, ...old])]
     .filter((note) => hasChanged || old.includes(note) !== current.includes(note))
-    .map((note) => remark(false, current.includes(note) ? note : `before the change: ${note}`));
+    .map((note) =>
+      remark('may change', current.includes(note) ? note : `before the change: ${note}`),
+    );
 }
 
 function describeSize(content: Content): readonly string[] {
@@ -131,7 +134,10 @@ function hidesContent({ isPrivate, path }: FileWrite): boolean {
   return isPrivate || isSecretFile(path);
 }
 
-/** A copied file is shown only if it is a small text that any reader of the repository can read. */
+/**
+ * Whether the lines of a copied file are hidden. They are shown only if it is a small text that any reader of the
+ * repository can read.
+ */
 function hidesCopy({ content }: FileWrite, { isSecret }: Tools): boolean {
   if (content.kind !== 'copy') return false;
   return content.segments.some(
@@ -153,38 +159,46 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
   if (texts.old === texts.new || (old.kind === 'missing' && current.kind === 'not rendered'))
     return undefined;
   if (!('segments' in current))
-    return remark(false, `not compared, since it fails on both sides: ${current.message}`);
+    return remark('may change', `not compared, since it fails on both sides: ${current.message}`);
   if (!('segments' in old)) {
-    // A condition often tests whether the source is there.
+    // A task with a condition may have tested whether its source is there, and so need not have failed.
     const wasGuarded = old.kind === 'missing' && writes.old.conditions.length > 0;
-    return remark(false, wasGuarded ? 'its source now exists' : 'it no longer fails');
+    return remark('may change', wasGuarded ? 'its source now exists' : 'it no longer fails');
   }
   const unrendered = [current, old].find(({ kind }) => kind === 'not rendered');
   if (unrendered !== undefined)
-    return remark(false, `not compared: ${nameOf(unrendered.segments, String)}`);
+    return remark('may change', `not compared: ${nameOf(unrendered.segments, String)}`);
   const whole = { old: old.segments, new: current.segments };
   const opened = openTemplates(whole, tools);
   const { exact } = opened;
-  // Opened templates may prove a difference that the whole values, with their holes, do not.
+  // `openTemplates` replaces the result of `lookup('template', …)` with the parts of that template. These may prove a
+  // difference that the whole value, which is one hole if any part is, does not.
   const isCertain =
     certainlyDiffer(texts.old, texts.new) ||
     areOtherBytes(old, current) ||
     (exact !== whole &&
       certainlyDiffer(digests.ofSegments(exact.old), digests.ofSegments(exact.new)));
+  const status = isCertain ? 'changed' : 'may change';
   if ([writes.old, writes.new].some((write) => hidesContent(write) || hidesCopy(write, tools)))
-    return remark(isCertain, `${isCertain ? 'changed' : 'may change'} (not shown)`);
+    return remark(status, `${status} (not shown)`);
+  // A copied file is one value. It is turned into plain text, so that its lines are shown one by one.
   const shown = mapBoth({ old, new: current }, ({ kind, segments }, key) =>
     kind === 'copy' ? [{ kind: 'text', text: nameOf(segments) } as const] : opened.shown[key],
   );
-  return describeLines({ ...opened, shown }, isCertain, tools);
+  return describeLines({ ...opened, shown }, status, tools);
 }
 
-function describeLines(opened: OpenedTemplates, isCertain: boolean, tools: Tools): Finding {
+function describeLines(
+  opened: OpenedTemplates,
+  status: Description['status'],
+  tools: Tools,
+): Finding {
   const { lines, hiddenRemark } = publishLines(opened.shown, tools);
   const remarks = [hiddenRemark, ...compareHoles(opened.shown, tools.digests)].filter(Boolean);
-  const status = isCertain ? 'changed' : 'may change';
   if (lines.length > 0) return { status, remarks: [...remarks, ...opened.remarks], lines };
-  const otherwise = isCertain ? 'its last newline changes' : 'its holes change their order';
+  // The contents differ although no line does.
+  const otherwise =
+    status === 'changed' ? 'its last newline changes' : 'its holes change their order';
   return { status, remarks: remarks.length > 0 ? remarks : [otherwise], lines };
 }
 
@@ -198,6 +212,10 @@ function areOtherBytes(...contents: readonly Content[]): boolean {
   return !bytes.includes(undefined) && bytes[0] !== bytes[1];
 }
 
+/**
+ * A hole, or a branch of an `if` or `for` that only a run decides: its code, and the variables and files that it has
+ * read.
+ */
 interface Unknown {
   readonly written: string;
   readonly inputs: Inputs;
@@ -250,7 +268,7 @@ function compareAttributes(
     const isSymbolic = key === 'mode' && !/^\d+$/.test(old + current);
     const isCertain = !isSymbolic && [values.old, values.new].every((value) => knownText(value));
     return remark(
-      isCertain,
+      isCertain ? 'changed' : 'may change',
       old === current ? `${key} ${old} may change` : `${key} ${old} → ${current}`,
     );
   });
@@ -272,5 +290,5 @@ function compareConditions(writes: Both<FileWrite>, digests: Digests): readonly 
   const ofDestination = mapBoth(writes, ({ inputs }) => inputs);
   if (digests.ofInputs(ofDestination.old) !== digests.ofInputs(ofDestination.new))
     remarks.push(`its destination may change, because ${explainOnce(ofDestination, digests)}`);
-  return remarks.map((text) => ({ ...remark(false, text), isOfWriting: true }));
+  return remarks.map((text) => ({ ...remark('may change', text), isOfWriting: true }));
 }

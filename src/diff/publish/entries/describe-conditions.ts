@@ -23,8 +23,8 @@ export function compareConditions(
     calls[key].conditions.flatMap(({ kind, written }) =>
       kind === 'never' || kind === 'play' || kind === 'once' ? [] : written,
     );
-  // Edited conditions count even if their result is known. Else one that replaces an undecided condition would seem
-  // to be no condition at all.
+  // `listOpen` has only the conditions that a run decides, so the edited ones are added even if their result is known.
+  // Otherwise an edit from an undecided condition to a true one would read as if the condition were removed.
   const edited = keepUnshared(mapBoth(calls, ({ step }) => listConditions(step)));
   const whole = mapBoth(edited, (codes, key) => [...new Set([...listOpen(key), ...codes])]);
   return [publishWhen(whole, hiding) ?? [], compareHostsOfPlay(calls)].flat();

@@ -26,13 +26,16 @@ export function describeLone(
   hiding: HidingRules,
 ): Finding | undefined {
   const { calls, editedCondition, isOfRole } = difference;
+  // The entry of a file cannot show an edited `when`, nor a `refusal`: a condition that gives no boolean.
   if (isInFiles && editedCondition === undefined && !call.refusal) return undefined;
-  // A call with a `gap` stands for something unread. Only a whole missing role certainly comes or goes.
+  // A call with a `gap` stands for something unread, and only "may change". The exception is a missing role that the
+  // host gains or loses as a whole (`isOfRole`).
   if (call.gap && (call.gap.kind !== 'missing-role' || !isOfRole))
     return mayChangeBecause((calls.new ? '' : 'before the change, ') + call.gap.message);
-  // An idle call stands for a task that failed before Ansible could skip it.
+  // An *idle* call stands for a task that fails before Ansible can skip it. If only the old side has it, the failure is
+  // gone.
   if (call.isIdle && !call.refusal && !calls.new && !isOfRole) {
-    // Too little is known of a host that does not exist yet to say that the new expression works.
+    // `otherHost` is made up for a play without hosts. Too little is known of it to say that the new expression works.
     if (difference.host === otherHost && call.fault?.kind === 'expression') return undefined;
     return {
       status: 'changed',
@@ -59,8 +62,8 @@ export function signLines(
 }
 
 /**
- * Whether an item of a loop that only one side has may equal an item of the other side, because a run decides one of
- * them. `fellow` is a call of that other side.
+ * Whether an item of a loop that only one side has may equal an item of the other side, because only a run knows one of
+ * the two items. `fellow` is the call that the other side makes at the same task, for another item.
  */
 function hasOpenItems({ fellow }: Difference, call: Call): boolean {
   if (fellow === undefined) return false;
@@ -69,7 +72,10 @@ function hasOpenItems({ fellow }: Difference, call: Call): boolean {
     : mayBeAnyItem(fellow);
 }
 
-/** Whether the change edits its task, or the entry of its missing role. */
+/**
+ * Whether the change edits the task of a call, or the entry of its missing role. Of the calls with neither, only those
+ * of `meta` count as edited.
+ */
 function isCallEdited(difference: Difference, { gap, step, module }: Call): boolean {
   const node = (gap && entryOf(gap, step)) ?? step.task?.node;
   return node ? isStepEdited(difference, { ...step, node }) : module === 'meta';

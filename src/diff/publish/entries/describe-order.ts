@@ -21,10 +21,13 @@ export function describeMove(move: Move, call: Call): ChangeLine {
     );
     return line(' ', ['order of hosts', `${listSome(old, 3)} → ${listSome(current, 3)}`]);
   }
+  // The call has moved `before` or `after` the call `passed`, which the `passedHosts` run. `tasks` are all that move
+  // with it.
   const { kind, passed, passedHosts, tasks } = move;
   const name = nameOfCall(passed);
   const title =
     name === undefined ? `the ${passed.step.task ? 'task' : 'play'}` : `"${shorten(name, 60)}"`;
+  // `otherHost` stands for a host that the inventory lacks, which is named as the implicit `localhost`.
   const hosts = nameHosts(passedHosts.map((host) => (host === otherHost ? 'localhost' : host)));
   const others = call.step.task ? tasks.length - 1 : 0;
   const subject = others === 0 ? 'it now runs' : `it and ${counted(others, 'more task')} now run`;

@@ -23,6 +23,7 @@ export function withRefusal(
   hiding: HidingRules,
 ): Finding | undefined {
   const { calls, comparer, failure } = difference;
+  // The side that has the refused condition.
   const key = calls.new?.refusal ? 'new' : 'old';
   const call = calls[key];
   if (call?.refusal === undefined || areRefusedAlike(calls)) return finding;
@@ -30,7 +31,8 @@ export function withRefusal(
   const code = shorten(publishCondition(written, key, hiding), 80);
   const remark = `the condition \`${code}\` ${key === 'new' ? 'gives' : 'gave'} ${type}, ${needsBoolean}`;
   const lines = call.isIdle ? [] : finding.lines;
-  // Tasks that only inherit the condition share one entry, which shows their lines but not their reason.
+  // With `isOfRole`, the tasks that only inherit the condition share one entry. That shows lines but no reason, so the
+  // remark becomes a line there.
   const isOfRole = lines.length === 0 && !comparer.isEdited(call.step, key);
   const withRemark = { lines: [...lines, line(' ', [remark])], isOfRole };
   const failsNow = key === 'new' && call.fault?.kind === 'no boolean';
@@ -40,7 +42,8 @@ export function withRefusal(
       ...(isOfRole ? withRemark : { lines, reason: remark }),
     };
   if (isOnlyStartOrStop(difference, call)) return call.isIdle ? undefined : finding;
-  // `isCertain` is false if the version of Ansible is not known.
+  // The change is certain if the installed Ansible is known to refuse the condition (`isCertain`), or if the task
+  // changes anyway.
   const isChanged = isCertain || (finding.status === 'changed' && !call.isIdle);
   return { ...(isChanged ? { status: 'changed' } : mayChange), ...withRemark };
 }

@@ -23,7 +23,11 @@ export function describeRefusedChanges(
   ];
 }
 
-/** A playbook gets one entry. An include gets one for each set of conditions under which hosts reach it. */
+/**
+ * A playbook gets one entry. An include gets one for each set of conditions under which hosts reach it. `side` is the
+ * side that Ansible refuses. With `isFurther`, it refuses the other side too, and `count` is the number of places that
+ * only this side has.
+ */
 function describeLoading(
   current: PlaySide,
   { side, module, refusal, count, isFurther, playbooks, reached }: RefusedLoading,
@@ -38,6 +42,7 @@ function describeLoading(
   );
   return (module === 'playbook' ? [reached] : byConditions).map((entries) => {
     const conditions = entries.at(0)?.conditions ?? [];
+    // `otherHost` stands for the hosts that the inventory lacks, and is never printed.
     const hosts = entries.flatMap(({ host }) => (host === otherHost ? [] : host));
     return toEntry({
       ...(module === 'playbook' ? { kind: 'playbook' } : { kind: 'task', module }),

@@ -29,7 +29,8 @@ export function describeSkippedTasks({ sides, skipped }: ComparedCalls): {
 } {
   const notices: TaskNotice[] = [];
   const changes: CallChange[] = [];
-  const hasHosts = areHostsKnown(sides.new);
+  const hasRealHosts = areHostsKnown(sides.new);
+  // `steps` are the places of one task in the plays of both sides. `doubtful` are those at which it may run after all.
   for (const { steps, doubtful } of skipped) {
     const { step } = steps.at(-1) ?? steps[0];
     const name = showCode(writtenName(step), false) || undefined;
@@ -46,13 +47,13 @@ export function describeSkippedTasks({ sides, skipped }: ComparedCalls): {
           name,
           span,
           hosts,
-          reason: hasHosts ? reason : describeGuard(doubtful),
+          reason: hasRealHosts ? reason : describeGuard(doubtful),
           role: step.use?.role.name,
           isEdited: true,
           playbooks: unite(doubtful, (edited) => namePlaybook(sides, edited.step.run) || []),
         }),
       );
-    else if (hasHosts)
+    else if (hasRealHosts)
       notices.push({
         name: name ?? 'a task',
         span,

@@ -16,8 +16,8 @@ type Failures = Pick<WordedComparison, 'tasks' | 'files' | 'loadFailures'> &
   Pick<SideLinter, 'isAboutUnreadableFile'>;
 
 /**
- * These codes name only the effect of a mistake. Each is dropped in favour of any other code, and of those before it
- * in this list.
+ * These codes name only the effect of a mistake. Such a warning is dropped if one about the same line or name has a
+ * code outside this list, or a code that comes earlier in it.
  */
 const ofEffects: readonly Code[] = ['lint/left-undefined', 'lint/conditional-failure'];
 
@@ -58,7 +58,7 @@ function widenToLines({ source, start, end }: Span): Span {
   };
 }
 
-/** Returns a test for the warnings that a failure covers. Only the failures that stop the gate count. */
+/** Returns a test for the warnings that a failure covers. Only new failures count, which make `--fail-on` fail anyway. */
 function createFailureTest({
   tasks,
   files,
@@ -72,7 +72,8 @@ function createFailureTest({
   );
   const templates = new Set(files.filter(isNewFailure).map(({ source }) => source));
   const unloaded = new Set(loadFailures.map(({ span }) => span.source.path));
-  // What a playbook sets below a misspelled keyword looks undefined.
+  // The playbooks that Ansible refuses, as for a misspelled keyword. What they set below that keyword looks undefined,
+  // so the warnings `ofEffects` are dropped in them.
   const refused = new Set(
     tasks
       .filter((task) => task.kind === 'playbook' && isNewFailure(task))

@@ -51,6 +51,9 @@ export interface Presentation {
   readonly findCauses: (difference: Difference) => readonly string[];
 }
 
+/**
+ * A difference with its words. A *call* is one use of a module on one host; `call` is the new one, or else the old one.
+ */
 interface Described {
   readonly difference: Difference;
   readonly call: Call;
@@ -70,7 +73,9 @@ export function listCallChanges(
   const playbookOf = oncePerObject((run: PlayRun) => namePlaybook(sides, run));
   const placeOf = ({ calls }: Difference): Node => latestOf(calls).step.node;
   const onRealHosts = new Set(differences.filter(({ host }) => host !== otherHost).map(placeOf));
-  // A play without hosts is compared for the made-up `otherHost`, which is needless where a real host has the task.
+  // Two kinds of differences are left out. One with `hiddenBy` may only look different, because a side cannot read a
+  // file or role. One for `otherHost`, the made-up host of a play without hosts, is needless if a real host has the
+  // task.
   const shown = differences.filter(
     (difference) =>
       difference.hiddenBy === undefined &&
@@ -97,6 +102,8 @@ export function listCallChanges(
         readers: unite(items, ({ call }) => [...(readers.get(call.step) ?? [])]),
         standIn: host === otherHost ? (standIn ?? patternOf(step.play)) : undefined,
       };
+      // Hosts with the same key share an entry. The key leaves out where a missing name was defined, which may differ
+      // by host.
       const missingName = change.status === 'fails' && keyOfFailure(change);
       const key = formatLocation(span) + JSON.stringify({ ...change, missingName });
       const { hosts, playbooks, causes } = memo(changes, key, () => ({
@@ -135,6 +142,7 @@ const maxReasons = 10;
 function joinDescriptions(items: readonly [Described, ...Described[]]): CallDescription {
   const all = items.map(({ description }) => description);
 
+  // A new failure takes precedence, so that the entry keeps it.
   const first = all.find(isNewFailure) ?? items[0].description;
   const reasons = all.flatMap(
     (item) => (findUncertainty(item, 'unread part') && item.reason) ?? [],
@@ -159,13 +167,15 @@ function createDescriber({
 }: Presentation): (difference: Difference) => Described | [] {
   const descriptions = memoizePairs(() => new Map<string, CallDescription | undefined>());
   return (given) => {
+    // A failure that the entry of a file shows is not repeated for the task.
     const difference =
       given.failure && shownFailures.has(given.failure) ? { ...given, failure: undefined } : given;
     const { calls, hasMoved, suspects, isOfRole, editedCondition } = difference;
     const call = latestOf(calls);
     const describe = (): CallDescription | undefined =>
       describeDifference(difference, call, isInFiles(difference), hiding);
-    // Hosts share a call, so the key has all else that its description depends on.
+    // The cache is found by the two calls, which many hosts share. `traits` has all else that the description depends
+    // on.
     const traits = [
       hasMoved,
       suspects,
@@ -187,8 +197,8 @@ function createDescriber({
 }
 
 /**
- * Takes out the tasks that may change only because they read the registered result of a changed task. `readers` has
- * their names, by that task.
+ * Takes out the tasks that may change only because they read the registered result of a changed task, their *producer*.
+ * `readers` maps each producer to the names of these tasks.
  */
 function foldReaders(all: readonly Described[]): {
   readonly kept: readonly Described[];
@@ -217,7 +227,7 @@ export function listTaskNotices({ rewritten, differences }: CatalogDiff): readon
     differences.flatMap(({ calls }) => [calls.old?.step.node, calls.new?.step.node]),
   );
   return [...rewritten.values()].flatMap((calls) => {
-    // If it changes for another item or host, its entry has the name.
+    // If the task changes for another item or host, its entry shows the new name, and no notice is needed for that.
     const hasEntry = differing.has(calls.old.step.node) || differing.has(calls.new.step.node);
     const names = mapBoth(calls, nameOfCall);
     const tags = mapBoth(calls, (call) => call.tags.toSorted().join(', ') || 'none');

@@ -26,12 +26,15 @@ export function createCauseFinder({
   const ofInventory = new Set(changedVariables);
   const byCauses = new Map<Causes, readonly Origin[]>();
   return ({ calls, causes, fellow }) => {
+    // `causes` is a set of bits. `origins` turns it into the edits that may reach the task, each with a kind and a
+    // name.
     const reaching = memo(byCauses, causes, () => origins.list(causes));
     if (reaching.length === 0) return [];
     const call = latestOf(calls);
+    // What the two calls read differently, or all that the call reads if only one side makes it.
     const read = listDiffering(call)(calls.old ?? call);
-    // Whether the task starts or stops. An item that a loop gains or loses does not count, if the loop reads one of
-    // the edits.
+    // Whether the task starts or stops. With a `fellow`, the other side runs it for other items of its loop. That
+    // counts only if the call reads none of the edits.
     const startsOrStops =
       !isOnBothSides(calls) && !(fellow && reaching.some(({ name }) => read.has(name)));
     // Whether it starts or stops because its task or its host is added or removed.
@@ -40,7 +43,7 @@ export function createCauseFinder({
     const isCause = ({ kind, name }: Origin): boolean => {
       if (kind !== 'variable')
         return pathsByName.get(name)?.some((path) => read.has(path)) === true;
-      // The defaults of a role come and go with its tasks.
+      // The defaults of a role come and go with its tasks, so only variables of the inventory count as causes here.
       if (comesWithEdit) return read.has(name) && ofInventory.has(name);
       // A variable may start or stop a task through a condition, which leaves no trace in the call.
       return startsOrStops || read.has(name);
@@ -68,8 +71,8 @@ const listDiffering = oncePerObject((call: Call) =>
 );
 
 /**
- * Has an entry for each value or file that a call reads, whose key includes the text. Its value is the path of the
- * file, or the words of a name such as `hostvars.db1.port`.
+ * Maps each value or file that a call reads to the names under which it may be a cause: the path of the file, or the
+ * words of a name such as `hostvars.db1.port`. The key includes the text, so it differs if the value does.
  */
 function indexInputs(call: Call): ReadonlyMap<string, readonly string[]> {
   const contents = call.files.map(({ content }) => inputsOfContent(content));

@@ -28,6 +28,7 @@ export function nameGuests<Change extends Entry>(
   const namesByPlace = listGuestNames(differences);
   if (namesByPlace.size === 0) return entries;
   return entries.map((entry) => {
+    // For each host, its new names, or undefined if it is no guest.
     const names = entry.hosts.map((host) => namesByPlace.get(keyOf(host, entry.span)));
     const isOfGuests = names.length > 0 && !names.includes(undefined);
     return {

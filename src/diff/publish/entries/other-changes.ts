@@ -53,7 +53,10 @@ function isOfGatheringSetting(calls: Both<Call>): boolean {
   );
 }
 
-/** For calls that reach different handlers. `handlersOf` gives the names of those handlers, one on each line. */
+/**
+ * For calls that reach different handlers. `handlersOf` gives the names of those handlers, one on each line. For a
+ * notified name that no handler has, the line is `keyWithoutHandler(name)`.
+ */
 function describeHandlers(calls: Both<Call>, handlersOf: (call: Call) => string): string {
   const notified = mapBoth(calls, (call) => listNotifiedBy(call).join(', ') || 'nothing');
   if (notified.old !== notified.new) return `${notified.old} → ${notified.new}`;

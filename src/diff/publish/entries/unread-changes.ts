@@ -52,8 +52,8 @@ export function describeUncomparedTasks({ cause, file, hosts }: UncomparedTasks)
 }
 
 /**
- * A file that cannot be read may change each host that loads it, reads it through `hostvars`, or has a task that it
- * may reach.
+ * One entry for each changed file of variables that a side cannot read (`hidden`). It may change each host that loads
+ * it, reads it through `hostvars`, or has a task that it may reach.
  */
 function listUnreadFiles(
   side: PlaySide,
@@ -69,9 +69,12 @@ function listUnreadFiles(
       const reason = `\`${name}\` has changed, and cannot be read`;
       const hosts = [
         ...listHosts(),
+        // `hostvars` lacks the variables of a file that only plays load.
         ...(users.every(isPlay) ? [] : listHostvarsReaders(side)),
-        ...[...hiddenCauses].flatMap(([causes, ofRows]) =>
-          findFile(causes) === name ? [...ofRows] : [],
+        // The hosts of the tasks that were not evaluated because of this file, and then of those whose calls differ
+        // through it.
+        ...[...hiddenCauses].flatMap(([causes, hostsOfTasks]) =>
+          findFile(causes) === name ? [...hostsOfTasks] : [],
         ),
         ...differences.flatMap(({ hiddenBy, host }) => (hiddenBy === name ? host : [])),
       ];
@@ -113,6 +116,10 @@ const ofGate: Partial<Record<WorkLimit, 'checked' | 'gave up'>> = {
   gate: 'gave up',
 };
 
+/**
+ * One entry for each limit on the work that has left hosts out, and one for the hosts that the change reaches only
+ * through a lookup which may read any variable.
+ */
 function listLimits({ leftOut, lookupReaders, work }: CatalogDiff): readonly CallChange[] {
   const ofWork = Array.from(leftOut, ([limit, { step, hosts }]) =>
     toEntry({

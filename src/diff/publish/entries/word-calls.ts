@@ -54,6 +54,7 @@ export function wordCalls(
     ...skipped.changes,
     ...listUnreadChanges(sides, edits, compared),
   ];
+  // The changes in a role whose required version changes become "may change", since only one version was read.
   const possible = doubtBumped({ files, tasks }, differences, request.bumps, edits.origins);
   const entries = {
     files: nameStandIns(possible.files, calls),
