@@ -7,7 +7,10 @@ import type { Node } from '../../formats/yaml/node.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import { withoutUnsafeMarks, type EvaluatedValue } from '../templates/evaluate-value.js';
 
-/** An `Answer`, or as much of one as a caller has. With neither field, the variable is not set. */
+/**
+ * What one play or task sees: the value as it is `written`, and the `result` of its templates if they were evaluated.
+ * With neither, the variable is not set.
+ */
 export interface Comparable {
   readonly written?: Node | undefined;
   readonly result?: EvaluatedValue | undefined;
@@ -39,11 +42,13 @@ export function isDisagreement<T extends Comparable>(
 
 /** Like `agree`, as a list: it has several items if the plays disagree. */
 export function listDistinct<T extends Comparable>(answers: readonly T[]): readonly T[] {
-  const set = answers.filter(({ written, result }) => written ?? result);
-  const usable = set.filter(
+  const withVariable = answers.filter(({ written, result }) => written ?? result);
+  const usable = withVariable.filter(
     ({ result }) => !result?.obstacles.some(({ kind }) => kind === 'undefined'),
   );
-  const counted = usable.length > 0 ? usable : (set.length > 0 ? set : answers).slice(0, 1);
+  // If no play can use the value, one answer stands for all, preferably one that has the variable.
+  const counted =
+    usable.length > 0 ? usable : (withVariable.length > 0 ? withVariable : answers).slice(0, 1);
   return groupByValue(counted).map((alike) =>
     alike.reduce((best, answer) => (countDoubts(answer) > countDoubts(best) ? answer : best)),
   );
@@ -68,8 +73,8 @@ export function groupByValue<T extends Comparable>(
  */
 export function haveSameValue(left: Comparable, right: Comparable): boolean {
   const isWrittenAlike = isSame(left.written, right.written);
-  const evaluated = [left, right].filter(({ result }) => result).length;
-  if (evaluated === 0 || (evaluated === 1 && isWrittenAlike)) return isWrittenAlike;
+  const resultCount = [left, right].filter(({ result }) => result).length;
+  if (resultCount === 0 || (resultCount === 1 && isWrittenAlike)) return isWrittenAlike;
   const value = valueOf(left);
   return (
     isSame(value, valueOf(right)) && (isWrittenAlike || (value !== undefined && !isRedacted(value)))

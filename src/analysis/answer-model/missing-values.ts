@@ -46,7 +46,10 @@ export function lacksPassword(warning: Diagnostic): boolean {
   );
 }
 
-/** If more than `max` warnings are about encrypted files, those with the same help become one. */
+/**
+ * If more than `max` warnings are about encrypted files, those with the same help become one. That one names some of the
+ * files, unless `max` is 1 or less.
+ */
 export function foldEncryptedFiles(
   warnings: readonly Diagnostic[],
   max: number,

@@ -23,7 +23,7 @@ import { environmentOf } from './member.js';
 import { varsFoldersIn } from '../vars-use/vars-paths.js';
 import { listInFolder } from '../playbooks/collections.js';
 
-/** A changed file, by its display name. */
+/** A changed file, by its display name. Its `role` is no role of Ansible, but says why an environment depends on it. */
 export interface AffectingFile {
   readonly file: string;
   readonly role: Role;
@@ -68,11 +68,13 @@ export function affectedEnvironments(
   const search: AffectedSearch = {
     files,
     store: { ...present.store(), system },
+    // Only a removed path exists in `system`, but not among the present files.
     isRemoved: (path) => system.kindOf(path) !== present.system.kindOf(path),
     hasRemovals,
     extraFiles: listExtraFiles(present),
     plays: playDependencyLister(files, machine, playbooks, (path) => changesAt(path).length > 0),
   };
+  // First, each environment gets the changed paths that it depends on, each with the first role that leads to it.
   const changes = environments.map((environment) => {
     const roles = new Map<string, Role>();
     for (const [role, dependencies] of listDependencies(search, environment)) {
@@ -81,7 +83,8 @@ export function affectedEnvironments(
     }
     return { environment, roles };
   });
-  // A file that belongs to one environment, such as its inventory, does not count as a file of another one's plays.
+  // Then, with `readsPlays`, it also gets the changed files that any play of its project may use. A file that some
+  // environment has in another role than `play`, such as its inventory, is left out of these.
   const isOwned = (path: string): boolean =>
     changes.some(({ roles }) => (roles.get(path) ?? 'play') !== 'play');
   const listChangedPlayFiles = search.plays.among(
@@ -98,10 +101,12 @@ export function affectedEnvironments(
   );
 }
 
+/** The paths that an environment depends on, by their roles. If a path is listed twice, its first role counts. */
 function listDependencies(search: AffectedSearch, environment: Environment): Dependencies {
   const { files, store, plays } = search;
   const typed = environment.typed.map((path) => ({ path, ...listTypedDependencies(store, path) }));
-  // Some commands read a typed inventory alone, with the settings of the working directory.
+  // Some commands read a typed inventory alone, with the settings of the working directory. So the environment is read
+  // once as it is, and once for each of its typed inventories.
   const readings = [environment, ...environment.typed.map(environmentOf)];
   const ofPlays = [...new Set(readings.map((reading) => plays.ofPlaybooks(reading)))];
   const varsFolders = [...new Set(readings.flatMap((reading) => listVarsFolders(files, reading)))];
@@ -116,6 +121,7 @@ function listDependencies(search: AffectedSearch, environment: Environment): Dep
     ['settings', readings.flatMap((reading) => listConfigs(search, reading))],
     ['play', ofPlays.flatMap(({ others }) => others)],
     ['play', typed.flatMap(({ path, services }) => plays.ofServices(path, services))],
+    // Upstreams are the other inventories whose exported values a typed one reads.
     ...typed.flatMap(({ ofUpstreams }) => ofUpstreams),
   ];
 }

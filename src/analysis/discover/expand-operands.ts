@@ -28,7 +28,11 @@ export interface Operands extends Pick<Targets, 'operands' | 'flagCount' | 'isRe
   readonly hasPassword?: boolean;
 }
 
-/** The result may have repeats. There is one error for each operand that leads to no inventory. */
+/**
+ * The result may have repeats. There is one error for each operand that leads to no inventory.
+ * Only the member for a *typed* inventory, which has this tool's format, has a `path`. The others are *ordinary*: their
+ * sources have Ansible's formats.
+ */
 export function expandOperands(analysis: Analysis, request: Operands): Outcome<readonly Member[]> {
   const { system } = analysis.files;
   const expansions = request.operands.map((operand, index): Expansion => {
@@ -52,6 +56,7 @@ export function expandOperands(analysis: Analysis, request: Operands): Outcome<r
  * than the working directory names an inventory if it has only that one.
  */
 function markRequired(files: Files, expansions: readonly Expansion[]): readonly Member[] {
+  // `named` means on the command line, and `configured` by an `ansible.cfg`. No `config` means the settings in use.
   const isInUse = ({ environment: { origin, config } }: Member): boolean =>
     origin === 'named' ||
     (origin === 'configured' && (config === undefined || config === files.config().file?.path));
@@ -91,20 +96,24 @@ type Contents = Pick<Expansion, 'members' | 'diagnostics'>;
 function expandFolder(analysis: Analysis, folder: string, request: Operands): Contents {
   const { system } = analysis.files;
   const all = search(analysis, folder, request);
+  // An environment is only dynamic if it has nothing but scripts and the files of plugins.
   const withHosts = all.filter(({ environment }) => environment.isOnlyDynamic !== true);
   const isHere = folder === runFolder(system);
   const isProject = !isHere && all.length > 0 && holdsPlaybook(system, folder);
   const mayHaveDefault = isHere
     ? withHosts.every(({ path }) => path === undefined)
     : !isProject && withHosts.length === 0;
-  const single = mayHaveDefault ? findOrdinary(system, isHere ? [] : [folder], request) : undefined;
-  const main = single && isNew(single, withHosts) ? [single] : [];
-  const isOptional = withHosts.length + main.length > 0;
+  const fallback = mayHaveDefault
+    ? findOrdinary(system, isHere ? [] : [folder], request)
+    : undefined;
+  const added = fallback && isNew(fallback, withHosts) ? [fallback] : [];
+  // A dynamic environment is dropped if the added inventory covers it, and is optional if there is any other.
+  const isOptional = withHosts.length + added.length > 0;
   const searched = all.flatMap((member) => {
     if (member.environment.isOnlyDynamic !== true) return member;
-    return isNew(member, main) ? { ...member, isOptional } : [];
+    return isNew(member, added) ? { ...member, isOptional } : [];
   });
-  const chosen = [...searched, ...main];
+  const chosen = [...searched, ...added];
   return { members: chosen, diagnostics: chosen.length > 0 ? [] : [reportEmpty(system, folder)] };
 }
 

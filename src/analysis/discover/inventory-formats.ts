@@ -38,6 +38,7 @@ export async function findInventoryFormats(
     takesOrdinary: true,
     locate: locateQuietly(system),
   });
+  // Only a typed inventory has a `path`, and even that may be merged with sources in Ansible's formats.
   const needsAnsible = members.some(
     ({ path, environment }) =>
       path === undefined ||

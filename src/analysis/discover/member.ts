@@ -37,7 +37,8 @@ export function isNamed({ isRequired, environment }: Member): boolean {
 
 /**
  * Sets `isUnasked` unless the member is the default environment, which has the sources `ofDefault`. `--run-sources` is
- * meant only for that one, even if the command covers the whole project.
+ * meant only for that one, even if the command covers the whole project. A member with a `borrower`, a nested project
+ * that uses its sources with other settings, is never the default.
  */
 export function markUnasked(member: Member, ofDefault: readonly string[]): Member {
   const { sources, origin, borrower } = member.environment;

@@ -25,23 +25,28 @@ export interface Expansion {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Each merged environment takes the place of its first operand. */
+/**
+ * Each merged environment takes the place of its first operand. A member with a `path` is a typed inventory, and is
+ * never merged. One without is *ordinary*: its sources have Ansible's formats.
+ */
 export function mergeNamed(system: System, expansions: readonly Expansion[]): readonly Expansion[] {
   const isOrdinary = ({ members }: Expansion): boolean =>
     members.some(({ path }) => path === undefined);
   if (!expansions.some(isOrdinary)) return expansions;
   const hasFiles = expansions.some((operand) => isOrdinary(operand) && !isHostList(operand));
+  // The operands that are added to each environment, and form none of their own.
   const shared = new Set(
     expansions.filter(
       (operand) => (hasFiles && isHostList(operand)) || holdsOnlyVariables(system, operand),
     ),
   );
   const named = expansions.filter((operand) => isNamedSource(operand) && !shared.has(operand));
-  // The operands of each merged environment, by the first of them.
+  // Maps the first operand of each merged environment to all its operands.
   const groups = new Map(groupByFolder(system, named).map((group) => [group[0], new Set(group)]));
   // Gives a member the sources of its group and the shared ones, in the order of the command line.
   const complete = (member: Member, group: ReadonlySet<Expansion>): Member => {
     const sources = expansions.flatMap((operand) => {
+      // For a folder that was searched, the member keeps the sources that the search has found.
       if (group.has(operand) && !isNamedSource(operand)) return member.environment.sources;
       return group.has(operand) || shared.has(operand) ? sourceOf(operand) : [];
     });
@@ -49,6 +54,7 @@ export function mergeNamed(system: System, expansions: readonly Expansion[]): re
     return { ...member, ...ordinaryMember(system, environment, member.isBesideTyped) };
   };
   return expansions.flatMap((operand) => {
+    // A named source that is not the first of its group gets no group, and is dropped. Any other operand stands alone.
     const group = groups.get(operand) ?? (isNamedSource(operand) ? undefined : new Set([operand]));
     if (group === undefined || shared.has(operand)) return [];
     const members = operand.members.map((member) =>

@@ -39,6 +39,7 @@ export function listNestedProjects(
     });
     if (project.playbooks.length === 0) return [];
     const lenders = chooseLenders(files, config, members);
+    // An inventory whose own search finds the playbooks of this folder checks them already, and need not be borrowed.
     const borrowing = lenders.filter((member) => !readsPlaybooksIn(files, member, folder));
     if (lenders.length > 0 && borrowing.length === 0) return [];
     return { config, members: borrowing.map((member) => lendTo(files, config, member)) };

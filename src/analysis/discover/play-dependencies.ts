@@ -41,8 +41,9 @@ export interface PlayDependencyLister {
 }
 
 /**
- * Playbooks are searched only if a variables folder has changed, and once for all environments that
- * see the same ones. Which hosts a play applies to is not checked.
+ * Playbooks are searched only if a variables folder has changed, and once for all environments that see the same ones.
+ * Which hosts a play applies to is not checked. `machine` is the real file system, on which the root of a project is
+ * looked for, while `all` may show a Git revision. `playbooks` are the values of `--playbook`.
  */
 export function playDependencyLister(
   all: Files,
@@ -87,6 +88,7 @@ export function playDependencyLister(
       });
     },
     ofServices(inventory, services) {
+      // Each service becomes a play. Its hosts do not matter here, so it gets none.
       const plays = describeServices(inventory, services, () => []);
       if (plays.length === 0) return [];
       const root = findRoot(machine, machine.realPath(dirname(inventory)), machineConfig);
@@ -127,6 +129,7 @@ export function hasPlaybooks(all: Files, environments: readonly Environment[]): 
 /** Lists the variables folders and also their files, because a link among these can lead out of the folder. */
 function listVariables(project: Project): readonly string[] {
   const { files, plays, gaps } = project;
+  // A playbook with errors has no plays, but the variables folders beside it count too.
   const besideBroken = gaps
     .filter(({ kind }) => kind === 'invalid')
     .map(({ span }) => dirname(span.source.path));

@@ -24,6 +24,7 @@ export function isProjectFolder(system: System, word: string): boolean {
   return paths.length === 0 || paths.some((path) => formatOf(kindOf(path)) !== 'ordinary');
 }
 
+/** Whether the folder names a typed inventory, also if several files in it could be meant. */
 function standsForTyped(system: System, folder: string): boolean {
   const located = findInventory(system, { file: folder, scriptPath: '' });
   if ('cause' in located) return located.cause === 'ambiguous';

@@ -23,7 +23,10 @@ import type { Dependencies } from './dependencies.js';
 interface TypedDependencies {
   /** The files that the inventory itself names. */
   readonly own: Dependencies;
-  /** Every file that loading has read, which includes those of its upstreams, and the states of these. */
+  /**
+   * *Upstreams* are the other inventories whose exported values this one reads, from their *state* files. This has every
+   * file that loading has read, which includes those of the upstreams, and their states.
+   */
   readonly ofUpstreams: Dependencies;
   readonly services: readonly Service[];
 }
@@ -33,6 +36,7 @@ export function listTypedDependencies(store: FileStore, inventory: string): Type
   const readPaths = new Set<string>();
   // The folders that a glob could not search.
   const missingFolders: string[] = [];
+  // Sees each question that the loader asks the file system. The answer `null` means that the path does not exist.
   const system = recordReads(store.system, ({ question, path, answer }) => {
     if (question === 'kind' && (answer === null || hasInventoryName(path))) readPaths.add(path);
     if (question === 'names' && answer === null) missingFolders.push(path);

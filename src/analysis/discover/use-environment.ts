@@ -26,6 +26,7 @@ export function useMeant<Request extends Naming>(
   { system, meant }: FoundProject,
 ): Request | undefined {
   if (meant === undefined) return undefined;
+  // `system.project` is set if the search has looked upward, and found the project above the working directory.
   if (system.project === undefined)
     return useEnvironment(request, meant, ', the only inventory here');
   const reason = ` of the project in \`${displayName(system, system.project)}\``;
@@ -49,11 +50,13 @@ export function useEnvironment<Request extends Naming>(
   const isConfigHere = config === undefined || dirname(config) === runFolder(system);
   if (!isConfigHere && system.env.ANSIBLE_CONFIG !== undefined) return undefined;
   const configured = isConfigHere ? system : startWithConfig(system, config);
-  // Other settings may be in use, or Ansible may distrust the folder of these.
+  // An environment that an `ansible.cfg` names is of no use if that file does not take effect, because other settings
+  // are in use or Ansible distrusts its folder.
   if (origin === 'configured' && !hasInventorySetting(configured)) return undefined;
   const name = describeEnvironment(system, { sources: sources.slice(0, 1) });
   const more = sources.length > 1 ? ` with ${counted(sources.length - 1, 'more source')}` : '';
   notify(system, `using \`${name}\`${more}${reason}`);
+  // The settings name a configured environment themselves, so it needs no `-i`.
   const files = origin === 'configured' ? [] : sources.map((path) => displayName(system, path));
   return { ...request, system: configured, files, file: files[0] };
 }

@@ -57,7 +57,8 @@ type NamerSearch = (path: string, originsOf: OriginFinder) => readonly Namer[];
 
 /**
  * Returns a function that gives the namers of a path. `listLoaded` gives the files that the inventory and the plays
- * load. They are searched too, since the walk of the project skips hidden files and JSON.
+ * load. They are searched too, since the walk of the project skips hidden files and JSON. `originsOf` gives the folders
+ * in which the relative names of a file may start.
  */
 export function openNamers(
   all: Files,
@@ -141,6 +142,10 @@ interface NameIndex {
   readonly climbing: ReadonlySet<string>;
 }
 
+/**
+ * Indexes the names that these files have. In a name, `wildcard` stands for a template, and `folders` are the subfolders
+ * in which Ansible looks for a source. A name without `folders` is a mere word, which needs fixed text to count.
+ */
 function indexNames(all: Files, root: string, searchedFiles: readonly string[]): NameIndex {
   const literal = new Map<string, WrittenName[]>();
   const templated = new Map<string, WrittenName[]>();
@@ -161,7 +166,10 @@ function indexNames(all: Files, root: string, searchedFiles: readonly string[]):
   return { literal, templated, climbing };
 }
 
-/** Returns a search among the names in the files `searchedFiles`. `root` is the folder of the project. */
+/**
+ * Returns a search among the names in the files `searchedFiles`. `root` is the folder of the project. The search first
+ * picks the names whose last part fits the file or a folder above it, and then tests whether each can lead there.
+ */
 function indexNamers(all: Files, root: string, searchedFiles: readonly string[]): NamerSearch {
   const { literal, templated, climbing } = indexNames(all, root, searchedFiles);
   const project = { files: all, root };
@@ -181,6 +189,7 @@ function indexNamers(all: Files, root: string, searchedFiles: readonly string[])
     !classifyPath(project, target).isInRoles &&
     findVarsParent(project, target) === undefined &&
     [target, dirname(target)].every(isMereWord);
+  // Caches, for each name, the test for the paths that it may lead to.
   const testsByFinder = oncePerObject((originsOf: OriginFinder) =>
     oncePerObject((name: WrittenName) => {
       const origins = originsOf(name.file);
@@ -189,6 +198,7 @@ function indexNamers(all: Files, root: string, searchedFiles: readonly string[])
   );
   return (path, originsOf) => {
     const testOf = testsByFinder(originsOf);
+    // A template in a source may give a word such as `../other/ann`, which leads out of the folder of that source.
     const climbingWords = [...climbing].filter((word) => mayClimbTo(word, path));
     const climbsHere = (name: WrittenName): boolean =>
       fillIn(name, climbingWords).some((filled) =>
@@ -200,7 +210,8 @@ function indexNamers(all: Files, root: string, searchedFiles: readonly string[])
       target === path
         ? testOf(name)(path) || mayBeJoined(name, path) || climbsHere(name)
         : mayNameFolder(name) && testOf(name)(target);
-    // `src: "{{ folder }}/{{ name }}"` does not copy a file of tasks just because some word leads to its role.
+    // A source that ends in a template, such as `src: "{{ folder }}/{{ name }}"`, hardly copies a file of tasks. It
+    // counts for such a file only if its own test passes, or if it or a climbing word names a folder such as `tasks`.
     const isFarFetched = (name: WrittenName): boolean =>
       readsText(name) &&
       basename(name.path) === wildcard &&

@@ -55,6 +55,10 @@ export const listNamesInYaml = oncePerObject(({ text }: Source): readonly FileNa
   });
 });
 
+/**
+ * Scans the text line by line, after its templates are masked. Each word counts by the last key before it: under a key
+ * that names files, it gets the subfolders of that key, and otherwise it may be a mere word.
+ */
 function listInYaml(code: string): readonly FileName[] {
   const names = [...listInLookups(code)];
   const mereWords = new Set<string>();
@@ -64,7 +68,9 @@ function listInYaml(code: string): readonly FileName[] {
     .replaceAll(/\\[nrt]/g, '  ')
     .split(/[\r\n]/);
   // The keys `file` and `dir` name a file of the project only as arguments of an include.
-  const ofIncludes = /\b(?:include_|import_|load_vars)/.test(code) ? ['vars', 'tasks'] : undefined;
+  const includeFolders = /\b(?:include_|import_|load_vars)/.test(code)
+    ? ['vars', 'tasks']
+    : undefined;
   // Set inside a value of several lines whose words all name files, such as the list of `vars_files`.
   let block: { readonly column: number; readonly folders: readonly string[] } | undefined;
   for (const line of lines) {
@@ -78,7 +84,7 @@ function listInYaml(code: string): readonly FileName[] {
       const { 1: word = '', 2: endOfKey, index } = match;
       if (endOfKey !== undefined) {
         key = word.slice(word.lastIndexOf('.') + 1);
-        folders = findFolders(key, ofIncludes) ?? block?.folders;
+        folders = findFolders(key, includeFolders) ?? block?.folders;
         if (folders && opensBlock(key, line.slice(index + word.length, index + maxLine)))
           block ??= { column: index, folders };
       } else if (word === loopItem) continue;
@@ -94,6 +100,7 @@ function listInYaml(code: string): readonly FileName[] {
 /** Replaces each Jinja tag with one character. The strings in it that have a dot or a slash are added to `mereWords`. */
 function maskExpressions(code: string, mereWords: Set<string>): string {
   const hasLoop = /\b(?:loop|with_\w+):/.test(code);
+  // If no loop takes its items from a template, they are all written in the text, and `{{ item }}` adds no name.
   const hasOnlyWrittenLoops =
     hasLoop && !/\b(?:loop|with_\w+):\s*(?:- *)?["'>|+-]*\s*\{\{/.test(code);
   return code.replaceAll(expression, (tag) => {
@@ -215,6 +222,8 @@ function unquote(literal: string): string {
  * The strings in nested calls are listed on their own.
  */
 function listArguments(code: string): readonly string[] {
+  // The last item of `paths` is the argument that is being spelled. `isFilter` is true from a `|` to the end of its
+  // filter.
   const paths = [''];
   const inner: string[] = [];
   let depth = 0;
@@ -225,6 +234,7 @@ function listArguments(code: string): readonly string[] {
     else if (token === ')' && depth-- === 0) break;
     const isText = /^["']/.test(token);
     const text = isText ? unquote(token) : mask(token);
+    // The result of a nested call is a wildcard in the argument, while a filter adds nothing to it.
     if (depth > 0 || token === ')') {
       if (isText) inner.push(text);
       if (token === '(' && !isFilter) paths.push(`${paths.pop() ?? ''}${wildcard}`);
@@ -235,6 +245,6 @@ function listArguments(code: string): readonly string[] {
   return [...paths, ...inner].filter((path) => path !== '');
 }
 
-function findFolders(key: string, ofIncludes: FileName['folders']): FileName['folders'] {
-  return key === 'file' || key === 'dir' ? ofIncludes : foldersByKey.get(key);
+function findFolders(key: string, includeFolders: FileName['folders']): FileName['folders'] {
+  return key === 'file' || key === 'dir' ? includeFolders : foldersByKey.get(key);
 }

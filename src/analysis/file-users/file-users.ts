@@ -53,18 +53,21 @@ export function openFileUses(
     ...listLoadedPaths(project).filter(files.isOwn),
   ];
   const listNamers = openNamers(files.all, root, listLoaded, openOrigins(project, findDirect));
-  // The files that call the role around a path. Those that a play is known to run have given the role its users already.
+  // The files that call the role around a path, and have no direct users. If a play is known to run a caller, that play
+  // is a direct user of the role already.
   const listUnknownCallers = (path: string): readonly string[] =>
     listRoleCallers(files.all, root, path).filter((caller) => findDirect(caller) === undefined);
   const mayBeUsed = ({ file }: Namer): boolean =>
     findDirect(file) !== undefined || listNamers(file).length + listUnknownCallers(file).length > 0;
+  // Joins the direct users of a path with those that its namers lead to.
   const find = (path: string): FileUse | undefined => {
     const direct = findDirect(path);
     // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
     if (direct?.kind === 'playbook' || direct?.kind === 'settings') return direct;
     const users = new Set(direct?.users);
     const aliases = listPaths(path);
-    // If the file has direct users, a word that only fits a folder above it mostly names its role, and adds none.
+    // A *vague* namer is a word that fits only a folder above the file, or only through a template. If the file has
+    // direct users, such a word is mostly the name of its role, and does not count.
     const counts = ({ isVague }: Namer): boolean => !isVague || direct === undefined;
     const namedIn = addUsers(users, new Set(aliases), {
       project,
@@ -74,6 +77,7 @@ export function openFileUses(
     });
     if (users.size === 0) return undefined;
     const namers = aliases.flatMap(listNamers);
+    // If a file with direct users may copy or render this one, it is `content`, whose layout matters too.
     const readsText = namers.some((namer) => namer.readsText && findDirect(namer.file));
     const kind = readsText ? 'content' : (direct?.kind ?? 'content');
     const listComputed = (): FileUse['computedNamers'] =>
@@ -94,8 +98,8 @@ interface UserSearch {
 }
 
 /**
- * Adds the users of the files that name those in `chain`, directly or through others. Returns the first namer that has
- * direct users.
+ * Adds the users of the files that name those in `chain`, directly or through others. `chain` grows while it is read.
+ * Returns the first namer that has direct users.
  */
 function addUsers(
   users: Set<FileUser>,
@@ -136,7 +140,10 @@ function keepIfComputed(
     : undefined;
 }
 
-/** All that lies in `files/` and `templates/` counts for the plays of its role, but a README only if a task may name it. */
+/**
+ * All that lies in `files/` and `templates/` counts for the plays of its role, but a README only if a task may name it.
+ * Returns undefined for a README without namers, and `use` itself for any other kind of file.
+ */
 function narrowReadme(
   project: Project,
   path: string,
@@ -152,8 +159,8 @@ function narrowReadme(
 }
 
 /**
- * If all namers of a file are only guesses, a role that is not installed may be what really reads it. Returns the plays
- * that have such a role.
+ * If all namers of a file are only guesses, because they are vague or lie in an unknown folder, a role that is not
+ * installed may be what really reads it. Returns the plays that have such a role.
  */
 function listRivalReaders(project: Project, namers: readonly Namer[]): readonly Play[] {
   if (!namers.every(({ isVague, isNamesake }) => isVague || isNamesake)) return [];
@@ -224,7 +231,10 @@ const hasUnreadCode = oncePerObject((project: Project) =>
   }),
 );
 
-/** If the name is written in one play of a playbook, only that play uses the file. */
+/**
+ * If the name is written in one play of a playbook, only that play uses the file. `range` is the top-level item that has
+ * the name.
+ */
 function narrowToPlay(users: readonly FileUser[], { file, range }: Namer): readonly FileUser[] {
   const isAround = ({ node: { source, start } }: Play): boolean =>
     range !== undefined && source.path === file && range.start <= start && start < range.end;

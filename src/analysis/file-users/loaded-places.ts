@@ -54,6 +54,7 @@ type LoadedPlace = Omit<FileUse, 'users'> & { readonly users: Set<FileUser> };
 export function findDirectUse(project: Project, path: string): FileUse | undefined {
   const { files } = project;
   const { places } = listPlaces(project);
+  // The uses of the path itself, and of the folders above it.
   const around = pathAndParents(path).flatMap((place) => [
     ...(places.get(place) ?? []),
     ...listUsesAsUnknownRole(project, place),
@@ -69,7 +70,8 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
   if (owner !== undefined) return { users: [owner, ...users], kind: 'variables' };
   const [first] = all;
   if (first === undefined) return isUnreadPlaybook(project, path) ? unreadPlaybook : undefined;
-  // A name such as `{{ os }}-{{ release }}.yml` fits `galaxy-requirements.yml`, but does not mean it.
+  // A file of requirements stays `settings`, even if a name such as `{{ os }}-{{ release }}.yml` happens to fit it, as
+  // it fits `galaxy-requirements.yml`.
   if (around.some(({ kind }) => kind === 'settings') && readRequired(files, path).size > 0)
     return { users, kind: 'settings' };
   const isContent = inside.length > 0 || all.some(({ kind }) => kind === 'content');
@@ -89,6 +91,8 @@ function listUsesAsUnknownRole(project: Project, part: string): readonly LoadedP
   const isRole = hasRoleFiles(project.files.system, role);
   const plays = pathAndParents(dirname(role)).flatMap((parent) =>
     (openRoles.get(parent) ?? []).flatMap(({ play, hasOnlyRoles }) => {
+      // In a folder of roles, any subfolder may be meant, and a deeper one if it has the files of a role. In any other
+      // folder, only a direct subfolder with such files may be.
       const isDirectlyInside = parent === dirname(role);
       const mayBeMeant = isDirectlyInside ? hasOnlyRoles || isRole : hasOnlyRoles && isRole;
       return mayBeMeant ? play : [];
@@ -155,7 +159,8 @@ function findKindOfPart(name: string): FileUse['kind'] | undefined {
 }
 
 /**
- * `places` maps real paths to their uses. `openRoles` maps a folder of roles to the plays that may use any role in it.
+ * Collects all that the plays load. `places` maps real paths to their uses. `openRoles` maps a folder of roles to the
+ * plays that may use any role in it, because they have a *gap* (something that could not be read) that may hide roles.
  */
 const listPlaces = oncePerObject((project: Project) => {
   const { files } = project;
@@ -255,8 +260,10 @@ function mayUseRole(project: Project, play: Play, role: string): boolean {
   return contentsOf(project, play)
     .gaps.filter(hidesRoles)
     .some(({ kind, name }) => {
+      // Any role may lie behind an encrypted file or a limit, while a templated name has to fit.
       if (kind !== 'templated') return true;
-      // A dot may end the name of a collection, or be part of that of the role.
+      // Only the part after the last slash is compared. A dot in it may end the name of a collection, or belong to the
+      // name of the role, so both readings are tried.
       const last = toPattern(name).join(wildcard).replace(/^.*\//s, '');
       return [last, last.replace(/^.*\./s, '')].some((pattern) =>
         fitsPattern(pattern.split(wildcard), role),
@@ -264,7 +271,7 @@ function mayUseRole(project: Project, play: Play, role: string): boolean {
     });
 }
 
-/** Whether further roles may lie behind a gap, which is something that could not be read. */
+/** Whether further roles may lie behind a gap. */
 function hidesRoles({ kind, isRole }: Gap): boolean {
   return kind === 'limit' || kind === 'encrypted' || (kind === 'templated' && isRole === true);
 }

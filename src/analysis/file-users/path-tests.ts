@@ -28,20 +28,24 @@ type PathTest = (target: string) => boolean;
 
 const partOfRole = /^(?:files|templates|vars|defaults|tasks|handlers)$/;
 
-/** `root` is the folder of the project. */
+/**
+ * `root` is the folder of the project. `folders` are the subfolders in which Ansible looks for the name, such as
+ * `templates`, and all are tried if they are not known. The mark `inRole` stands for `{{ role_path }}`.
+ */
 export function testForName(name: WrittenName, root: string, origins: Origins): PathTest {
   const { file, folders = searchedFolders } = name;
   const path = name.path.replace(/(?<=.)\/$/, '');
   if (isAbsolute(path)) return (target) => path === target || endsAlike(path, root, target);
   if (path.startsWith(inRole)) return fitting(join(origins.role ?? dirname(file), path.slice(1)));
-  // As in `{{ folder }}/{{ name }}.conf`, where only the last part says anything.
+  // A vague name, such as `{{ folder }}/{{ name }}.conf`, has no fixed text but its extension. In the subfolders, only
+  // its last part is compared.
   const isVague = path.startsWith(wildcard) && !isSpecific(path);
   if (path.startsWith(`${wildcard}/`) && !isVague) return belowAnyFolder(path);
   const parents = [...new Set([origins.role ?? [], origins.folders, dirname(file)].flat())];
   const inSubfolders = parents.flatMap((parent) =>
     folders.map((folder) => fitting(resolve(parent, folder, isVague ? basename(path) : path))),
   );
-  // Directly beside a playbook, `{{ name }}` would be every file and folder of the project.
+  // A name without fixed text is tried only in the subfolders. Directly beside a playbook, it would fit every file.
   if (!hasFixedText(path.split(wildcard))) return anyOf(inSubfolders);
   // A name that starts with a template must not cross folders, or it would fit all that lies below.
   const keepsDepth = path.replace(/^(?:\.\.?\/)+/, '').startsWith(wildcard);

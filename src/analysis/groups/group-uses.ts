@@ -43,6 +43,7 @@ export function findGroupUses(
   resolved: ResolvedInventory,
   group: string,
 ): readonly GroupUse[] {
+  // In a typed inventory, a group comes from a tag, and may have several names. The tag's own name counts too.
   const groupNames = listNamesOfGroup(group, resolved.inventory);
   const tag = indexTagsByGroup(resolved.inventory).get(group)?.name ?? group;
   const names = [...new Set([...groupNames, tag])];
@@ -57,7 +58,8 @@ export function findGroupUses(
 
 /**
  * The uses that an expression or value gives if it can be the name of the group: its own place, and the variables that
- * hold the name for it.
+ * hold the name for it. `trace` follows it back to the places at which the name is written, and gives `open` for a value
+ * that only a run knows.
  */
 function follow(
   trace: Tracer,
@@ -111,12 +113,14 @@ function listInCode(
 ): readonly GroupUse[] {
   const traced = listGroupReads(project, sources).flatMap(
     ({ pattern, span, name }): readonly GroupUse[] => {
+      // A read without a `name` takes all groups that fit its pattern.
       if (name !== undefined) return follow(trace, classify(project, span), name, span);
       const fits = names.some((groupName) => fitsPattern(pattern, groupName));
       return fits ? [{ kind: classify(project, span), span, how: 'computed' }] : [];
     },
   );
-  // Only `names/` knows the delimiters that a task gives, and the templates in the terms of a lookup.
+  // `findReads` adds what the search above misses: templates with delimiters that a task gives, and those in the terms
+  // of a lookup.
   const parsed = findReads(project, 'groups', sources)
     .flatMap(({ keys }) => keys.slice(0, 1))
     .filter(({ key }) => names.includes(key))
@@ -131,7 +135,8 @@ function classify(project: Project, span: Span): GroupUseKind {
   const keys = listStepsTo(project, span).map(({ key }) => key);
   if (fileKind === 'dynamic' || (fileKind === 'typed' && keys[0] === 'ansible'))
     return 'constructed';
-  // Plays and tasks are in a list, and the dependencies of a role are like them.
+  // `keys` lead from the top of the file to the place. Plays and tasks are in a list, so their first key is a number.
+  // The dependencies of a role are like them, and anything else is a variable.
   if (typeof keys[0] !== 'number' && keys[0] !== 'dependencies') return 'value';
   if (keys[1] === 'hosts') return 'play';
   for (const key of keys.map((step) => shortPluginName(String(step)))) {

@@ -37,6 +37,7 @@ export function listInInventory(
   const scanned = sources.flatMap((source) =>
     plugins.includes(source) ? [] : (scanSource(source) ?? []),
   );
+  // The outline says where each group is written. `false` leaves the names of variables as they are.
   const outline = new Outline(scanned, groups, false);
   return [
     ...(inventory.loaded ? listInTyped(inventory.loaded.inventory, names) : []),
@@ -53,7 +54,9 @@ function listInTyped(
 ): readonly GroupUse[] {
   const isNamed = ({ name }: { readonly name: string }): boolean => names.includes(name);
   const inTags = [...tags.values()].flatMap((tag) => {
+    // The terms of the tag's `match`, which picks its hosts, also by other groups.
     const terms = (tag.patterns ?? []).flatMap(({ texts }) => texts).flatMap(readWrittenTerms);
+    // A tag may be amended by further entries. The tags that it `includes` are its parents.
     const entries = isNamed(tag) ? [tag, ...(tag.amended?.by ?? [])] : [];
     return [
       ...entries.map((entry) => use('definition', entry)),
@@ -81,13 +84,17 @@ function listInKeyedGroups(
   );
 }
 
-/** The uses in the INI and YAML files of an ordinary inventory. `outline` says where each group is written in them. */
+/**
+ * The uses in the INI and YAML files of an ordinary inventory. The `role` of a mention says how it names the group: as
+ * its key in YAML (`definition`) or as a `member`, both below the parent `group`, or in its section `hosts`, `children`
+ * or `vars`.
+ */
 function listInOutline(outline: Outline, name: string): readonly GroupUse[] {
   return outline.of({ kind: 'group', name }).mentions.flatMap(({ role, item, group = 'all' }) => {
     if (role === 'definition' || role === 'member')
       return group === 'all' ? use('definition', item) : use('parent', item, group);
     const children = role === 'children' ? item.children : [];
-    // In YAML, only the key above the sections has the name.
+    // An INI heading such as `[web:vars]` has the name of the group. In YAML, only the key above the sections has it.
     const isHeading = item.form === 'ini' && item.end > item.start;
     return [
       ...(isHeading ? [use('definition', item)] : []),
@@ -120,6 +127,7 @@ export function listVarsFiles(
   names: readonly string[],
 ): readonly GroupUse[] {
   const { system } = project.files;
+  // `undefined` stands for reading the inventory without a playbook.
   const folders = new Set([undefined, ...project.plays.map(({ folder }) => folder.path)]);
   const paths = [...folders]
     .flatMap((folder) => openPlayFolders(system, inventory.readSettings(folder)).all)

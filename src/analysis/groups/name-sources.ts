@@ -40,16 +40,19 @@ export function listNameSources(expression: JinjaNode, keys: ValueKeys): readonl
       listNameSources(object, [key ?? null, ...keys]);
     const pattern = patternOfNode(node);
     const text = stringOf(node);
+    // `pattern` has the fixed text of the node. A string without templates has one part, and has no named keys.
     if (text !== undefined && pattern.length === 1)
       return keys.some((key) => key !== null) ? [] : [{ kind: 'string', node, text }];
     if (node.type === 'constant' && text === undefined) return [];
     if (pattern.join('') !== '' || node.type === 'concat') return [{ kind: 'computed', pattern }];
     if (node.type === 'name') {
+      // In `vars.name` and `hostvars[host].name`, the variable is one of the keys.
       const [name, ...rest] = [node.name, ...keys].slice(ownerLengths.get(node.name) ?? 0);
       return [typeof name === 'string' ? { kind: 'variable', node, name, keys: rest } : unknown];
     }
     if (node.type === 'attribute') return inKey(node.object, node.name);
     if (node.type === 'item') return inKey(node.object, stringOf(node.key));
+    // `a + b` is made of its operands, and `{}` of nothing.
     if (node.type === 'binary' || (node.type === 'dict' && node.pairs.length === 0))
       return listInParts(keys, partsOf(node));
     if (node.type === 'call') return listInCall(node, keys);

@@ -101,6 +101,7 @@ function traceParts(search: NameTrace, value: Node, keys: ValueKeys): readonly F
     return value.items.flatMap((item) => traceValue(search, item, key === null ? rest : keys));
   if (value.kind !== 'map') return traceText(search, value, keys);
   const withKey = value.entries.filter((entry) => entry.key === key);
+  // A map that is used as the name itself gives its keys, as a loop over it does.
   if (withKey.length === 0 && (key === undefined || key === 'key'))
     return value.entries
       .filter((entry) => search.names.includes(entry.key))
@@ -115,13 +116,14 @@ function traceText(search: NameTrace, node: Node, keys: ValueKeys): readonly Fin
   const value = textOf(node);
   if (value === undefined) return [];
   const code: JinjaCode = { value, span: node, form: 'value' };
-  // A text has no named keys, but any item of it may be a term that `split` gives.
-  const isWanted = keys.every((key) => key === null);
-  if (!isTemplated(value)) return isWanted ? matchTerms(code, search.names) : [];
+  // A text has no named keys, so it counts only if all keys are `null`. Such an item may be a term that `split` gives.
+  const hasNoNamedKeys = keys.every((key) => key === null);
+  if (!isTemplated(value)) return hasNoNamedKeys ? matchTerms(code, search.names) : [];
   const terms = splitTerms(replaceTemplates(value));
   const termsWithText = terms.map((term) => term.split(wildcard)).filter(hasFixedText);
+  // Each term is a pattern of its fixed parts. One with a single part is written out, and any other only may fit.
   const inText = termsWithText.flatMap((pattern): readonly Finding[] => {
-    if (!isWanted || !search.names.some((name) => fitsPattern(pattern, name))) return [];
+    if (!hasNoNamedKeys || !search.names.some((name) => fitsPattern(pattern, name))) return [];
     return [pattern.length > 1 ? 'open' : { span: node, isWildcard: false }];
   });
   if (termsWithText.length === terms.length) return inText;
@@ -139,6 +141,11 @@ function traceText(search: NameTrace, node: Node, keys: ValueKeys): readonly Fin
   ];
 }
 
+/**
+ * Traces each thing that the result may be made of: a computed text, a string, or a variable. The values of a variable
+ * come from the template's own `set` and `for`, or else from the project, where undefined is a value that is not written
+ * down.
+ */
 function traceExpression(
   search: NameTrace,
   expression: Expression,
@@ -155,7 +162,7 @@ function traceExpression(
         span,
       }));
     const variable = source.name;
-    // The members of a group are hosts.
+    // `groups.web` gives hosts, while `groups` as a whole gives the names of all groups.
     if (variable === 'groups') return source.keys.length > 0 ? [] : ['open'];
     // A name from `{% for %}` or `{% set %}` has its values in the same text.
     const bindings = listBindings(parseCode(code).statements, source.node);
@@ -169,6 +176,7 @@ function traceExpression(
         : search
             .findValues(variable, span)
             .flatMap((value) => (value ? traceValue(search, value, source.keys) : 'open'));
+    // A finding that has a variable already keeps it, so the variable nearest to the written name is reported.
     return findings.map((finding) => (finding === 'open' ? finding : { variable, ...finding }));
   });
 }

@@ -24,6 +24,7 @@ export type ValueFinder = (variable: string, place: Span) => readonly (Node | un
 export function openValueFinder(project: Project, inventory: OpenInventory): ValueFinder {
   const typed = inventory.loaded ? listTypedMaps(inventory.loaded.inventory) : [];
   const ordinary = listOrdinaryFiles(inventory);
+  // Other inventories do not count, and neither does the kind `file`: a map of variables that nothing is known to load.
   const isUsable = ({ kind, span }: Definition): boolean =>
     kind === 'inventory' ? ordinary.includes(span.source) : kind !== 'file';
   const listWritten = oncePerKey((variable) => [
@@ -69,7 +70,9 @@ function findAround(project: Project, variable: string, place: Span): Node | und
     .findLast((value) => value !== undefined);
 }
 
-/** The loops of the tasks that render or include the file of a place. */
+/**
+ * The loops of the tasks that render or include the file of a place. A task without a loop over `item` gives undefined.
+ */
 function listOuterLoops(project: Project, { source }: Span): readonly (Node | undefined)[] {
   return listEntrances(project, source.path)
     .flat()
@@ -85,6 +88,8 @@ function findLoopOf(task: MapNode, variable: string): Node | undefined {
 function readValue(project: Project, { kind, name, span, value }: Definition): Node | undefined {
   if (kind === 'loop_var') return findAround(project, name, span);
   if (kind !== 'inventory') return value;
+  // In YAML, the span of a definition is the node of its value. In INI, it is an `Item` of the scanner, without a
+  // `kind`.
   if ('kind' in span) return span as Node;
   const { source, valueStart: start, valueEnd: end } = span as Item;
   return {

@@ -43,6 +43,8 @@ export const listGroupOperands = oncePerObject(
       const parent = parents.get(node);
       return parent && keepsMembers(parent, node) ? climb(parent) : [node, parent];
     };
+    // Each node is tried as the reader: first as a lookup of hosts, then as `selectattr`, and last as a list of groups,
+    // for which the expression around it says which groups are read.
     return [...parents.keys()].flatMap((reader): readonly GroupOperand[] => {
       const toNames = (operand: JinjaNode): GroupOperand => ({
         reader,
@@ -60,7 +62,7 @@ export const listGroupOperands = oncePerObject(
       const list = findListOfGroups(reader, statements);
       if (list === undefined) return [];
       const [inner, outer] = climb(reader);
-      // `groups.web`
+      // In `groups.web`, the name is no node of its own, so a string is made for it.
       if (
         list === 'groups' &&
         outer?.type === 'attribute' &&
@@ -70,7 +72,8 @@ export const listGroupOperands = oncePerObject(
       const compared = outer && listCompared(outer, inner, list);
       if (compared) return compared.map(toNames);
       const selected = outer && readSelection(outer);
-      // Any other use of `groups` may read every group. One of `group_names` sees only the groups of its host.
+      // Any other use of `groups` may read every group. Any other use of `group_names` sees only the groups of its host,
+      // and does not count.
       return selected || list === 'groups' ? [{ reader, patterns: selected ?? [anyName] }] : [];
     });
   },
@@ -101,6 +104,7 @@ const listLoopsOverGroups = oncePerObject(
   (statements: readonly JinjaStatement[]): ReadonlySet<string | undefined> => {
     const names = new Set<string | undefined>();
     walkStatements(statements, (loop) => {
+      // Without statements, `findListOfGroups` does not ask for the loops again.
       if (loop.type === 'for' && findListOfGroups(loop.iterable, []))
         names.add(loop.targets.names[0]);
     });
@@ -137,9 +141,12 @@ function listCompared(
     (outer.type === 'call' && outer.callee === list);
   if (isKey) return name === 'groups' ? others.slice(0, 1) : undefined;
   if (outer.type !== 'filter' && outer.type !== 'test') return undefined;
-  const naming = /^(?:map|select|reject)$/.test(outer.name) ? outer.args.positional[0] : undefined;
-  return comparesMembers.test(shortPluginName(stringOf(naming) ?? outer.name))
-    ? others.filter((part) => part !== naming).slice(0, 1)
+  // `map`, `select` and `reject` name their filter or test in their first argument, as in `select('in', group_names)`.
+  const pluginName = /^(?:map|select|reject)$/.test(outer.name)
+    ? outer.args.positional[0]
+    : undefined;
+  return comparesMembers.test(shortPluginName(stringOf(pluginName) ?? outer.name))
+    ? others.filter((part) => part !== pluginName).slice(0, 1)
     : undefined;
 }
 

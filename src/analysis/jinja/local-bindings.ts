@@ -13,7 +13,10 @@ import {
 import { collectFromExpressions } from './parse-code.js';
 interface Binding {
   readonly value: JinjaNode;
-  /** What the name gets of each entry in `{% for name, value in map.items() %}`. */
+  /**
+   * In `{% for name, value in map.items() %}`, `['key']` for the first name and `['value']` for the second. Empty for a
+   * single name.
+   */
   readonly part: ValueKeys;
 }
 
@@ -37,6 +40,7 @@ export function listBindings(
         part: names.length === 1 ? [] : [names[0] === name ? 'key' : 'value'],
       });
     }
+    // `of file` wraps the statements that mostly occur in template files, such as `macro`.
     const macro =
       outer.type === 'of file' && outer.statement.type === 'macro' ? outer.statement : undefined;
     const position = macro?.parameters.findIndex((parameter) => parameter.name === name) ?? -1;
@@ -50,6 +54,7 @@ export function listBindings(
           [])
         : [],
     );
+    // A parameter gets its default value, or what any call of the macro passes for it.
     bindings = [macro.parameters[position]?.fallback ?? [], passed]
       .flat()
       .map((value) => ({ value, part: [] }));

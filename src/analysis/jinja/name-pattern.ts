@@ -90,6 +90,7 @@ export function patternOfNode(node: JinjaNode): NamePattern {
   return toPattern(spellName(node));
 }
 
+/** The pattern without fixed text, which fits every name. */
 export const anyName: NamePattern = ['', ''];
 
 /**

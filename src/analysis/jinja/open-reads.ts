@@ -37,10 +37,13 @@ export const listOpenReads = oncePerObject(
       const lookup = findLookup(node);
       if (lookup !== undefined && node.type === 'call')
         return listReadsOfLookup(lookup, node, node.args.positional.slice(1));
+      // `vars` as a whole, as in `vars.items()`, reads every variable.
       if (node.type === 'name')
         return node.name === 'vars' && !takesOneKey(parent)
           ? [{ node, pattern: anyName, through: 'selection' }]
           : [];
+      // The steps of an access are its variable and then its keys. `vars[name]` has one, without a `word` since it is
+      // computed.
       const { steps: [only, second] = [], root } = readAccess(node) ?? {};
       return root === 'vars' && only && only.word === undefined && second === undefined
         ? [readByKey(only.node, 'key')]
@@ -62,6 +65,11 @@ function takesOneKey(node: JinjaNode | undefined): boolean {
   return node !== undefined && readAccess(node)?.root === 'vars';
 }
 
+/**
+ * `variables` says which variables the plugin reads: those that fit a list of patterns (its settings), those of a file
+ * (`rendered`), any (`unknown`), those that its terms name (`named`), or else those that its terms match as regular
+ * expressions.
+ */
 function listReadsOfLookup(
   plugin: string,
   call: JinjaNode,
@@ -78,6 +86,7 @@ function listReadsOfLookup(
   // The inner call of `lookup('vars', *q('varnames', …))` says which names these are.
   const all = spread && findLookup(spread) !== 'varnames' ? [...terms, spread] : terms;
   return all.flatMap((node): readonly OpenRead[] => {
+    // A plain string spells out its name, and is no open read. `'{{'` makes any other expression count as computed.
     if (variables === 'named')
       return isTemplated(stringOf(node) ?? '{{') ? [readByKey(node, 'key')] : [];
     return patternsOfRegex(patternOfNode(node)).map((fitting) => ({

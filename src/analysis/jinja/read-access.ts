@@ -42,6 +42,7 @@ type NodeOf<Type> = JinjaNode & { readonly type: Type };
 /** Reads a node as an access to a variable. Undefined unless the whole node is one. */
 export function readAccess(node: JinjaNode): Access | undefined {
   const access = readWritten(node);
+  // The steps start at the variable, so `vars`, or `hostvars` and the host, are dropped from them.
   if (access?.root === 'vars' && access.steps.length > 1)
     return { ...access, steps: access.steps.slice(1) };
   if (access?.root === 'hostvars' && access.steps.length > 2)

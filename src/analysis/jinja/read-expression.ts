@@ -22,13 +22,19 @@ import { optionalBy, unguarded, type Guard } from './read-model.js';
 
 /** What is known at a place in a text. */
 export interface ReadScope {
-  /** The names that the template has bound. */
+  /**
+   * The local names of the template, as from `set` and `for`. `Nested` is a set with the sets around it, which `holds`
+   * searches.
+   */
   readonly bound: Nested | undefined;
   /** The paths that the conditions around the place have tested. */
   readonly tested: Nested | undefined;
   /** True if the text may be evaluated without this place. */
   readonly isInBranch: boolean;
-  /** Is called for each access to a variable, with one guard for each of its constant steps. */
+  /**
+   * Is called for each access to a variable. It gets one guard for each *step*, which is the variable or one of its
+   * keys, up to the first computed one.
+   */
   readonly report: (
     access: Access,
     guards: readonly Guard[],
@@ -51,8 +57,10 @@ export function afterTests(scope: ReadScope, paths: readonly string[]): ReadScop
   return { ...scope, isInBranch: true, tested: nest(scope.tested, paths) };
 }
 
+/** Reports the reads in an expression. `guard` is the one that the expressions around it have passed down. */
 export function visitExpression(node: JinjaNode, scope: ReadScope, guard = unguarded): void {
   const access = readAccess(node);
+  // `'port' in db` is an access too, but its operator lets no guard through. A lookup is left to `visitCall`.
   if (access !== undefined && findLookup(node) === undefined)
     visitAccess(access, node, scope, node.type === 'compare' ? unguarded : guard);
   else if (node.type === 'filter' || node.type === 'test') visitPlugin(node, scope, guard);
@@ -75,6 +83,7 @@ export function visitExpression(node: JinjaNode, scope: ReadScope, guard = ungua
  * filter that looks at the items, such as `select('defined')`, guards them.
  */
 function guardCoversPart(node: JinjaNode, part: JinjaNode, guard: Guard): boolean {
+  // In `db.port` and `db[key]`, the guard covers `db`, but not `key`.
   if ('object' in node) return part === node.object;
   if (guard.kind !== 'optional' || guard.by !== 'select') return false;
   return isLiteralCollection(node) || isLiteralCollection(part) || part.type === 'binary';
@@ -100,10 +109,12 @@ function visitAccess(access: Access, node: JinjaNode, scope: ReadScope, guard: G
   const isJinjaFunction = jinjaFunctions.has(root) && steps[0]?.node.type === 'name';
   if (!isJinjaFunction && !holds(scope.bound, root)) {
     const guards = listPaths(access).map((path, index) => {
+      // The guard of the spelling wins, as in `db.get('port')`. Next is one that makes the value itself optional, as `|
+      // default` does, and then a condition around the place.
       const allowedBy = steps[index]?.allowedBy;
       if (allowedBy !== undefined) return optionalBy(allowedBy);
-      const isDirect = guard.kind === 'optional' && guard.by !== 'fallback';
-      return !isDirect && holds(scope.tested, path) ? optionalBy('condition') : guard;
+      const isGuardedDirectly = guard.kind === 'optional' && guard.by !== 'fallback';
+      return !isGuardedDirectly && holds(scope.tested, path) ? optionalBy('condition') : guard;
     });
     scope.report(access, guards, node, scope);
   }

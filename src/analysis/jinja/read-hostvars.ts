@@ -63,7 +63,8 @@ export function findHostvarsReads(statements: readonly JinjaStatement[]): Hostva
   const search: HostvarsSearch = { reads: [], holders, rebindsHost, seesOtherHosts: false };
   searchTemplate(search, statements);
   const holderCount = holders.size;
-  // A macro or a loop may use a name above the place that binds it.
+  // `holders` starts with `hostvars` alone. If the template binds further names, a second pass is needed, since a macro
+  // or a loop may use a name above the place that binds it.
   if (holderCount > 1) searchTemplate(search, statements);
   // If the second pass finds further names, give up: any variable may be read.
   if (holders.size > holderCount) noteRead(search, 'entry');
@@ -78,6 +79,7 @@ export function findHostvarsReads(statements: readonly JinjaStatement[]): Hostva
 function searchTemplate(search: HostvarsSearch, statements: readonly JinjaStatement[]): void {
   const takers = new Map<JinjaNode, (part: Part) => void>();
   walkStatements(statements, (statement) => {
+    // Testing a part for truth reads none of its variables.
     if (statement.type === 'if')
       for (const { test } of statement.branches) if (test) takers.set(test, () => undefined);
     if ((statement.type !== 'set' && statement.type !== 'for') || statement.targets.unpack) return;
@@ -94,6 +96,7 @@ function searchTemplate(search: HostvarsSearch, statements: readonly JinjaStatem
       });
   });
   walkExpressions(statements, (node, parent) => {
+    // Only the outermost expressions start a search, since `follow` descends by itself.
     const part = parent === undefined ? follow(search, node) : undefined;
     if (part === undefined) return;
     const take = takers.get(node);
@@ -102,12 +105,17 @@ function searchTemplate(search: HostvarsSearch, statements: readonly JinjaStatem
   });
 }
 
+/**
+ * Records that a local name holds a part. A name that holds different parts is not followed, so any variable may be
+ * read.
+ */
 function bind(search: HostvarsSearch, name: string, part: Part): void {
   const earlier = search.holders.get(name);
   if (earlier === undefined) search.holders.set(name, part);
   else if (earlier !== part) noteRead(search, 'entry');
 }
 
+/** Records a read of the variable `name` from a part. Without a name, any variable may be read. */
 function noteRead({ reads }: HostvarsSearch, part: Part, name?: string, node?: JinjaNode): void {
   reads.push({ name, node, isOfSameHost: part === 'entry of the same host' });
 }
@@ -126,6 +134,7 @@ function follow(search: HostvarsSearch, node: JinjaNode): Part | undefined {
   if (access !== undefined) {
     const part = followAccess(search, access);
     if (part !== undefined && part !== 'entry of the same host') search.seesOtherHosts = true;
+    // `'db1' in hostvars` is an access too, but it gives a boolean.
     return node.type === 'compare' ? undefined : part;
   }
   if (node.type === 'filter') return followFilter(search, node);
@@ -145,13 +154,18 @@ function follow(search: HostvarsSearch, node: JinjaNode): Part | undefined {
   return undefined;
 }
 
+/**
+ * Follows an access such as `peer.port`. Its `steps` are the name and then the keys. For `hostvars[host].port`, `host`
+ * is set, and the steps start at `port`.
+ */
 function followAccess(search: HostvarsSearch, access: Access): Part | undefined {
   const { host, steps, operands, fallbacks } = access;
   readWhole(search, [...operands, ...fallbacks]);
   const [first, ...keys] = steps;
   if (host !== undefined)
     return takeKey(search, entryOf(search, host), first?.word, first?.node ?? host);
-  // `loop.previtem` and `loop.nextitem` may be entries if a loop goes over some.
+  // `loop.previtem` and `loop.nextitem` may be entries if any name besides `hostvars` holds a part. `loop` then counts
+  // as a list of entries, so that its key gives an entry.
   const isNeighbour = first?.word === 'loop' && /^(?:prev|next)item$/.test(keys[0]?.word ?? '');
   const start = isNeighbour && search.holders.size > 1 ? 'entries' : undefined;
   return keys.reduce<Part | undefined>(

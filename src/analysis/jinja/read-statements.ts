@@ -14,7 +14,10 @@ import { optionalBy, unguarded } from './read-model.js';
 type StatementOf<Type> = Extract<JinjaStatement, { type: Type }>;
 
 interface BodyScope extends ReadScope {
-  /** The innermost names of `bound`, to which `set` adds. */
+  /**
+   * The names that the current body binds, to which `set` adds. It is the innermost set in the chain `bound` of all
+   * local names.
+   */
   readonly locals: Set<string>;
   /** All names that the template binds. A macro or block runs later than it is written, and may see any of them. */
   readonly everBound: ReadonlySet<string>;
@@ -37,7 +40,9 @@ export const listBoundNames = oncePerObject(
   },
 );
 
-/** The names that a statement binds for those after it. */
+/**
+ * The names that a statement binds for those after it. The type `of file` wraps statements such as `import` and `macro`.
+ */
 function listAssigned(outer: JinjaStatement): readonly string[] {
   if (outer.type === 'set') return outer.targets.names;
   if (outer.type === 'set block') return [outer.name];
@@ -56,6 +61,7 @@ function listParameters(outer: JinjaStatement): readonly string[] {
   return [...parameters.map(({ name }) => name), ...implicit];
 }
 
+/** The scope of a nested body, which starts with these local names. */
 function enter(scope: BodyScope, names: readonly string[]): BodyScope {
   const locals = new Set(names);
   return { ...scope, locals, bound: { words: locals, outer: scope.bound } };
@@ -73,6 +79,10 @@ function visitBody(statements: readonly JinjaStatement[], scope: BodyScope): voi
   }
 }
 
+/**
+ * Visits the branches of an `if`. Each counts as guarded by the paths that its condition has tested, as `port is
+ * defined` does, and by those that the earlier conditions test when they are false.
+ */
 function visitIf({ branches }: StatementOf<'if'>, outer: BodyScope): void {
   let scope = outer;
   for (const { test, body } of branches) {
@@ -115,6 +125,7 @@ function visitFileStatement(outer: StatementOf<'of file'>, scope: BodyScope): vo
     const bound = runsLater ? { words: scope.everBound, outer: scope.bound } : scope.bound;
     const isInBranch = scope.isInBranch || statement.type !== 'with';
     const inBody = enter({ ...scope, bound, isInBranch }, listParameters(outer));
+    // `fallback` is the default of a macro's parameter, or the value that `with` gives a name.
     for (const { fallback } of statement.parameters) {
       if (fallback === undefined) continue;
       if (statement.type === 'with') visitExpression(fallback, scope);

@@ -19,6 +19,8 @@ export function listReadsOfText(code: JinjaCode, tested?: Nested): readonly Name
   const { statements } = parseCode(code);
   const reads: NameRead[] = [];
   const purposes = findPurposes(statements, code.form === 'expression' ? 'truth' : 'value');
+  // Turns an access into a read. Its `steps` are the variable and then its keys, and those up to the first computed one
+  // have a guard.
   const report: ReadScope['report'] = ({ steps, through }, guards, node, { isInBranch }) => {
     const [first, ...keys] = steps.slice(0, guards.length).map((step, index) => ({
       key: step.word ?? '',
@@ -30,7 +32,8 @@ export function listReadsOfText(code: JinjaCode, tested?: Nested): readonly Name
     const purpose = purposes.get(node) ?? 'value';
     reads.push({ name, span, guard, through, keys, isInBranch, purpose });
   };
-  // Ansible renders the templates in a term of a lookup, as in `lookup('file', '{{ name }}.pub')`.
+  // Ansible renders the templates in a term of a lookup, as in `lookup('file', '{{ name }}.pub')`. So the term is read
+  // as a text of its own, without the names that the outer template has bound.
   const visitTerm: ReadScope['visitTerm'] = (term, scope) => {
     const { start, end } = rangeOfNode(code, term);
     const part = { text: code.value.slice(start, end), offset: start };

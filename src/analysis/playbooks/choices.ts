@@ -46,7 +46,7 @@ export interface Choices {
   readonly findUnknown: () => UnknownValue | undefined;
 }
 
-/** Without `triesOptions`, a value with several options counts as unknown. */
+/** Starts at the first combination. Without `triesOptions`, a value with several options counts as unknown. */
 export function openChoices(lookups: Lookups, triesOptions = true): Choices {
   /** The variables with options that were read so far, each with the index of its current option. */
   const picks: { readonly name: string; readonly count: number; index: number }[] = [];
@@ -67,6 +67,7 @@ export function openChoices(lookups: Lookups, triesOptions = true): Choices {
       return value.options[pick.index];
     },
     advance() {
+      // Counts like an odometer. A pick that has no further option is dropped, and starts anew if it is read again.
       for (let last = picks.at(-1); last !== undefined; last = picks.at(-1)) {
         if (++last.index < last.count) return true;
         picks.pop();
@@ -77,8 +78,8 @@ export function openChoices(lookups: Lookups, triesOptions = true): Choices {
 }
 
 /**
- * Adapts `Lookups` to the evaluator. That has no inventory here, so Ansible's own variables come from `lookups` too.
- * `isTask` is false for an entry of `hostvars`, in which `ansible_host` has no default.
+ * Adapts `Lookups` to the evaluator. The evaluator has no inventory here, so Ansible's own (*magic*) variables come from
+ * `lookups` too. `isTask` is false for the variables of a host in `hostvars`, in which `ansible_host` has no default.
  */
 export function toVariables(
   lookups: Lookups,
@@ -97,6 +98,7 @@ export function toVariables(
       choose(name, lookups.readFromKeyword?.(name) ?? notSet) ??
       (isTask && name === 'ansible_host' ? (readDefault?.(name) ?? unknown(name)) : undefined),
     members,
+    // `readMagic` gives `notSet` for a magic variable that has no value here, and undefined for an ordinary name.
     lacks: (name) => readMagic(name) === notSet,
     replacesMagic: (name) => readMagic(name) === undefined,
     getMagic(name) {

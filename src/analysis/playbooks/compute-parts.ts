@@ -50,6 +50,13 @@ interface Progress extends Job {
 /** Deeper lists and maps are known as a whole, or not at all. */
 const maxDepth = 4;
 
+/**
+ * Computes a value. Two functions of the evaluator do the work here and below:
+ * - `convert` turns YAML into a `Raw` value, whose templates are not evaluated yet. The path `['']` says that the value
+ *   is written in a task, and is no variable.
+ * - `finish` runs an action as one evaluation, and completes the value that it returns. An action that returns `null` is
+ *   run only to learn what it reads, and whether that is known.
+ */
 export function computeParts(job: Job): Value {
   const { evaluator, scope, written } = job;
   const progress: Progress = { ...job, unknown: undefined, reused: new Set() };
@@ -72,15 +79,17 @@ export function computeItems(job: Job, plugin: string | undefined): Value {
       convert(written, [''], scope),
       finderOf(stack, scope),
     );
+    // A result with a `kind` is an error. `stopAt` ends the evaluation, which `finish` then reports as unknown.
     if ('kind' in result) return stopAt(unknownBecause({ kind: 'error', message: result.message }));
     items = result.unknown ? stopAt(result.unknown) : result.value;
     return null;
   });
   const unknown = job.findUnknown(listing);
+  // If an item may turn out to be a list that the loop flattens, even the number of items is unknown.
   if (unknown !== undefined || items.some(({ mayBeList }) => mayBeList))
     return unknown ?? unknownValue('input', written);
   const origin = originOf(job, listing, undefined);
-  // The order of the items does not change any one of them.
+  // A note that the order of the items is uncertain belongs to the list, but not to any single item.
   const ofItems = { ...origin, notes: origin.notes.filter((note) => !isOrderNote(note)) };
   const progress: Progress = { ...job, unknown: undefined, reused: new Set() };
   const nodes = items.flatMap(({ raw }) => {
@@ -101,13 +110,15 @@ function conclude({ unknown }: Progress, node: Node): Value {
 /** Computes one item or entry. Returns undefined for `omit`. `outer` is the origin of the list or map around it. */
 function computePart(progress: Progress, raw: Raw, outer: Origin, depth: number): Node | undefined {
   const { evaluator, written, reused, findUnknown } = progress;
-  // In `x: "{{ x + [item] }}"`, the items from earlier iterations of the task are not evaluated again.
+  // In `x: "{{ x + [item] }}"`, the items from earlier iterations of the task are not evaluated again. `computedNodes`
+  // leads from such an item back to its node, which has the span of the task's value.
   const earlier = typeof raw === 'object' && raw !== null ? computedNodes.get(raw) : undefined;
   const isOfSameTask = earlier?.source === written.source && earlier.start === written.start;
   if (isOfSameTask && !reused.has(earlier) && !hasUnknownPart(earlier)) {
     reused.add(earlier);
     return earlier;
   }
+  // The part is first evaluated as a whole. It is split only if some of it is unknown or secret.
   const whole = evaluator.parts.finish(written, () => raw);
   const isLimited = whole.kind === 'unknown' && whole.obstacle.kind === 'limit';
   const hasSecretOrUnknownPart = whole.readsHidden || findUnknown(whole) !== undefined;

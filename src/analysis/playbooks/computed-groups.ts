@@ -73,6 +73,7 @@ const listInProject = oncePerObject((project: Project): readonly GroupRead[] => 
 });
 
 function listInFile(project: Project, source: Source): readonly GroupRead[] {
+  // A typed inventory, and the configuration of an inventory plugin, also have expressions without braces.
   const inventory = ['typed', 'dynamic'].includes(findKind(source))
     ? parseQuietly(project.files.all, source)
     : undefined;

@@ -21,8 +21,10 @@ const hasOwnTextByNode = new WeakMap<Node, boolean>();
  * own.
  */
 export function describeRead(node: Node, path: Path, isTemplate: boolean): readonly Input[] {
-  // What a task has written itself is no variable, and has no name.
+  // A path that starts with `''` is that of a value written in a task, which is no variable and has no name.
   const name = path[0] === '' ? '' : pathText(path);
+  // A secret gives two inputs: one without its text, and one of the kind `decides`, whose text serves to notice a
+  // change.
   if (isRedacted(node))
     return [
       { kind: 'secret', name, text: '' },

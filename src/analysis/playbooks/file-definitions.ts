@@ -152,6 +152,7 @@ function addTasks(add: Add, tasks: readonly Task[]): void {
     for (const map of [...task.vars, ...mapsOf(nodeAt(args, 'apply', 'vars'))]) {
       // The `vars` of a block come up with each of its tasks.
       if (!addIfNew(seen, map)) continue;
+      // The `vars` of a task that calls a role count like those of an entry in `roles`. Those of its blocks do not.
       if (role === undefined || map !== nodeAt(node, 'vars'))
         addEntries(add, map.entries, 'task vars');
       else addEntries(add, map.entries, 'role_entry_vars', role);

@@ -66,15 +66,15 @@ interface Word {
 }
 
 /** What a value, or a YAML file of tasks, plays or variables, reads. */
-export const readsIn = oncePerObject((root: Node): Reads => openReads(listCodes(root)));
+export const readsIn = oncePerObject((root: Node): Reads => indexReads(listCodes(root)));
 
 export const readsInTemplate = oncePerObject((source: Source): Reads =>
-  openReads([codeOfFile(source)]),
+  indexReads([codeOfFile(source)]),
 );
 
 /** In a plugin, every word in quotes may be the name of a variable. */
 export const readsInPython = oncePerObject((source: Source): Reads =>
-  openReads([], listMatches(codeOfFile(source), /(?<=["'])\w+(?=["'])/g)),
+  indexReads([], listMatches(codeOfFile(source), /(?<=["'])\w+(?=["'])/g)),
 );
 
 /**
@@ -82,7 +82,7 @@ export const readsInPython = oncePerObject((source: Source): Reads =>
  * a key or in a comment.
  */
 export const readsInInventory = oncePerObject((root: Node): Reads =>
-  openReads(
+  indexReads(
     listCodesOfInventory(root),
     listMatches(codeOfFile(root.source), /(?<=^|\s)#.*|\b\w+\b(?!["']?:|\s*=(?!=))/gm),
   ),
@@ -112,8 +112,9 @@ function listWords(code: JinjaCode): readonly Word[] {
 
 /**
  * `codes` are the pieces of Jinja. `otherWords` are further words that count as possible reads without being parsed.
+ * Nothing is indexed or parsed before a question needs it.
  */
-function openReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = []): Reads {
+function indexReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = []): Reads {
   const byWord = once(() =>
     groupedBy([...codes.flatMap(listWords), ...otherWords], ({ word }) => word),
   );
@@ -123,6 +124,7 @@ function openReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = []
   const jinjaCodes = new Set(codes);
   const listAllOpen = once(() => codes.flatMap(listOpenInCode));
   const listComputed = once(() => listAllOpen().filter(isSpecific));
+  // Each place that has the word is a use: a certain one if parsing finds a read there, and otherwise a `word`.
   const listUses = (name: string): readonly Use[] => {
     const byStart = new Map<number, Use>();
     // A name such as `app-port`, which only `vars['app-port']` can read, is indexed under `app`.
@@ -155,7 +157,10 @@ function openReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = []
 /** A computed name with less fixed text would count as a use of too many variables. */
 const minFixedLength = 3;
 
-/** Whether an open read says enough about the name to count as a use of the variables that fit it. */
+/**
+ * Whether an open read says enough about the name to count as a use of the variables that fit it. Its pattern has the
+ * fixed parts of the name, so a single part is the whole name. `option` marks a lookup that reads its own settings.
+ */
 function isSpecific({ pattern, through }: PlacedOpenRead): boolean {
   return (
     pattern.length === 1 || (through !== 'option' && pattern.join('').length >= minFixedLength)
@@ -190,6 +195,7 @@ function listOpenInCode(code: JinjaCode): readonly PlacedOpenRead[] {
     const { start, end } = rangeOfNode(code, node);
     const written = stringOf(node) ?? `{{ ${code.value.slice(start, end)} }}`;
     const isLocal = written.split(/\W+/).some((word) => listBoundNames(statements).has(word));
+    // With `key`, the node gives the name of one variable. With `selection`, all variables that fit are read.
     const template = through === 'key' && !isLocal ? written : undefined;
     const span = spanOfNode(code, node);
     const bound =

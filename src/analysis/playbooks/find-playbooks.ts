@@ -43,11 +43,13 @@ export function findRoot(
   if (tree === undefined) return system.realPath(findRootOfSettings(system, config));
   const configFolder = findHome(config);
   const start = configFolder ?? runFolder(system);
+  // The two candidates: the working tree of the inventory, and that around `ansible.cfg` or the working directory.
   const inventoryRoot = system.realPath(tree);
   const userRoot = system.realPath(workTreeOf(system, start) ?? start);
   const hasConfig = (path: string): boolean =>
     system.kindOf(join(path, 'ansible.cfg')) !== undefined;
   if (inventoryRoot === userRoot || hasConfig(inventoryRoot)) return inventoryRoot;
+  // The inventory is a repository inside the project, such as a submodule.
   if (configFolder !== undefined && isWithin(userRoot, inventoryRoot)) return userRoot;
   const hasProject = pathAndParents(folder).some(
     (parent) => isWithin(tree, parent) && (hasConfig(parent) || hasPlaybooks(system, parent)),
@@ -67,6 +69,7 @@ function findRootOfSettings(system: System, config: AnsibleConfig): string {
   const configFolder = findHome(config);
   const here = runFolder(system);
   if (configFolder === undefined) return here;
+  // `config.start` is the folder of `ansible.cfg`, unless the user has named that file with ANSIBLE_CONFIG.
   const isNested =
     config.start === configFolder && configFolder !== here && isWithin(here, configFolder);
   const tree = workTreeOf(system, configFolder);
@@ -110,6 +113,7 @@ export function findPlaybookFiles(files: ProjectFiles, search: PlaybookSearch): 
       usersOfInventory.add(folder);
     return usersOfInventory.has(folder);
   };
+  // This walk is done only so that `enters` fills `usersOfInventory`.
   walkProject(files.all, search.root, enters);
   return usersOfInventory.size === 0 ? [] : searchFolders(files, search, enters);
 }
@@ -137,18 +141,22 @@ function searchFolders(
       !(path.endsWith('.sample') && paths.has(path.slice(0, -'.sample'.length))) &&
       !otherFiles.has(path),
   );
-  const evident = new Set(candidates.filter((path) => mayBePlaybook(files.all, path)));
-  const playbookFolders = new Set([home ?? root, ...[...evident].map((path) => dirname(path))]);
+  const withHosts = new Set(candidates.filter((path) => mayBePlaybook(files.all, path)));
+  const playbookFolders = new Set([home ?? root, ...[...withHosts].map((path) => dirname(path))]);
   const isPlaybookWithoutHosts = (path: string): boolean => {
     const source = readSource(files.all, path);
     if (source === undefined || !hasPlaySections(source.text)) return false;
     if (!playbookFolders.has(dirname(path)))
       return isLonePlaybook({ files, openFolder }, root, source);
     const content = files.parseIf(path).root;
+    // A file that cannot be parsed counts, so that its error is reported.
     return content === undefined || isEvidentPlaybook({ files, openFolder }, content);
   };
-  const playbooks = candidates.filter((path) => evident.has(path) || isPlaybookWithoutHosts(path));
+  const playbooks = candidates.filter(
+    (path) => withHosts.has(path) || isPlaybookWithoutHosts(path),
+  );
   const ownHome = home && isWithin(root, home) ? home : undefined;
+  // A folder with an inventory of its own may keep its playbooks to itself.
   const isOfOtherProject = createOwnerTest(files.all, ownHome, ownFolders, playbooks);
   return playbooks.filter((path) => !isOfOtherProject(path));
 }
@@ -170,7 +178,10 @@ function isLonePlaybook(
 
 const dataFolders = ['vars', 'defaults', 'group_vars', 'host_vars', 'files', 'templates'] as const;
 
-/** The walk does not enter a folder whose name is not UTF-8. It may hold playbooks, so it is read as one, which reports it. */
+/**
+ * The walk lists a folder whose name is not UTF-8 like a file. It may hold playbooks, so it is taken for a playbook, and
+ * the attempt to read it reports the problem.
+ */
 function isUnenteredFolder(system: System, path: string): boolean {
   return isUndecodable(path) && system.kindOf(path) === 'folder';
 }

@@ -79,6 +79,7 @@ export function describeGaps(
   gaps: Iterable<Gap>,
   maxNames = 10,
 ): readonly { kind: Gap['kind']; text: string }[] {
+  // Gaps that are due to a submodule get a line of their own, apart from the others of their kind.
   const alike = groupedBy(
     distinctGaps(gaps),
     ({ kind, submodule }) => `${kind} ${submodule === undefined}`,

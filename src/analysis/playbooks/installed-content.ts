@@ -34,6 +34,7 @@ export function installedContentTest(
       (parent) => parent !== join(folder.path, 'roles') && isOutside(parent),
     ),
   );
+  // The real paths of the collections, and of the roles that are links out of their folder of roles.
   const collectionsAndLinkedRoles = oncePerObject((folder: PlaybookFolder): ReadonlySet<string> => {
     const collections = listInstalledCollections(system, folder).filter(isCollection);
     const linkedRoles = outsideRoleFolders(folder)
@@ -47,6 +48,7 @@ export function installedContentTest(
     outsideRoleFolders(folder).some((parent) => isWithin(system.realPath(parent), dirname(path))) &&
     hasFilesOfRole(path);
   return (folder, path) => {
+    // The path may lie in a role, in a collection or linked role, or in a collection among Ansible's Python packages.
     const parents = pathAndParents(path);
     return (
       parents.some((parent) => isRole(folder, parent)) ||

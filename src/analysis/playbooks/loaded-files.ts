@@ -113,7 +113,7 @@ export function listIncludeTasks(project: Project, scope: TaskScope): readonly P
 
 /**
  * A role also finds files in the roles that call it. This tries every chain of callers that the project has for the
- * role.
+ * role. A task outside roles has just the empty chain.
  */
 function locateForAllCallers(place: SearchStart, name: string): Located {
   const chains = place.role && indexCallerChains(place.project).get(place.role.path);

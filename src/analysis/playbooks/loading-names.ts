@@ -34,6 +34,7 @@ export function resolveOnLoading(
   listVars: () => VarsMaps,
 ): string {
   if (!isTemplated(name)) return name;
+  // `{{ playbook_dir }}` is filled in directly. Any other template leaves `{{`, and the evaluator is needed.
   const inFolder = replaceTemplates(name, (code) => (code === 'playbook_dir' ? folder.path : '{{'));
   if (!isTemplated(inFolder)) return inFolder;
   const maps = once(() => [...listExtraVarsMaps(files), ...listVars()]);
@@ -70,6 +71,7 @@ export function resolveInPlay(project: Project, play: Play, name: string, span: 
   return resolveOnLoading(name, span, { files: project.files, folder }, () => {
     const inFiles = itemsOf(nodeAt(node, 'vars_files')).flatMap((entry) =>
       stringsIn([entry]).flatMap((text) => {
+        // A file only may be loaded if its name is a template, or is one of a list of alternatives.
         const { paths, isTemplated: isGuess } = locate(startOfPlay(project, play), 'vars', text);
         return paths.flatMap((path): readonly (MapNode | undefined)[] => {
           const { root, gap } = project.files.parseIf(path);
@@ -82,6 +84,7 @@ export function resolveInPlay(project: Project, play: Play, name: string, span: 
       ...inFiles.reverse(),
       ...importVars.toReversed(),
       ...mapsOf(nodeAt(node, 'vars')),
+      // Stands for the roles, which may set any other variable.
       undefined,
     ];
   });

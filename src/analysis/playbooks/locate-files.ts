@@ -62,6 +62,7 @@ export function locate(place: SearchStart, subfolder: string, name: string): Loc
     );
     return { paths: base === undefined ? [] : [resolve(base, path)], isTemplated: false };
   }
+  // A name without fixed text would fit every file, so it is tried only in subfolders such as `vars/`.
   const starts = bases.filter((base) => !lacksFixedName(path) || basename(base) === subfolder);
   const fitting = (isAbsolute(path) ? ['/'] : starts).map((base) =>
     expandPattern(project.files, base, path),
@@ -146,6 +147,7 @@ export function locateForTask(
 ): Located {
   const names = listSpellings(name, task);
   const located = joinLocated(names.map((text) => locate(place, subfolder, text)));
+  // A name that stands for the strings of a loop counts as templated, even if these are plain.
   return { ...located, isTemplated: located.isTemplated || names[0] !== name };
 }
 
@@ -168,7 +170,10 @@ export interface Found extends Pick<Located, 'isCut'> {
   readonly gap?: Gap | undefined;
 }
 
-/** Like `locate`, for a name whose templates have been evaluated for one host as far as possible. */
+/**
+ * Like `locate`, for a name whose templates have been evaluated for one host as far as possible. Its `reach` is `known`
+ * if no template is left, `fitting` if each that is left gives one word, and `open` if one may give any path.
+ */
 export function locateResolved(
   place: SearchStart,
   subfolder: string,
@@ -270,6 +275,7 @@ export function expandPattern(files: ProjectFiles, base: string, path: string): 
   return memo(expansions(files), `${base}\n${path}`, () => listFitting(files, base, path));
 }
 
+/** Goes down the path one segment at a time. `paths` has all that fits the segments so far. */
 function listFitting(files: ProjectFiles, base: string, path: string): Located {
   let paths = [base];
   let isCut = false;
@@ -281,6 +287,7 @@ function listFitting(files: ProjectFiles, base: string, path: string): Located {
       const names = files.admits(folder) ? files.listNames(folder) : [];
       return names.filter((name) => fitsPattern(pattern, name)).map((name) => join(folder, name));
     };
+    // A file cannot lead further. It stays only at the last segment, or before a `..`, which removes it again.
     const needsFolder = (segments[index + 1] ?? '..') !== '..';
     paths = [...new Set(paths.flatMap(enter))].filter(
       (entered) => !needsFolder || files.system.kindOf(entered) !== 'file',

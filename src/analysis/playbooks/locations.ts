@@ -61,7 +61,8 @@ export function openPlaybookFolder(
     );
   const config =
     nearest === undefined ? all.config() : readAnsibleConfig(startWithConfig(system, nearest));
-  // This asks the machine, because a Git revision lacks a virtual environment that lies in the project.
+  // `machine` is the real file system, while `system` may show a Git revision, which lacks a virtual environment in the
+  // project.
   const listPackaged = once(() =>
     listPackageFolders(machine, config)
       .map((folder) => join(folder, 'ansible_collections'))
@@ -120,8 +121,11 @@ export interface RoleSearch {
 export function findRole(files: ProjectFiles, name: string, search: RoleSearch): Role | undefined {
   const { folder, parent, isIncluded } = search;
   const { system } = files;
+  // The *default collection* is the first in which Ansible looks for a short name. Importing a playbook of a collection
+  // changes it, so `run` has its value when the play is loaded, and when all plays are, as an include sees it.
   const defaultCollection = isIncluded === true ? folder.run?.atEnd : folder.run?.atLoad;
   const isRole = (path: string): boolean => files.listNames(path).length > 0;
+  // Captures the collection `acme.web` and the role `proxy` in `acme.web.proxy`.
   const qualified = /^(\w+\.\w+)\.([\w.]+)$/.exec(name);
   const findIn = (collections: readonly string[]): Role | undefined => {
     for (const collection of collections) {
@@ -143,7 +147,7 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
       defaultCollection,
     };
   }
-  // A playbook among the sources of a collection finds its roles once that is installed.
+  // A playbook in the source folder of a collection may name its roles, which Ansible finds once that is installed.
   const sources = /^\w+$/.test(name) ? [...listSourceCollections(system, folder)] : [];
   return findIn(
     sources.flatMap(([collection, home]) => (isWithin(home, folder.path) ? collection : [])),

@@ -48,8 +48,8 @@ export function findNearPath(
 }
 
 /**
- * Whether a written name is a slip for an existing one. Names that differ in a number, or in a letter of an
- * abbreviation, are alike on purpose, as `id_rsa` and `id_dsa` are.
+ * Whether a written name is a slip for an existing one. They must be *twins*, which are one edit apart. Names that
+ * differ in a number, or in a letter of an abbreviation, are alike on purpose, as `id_rsa` and `id_dsa` are.
  */
 export function isSlip(written: string, existing: string): boolean {
   if (!areTwins(written, existing) || !differInLetters(written, existing)) return false;

@@ -31,6 +31,8 @@ export function findNeededSetting(
 ): NeededSetting | undefined {
   const addTo = (setting: NeededSetting['setting'], folder: string): NeededSetting =>
     describeNeed(system, config, setting, folder);
+  // For `…/ansible_collections/acme/web/roles/proxy`, `aboveRoles` ends in `acme/web`, `collection` is `acme.web`, and
+  // `shortName` is `proxy`. A collection that is not installed has its name in `galaxy.yml`.
   const inRoles = role.lastIndexOf(`${sep}roles${sep}`);
   const aboveRoles = role.slice(0, Math.max(inRoles, 0));
   const isInstalledCollection = basename(dirname(dirname(aboveRoles))) === 'ansible_collections';
@@ -65,6 +67,7 @@ function describeNeed(
   setting: NeededSetting['setting'],
   folder: string,
 ): NeededSetting {
+  // The advice is for the `ansible.cfg` of the project. Without one, it is for a new one where Ansible starts.
   const path = (findHome(config) && config.file?.path) ?? join(config.start, 'ansible.cfg');
   const entry = relativePath(system.realPath(dirname(path)), folder) || '.';
   return { setting, folder, entry, file: displayName(system, path) };
@@ -75,6 +78,7 @@ export function adviseOnSettings(
   needs: readonly Omit<NeededSetting, 'folder'>[],
   quote = (name: string): string => `\`${name}\``,
 ): string {
+  // Each link is a step of its own, while the folders for one setting in one file share a step.
   const steps = groupedBy(
     needs,
     ({ setting, file, collection, needsLink, linkName }) =>

@@ -44,6 +44,11 @@ export interface Gap {
   readonly submodule?: string;
 }
 
+/** Tells a gap from the role, use or file that was looked for, which has no `message`. */
+export function isGap(outcome: object): outcome is Gap {
+  return 'message' in outcome;
+}
+
 /**
  * Whether the gap is for valid YAML that Ansible refuses, such as a play without `hosts`. Nothing in such a file runs.
  */
@@ -139,7 +144,10 @@ export interface ProjectFiles {
   keepGap(gap: Gap): Gap;
   /** The gaps that were met so far. */
   gaps(): readonly Gap[];
-  /** Decrypts the files that `parseIf` has met so far. True if that opened any. */
+  /**
+   * Decrypts the files that `parseIf` has met so far. True if it has tried any, which changes their content or their
+   * gap.
+   */
   decrypt(openKeyring: () => Decrypter): Promise<boolean>;
 }
 
@@ -148,7 +156,7 @@ export const maxLength = 4 * 1024 * 1024;
 /** A listing of folders stops after this many files and folders. */
 export const maxEntries = 100_000;
 
-/** The text of a file, or why there is none. */
+/** A file that was read, which has a `text`, or else the kind and the reason of its gap. */
 type Content = Source | { readonly kind: Gap['kind']; readonly reason: string };
 
 /**
@@ -193,6 +201,7 @@ export function openProjectFiles(
       const source = contentOf(path);
       if (!('text' in source)) return unread(source.kind, path, source.reason);
       if (isVaultText(source.text) && places.admits(path)) {
+        // Only a vault file is noted for `decrypt`, since no password opens a file of git-crypt.
         if (!isGitCryptText(source.text)) memo(encrypted, path, () => false);
         return unread('encrypted', path, encrypted.has(path) ? 'is encrypted' : lockedByGitCrypt);
       }
@@ -215,6 +224,7 @@ export function openProjectFiles(
   };
 }
 
+/** The methods that record gaps in the map `gaps`, each once. */
 function gapKeeper(gaps: Map<string, Gap>): Pick<ProjectFiles, 'note' | 'keepGap' | 'gaps'> {
   const keep = (gap: Gap): Gap =>
     memo(gaps, keyOf(gap.kind, gap.name, gap.span.source.path, gap.span.start), () =>
@@ -257,6 +267,7 @@ function readContent(all: Files, path: string): Content {
   }
 }
 
+/** The methods that say whether a path lies in the project or in installed content. */
 function openPlaces(
   system: System,
   roots: readonly string[],
@@ -283,6 +294,7 @@ function openFolders(
     system.listFolder(folder)?.filter((name) => !name.startsWith('.')) ?? [];
   const collect = (start: string): readonly string[] => {
     const files: string[] = [];
+    // The list grows while it is read. `entered` keeps links to folders from leading in a circle.
     const folders = [start];
     const entered = new Set<string>();
     for (const folder of folders)

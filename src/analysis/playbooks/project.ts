@@ -43,6 +43,7 @@ export function openProject(all: Files, { services = [], ...request }: ProjectRe
     findSourceFolders(all.system, inventories),
     playbooks,
     isSearched,
+    // `inventoryFiles` matters only to the search, which does not take place if playbooks are named.
     playbooks.length > 0 || inventoryFiles,
     root,
     otherRoots,
@@ -75,7 +76,10 @@ function readProject(all: Files, request: ProjectRequest): Project {
     openPlaybookFolder(all, path, { root, inventoryFolders }),
   );
   const openFolder = (path: string): PlaybookFolder => openRealFolder(system.realPath(path));
-  /** The folders whose settings say what is installed. They are all known once the plays are read. */
+  /**
+   * The folders whose settings say which roles and collections outside the project may be read. `readPlays` adds to
+   * them.
+   */
   const playbookFolders = new Set(inventoryFolders.map(openFolder));
   const isUsable = installedContentTest(system, roots);
   const extraVarsFiles = listExtraVars(all).flatMap((vars) =>
@@ -121,8 +125,9 @@ function readProject(all: Files, request: ProjectRequest): Project {
 }
 
 /**
- * Returns a function that attaches `run` to a folder. Equal arguments give the same object, and a run that does not
- * change where roles are found gives the folder itself.
+ * Returns a function that attaches `run` to a folder. `run` says how the other playbooks of a run change the search for
+ * roles: by a default collection (`atLoad`, `atEnd`), or by the `collections/` of the folder `start`. Equal arguments
+ * give the same object, and a run that changes nothing gives the folder itself.
  */
 function runFolderOpener(): (folder: PlaybookFolder, run?: RunCollections) => PlaybookFolder {
   const folders = new Map<string, PlaybookFolder>();

@@ -45,6 +45,8 @@ export function playReader(
     const folder = folderOf(path);
     const hasCollections =
       system.kindOf(join(folder.path, 'collections', 'ansible_collections')) === 'folder';
+    // Reading a playbook of a collection makes that the *default collection*, in which Ansible first looks for roles.
+    // `atLoad` is the default when a play is read, and `atEnd` when all plays have been read.
     const enclosing = findCollectionAround(system, folder, path);
     const run = {
       atLoad: enclosing,
@@ -52,7 +54,8 @@ export function playReader(
       start: hasCollections ? folder.path : undefined,
     };
     const first = read(path, [], run);
-    // An import can change the default collection for the whole run. If one does, the plays are read again with the final value.
+    // If an import has changed the default collection, `atEnd` was wrong, and the plays are read again with the final
+    // value.
     const { paths, plays } =
       first.defaultCollection === enclosing
         ? first
@@ -65,7 +68,10 @@ export function playReader(
   };
 }
 
-/** Returns a function that reads a playbook and, recursively, its imports. Equal calls give the same plays. */
+/**
+ * Returns a function that reads a playbook and, recursively, its imports. `importVars` are the `vars` of the imports
+ * that lead to it, innermost first. Equal calls give the same plays.
+ */
 function importReader(
   files: ProjectFiles,
   folderOf: FolderOpener,
@@ -163,7 +169,10 @@ function keywordsOf(node: MapNode): readonly MapNode[] {
   return entries.length === 0 ? [] : [{ ...node, entries }];
 }
 
-/** Imports can double the runs of a play with each level. Beyond the limit, each play runs once. */
+/**
+ * If each playbook imports the next one twice, the repeats of a play double with each level. If there are more than
+ * `maxImports` repeats, only the last occurrence of each play is kept.
+ */
 function limitRepeats(
   files: ProjectFiles,
   plays: readonly ImportedPlay[],

@@ -40,6 +40,7 @@ export const readRequirements = oncePerObject((root: Node): readonly Requirement
 function readRole(node: Node): Requirement {
   const nameNode = nodeAt(node, 'name') ?? nodeAt(node, 'role');
   const sourceNode = nodeAt(node, 'src');
+  // Either key stands in for the other, and a plain string for both.
   const [source = '', version = ''] = splitEntry(sourceNode ?? nameNode ?? node);
   const [written = '', , alias] = splitEntry(nameNode ?? sourceNode ?? node);
   const name = alias ?? nameOfRepository(written);

@@ -61,6 +61,11 @@ const maxFollowed = 8;
 /** What a template that cannot be evaluated may give: a fact such as `Debian`, some other word, or any path. */
 type Part = 'fact' | 'word' | 'path';
 
+/**
+ * Evaluates each template of a name on its own, for a name that has no single known value as a whole. A template that
+ * cannot be evaluated stays in the text, and `parts` notes what it may give. A variable whose value is a template again
+ * is replaced with that value, so that its fixed text counts too.
+ */
 function resolveParts(variables: Variables, written: string, span: Span): ResolvedName {
   const parts = new Set<Part>();
   let followed = 0;
@@ -77,6 +82,7 @@ function resolveParts(variables: Variables, written: string, span: Span): Resolv
     );
     return `{{ ${code} }}`;
   };
+  // The value of a variable is first tried as a whole. For `written` itself, the caller has tried that.
   const resolve = (text: string): string =>
     (text === written ? undefined : onlyText(variables.evaluate(templateAt(span, text)))) ??
     replaceTemplates(text, (code) => resolvePart(code, text));
@@ -116,7 +122,8 @@ function mayHoldPath({ cause, subject = '' }: UnknownValue): boolean {
 /** Says what the expression `code` may give. `result` is its value, which is not a single known text. */
 function classify(variables: Variables, code: string, result: Value): Part {
   if (readsOnlyFacts(code)) return 'fact';
-  // The evaluation has stopped at the first value that is not known, and others may follow.
+  // The evaluation has stopped at the first unknown value, so every variable of the expression is checked here too. One
+  // that nothing sets, and that Ansible does not give, may be any path from `-e`.
   const mayBePath = (name: string): boolean => {
     const value = read(variables, name);
     if (value.kind === 'unknown') return mayHoldPath(value);

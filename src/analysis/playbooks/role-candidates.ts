@@ -61,6 +61,10 @@ function listWritten(written: string, { node, vars }: Task): readonly string[] {
   return values.map((value) => textOf(nodeAt(value, ...keys)) ?? written);
 }
 
+/**
+ * The names that fit outside collections. Any entry of a folder of roles counts. One that lies deeper, or beside the
+ * playbook, or in the folder where Ansible starts, must have the files of a role.
+ */
 function listInFolders(files: ProjectFiles, written: string, { folder }: RoleSearch): string[] {
   const { system } = files;
   const name = replaceTemplates(written, (code) =>
@@ -69,7 +73,8 @@ function listInFolders(files: ProjectFiles, written: string, { folder }: RoleSea
   const isRole = (path: string): boolean => hasRoleFiles(system, path);
   if (isAbsolute(name)) return expandPattern(files, '/', name.slice(1)).paths.filter(isRole);
   const homes = listRoleFolders(system, folder);
-  // The result of a template may have a folder, as in `apps/web`.
+  // The result of a template may have a folder, as in `apps/web`. So each `wildcard`, which is `\0`, is also tried as
+  // two.
   const deeper = [...name.matchAll(/\0/g)].map(
     ({ index }) => `${name.slice(0, index)}${wildcard}/${name.slice(index)}`,
   );

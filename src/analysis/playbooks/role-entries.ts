@@ -40,6 +40,8 @@ export function listDependents(project: Project, play: Play, use: RoleUse): read
     const dependents = new Map<string, RoleUse[]>();
     const loaded = new Set<string>();
     const included = new Set<RoleUse>();
+    // Loads what a play or the role `user` names, in Ansible's order: its `entries` of roles, then the roles that its
+    // tasks import. Those that they include are put off until the end.
     const follow = ({ entries, calls }: Links, depth: number, user?: RoleUse): void => {
       for (const entry of entries) {
         if (user) memo(dependents, describeEntry(entry), () => []).push(user);

@@ -97,7 +97,10 @@ interface InsideSources extends RoleSources {
   readonly params: readonly VarsSource[];
 }
 
-/** What the tasks of a role see on top of what is exposed. */
+/**
+ * What the tasks of a role see on top of what is exposed. `parents` are the roles through which the play reaches this
+ * use. They *hand down* their sources to it, while `inherited` has those of its dependencies.
+ */
 export function listInside(project: Project, { play, use, parents }: TaskScope): InsideSources {
   if (use === undefined) return { defaults: [], vars: [], params: [] };
   const filesOf = (part: 'defaults' | 'vars', user: RoleUse): readonly VarsSource[] =>
@@ -116,6 +119,7 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
       ...inherited.vars,
       ...entryVars(use),
       ...filesOf('vars', use),
+      // From 2.15 on, the `vars` of the entry beat `vars/`, so they are listed a second time.
       ...inVersions(entryVars(use), 'from 2.15'),
       ...chain.filter(isCall).flatMap(entryVars),
     ],
@@ -138,19 +142,21 @@ function handingDown(
   play: Play,
   chain: readonly RoleUse[],
 ): (read: ReadSources) => readonly VarsSource[] {
-  const index = chain.findLastIndex(isCall) - 1;
-  const [parent, caller] = [chain[index - 1], chain[index]];
+  const callerIndex = chain.findLastIndex(isCall) - 1;
+  const [parent, caller] = [chain[callerIndex - 1], chain[callerIndex]];
+  // If no role of the chain calls the next one from a task, all versions hand down everything.
   if (caller === undefined) return (read) => chain.slice(0, -1).flatMap(read);
   const dependents = isCall(caller) ? [] : listDependents(project, play, caller);
+  // The other roles that depend on `caller` are split into those that are loaded before `parent`, and those after it.
   const place = parent ? dependents.map(describeEntry).indexOf(describeEntry(parent)) : -1;
   const [earlier, later] =
     place < 0 ? [dependents, []] : [dependents.slice(0, place), dependents.slice(place + 1)];
   return (read) => [
-    ...onCondition(chain.slice(0, Math.max(index - 1, 0)).flatMap(read), byVersion),
+    ...onCondition(chain.slice(0, Math.max(callerIndex - 1, 0)).flatMap(read), byVersion),
     ...onlyMayInOldest(earlier.flatMap(read)),
     ...(parent ? read(parent) : []),
     ...onlyMayInOldest(later.flatMap(read)),
-    ...chain.slice(index, -1).flatMap(read),
+    ...chain.slice(callerIndex, -1).flatMap(read),
   ];
 }
 
@@ -184,7 +190,10 @@ function markRepeats(imports: readonly RoleImport[]): readonly RoleImport[] {
 
 const importsByLinks = new WeakMap<Links, readonly RoleImport[]>();
 
-/** The roles that Ansible imports when it loads a play, a role or a file. Each comes after those that it imports. */
+/**
+ * The roles that Ansible imports when it loads a play, a role or a file. Each comes after those that it imports. `links`
+ * has what that play, role or file names itself: its `entries` of roles, and the `calls` of roles in its tasks.
+ */
 export function listImports(
   project: Project,
   play: Play,
@@ -195,7 +204,7 @@ export function listImports(
   const listBelow = (use: RoleUse): readonly RoleImport[] =>
     listImports(project, play, linksOf(project, play, use), depth + 1);
   return memo(importsByLinks, links, () => {
-    // Roles may import each other in a circle.
+    // Roles may import each other in a circle, which ends at this empty result.
     importsByLinks.set(links, []);
     return markRepeats([
       ...links.entries.flatMap(listBelow),
@@ -213,7 +222,7 @@ const sourcesByUse = new WeakMap<RoleUse, RoleSources>();
 function sourcesOf(project: Project, play: Play, use: RoleUse, depth = 0): RoleSources {
   if (depth > maxDepth) return none;
   return memo(sourcesByUse, use, () => {
-    // Roles may depend on each other in a circle.
+    // Roles may depend on each other in a circle, which ends at this empty result.
     sourcesByUse.set(use, none);
     const { defaults, vars } = dependencySources(project, play, use, depth);
     return {
@@ -272,7 +281,10 @@ function entryVars(use: RoleUse): readonly VarsSource[] {
   return entrySources(use, 'role_entry_vars', use.vars);
 }
 
-/** Older versions expose the `vars` and the last item of the task that calls a role, but not the `vars` of its blocks. */
+/**
+ * The `vars` that older versions expose for a use. For a task that calls a role, these are its own `vars`, without those
+ * of its blocks, and its `loop_var`, which keeps the last item. That item counts as unknown.
+ */
 function exposedVars(use: RoleUse): readonly VarsSource[] {
   if (!isCall(use)) return entryVars(use);
   const loopVar = nodeAt(use.node, 'loop_control', 'loop_var');
@@ -333,14 +345,15 @@ export function dropRepeatsOf<T extends Pick<VarsSource, 'condition'>>(
   sources: readonly T[],
   originOf: (source: T) => unknown,
 ): readonly T[] {
+  // The list is read from its end. The sets have the sources met so far, without and with a condition.
   const [certain, possible] = [new Set<unknown>(), new Set<unknown>()];
   return sources
     .toReversed()
     .filter((source) => {
       const from = originOf(source);
-      const later = source.condition === undefined ? certain : possible;
-      const isRepeated = certain.has(from) || later.has(from);
-      later.add(from);
+      const seenAlike = source.condition === undefined ? certain : possible;
+      const isRepeated = certain.has(from) || seenAlike.has(from);
+      seenAlike.add(from);
       return !isRepeated;
     })
     .reverse();

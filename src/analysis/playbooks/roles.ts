@@ -11,7 +11,7 @@ import { noteRoleInSubmodule } from './absent-submodules.js';
 import { findRole, type RoleSearch } from './locations.js';
 import type { Role, RoleUse } from './model.js';
 import { isTemplated, replaceTemplates } from '../jinja/name-pattern.js';
-import { type Gap, type ProjectFiles, noteUnfound } from './project-files.js';
+import { type Gap, type ProjectFiles, noteUnfound, isGap } from './project-files.js';
 import { listPossibleRoles } from './role-candidates.js';
 import type { Task } from './tasks.js';
 import { guessRole } from './tracked-roles.js';
@@ -37,9 +37,7 @@ export function readRoleEntries(
     const name = nameOfRoleEntry(node);
     if (name === undefined) return [];
     const role = locateRole(files, search.resolve?.(name, node) ?? name, node, search);
-    return 'message' in role
-      ? role
-      : useOfEntry(role, node, search.parent ? 'dependency' : 'roles');
+    return isGap(role) ? role : useOfEntry(role, node, search.parent ? 'dependency' : 'roles');
   });
 }
 
@@ -82,7 +80,7 @@ export function readRoleTask(
       : [];
   if (candidates.length > 0) return candidates.map(use);
   const role = locateRole(files, written, node, search);
-  return ['message' in role ? role : use(role)];
+  return [isGap(role) ? role : use(role)];
 }
 
 /**
@@ -106,6 +104,7 @@ function locateRole(
   node: Node,
   search: RoleSearch,
 ): Role | Gap {
+  // `{{ playbook_dir }}` is filled in. Any other template leaves `{{`, so that the name still counts as templated.
   const name = replaceTemplates(written, (code) =>
     code === 'playbook_dir' ? search.folder.path : '{{',
   );
@@ -129,7 +128,10 @@ function namesOthers(text: string): boolean {
 
 interface RoleMeta {
   readonly dependencies: Node | undefined;
-  /** Where its tasks look for a role with a short name. Never empty, since the role does not inherit the list. */
+  /**
+   * The collections in which its tasks look for a role with a short name. A role does not inherit the `collections` of
+   * its play, and always searches its default collection or `ansible.legacy`.
+   */
   readonly collections: readonly string[];
   readonly gap: Gap | undefined;
 }
@@ -177,6 +179,7 @@ export function findRoleFiles(
   const from = fileArgument(args, part);
   const stem =
     from === undefined ? [role.path, part, 'main'].join(sep) : join(role.path, part, from);
+  // The first path that exists wins. Ansible tries `main` without an ending last, and a given name first.
   for (const end of from === undefined ? [...extensions, ''] : ['', ...extensions]) {
     if (all.includes(stem + end)) return [stem + end];
     const below = all.filter((path) => path.startsWith(stem + end + sep));
@@ -192,7 +195,10 @@ function leadsOutside(files: ProjectFiles, path: string): boolean {
   return files.listNames(dirname(path)).includes(basename(path)) && !files.admits(path);
 }
 
-/** Ansible sorts the names of each folder, and skips backups and folders with an extension. */
+/**
+ * Ansible sorts the names of each folder, and skips backups and folders with an extension. Joining the names with `\0`,
+ * which sorts before any character, gives that order.
+ */
 function inLoadOrder(paths: readonly string[], folder: string): readonly string[] {
   return paths
     .map((path) => path.slice(folder.length + 1).split(sep))

@@ -88,25 +88,29 @@ export function describeCreated(
   const how = task.action === 'group_by' ? 'group_by' : 'add_host';
   const isOpen = isTemplated(text) && !hasFixedText(toPattern(text));
   const literals = Array.from(text.matchAll(/["']([\w.-]+)["']/g), ([, word = '']) => word);
+  // For a name such as `{{ item }}`, the likely names are the strings and keys in the task's loop and `vars`, and the
+  // quoted words in the template.
   const names = isOpen ? [...stringsIn(inputsOf(task), true), ...literals] : [text];
   // Ansible replaces spaces in the key of `group_by`, and applies `force_valid_group_names`.
   const spell = (written: string, index: number): string => {
     const part = written.replaceAll(' ', '-');
     if (kind !== 'group' || !renamesGroups(play.folder.config)) return part;
-    // Only the first part can begin with the digit that Ansible replaces.
+    // Ansible replaces a digit only at the start of a name. A leading `_`, which is removed again, protects the later
+    // parts.
     return index === 0 ? constructedGroup(part) : constructedGroup(`_${part}`).slice(1);
   };
   const patterns = names
     .map(toPattern)
     .filter(hasFixedText)
     .map((parts) => parts.map(spell));
+  // Templates that read only facts vanish, and others leave `{{`. So only the fixed text remains if all are of facts.
   const isOfFacts =
     replaceTemplates(text, (code) => (readsOnlyFacts(code) ? '' : '{{')) ===
     toPattern(text).join('');
   return { kind, how, play, span: task.node, patterns, isOpen, isOfFacts };
 }
 
-/** Splits at the commas outside templates. */
+/** Splits at the commas outside templates. Those inside are hidden as `\0` meanwhile. */
 export function splitNames(text: string): readonly string[] {
   if (!toPattern(text).some((part) => part.includes(','))) return [text.trim()];
   return replaceTemplates(text, (code) => `{{ ${code.replaceAll(',', '\0')} }}`)

@@ -12,7 +12,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate, locateForTask, noteCut, type SearchStart, startOfPlay } from './locate-files.js';
 import type { Play, PlaybookFolder, Project, Role, RoleUse, TaskScope } from './model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
-import { type Gap, noteUnfound } from './project-files.js';
+import { type Gap, noteUnfound, isGap } from './project-files.js';
 import { maxDepth } from './read-playbooks.js';
 import {
   findRoleFiles,
@@ -62,8 +62,8 @@ interface PlayContents {
   readonly scopes: readonly TaskScope[];
   readonly gaps: readonly Gap[];
   /**
-   * Notes on the roles that are reached in more ways than `scopes` lists. Unlike with `gaps`, no file of tasks is
-   * missed.
+   * Notes on the roles that the play reaches through more chains of roles than `maxWays` allows. Each such role still
+   * has scopes, so, unlike with `gaps`, no file of tasks is missed.
    */
   readonly untried: readonly Gap[];
 }
@@ -77,21 +77,23 @@ export function contentsOf(project: Project, play: Play): PlayContents {
     const untried = new Set<Gap>();
     const countByValues = wayCounter();
     const countByFiles = wayCounter();
+    // Adds the scope of a use, or without one that of the play itself, and then enters the roles that it names.
     const enter = (use: RoleUse | undefined, parents: readonly RoleUse[]): void => {
       const links = linksOf(project, play, use);
       scopes.push({ play, use, parents, taskFiles: links.taskFiles });
       for (const gap of links.gaps) gaps.add(gap);
       const chain = use === undefined ? [] : [...parents, use];
-      const values = describeGiven(chain);
+      // A role that was entered before is entered again only if this chain hands down other values or other files.
+      const valuesKey = describeGiven(chain);
       const varsFiles = chain.map((user) => keyOfLoadedFiles(user, 'defaults', 'vars'));
-      const files = [values, ...new Set(varsFiles)].join('\n');
+      const filesKey = [valuesKey, ...new Set(varsFiles)].join('\n');
       for (const next of listLinkedRoles(links)) {
         const gap = checkChain(project, chain, next);
         if (gap !== undefined) {
           gaps.add(gap);
           continue;
         }
-        const ways = [countByValues(next, values), countByFiles(next, files)];
+        const ways = [countByValues(next, valuesKey), countByFiles(next, filesKey)];
         if (ways.includes('new')) enter(next, chain);
         else if (ways.includes('left out')) untried.add(noteWays(project, next));
       }
@@ -102,8 +104,9 @@ export function contentsOf(project: Project, play: Play): PlayContents {
 }
 
 /**
- * A play can reach one use of a role through several chains of roles, called *ways*. The use gets a scope for each set
- * of parameters that it inherits, and for each set of `defaults/` and `vars/`. Both counts have this limit.
+ * A play can reach one use of a role through several chains of roles, called *ways*. The use gets a scope for each way
+ * that hands down other parameters, and for each that hands down other `defaults/` and `vars/`. These two kinds of ways
+ * are counted separately, each up to this limit.
  */
 const maxWays = 8;
 
@@ -190,6 +193,7 @@ function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }:
     ...listUnopened(project, role),
     ...readRoleEntries(files, dependencies, { folder, collections, parent: role }),
   ];
+  // The tasks of a role that cannot lead out of it add no links, and are not parsed.
   const parts = mayLeaveRole(place, role) ? (['tasks', 'handlers'] as const) : [];
   const startFiles = parts.flatMap((part) => {
     const from = fileArgument(args, part) ?? '';
@@ -252,7 +256,11 @@ interface Starts {
   readonly onlyImports?: boolean;
 }
 
-/** Follows includes and imports of tasks, and collects the roles and files that they lead to. */
+/**
+ * Follows includes and imports of tasks, and collects the roles and files that they lead to. `callsIn` reads a list of
+ * tasks and `callsOfFile` a file of tasks, and each calls the other. They return the calls of roles, and fill `gaps` and
+ * `taskFiles` on the way.
+ */
 function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Links {
   const { entries = [], tasks = [], startFiles = [], onlyImports } = starts;
   const { project, role } = place;
@@ -264,7 +272,7 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
   // The files that are being read, outermost first, each with whether it is imported.
   const open = new Map<string, boolean>();
   const withoutGaps = (items: readonly (RoleUse | Gap)[]): readonly RoleUse[] => {
-    for (const item of items) if ('message' in item) gaps.add(item);
+    for (const item of items) if (isGap(item)) gaps.add(item);
     return items.filter((item) => 'role' in item);
   };
   const callsIn = (list: readonly Task[], file: string, outer = search): readonly RoleCall[] =>
@@ -283,7 +291,7 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
       }),
     );
   const callsOfFile = (written: string, isStatic: boolean, inner = search): readonly RoleCall[] => {
-    // Links to folders give a file endlessly many paths. The first stands for all.
+    // Links to folders can give one file endlessly many paths, so the path under which it was first met is used.
     const key = join(files.system.realPath(dirname(written)), basename(written));
     const path = memo(firstPaths, key, () => written);
     const gap = checkNesting(project, open, path, isStatic);
@@ -298,6 +306,7 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
       open.delete(path);
       return below;
     });
+    // If Ansible loads this file only during the run, the imports in it are not static either.
     return isStatic ? calls : calls.map((call) => (call.isStatic ? dynamicCall(call.use) : call));
   };
   return {
@@ -356,9 +365,13 @@ export function locateTasks(
   );
   if (located.isCut === true) return { isGuess, paths, gap: noteCut(files, name, task.node) };
   if (paths.length > 0) return { isGuess, paths };
-  const ofPlainName = existing.length > 0 ? 'outside' : 'missing-file';
+  const kindIfNoGuess = existing.length > 0 ? 'outside' : 'missing-file';
   const subject = { name, span: task.node, noun: 'task file' } as const;
-  return { isGuess, paths, gap: noteUnfound(files, isGuess ? 'templated' : ofPlainName, subject) };
+  return {
+    isGuess,
+    paths,
+    gap: noteUnfound(files, isGuess ? 'templated' : kindIfNoGuess, subject),
+  };
 }
 
 /** Gives the same object for the same use, so that `keepLast` sees its repeats. */

@@ -26,7 +26,8 @@ interface YamlReads {
   readonly reads: readonly NameRead[];
   /**
    * Maps the offset of each task and entry of a role to the names that its `when`, and those of its blocks, have
-   * tested.
+   * *tested*, as `port is defined` does. `Nested` is a set of names that links to the set around it, and undefined is
+   * the empty set.
    */
   readonly testedAt: ReadonlyMap<number, Nested | undefined>;
 }
@@ -46,6 +47,7 @@ const taskLists: ReadonlySet<string> = new Set([
 /** The conditions that Ansible evaluates after the task has run. */
 const laterConditions: ReadonlySet<string> = new Set(['changed_when', 'failed_when', 'until']);
 
+/** The guard of a read that fails on purpose if the name is not set. */
 const asserted: Guard = { kind: 'asked', by: 'assert' };
 
 /** The reads in the strings of a value, or of a file of variables. */
@@ -138,8 +140,9 @@ function visitConditions(
 }
 
 /**
- * The pieces of Jinja in a condition. One with a template is read twice, as `maskTemplates` explains. `line` is the
- * whole string, such as `var=port`, if the condition is a part of one.
+ * The pieces of Jinja in a condition. One with a template, such as `{{ a }} > b`, is read twice: as a template, which
+ * finds `a`, and as an expression with the template masked, which finds `b`. `line` is the whole string, such as
+ * `var=port`, if the condition is a part of one.
  */
 function splitCondition(condition: Node & { kind: 'string' }, line?: Node): readonly JinjaCode[] {
   const text = condition.value;
@@ -168,11 +171,12 @@ function visitCall(collector: Collector, task: MapNode, tested: Nested | undefin
   const reads: NameRead[] = [];
   if (module === 'debug') {
     visitConditions({ reads }, conditions, tested, line);
-    // The expression is shown, and not tested.
+    // `debug` shows the value of the expression, and does not take it as true or false like a condition.
     for (const read of reads)
       collector.reads.push(read.purpose === 'truth' ? { ...read, purpose: 'value' } : read);
     return;
   }
+  // What is left is `assert`. Starting from no tested names gives just those that the assertion itself tests.
   const required = visitConditions({ reads }, conditions, undefined, line);
   for (const read of reads) collector.reads.push(asAsserted(read, required, tested));
   const isComputed = (text = ''): boolean =>

@@ -22,7 +22,10 @@ import { walkProject } from './project-walk.js';
 import { isRequirements, listRequirements, readRequired } from './requirements.js';
 import { looksLikeRole } from '../../ansible/files/role-folder.js';
 
-/** For a name that `findRole` does not find. */
+/**
+ * Guesses the role for a name that `findRole` does not find. Its `needs` is the setting with which Ansible would find
+ * it.
+ */
 export function guessRole(files: ProjectFiles, name: string, search: RoleSearch): Role | undefined {
   const { system } = files;
   const { folder } = search;
@@ -30,14 +33,14 @@ export function guessRole(files: ProjectFiles, name: string, search: RoleSearch)
     const required = readRequired(files, path);
     return required.has(name) || required.has(/^\w+\.\w+(?=\.)/.exec(name)?.[0] ?? name);
   };
-  // Most missing roles are in the nearest requirements, which spares the walk.
+  // Most missing roles are listed in the nearest requirements. Looking there first spares the walk of the project.
   if (listRequirements(files, folder).some(namesRole)) return undefined;
   // An empty folder on the search path is a submodule that is not checked out.
   if (listRoleFolders(system, folder).some((home) => system.kindOf(join(home, name))))
     return undefined;
-  const [tracked, namesake] = listTrackedRoles(files, name, search);
+  const [tracked, secondOfName] = listTrackedRoles(files, name, search);
   const role = tracked ?? guessEnclosingRole(files, name, search);
-  if (role?.needs === undefined || namesake !== undefined) return undefined;
+  if (role?.needs === undefined || secondOfName !== undefined) return undefined;
   const { requirements, isComplete } = indexProject(files, folder.root);
   const isRequired = (path: string): boolean => namesRole(path) && !isForeign(files, path, folder);
   if (!isComplete || requirements.some(isRequired)) return undefined;
@@ -56,7 +59,7 @@ function guessEnclosingRole(
 ): Role | undefined {
   const path = findEnclosingRole(files, folder);
   if (path === undefined || path === parent?.path) return undefined;
-  // The key starts with a line break, unlike those of `listTrackedRoles`.
+  // `listTrackedRoles` uses the same cache. The leading line break keeps this key apart from its keys.
   const [role] = memo(rolesByQuestion(folder), `\n${name}`, () => {
     const needs = linkAsRole(files.system, path, name, folder.config);
     return goesByName(files, path, name) ? [{ name, path, needs }] : [];
@@ -106,6 +109,7 @@ function listTrackedRoles(
   );
 }
 
+/** Caches the roles that were found for a name, so that equal calls give the same objects. */
 const rolesByQuestion = oncePerObject(
   (_folder: PlaybookFolder) => new Map<string, readonly Role[]>(),
 );
@@ -124,9 +128,10 @@ function indexProject(files: ProjectFiles, root: string): ProjectIndex {
   const { all } = files;
   return all.keep(indexProject, root, () => {
     const isListed = createIgnoreTest(all, [root]);
+    // In a Git revision, what is only installed on this machine counts as ignored too.
     const isIgnored = (path: string): boolean =>
       all.revision?.isInstalled?.(path) === true || pathAndParents(path).some(isListed);
-    // A role in `roles/` may have nothing but files, templates or plugins.
+    // A role may have nothing but `files/` or `templates/`. The walk does not enter these, so `enters` notes them.
     const contentFolders: string[] = [];
     const enters = (folder: string): boolean => {
       if (roleContent.test(folder)) contentFolders.push(folder);
@@ -135,6 +140,7 @@ function indexProject(files: ProjectFiles, root: string): ProjectIndex {
         : !hasName(folder, /^(?:templates|files|tests|molecule)$/);
     };
     const walk = walkProject(all, root, enters);
+    // Maps the folder of each role to the files and folders that make it look like one.
     const filesOfRoles = groupedBy(
       [...walk.files.filter((path) => roleFile.test(path)), ...contentFolders],
       (path) => dirname(roleFile.test(path) ? dirname(path) : path),

@@ -76,10 +76,15 @@ interface Tolerance {
   readonly notesReads?: boolean;
 }
 
-/** A variable that nothing sets gets its `default()`, since only `-e` could change that. */
+/**
+ * For the names of files, roles and hosts. A variable that nothing sets gets its `default()`, since only `-e` could
+ * change that. The evaluator notes this as an `assumption`.
+ */
 const forNames: Tolerance = { acceptsNote: ({ kind }) => kind === 'assumption' };
 
-/** With `takesVisible`, a name may also rely on the written order of the hosts in a group. */
+/**
+ * With `takesVisible` (see `createTemplateRunner`), a name may also rely on the written order of the hosts in a group.
+ */
 const forVisibleNames: Tolerance = {
   acceptsNote: (note) => forNames.acceptsNote(note) || findUnorderedGroup(note) !== undefined,
 };
@@ -87,7 +92,10 @@ const forVisibleNames: Tolerance = {
 /** A condition on a variable that nothing sets stays undecided, since such a variable is meant for `-e`. */
 const forConditions: Tolerance = { acceptsNote: () => false };
 
-/** With `takesVisible`, these notes stay attached to the value, and are shown with whatever reads it. */
+/**
+ * With `takesVisible`, a value may also depend on the version of ansible-core, or on an order that may differ in a run.
+ * Such notes stay attached to it, and are shown with whatever reads it.
+ */
 const forVisibleValues: Tolerance = {
   acceptsNote: (note) => forNames.acceptsNote(note) || isOldCoreNote(note) || isOrderNote(note),
   notesReads: true,
@@ -135,7 +143,8 @@ export function createTemplateRunner(
         ),
       compute: (node) => evaluate(node, forValues, computeParts),
       computeItems(plugin, span) {
-        // In `services | own_filter`, the operand may be large, and its value would not help.
+        // A filter that the evaluator lacks, as in `services | own_filter`, makes the items unknown in any case. Finding
+        // it first spares evaluating its operand, which may be large.
         const lacking = span.kind === 'string' ? findLackingFilter(parse(span.value)) : undefined;
         if (lacking !== undefined) return unknownValue('unsupported', span, lacking);
         const question = {
@@ -143,8 +152,10 @@ export function createTemplateRunner(
           tolerance: forValues,
           attempt: (job: Job) => computeItems(job, plugin),
         };
+        // A loop does not see the variables that keywords such as `remote_user` give.
         const ofLoop = { ...lookups, readFromKeyword: undefined };
         const value = tryAll(run, ofLoop, question);
+        // The caller needs a single list. If there are several, the variables with options count as unknown instead.
         return value.kind === 'several' ? run(openChoices(ofLoop, false), question) : value;
       },
       decide: (condition, ignoresErrors) =>
@@ -171,7 +182,8 @@ function tryAll(run: Levels['run'], lookups: Lookups, question: Question): Value
   do {
     if (results.length === maxOptions) return unknownValue('limit', question.span);
     const result = run(choices, question);
-    // The known parts of a result must hold for all options.
+    // The known parts of this result may hold only for the current options. So it is evaluated once more, with each
+    // variable that has options as unknown.
     if (result.kind === 'unknown')
       return result.parts && choices.hasOptions()
         ? run(openChoices(lookups, false), question)
@@ -207,6 +219,7 @@ function createLevels(
   readController: (() => Controller) | undefined,
   parsed: ParsedTemplates,
 ): Levels {
+  // A stand-in without hosts or files. The variables come from the `lookups` of each run.
   const inventory: TemplateInventory = {
     get controller() {
       return readController?.();
@@ -216,6 +229,7 @@ function createLevels(
     read: unknownMembers.read,
   };
   const create = (notesReads: boolean): Evaluator => {
+    // Records a value as an input of the template that is being evaluated. `scope` is set if it is a template too.
     const noteRead = (node: Node, path: Path, scope?: TemplateScope): void => {
       const frame = evaluator.parts.stack.at(-1);
       if (frame) addInput(frame, describeRead(node, path, scope !== undefined));
@@ -242,6 +256,7 @@ function createLevels(
       try {
         const findUnknown = (result: Evaluation): UnknownValue | undefined => {
           const unknown = findCause(result, question);
+          // The evaluator sees only a placeholder for an unknown variable, while `choices` knows its real cause.
           return unknown && (choices.findUnknown() ?? unknown);
         };
         const choose: Choices['choose'] = (name, value) => {

@@ -44,6 +44,8 @@ export function readCall(task: MapNode, moduleEntry: Entry | undefined): Written
   const given = moduleEntry?.value ?? nodeAt(task, 'action') ?? nodeAt(task, 'local_action');
   if (given === undefined)
     return { module: '', writtenModule: '', entries: [], freeForm: undefined };
+  // `line` is the node that may hold arguments as text. After `action`, the first word of that text is the module, and
+  // `end` is where that word ends.
   const line = moduleEntry ? given : (nodeAt(given, 'module') ?? given);
   const text = textOf(line) ?? '';
   const end = moduleEntry ? 0 : (listWords(text)[0]?.end ?? 0);

@@ -49,6 +49,7 @@ export function findDefinitions(
   // Maps each real path to the path under which the file is searched. A file beats the links to it.
   const paths = new Map<string, string>();
   const index = indexNames(project);
+  // The index gives the files that have the name, and those that may compute it in a `set_fact`.
   for (const path of name === undefined ? index.paths : index.list(name, computesDefinitions))
     if (!paths.has(system.realPath(path)) || system.realPath(path) === path)
       paths.set(system.realPath(path), path);
@@ -107,6 +108,7 @@ const purposes = oncePerObject((project: Project) =>
 
 const mayComputeNames = oncePerObject(({ text }: Source) => computesDefinitions(text));
 
+/** The definitions in one file. The kind `file` marks a file, or a map of variables, whose purpose is not known. */
 function searchFile(project: Project, path: string, name: string | undefined): ProjectDefinitions {
   const { files } = project;
   const purpose = purposes(project)(path);
@@ -121,6 +123,7 @@ function searchFile(project: Project, path: string, name: string | undefined): P
   if (purpose.kind === 'file' && !/\.ya?ml(?:\.sample)?$/.test(path)) return nothing;
   const { root, gap } = files.parseIf(path);
   if (root === undefined) return { definitions: [], gaps: gap ? [gap] : [] };
+  // The purpose `role_params` marks the `meta/` of a role. In any other file, top-level keys get the file's purpose.
   const definitions = (purpose.kind === 'role_params' ? definitionsInMeta : definitionsIn)(root);
   return {
     definitions: definitions(name).map((definition) =>
@@ -130,7 +133,10 @@ function searchFile(project: Project, path: string, name: string | undefined): P
   };
 }
 
-/** Undefined if the file is not an inventory. */
+/**
+ * Undefined if the file is not an inventory: a typed one, a `static` one in INI or YAML, or a `dynamic` script or
+ * plugin.
+ */
 function searchInventory(
   project: Project,
   source: Source,
@@ -198,6 +204,7 @@ function findRolePart(project: Project, path: string): readonly [string, string]
     const home = dirname(part);
     const name = rolesByPath(project).get(home) ?? rolesByPath(project).get(system.realPath(home));
     if (name !== undefined) return [name, basename(part)];
+    // A folder that only looks like a role counts too, unless it has playbooks and lies outside `roles/`.
     if (home === role && (isInRoles || !project.plays.some((play) => play.folder.path === role)))
       return [basename(role), basename(part)];
   }
@@ -214,15 +221,19 @@ const listLoaded = oncePerObject((project: Project) => {
   const gaps: Gap[] = [];
   const references = listNamedFiles(project);
   // Of several names, as with `first_found` or a list in `vars_files`, only one is needed.
-  const served = new Set(references.flatMap(({ paths, span }) => (paths.length > 0 ? span : [])));
+  const spansWithFile = new Set(
+    references.flatMap(({ paths, span }) => (paths.length > 0 ? span : [])),
+  );
   for (const { how, paths, span, text, isTemplated } of references) {
     const admitted = paths.filter(files.admits);
     for (const path of admitted)
       if (!isTemplated || /\.(?:ya?ml|json)$/.test(path))
         memo(kinds, path, () => (how === 'vars_files' ? how : 'include_vars'));
-    if (admitted.length > 0 || (paths.length === 0 && served.has(span))) continue;
-    const ofAbsent = isTemplated ? 'templated' : 'missing-file';
-    gaps.push(noteUnfound(files, paths.length > 0 ? 'outside' : ofAbsent, { name: text, span }));
+    if (admitted.length > 0 || (paths.length === 0 && spansWithFile.has(span))) continue;
+    const kindIfAbsent = isTemplated ? 'templated' : 'missing-file';
+    gaps.push(
+      noteUnfound(files, paths.length > 0 ? 'outside' : kindIfAbsent, { name: text, span }),
+    );
   }
   return { kinds, gaps };
 });

@@ -46,6 +46,7 @@ export function listMentions(project: Project, name: string): readonly Span[] {
   const { sources, search } = openOthers(project);
   return [
     ...readAll(project, indexNames(project).list(name, passesNone)),
+    // `search` gives the indexes of the sources that have the name.
     ...search(name).flatMap((index) => sources[index] ?? []),
   ].flatMap((source) =>
     findWord(source, name)

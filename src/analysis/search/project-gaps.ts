@@ -30,6 +30,7 @@ export const listMissing = oncePerObject((project: Project): readonly Gap[] =>
     ({ kind, name }) =>
       // This program's own roles use no variable that users name.
       (hidingKinds.has(kind) && !name.startsWith('inventory_script.core.')) ||
+      // A limit counts only if it was met while the playbooks were searched or read, and not while following roles.
       (kind === 'limit' && project.gaps.some((gap) => gap.name === name)),
   ),
 );

@@ -83,7 +83,8 @@ export function lineAround({ source, start }: Span): Span {
   };
 }
 
-// These tests say which files are searched although they lack the name, because they may compute it.
+// These tests say which files are searched although they lack the name, because they may compute it. `hasOpenReads` is
+// for *open* reads, which do not spell out a name, and lets any lookup pass.
 const mayComputeNames = (text: string): boolean =>
   picksVariables.test(text) || /\b(?:extract|hostvars)\b/.test(text);
 const hasOpenReads = (text: string): boolean => mayReadOpenly.test(text);
@@ -92,6 +93,10 @@ const resultsOfTest = oncePerObject(
   (_test: typeof mayComputeNames) => new WeakMap<Source, boolean>(),
 );
 
+/**
+ * Yields the uses file by file, first those in the inventory. `mayCompute` is one of the tests above, or `passesNone`.
+ * With `hasOpenReads`, even a computed name without fixed text counts as a use.
+ */
 function* searchFiles(
   project: Project,
   name: string,
@@ -110,6 +115,7 @@ function* searchFiles(
   for (const path of indexNames(project).list(name, mayCompute)) {
     if (inventoryPaths.has(files.system.realPath(path))) continue;
     const source = files.readIf(path, isPlainText);
+    // The file is encrypted or cannot be read. Trying to parse it gives the gap that says why.
     if (source === undefined) {
       const { gap } = mayHoldVariables(project, path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };

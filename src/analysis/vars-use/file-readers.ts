@@ -27,6 +27,7 @@ export function findFileReaders(
   text: ProjectText,
 ): (path: string) => FileReader | undefined {
   const { system } = project.files;
+  // Maps the real path of a file to the places that load it, as `vars_files`, `include_vars` and lookups do.
   const loads = once(() => {
     const byPath = new Map<string, FileReader[]>();
     for (const { paths, span, isTemplated, text: written } of listLoadedFiles(project))
@@ -37,6 +38,7 @@ export function findFileReaders(
   });
   const mentions = once(() => text.findLines(varsFolder).flatMap(listMentionedPaths));
   return oncePerKey((path) => {
+    // `place` is where the file or link itself lies, and `target` what it leads to. They differ only for a link.
     const place = withRealFolder(system, path);
     const target = system.realPath(path);
     // The end of the path, from `group_vars` or `host_vars` on.
@@ -61,7 +63,11 @@ export function findFileReaders(
 
 const varsFolder = /(?<![\w-])(?:group|host)_vars\//;
 
-/** A path that is a whole value, a whole quoted string, or the `@FILE` of `-e`. Prose does not count. */
+/**
+ * Captures an `@` before a path, the path from `group_vars/` or `host_vars/` on, and the quote or end of line after it.
+ * A path counts only with the first or the last of these: as the `@FILE` of `-e`, a whole value, or a whole quoted
+ * string.
+ */
 const wholePath =
   /(?:^\s*-\s+|:\s+|["'=]|(@))(?:[^\s"'@=]{0,200}\/)?((?:group|host)_vars\/[^\s"']+)(?=(["']|\s*(?:$|#))|)/g;
 

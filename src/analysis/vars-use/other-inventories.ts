@@ -29,13 +29,14 @@ export interface OtherInventory extends SourceNames {
 /** The other inventories that read one variables folder. */
 interface Sharing {
   readonly others: readonly OtherInventory[];
-  /** The name of the file or folder that seems to be the source of an import. It is not among `others`. */
+  /** The file or folder from which `import` seems to have made the typed inventory in use. It is not among `others`. */
   readonly replaced?: string | undefined;
 }
 
 /**
- * Returns a function that lists the inventories that read a variables folder, except `sources`. Every
- * inventory reads the folders beside a playbook. `VarsUseOptions` explains `importedHosts` and `includedFiles`.
+ * Returns a function that lists the inventories that read a variables folder, except `sources`. Every inventory reads
+ * the folders beside a playbook. `importedHosts` are the hosts of an inventory that may be the result of `import`, and
+ * `includedFiles` the files that a typed inventory includes.
  */
 export function findOtherInventories(
   project: Project,
@@ -83,11 +84,14 @@ export function withoutIncluded(
     included.has(system.realPath(source.path));
   const isNearby = ({ source }: OtherInventory): boolean => isWithin(dirname(entry), source.path);
   const typed = inventories.filter((other) => !isIncluded(other) && !isOrdinary(other));
+  // The includes of the other typed inventories are not read. Any of them may include a file outside the folder of
+  // `entry`, but only one within that folder may include a file in it.
   const mayBeShared = (file: OtherInventory): boolean =>
     typed.some((other) => isNearby(other) || !isNearby(file));
   return inventories.filter((other) => !isIncluded(other) || mayBeShared(other));
 }
 
+/** All inventories except those at `ownPaths`: the files that look like one, and the sources of all environments. */
 function listInventories(project: Project, ownPaths: readonly string[]): readonly OtherInventory[] {
   const { root, files } = project;
   const paths = listProjectFiles(project);
@@ -146,6 +150,7 @@ function isNamedLikeInventory(path: string, inventoryFolders: ReadonlySet<string
   return /hosts|inventory|\.ini$/.test(name) || (isAmongInventories && !name.includes('.'));
 }
 
+/** Whether the inventory has one of Ansible's formats. */
 function isOrdinary({ source }: OtherInventory): boolean {
   return findKind(source) !== 'typed';
 }
@@ -160,6 +165,7 @@ function findImportSource(
   hosts: readonly string[],
 ): string | undefined {
   if (hosts.length === 0) return undefined;
+  // Maps each file, and each folder above it, to the inventories that it holds.
   const byPath = new Map<string, OtherInventory[]>();
   for (const inventory of inventories.filter(isOrdinary)) {
     const { path } = inventory.source;

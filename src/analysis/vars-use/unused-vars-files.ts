@@ -67,6 +67,8 @@ function checkEntry(search: UnusedSearch, entry: string): readonly UnusedFile[] 
   // The last label of a host's name looks like an extension.
   const stem =
     folder.kind === 'group_vars' ? withoutEndings.replace(/\.[^.]*$/, '') : withoutEndings;
+  // The groups or hosts that the entry may be meant for. `findOwner` drops an extension that Ansible reads, and
+  // `findEntry` gives the entry that Ansible reads for a name.
   const names = [entry, folder.findOwner(entry), withoutEndings, stem];
   const exists = (name: string): boolean =>
     owners[folder.kind].has(name) || (folder.kind === 'host_vars' && controllerNames.has(name));
@@ -83,6 +85,11 @@ function checkEntry(search: UnusedSearch, entry: string): readonly UnusedFile[] 
     );
 }
 
+/**
+ * Checks an entry whose group or host does not exist. `paths` are its files. Nothing is reported if it is certainly in
+ * use: through a *reader*, which loads a file by its path, or a *provider*, which is a task that creates the owner or
+ * another inventory that has it. If it only may be in use, that *doubt* makes the finding a hint.
+ */
 function checkOwnerless(
   { use, folder, owners }: UnusedSearch,
   entry: string,
@@ -103,7 +110,8 @@ function checkOwnerless(
   if ([...readers, ...providers].some((user) => user?.isCertain)) return [];
   const [reader] = readers;
   if (reader !== undefined && similar === undefined) return [];
-  // A misspelled name, or a host in `group_vars`, is a mistake even if that name may be created.
+  // A misspelled name, or a host in `group_vars`, is a mistake even if a provider may exist. Only an unread source or a
+  // reader can then give a doubt.
   const isMistake =
     similar !== undefined || owners.group_vars.has(name) || owners.host_vars.has(name);
   const findDoubt = (): string | undefined => {
@@ -121,6 +129,7 @@ function checkOwnerless(
       : `\`${span.source.name}\` may be unused: there is no ${kind} \`${name}\`, unless ${doubt}`;
   const help = adviseOwner(name, kind, similar, owners);
   const forGate = {
+    // The same cause for output that must name no host.
     cause: `No host gets the values of this file, because no ${kind} has its name.`,
   };
   const finding = {

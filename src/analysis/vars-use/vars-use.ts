@@ -88,10 +88,12 @@ export function openVarsUse(
   const findProvisioner = nameFinder(() => text.findLines(/\w/, provisioning));
   const listCreators = (kind: VarsFolder['kind']): readonly Created[] =>
     listCreated(project).filter((task) => `${task.kind}_vars` === kind);
+  // For `narrowTo`: all inventories, including those in `sources`.
   const listAll = findOtherInventories(project, [], []);
   const use: VarsUse = {
     project,
     text,
+    // `nameIdlePlugins` lists the plugins that Ansible would load although no source asks for them.
     hasVarsPlugins: once(() => {
       const config = files.config();
       return (
@@ -102,6 +104,8 @@ export function openVarsUse(
     findReader: findFileReaders(project, text),
     findCreator(kind, name, users) {
       const tasks = listCreators(kind);
+      // A task whose pattern fits the name comes first. Otherwise an `isOpen` one, whose name has no fixed text, may
+      // create it.
       const certain = tasks.find((task) => canCreate(task, name));
       const isEarlier = (play: Play): boolean =>
         users?.some((user) => runsBefore(project, play, user)) ?? true;
@@ -113,6 +117,7 @@ export function openVarsUse(
         }
       );
     },
+    // A pattern has the fixed parts of a name, so one with a single part is a whole name.
     listCreatedNames: (kind) =>
       listCreators(kind)
         .flatMap(({ patterns }) => patterns)
@@ -167,6 +172,7 @@ function openWholeProject(
     playbooks.map(({ path }) => path);
   const added = [...others.flatMap(listPaths), ...named];
   if (added.length + outside.length === 0) return searched;
+  // Naming any playbook turns the search off, so those that it has found are named too.
   const playbooks = added.length === 0 ? [] : [...listPaths(searched), ...added];
   return openProject(files, { ...opened, inventories, playbooks, otherRoots: outside });
 }

@@ -51,15 +51,19 @@ export function checkCall(vocabulary: Vocabulary, call: CheckedCall): readonly W
   const module = shortPluginName(call.module);
   const words = wrongName ? [] : checkArguments(core, module, call.args);
   if (wrongName === undefined && words.length === 0) return [];
+  // A short name may mean the module of a searched collection. Each says whether it has one, or gives undefined if it is
+  // not installed.
   const inCollections = call.module.includes('.')
     ? []
     : call.listSearched().map((name) => hasModule(project, call.folder, name, module));
   if (inCollections.includes(true)) return [];
   const mayBeInCollection = inCollections.includes(undefined);
   if (wrongName) return mayBeInCollection ? [] : [wrongName];
+  // A plugin of the project may replace the builtin module, and take other arguments.
   if (!call.module.startsWith('ansible.builtin.') && mayBeAdded(project, 'module', module))
     return [];
   const mayBeOtherModule = mayBeInCollection && oftenInCollections.has(module);
+  // `tabled` means that our tables cover the installed version. An `older` one may still have a removed word.
   if (core.age === 'tabled' && !mayBeOtherModule) return words;
   return words.filter((wrong) =>
     wrong.history === 'removed' ? core.age !== 'older' : isNearMiss(wrong),
@@ -83,6 +87,7 @@ function checkArguments(
       const details = explain(argument, `${module} ${argument}`, candidates, has);
       return [{ ...details, kind: 'argument', module }];
     }
+    // An argument without choices takes any value.
     const choices = spec.get(argument);
     if (choices === undefined) return [];
     return args
@@ -108,6 +113,7 @@ function explain(
   candidates: readonly string[],
   has: (words: Words) => boolean,
 ): Pick<WrongWord, 'word' | 'intended' | 'history'> {
+  // An empty replacement marks a word that was removed without one.
   const replacement = removedWords.get(row);
   if (replacement !== undefined || has(oldest))
     return { word, intended: replacement === '' ? undefined : replacement, history: 'removed' };
@@ -143,6 +149,7 @@ function spellChoice(value: Literal): string {
 /** An argument that takes a list also takes its items with commas between them. */
 function isChoice(value: Literal, choices: readonly string[]): boolean {
   const word = spellChoice(value);
+  // The value was a boolean, and any spelling of it among the choices will do.
   if (word !== value)
     return spellingsOf[word as 'yes' | 'no'].some((spelling) => choices.includes(spelling));
   return choices.includes(word) || word.split(',').every((item) => choices.includes(item));

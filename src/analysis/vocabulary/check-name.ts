@@ -59,16 +59,19 @@ function judge(core: CoreWords, kind: NameKind, word: string): WrongName | undef
   const names = core.names(kind);
   const name = shortPluginName(word);
   if (names.has(name)) return undefined;
+  // `shortPluginName` has dropped nothing, so the name is that of another collection.
   if (name === word && word.includes('.')) return checkCollection(core, kind, word);
   const isShort = !word.startsWith(`${builtin}.`);
   const otherKind = otherKinds[kind];
   const isOfOtherKind = otherKind !== undefined && core.names(otherKind).has(name);
   const history = findHistory(kind, name);
+  // A twin is a name that is one edit away.
   const twin = [...names].find((candidate) => areTwins(name, candidate));
   const isLikelyMistake = isOfOtherKind || history !== undefined || twin !== undefined;
   if (isShort && name.length < minLength) return undefined;
   // A plugin may provide a short name, and a version outside our tables any name.
   if (!isLikelyMistake && (isShort || core.age !== 'tabled')) return undefined;
+  // ansible-core hands some names on to a collection, as it does with `ini_file`.
   if (isRedirected(kind, name)) return undefined;
   // `ansible.builtin.builtin.copy` has the right name at its end.
   const last = name.slice(name.lastIndexOf('.') + 1);

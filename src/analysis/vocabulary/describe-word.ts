@@ -19,6 +19,7 @@ export function stateWrongWord(
     history ?? 'none'
   ];
   if (wrong.kind === 'argument')
+    // `quoteKey` does not quote a key that may be a part of a secret.
     return quoteKey(word).startsWith('`')
       ? `\`${wrong.module}\` ${lacks} argument \`${word}\``
       : `\`${wrong.module}\` has no such argument`;

@@ -34,6 +34,7 @@ interface Entrance {
  * renders the template which has it.
  */
 export function isForOtherVersion(project: Project, wrong: WrongWord, place: Span): boolean {
+  // A word that no version has, and that is close to an existing one, is a mistake under any guard.
   const isTypo = wrong.history === undefined && wrong.intended !== undefined;
   if (isTypo || !mentionsVersion(project)) return false;
   // Ansible resolves a module when it loads the task, so only the guard of an include spares it.
@@ -59,13 +60,14 @@ function isGuarded(project: Project, place: Span, failsAtLoad: boolean): boolean
   const path = project.files.system.realPath(place.source.path);
   const answers = answersOf(project);
   return memo(answers, `${failsAtLoad} ${path}`, (key) => {
-    // Files may include each other in a circle.
+    // Files may include each other in a circle, which ends at this answer.
     answers.set(key, false);
     const entrances = listEntrances(project, path).filter(
       ({ node }) => project.files.system.realPath(node.source.path) !== path,
     );
     return (
       entrances.length > 0 &&
+      // Behind an import, the mistake still fails at load. Behind an include, it fails only if that task runs.
       entrances.every(({ node, isStatic }) => isGuarded(project, node, failsAtLoad && isStatic))
     );
   });

@@ -29,7 +29,8 @@ export function findSlip(key: string, list: KeywordList): Refusal['slip'] {
 
 /**
  * Refuses the keys that some version lacks in this list of keywords. `what` ends the message, as "keyword of a play"
- * does in "`x` is no keyword of a play".
+ * does in "`x` is no keyword of a play". `cores` is the range of versions that refuse, by their minor numbers: `first:
+ * 18` means from ansible-core 2.18 on.
  */
 export function checkKeys(
   entries: readonly Entry[],
@@ -40,6 +41,7 @@ export function checkKeys(
     const { key } = entry;
     const cores = findCoresWithout(list, key);
     if (cores === undefined) return [];
+    // A keyword of tasks or plays is in the wrong place and not misspelled, so no other is suggested as a `slip`.
     const isMisplaced = keywordsOf.handler.has(key) || keywordsOf.play.has(key);
     return {
       span: entry,
@@ -95,6 +97,7 @@ function checkVariables(entry: Entry): readonly Refusal[] {
   ];
 }
 
+/** `keyType` is set for a key that YAML does not read as a string, such as `yes`. */
 function checkNames({ entries }: MapNode): readonly Refusal[] {
   return entries
     .filter(({ key, keyType }) => keyType !== undefined || !variableName.test(key))

@@ -22,6 +22,10 @@ import type { Findings, Form, Refusal } from './model.js';
 const blockParts = ['block', 'rescue', 'always'];
 const mayImport = /^(?:import_tasks|import_role|include)$/;
 
+/**
+ * Adds the refusals (the reasons why Ansible does not load the file) to the findings, and the imports for the caller to
+ * follow. `form` says whether the list holds tasks, handlers, or may hold either.
+ */
 export function checkTaskList(list: ListNode, form: Form, { refusals, imports }: Findings): void {
   const seen = new Set<Node>();
   const enter = ({ items }: ListNode, isInBlock: boolean): void => {
@@ -79,6 +83,7 @@ function checkTask(task: MapNode, form: Form): readonly Refusal[] {
     ...(name === 'include' ? [refuseRemovedInclude(module)] : []),
     ...checkArguments(module, task),
     ...checkUnclosed(module),
+    // These are `isOptional`, because `invalid_task_attribute_failed = false` turns them into warnings.
     ...[...ofKeys, ...checkLoops(keywords)].map((refusal) => ({ ...refusal, isOptional: true })),
     ...checkValues(task, 'task'),
     ...(/^(?:import|include)_(?:tasks|role)$/.test(name) ? checkInclude(module, task, form) : []),

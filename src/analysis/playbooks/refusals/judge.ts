@@ -27,6 +27,8 @@ export function judgeRefusals(
   refusals: readonly Refusal[],
 ): readonly JudgedRefusal[] {
   const installed = version ? minorOf(version) : undefined;
+  // Versions are minor numbers, such as 18 for 2.18. One that is unknown, or newer than our lists of keywords, is judged
+  // like the newest listed one. `cores` is the range of versions that refuse.
   const nearestListed = Math.min(installed ?? Infinity, allCores.last);
   return refusals.flatMap((refusal) => {
     const { cores = allCores, isOptional = false, lookup } = refusal;

@@ -12,7 +12,7 @@ import { type SearchStart, startOfPlay } from '../locate-files.js';
 import type { RoleSearch } from '../locations.js';
 import type { Play, Playbook, Project, RoleUse } from '../model.js';
 import { isEvidentPlaybook } from '../play-signs.js';
-import { distinctGaps, noteWrongKind, type Gap } from '../project-files.js';
+import { distinctGaps, noteWrongKind, type Gap, isGap } from '../project-files.js';
 import { findRoleFiles, readMeta, readRoleTask, searchBelow, keyOfLoadedFiles } from '../roles.js';
 import { linksOf, locateTasks } from '../scopes.js';
 import { importsTasks, readTasks, tasksOfPlay, type Task } from '../tasks.js';
@@ -42,7 +42,10 @@ export interface MissingRole {
 const ofPlaybooks = new WeakMap<Playbook, Loaded>();
 const ofPlays = new WeakMap<Play, Loaded>();
 
-/** A file that only the search has found, and that shows no evident play, may be data. It has no refusals. */
+/**
+ * Collects the refusals of a playbook, with its imports and roles. If the user has not named the file and it shows no
+ * evident play, it may be data, and gets none.
+ */
 export function loadPlaybook(project: Project, playbook: Playbook): Loaded {
   return memo(ofPlaybooks, playbook, () => {
     const roots = playbook.paths.flatMap((path) => project.files.parseIf(path).root ?? []);
@@ -89,7 +92,10 @@ function mayBeNoMap(text: string): boolean {
   return !/^\w+:(?:\s|$)/.test(firstLine) && !isVaultText(text);
 }
 
-/** Something that Ansible loads, and that may lead to more. A gap is a role that was not found. */
+/**
+ * Something that Ansible loads, and that may lead to more: a use of a role, or a file, which alone has a `form`. A `Gap`
+ * (the record of something that could not be read) stands for a role that was not found.
+ */
 type Part = RoleUse | LoadedFile | Gap;
 
 /** Checks these parts, and all that they import. */
@@ -99,6 +105,7 @@ function collect(project: Project, play: Play, first: readonly Part[]): Loaded {
   const gaps: Gap[] = [];
   const missingRoles: MissingRole[] = [];
   const seen = new Set<string>();
+  // This function and `checkRole` each record the refusals of one part, and return the parts that it leads to.
   const checkLoaded = (file: LoadedFile): readonly Part[] => {
     const { place, form } = file;
     const { root, gap } = files.parseIf(place.file);
@@ -106,6 +113,7 @@ function collect(project: Project, play: Play, first: readonly Part[]): Loaded {
     if (root === undefined) return [];
     const findings = checkFile(root, form);
     pushAll(refusals, findings.refusals);
+    // The dependencies in `meta/main.yml` are listed by `listInRole`.
     if (form === 'metadata') return [];
     if (root.kind === 'map' && root.entries.length > 0)
       gaps.push(noteWrongKind(files, root, 'a list of tasks'));
@@ -119,7 +127,7 @@ function collect(project: Project, play: Play, first: readonly Part[]): Loaded {
   // The queue grows while it is read, so that a long chain of imports needs no deep stack.
   const queue = [...first];
   for (const part of queue)
-    if ('message' in part) missingRoles.push({ gap: part, play });
+    if (isGap(part)) missingRoles.push({ gap: part, play });
     else if (addIfNew(seen, identify(project, part)))
       pushAll(queue, 'form' in part ? checkLoaded(part) : checkRole(part));
   return { refusals: [...new Set(refusals)], gaps, missingRoles };
@@ -132,7 +140,9 @@ function identify({ files }: Project, part: RoleUse | LoadedFile): string {
     : keyOfLoadedFiles(part, 'tasks', 'handlers', 'vars', 'defaults');
 }
 
-/** `forms` says for each import in the play whether it is a task or a handler. */
+/**
+ * The roles and files that a play loads itself. `forms` says for each of its imports whether it is a task or a handler.
+ */
 function listInPlay(project: Project, play: Play, forms: ReadonlyMap<Node, Form>): readonly Part[] {
   const { entries, search, gaps } = linksOf(project, play);
   const place = startOfPlay(project, play);
@@ -143,6 +153,7 @@ function listInPlay(project: Project, play: Play, forms: ReadonlyMap<Node, Form>
   return [...entries, ...selectMissing(gaps, nodeAt(play.node, 'roles')), ...imported];
 }
 
+/** The dependencies of a role, and the files with which its metadata, tasks and handlers start. */
 function listInRole(project: Project, play: Play, use: RoleUse): readonly Part[] {
   const { role, args } = use;
   const { entries, search, gaps } = linksOf(project, play, use);
@@ -168,6 +179,7 @@ function selectMissing(gaps: readonly Gap[], list: Node | undefined): readonly G
   );
 }
 
+/** What a task imports. `isGuess` is true if the name of its file is a template, which is not followed. */
 function listImported(task: Task, { place, search, form }: LoadedFile): readonly Part[] {
   if (task.action === 'import_role')
     return readRoleTask(place.project.files, task, search).filter(

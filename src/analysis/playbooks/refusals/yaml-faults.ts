@@ -86,12 +86,16 @@ function describeError(error: Diagnostic): YamlFault | undefined {
     : { span, cause: wording[0], help: wording[1] };
 }
 
-/** Only our parser refuses `&a [*a]`, `[?a]`, `&a: 1`, a comment directly after `|`, and some texts that `yaml` reads. */
+/** Whether an error is only one of our parser, while Ansible loads the text. */
 function isAcceptedByAnsible({ code, span: { source, start }, related }: Diagnostic): boolean {
+  // An alias inside its own anchor, as in `&a [*a]`. Its error has that anchor as a related place.
   if (code === 'syntax/unknown-anchor') return related.length > 0;
+  // A text is disputed if the library js-yaml rejects it, but the library `yaml` reads it.
   if ((code === 'syntax/invalid' || code === 'syntax/invalid-space') && isDisputed(source.text))
     return true;
+  // An anchor directly before a colon, as in `&a: 1`.
   if (/^[ -]*&[\w-]+:\s/m.test(source.text)) return true;
+  // A value that starts with `?`, as in `[?a]`, or a comment directly after the `|` or `>` of a block of text.
   const [before, rest] = [source.text.charAt(start - 1), source.text.charAt(start)];
   return rest === '?' || (rest === '#' && /[|>+\d-]/.test(before));
 }
