@@ -132,9 +132,10 @@ function secretTest(candidates: readonly Candidate[]): (candidate: Candidate) =>
   const readers = new Map<string | undefined, string[]>();
   for (const { word, variable } of candidates) memo(readers, word, () => []).push(variable);
   // The search starts at these variables and at the names of external secrets, and goes on to their readers.
-  const starts = [...readers.keys()].filter(
-    (word) => word === undefined || externalSecret.test(word),
-  );
+  const starts = [
+    undefined,
+    ...[...readers.keys()].filter((word) => externalSecret.test(word ?? '')),
+  ];
   const names = reachableFrom(starts, (word) => readers.get(word)?.map((name) => safeName(name)));
   return ({ word }) => names.has(word);
 }
