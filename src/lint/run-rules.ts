@@ -1,10 +1,13 @@
 /**
- * Runs the rules that `records/` lists, and takes all their findings through the same steps:
+ * Runs the rules that `records/` lists, and takes their findings through these steps:
  *
  * 1. Ignore comments silence findings (`silencer.ts`).
  * 2. A finding in an installed role gets other advice (`installed-advice.ts`).
  * 3. Findings get their configured levels, and one that another explains is dropped (`apply-levels.ts`).
  * 4. Findings with one cause are joined into one, which is called folding.
+ *
+ * Two kinds of findings come from no rule and join later: those about the settings of `lint` at step 3, and those about
+ * unread sources of the inventory after it. A *typed* inventory is one in this tool's own format, not in Ansible's.
  */
 import type { Steps } from '../base/data/steps.js';
 import { secretsOf } from '../base/diagnostics/conceal.js';
@@ -62,9 +65,10 @@ export function* collectFindings(
   { settings, realPath, earlier = [], printed = [] }: RunOptions,
   rules: readonly LintRule[],
 ): Steps<Unfolded> {
-  // The findings of the rules for typed inventories are kept apart, since only the others are revised below.
+  // The findings of the rules that need a typed inventory, and all other findings.
   const ofTyped: RuleFinding[] = [];
   const ofProject: RuleFinding[] = earlier.map(plain);
+  // Each `yield` lets the caller pause or abandon the run. A slow rule asks for that by giving `undefined`.
   for (const { needs, find } of rules) {
     const findings = needs.includes('typed') ? ofTyped : ofProject;
     for (const finding of find(inputs)) {
@@ -73,6 +77,32 @@ export function* collectFindings(
     }
     yield undefined;
   }
+  const { files } = inputs;
+  const reported = applyComments(inputs, realPath, ofTyped, ofProject).map((finding) =>
+    files ? adviseOnInstalled(files.use.project, finding) : finding,
+  );
+  const levelled = [
+    ...listUnreadSources(inputs)
+      .flatMap((error) => levelUnreadSource(error, settings))
+      .map(plain),
+    ...applyLevels<RuleFinding>(
+      [...reported, ...settings.diagnostics.map(plain)],
+      settings,
+      printed,
+    ),
+  ];
+  // `ofProject` still has the findings that were silenced or dropped, so their secrets are hidden in all excerpts too.
+  // `ofTyped` adds nothing here: the secrets of such a finding are hidden through that finding, if it is printed.
+  return { findings: levelled, secrets: secretsOf(ofProject.map(({ diagnostic }) => diagnostic)) };
+}
+
+/** Returns the findings that no ignore comment silences, and the findings about invalid or unused comments. */
+function applyComments(
+  inputs: LintInputs,
+  realPath: RunOptions['realPath'],
+  ofTyped: readonly RuleFinding[],
+  ofProject: readonly RuleFinding[],
+): readonly RuleFinding[] {
   const silencing: Partial<Silencing> = inputs.typed?.resolution.silencing ?? {};
   const { files } = inputs;
   const commented = files === undefined ? [] : [...files.scanned, ...files.scanTasks()];
@@ -87,26 +117,13 @@ export function* collectFindings(
   );
   const isNew = ({ diagnostic }: RuleFinding): boolean =>
     !alreadyReported.has(identify(diagnostic));
-  const adviseIfInstalled = (finding: RuleFinding): RuleFinding =>
-    files ? adviseOnInstalled(files.use.project, finding) : finding;
-  // Ansible's own warnings are reworded, or replaced with findings at better places. The silencer runs before and after
-  // that, so that a comment works at either place.
+  // Ansible's own warnings, which come with `ofProject`, are reworded or replaced with findings at better places. The
+  // silencer runs before and after that, so that a comment works at either place.
   const revised = reviseAnsibleWarnings(silencer.filter(ofProject.filter(isNew)), inputs);
-  const reported = [
-    ...silencer.filter([...ofTyped, ...revised]),
-    ...silencer.checkComments(createElsewhereTest(inputs)),
-  ].map(adviseIfInstalled);
-  const levelled = [
-    ...listUnreadSources(inputs)
-      .flatMap((error) => levelUnreadSource(error, settings))
-      .map(plain),
-    ...applyLevels<RuleFinding>(
-      [...reported, ...settings.diagnostics.map(plain)],
-      settings,
-      printed,
-    ),
-  ];
-  return { findings: levelled, secrets: secretsOf(ofProject.map(({ diagnostic }) => diagnostic)) };
+  const remaining = silencer.filter([...ofTyped, ...revised]);
+  // A comment that has silenced nothing is not reported if another run may need it, as for another inventory.
+  const mayBeUsedElsewhere = createElsewhereTest(inputs);
+  return [...remaining, ...silencer.checkComments(mayBeUsedElsewhere)];
 }
 
 /** It is only a hint if a script or plugin was not run, or if a source is missing that Git ignores. */

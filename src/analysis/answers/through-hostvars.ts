@@ -11,7 +11,10 @@ import { fromOutside, listHostvarsLayers } from '../traces/values.js';
 import { createPlaceFinder, openLooker, type Look } from './look.js';
 import type { Keys } from './origins.js';
 
-/** One look for each such read. */
+/**
+ * Returns one `Look` for each such read. A *look* is what a host has at one step of a play: the value, and where it comes
+ * from. `keys` are the name of the variable and the path in it.
+ */
 export function lookThroughHostvars(plays: Plays, keys: Keys, host: ResolvedHost): readonly Look[] {
   const name = plays.nameInAnsible(keys[0]);
   if (isOwnName(name)) return [];
@@ -21,13 +24,14 @@ export function lookThroughHostvars(plays: Plays, keys: Keys, host: ResolvedHost
   const placeOf = createPlaceFinder(plays);
   return findHostvarsReaders(plays, host.host.name, name).flatMap(
     ({ step, runner, span, isCertain }): Look | [] => {
-      // A look is what the host has at the step. `fromOutside` drops the conditions that only the host of the task has
-      // met.
+      // The task runs on `runner`, so the `when` of a block around the task holds for `runner`. It need not hold for
+      // `host`, and `fromOutside` gives the step without such conditions.
       const look = itemAt(lookAt(fromOutside(step), [host]), 0);
-      // That the variable is unset is shown only for a certain read by a task. A read in the variables of a role may
-      // happen later, once a task has set it.
-      const isExact = isCertain && step.task !== undefined;
-      if (!isExact && look.origin.whole === undefined) return [];
+      const isUnset = look.origin.whole === undefined;
+      // An unset variable is shown only if a task certainly reads it from this host. A read in the variables of a role
+      // may happen later, once a task has set the variable.
+      const isCertainReadByTask = isCertain && step.task !== undefined;
+      if (isUnset && !isCertainReadByTask) return [];
       return {
         ...look,
         place: placeOf(step, runner),

@@ -40,13 +40,10 @@ export function traceOutcome(catalog: Catalog, step: Step, host: string): Inputs
 /** What the arguments and conditions of a task with a loop read, whatever its item is. */
 function traceAnyItem({ scopes, step, openScope }: TaskJob): Inputs {
   const { task } = step;
-  // `items` for `with_items`, and empty for `loop`.
+  // The lookup that makes the items: `items` for `with_items`. It is empty for `loop`, which calls none.
   const plugin = findLoop(task)?.key.replace(/^(?:with_|loop$)/, '');
   if (plugin === undefined) return [];
-  // The files that an include or `include_vars` finds are compared as such.
-  const hasNoHiddenReads = plugin === '' || (plugin === 'first_found' && steers(step));
-  // A lookup that may read files or variables beside its terms makes the outcome depend on anything.
-  if (!hasNoHiddenReads && wordsOfLookup(plugin, false).length > 0) return [anything];
+  if (mayLookupReadMore(plugin, step)) return [anything];
   const item = unknownFor('run-time', 'it stands for each item');
   const scope = openScope(new Map(listLoopNames(task).map((name) => [name, item])));
   const conditions = listInheritedValues(step, 'when');
@@ -54,10 +51,22 @@ function traceAnyItem({ scopes, step, openScope }: TaskJob): Inputs {
     scopes.traceValue(scope, '', task.args),
     ...conditions.map((node) => {
       const verdict = scopes.decide(scope, node);
-      // A condition that is decided gives its answer as an input, and any other gives what it depends on.
+      // If only a run decides the condition, `verdict` lists the inputs that it depends on. Otherwise it is a boolean,
+      // which `decisive` wraps as an input with no name and the text `true` or `false`.
       return typeof verdict === 'object' ? verdict : decisive('', String(verdict));
     }),
   ];
+}
+
+/** Whether the lookup of a loop may read files or variables beside its terms, which the inputs would then lack. */
+function mayLookupReadMore(plugin: string, step: Step): boolean {
+  if (plugin === '') return false;
+  // A task *steers* if it is an include, `include_vars` or `set_fact`. If it loads the file that `first_found` picks,
+  // `diff` compares the tasks or variables in that file anyway.
+  if (plugin === 'first_found' && steers(step)) return false;
+  // The *words* of a lookup stand for what it may read. Here it is not known to name one fixed file.
+  const namesFixedFile = false;
+  return wordsOfLookup(plugin, namesFixedFile).length > 0;
 }
 
 /**

@@ -46,7 +46,8 @@ export function viewVariable(
 ): VariableViewer {
   const name = whole.nameInAnsible(key);
   const plays = adapt(narrowTo(whole, [name]));
-  return { name, plays, view: openView(plays, mayBeHidden(name) ? name : undefined) };
+  const reservedName = mayBeHidden(name) ? name : undefined;
+  return { name, plays, view: openView(plays, reservedName) };
 }
 
 /** One view for several variables, as Ansible spells them. It is not right for a name that Ansible sets itself. */
@@ -54,46 +55,54 @@ export function viewVariables(whole: Plays, names: readonly string[]): VariableV
   return openView(narrowTo(whole, names));
 }
 
-/** `ansibleName` is set if the view is about a variable that Ansible may set itself. */
-function openView(plays: Plays, ansibleName?: string): VariableViewer['view'] {
+/**
+ * `reservedName` is the name of the variable if Ansible may set it itself, as it does `role_name`. Ansible's value then
+ * may hide the written ones. Views are cached first by the layers that the play adds, and then by `keyOfView`.
+ */
+function openView(plays: Plays, reservedName?: string): VariableViewer['view'] {
   const viewsWith = oncePerObject((_layers: ScopeLayers) => new Map<string, VariableView>());
   return (step, hosts) => {
-    const ofStep = [
-      step.play.folder.path,
-      ansibleName !== undefined && step.use !== undefined,
-      step.isLoading,
-    ].join();
-    // A view is kept under the layers of the play, and a key for all else that it depends on.
     const slots = hosts.map((host) => {
       const hostName = host.host.name;
       const layers = plays.listLayers(step, hostName);
-      const id = `${ofStep}\n${hostName}\n${describeJoined(findMembership(step, hostName).joined)}`;
-      return { host, layers, id };
+      return { host, layers, key: keyOfView(step, hostName, reservedName) };
     });
-    const missing = slots.filter(({ layers, id }) => !viewsWith(layers).has(id));
+    const missing = slots.filter(({ layers, key }) => !viewsWith(layers).has(key));
     // The hosts that have no view yet are resolved together.
     if (missing.length > 0) {
       const { value: resolved, diagnostics: warnings } = plays.view(
         step,
         missing.map(({ host }) => host),
       );
-      for (const [index, { host: listed, layers, id }] of missing.entries()) {
+      for (const [index, { host: listed, layers, key }] of missing.entries()) {
         const host = resolved.hosts[index] ?? listed;
         const written = layersAt(plays, step, host);
-        viewsWith(layers).set(id, {
+        viewsWith(layers).set(key, {
           host,
           resolved,
           layers:
-            ansibleName === undefined
+            reservedName === undefined
               ? written
-              : withOwnLayer(plays.inventory, written, ansibleName, step),
+              : withOwnLayer(plays.inventory, written, reservedName, step),
           playLayers: listCertain(layers),
           warnings,
         });
       }
     }
-    return slots.flatMap(({ layers, id }) => viewsWith(layers).get(id) ?? []);
+    return slots.flatMap(({ layers, key }) => viewsWith(layers).get(key) ?? []);
   };
+}
+
+/** All that a view depends on, apart from the layers that the play adds. */
+function keyOfView(step: Step, host: string, reservedName: string | undefined): string {
+  // The folder of the playbook may have its own `group_vars` and `host_vars`.
+  const folder = step.play.folder.path;
+  // Ansible sets some names only inside a role.
+  const isReservedInRole = reservedName !== undefined && step.use !== undefined;
+  // The groups that the host has joined during the run, as with `group_by`.
+  const groups = describeJoined(findMembership(step, host).joined);
+  // A step with `isLoading`, such as the `hosts` of a play, sees no layers of the inventory.
+  return `${[folder, isReservedInRole, step.isLoading].join()}\n${host}\n${groups}`;
 }
 
 const describeJoined = oncePerObject((joined: object) => JSON.stringify(joined));

@@ -49,7 +49,8 @@ export interface FileCoverage<Result = Comparison> {
 
 /**
  * Returns what none of the inventories has said about the change. `hosts` are those that a file without a known use may
- * reach. There are three steps, and each skips the files that an earlier one has named:
+ * reach. To *name* a file is to list it in the review as a whole. There are three steps, and each skips the files that an
+ * earlier one has named:
  * 1. Name the files whose effect no comparison can see, such as those of a role that is not found.
  * 2. Name or count the other files that no inventory claims.
  * 3. If tasks are compared, check each single edit in the remaining files.
@@ -66,39 +67,41 @@ export function accountForChange(
   const files = mapBoth(first.origins, ({ analysis }) => analysis.files);
   const listProjects = once(() => openProjects(system, coverages));
   const claimed = listClaimed(coverages);
-  // A file stays unclaimed only if no other inventory claims it.
+  // The changed files that no inventory is known to use.
   const unclaimed = distinct(coverages.flatMap(({ claims }) => claims.unclaimed)).filter(
     (file) => !claimed.has(file.new),
   );
   // The inventories whose tasks were compared.
   const withTasks = coverages.filter(({ evidence }) => evidence !== undefined);
   const changed = distinct([...withTasks.flatMap(({ claims }) => claims.all), ...unclaimed]);
-  // The projects of all inventories. Those that the comparison of tasks has opened are reused if they are complete.
-  const listAllProjects = (): readonly Project[] =>
+  // This gives the projects of all inventories, as `listProjects` does. But if the tasks of every inventory were
+  // compared, it takes the projects that those comparisons have opened.
+  const reuseOrListProjects = (): readonly Project[] =>
     withTasks.length === coverages.length
       ? withTasks.flatMap(({ evidence }) => evidence?.projects.new ?? [])
       : listProjects();
-  const alreadyNamed = new Set(
+  const namedByInventories = new Set(
     coverages.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
   );
-  // Step 1. The "unseen" edits are those of a file that `ansible.cfg` names, and those of an executable bit.
-  const search = { files, hosts, claimed, listProjects: listAllProjects };
-  const unseen = listUnseenEdits({ files, coverages, unclaimed, listProjects, hosts });
-  const uncompared = [...listUnfoundFiles(changed, search), ...unseen].filter(
-    ({ file }) => !alreadyNamed.has(file),
+  // Step 1. `listUnfoundFiles` gives the files of roles that are not found. `listUnseenEdits` gives the files that
+  // `ansible.cfg` refers to, and those whose executable bit changes.
+  const search = { files, hosts, claimed, listProjects: reuseOrListProjects };
+  const ofSettingsAndModes = listUnseenEdits({ files, coverages, unclaimed, listProjects, hosts });
+  const filesOfStep1 = [...listUnfoundFiles(changed, search), ...ofSettingsAndModes].filter(
+    ({ file }) => !namedByInventories.has(file),
   );
-  // Step 2.
-  const uncomparedNames = new Set(uncompared.map(({ file }) => file));
-  const rest = unclaimed.filter(
-    (file) => !uncomparedNames.has(displayName(files.new.system, file.new)),
+  // Step 2. An unclaimed file is named if it may matter, as when `findDoubt` has a reason for that. Others are counted.
+  const namedInStep1 = new Set(filesOfStep1.map(({ file }) => file));
+  const filesOfStep2 = unclaimed.filter(
+    (file) => !namedInStep1.has(displayName(files.new.system, file.new)),
   );
-  const findDoubt = openDoubts(files.new, coverages, listProjects);
+  const findDoubt = createReasonFinder(files.new, coverages, listProjects);
   const comparisons = coverages.map(({ comparison }) => comparison);
   const surroundings = { files, hosts, findDoubt, comparisons, listProjects };
-  const ofRest = accountForRest(rest, surroundings);
-  const doubts = [...doubtUncompared(uncompared), ...ofRest];
+  const doubtsOfStep2 = accountForRest(filesOfStep2, surroundings);
+  const doubts = [...doubtUncompared(filesOfStep1), ...doubtsOfStep2];
   // A role or collection that is not installed may read a file that nothing else uses.
-  const missing = hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];
+  const missing = hasUnclaimedContent(doubtsOfStep2) ? listProjects().flatMap(listMissing) : [];
   for (const { name } of missing) doubts.push({ kind: 'missing-code', name });
   if (!comparesTasks) return { comparesTasks, doubts };
   // Step 3. An edit is `idle` if it reaches no host for a known reason, and `unexplained` if nothing accounts for it.
@@ -109,10 +112,11 @@ export function accountForChange(
     printedWords: new Set(
       withTasks.flatMap(({ comparison }) => [...(comparison?.printedWords ?? [])]),
     ),
-    listed: new Set([...listNamedFiles(doubts), ...alreadyNamed]),
+    // The edits in a file that is named so far need no check.
+    listed: new Set([...listNamedFiles(doubts), ...namedByInventories]),
     // If the tasks of an inventory were not compared, the review says so, and that covers its files.
     claimed: listClaimed(coverages.filter(({ evidence }) => evidence === undefined)),
-    listProjects: listAllProjects,
+    listProjects: reuseOrListProjects,
   });
   for (const edit of unexplained) doubts.push({ ...edit, kind: 'unexplained-edit' });
   return { comparesTasks, doubts, idleEdits: withoutNoticed(idle, coverages) };
@@ -123,19 +127,24 @@ export function listClaimed(coverages: readonly FileCoverage[]): ReadonlySet<str
   return new Set(coverages.flatMap(({ claims }) => [...claims.claimed]));
 }
 
-/** Returns a function that says why a file which nothing is known to use may still change a task. */
-function openDoubts(
+/**
+ * Returns a function that gives the reason why an unclaimed file may still change a task, or undefined. It tries three:
+ * - The hosts are not known, and a task reads a file whose name only the inventory knows, as in `src: "{{ site_cert }}"`.
+ * - The file belongs to another project, which has no inventory and was not compared.
+ * - The file is in a role that holds a playbook, and may be the role which that playbook lacks.
+ */
+function createReasonFinder(
   files: Files,
   coverages: readonly FileCoverage[],
   listProjects: () => readonly Project[],
 ): (file: ChangedFile) => FileReason | undefined {
   const lacksHosts = coverages.some(({ comparison }) => comparison && !areHostsKnown(comparison));
   return ({ new: path }) => {
-    // An inventory that was not read may name any file. Templates are left to the check of the single edits.
+    // The first reason is not tried for templates, which are left to the check of the single edits.
     const projects = lacksHosts && !path.endsWith('.j2') ? listProjects() : [];
-    const [ofInventory] = projects.flatMap((project) => explainOpenName(project, path) ?? []);
+    const [ofUnknownName] = projects.flatMap((project) => explainOpenName(project, path) ?? []);
     return (
-      ofInventory ??
+      ofUnknownName ??
       explainUnreadProject(files, path, listProjects) ??
       explainUnnamedRole(files, path, listProjects)
     );

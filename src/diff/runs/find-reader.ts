@@ -35,9 +35,11 @@ export function findReader(
   const readers = listReaders(edits, stops);
   const origins = createOrigins();
   const spread = createSpread(origins, readers);
-  // A cause is a bit in a mask. A read through `hostvars` *widens* it, which sets a second bit, one of `fromOthers`.
+  // Each cause has two bits in a mask. `add` returns the first, which a plain read such as `port` passes on. A read such
+  // as `hostvars.db1.port` sets the second bit too. `widen` adds that second bit, and `fromOthers()` has all second bits.
   const onAnyHost = origins.add({ kind: 'task', name: 'any' });
   const onOtherHosts = origins.add({ kind: 'task', name: 'other' });
+  // At a `components` stop, the services of a typed inventory write their configs. It has the words of those configs.
   const listWords = (stop: Stop): readonly Words[] =>
     stop.kind === 'components' ? [listOwnReads(compared.catalogs.new, stop)] : listReads(stop.step);
   const lists = new Set(stops.flatMap(listWords));
@@ -47,13 +49,15 @@ export function findReader(
   ])) {
     // The word for a read through `hostvars` is the name of the variable after the prefix `ofOtherHost('')`.
     const name = word.replace(ofOtherHost(''), '');
+    // `addWord` marks just this word. `addVariable` marks all words by which a variable can be read, and gives the second
+    // bit to those that go through `hostvars`.
     if (anywhere?.(word) === true) spread.addWord(word, onAnyHost);
     // A computed name in `hostvars` may be any of the wanted ones.
     if (word === ofOtherHost(anyVariable) && ofOthers)
       spread.addWord(word, origins.widen(onOtherHosts));
     else if (ofOthers?.(name) === true) spread.addVariable(name, onOtherHosts);
   }
-  // `onAnyHost` counts with either bit, and `onOtherHosts` only once it is widened.
+  // `onAnyHost` counts with either bit, and `onOtherHosts` only with its second bit.
   const counted = origins.widen(onAnyHost) | origins.fromOthers();
   const isReached = oncePerObject(
     (words: Words) => (spread.causesOf(words) & counted) !== noCauses,

@@ -27,7 +27,7 @@ import { liesIn } from '../../ansible/files/path-kind.js';
 
 /**
  * Returns the names of the switches. A variable whose value changes is never a switch, since the review is to show what
- * that change does. A new variable may be one.
+ * that change does. A new variable may be one. `owners` are the groups and hosts that have variables, as in `group_vars`.
  */
 export function findSwitches(
   sides: Both<PlaySide>,
@@ -39,33 +39,37 @@ export function findSwitches(
     sideKeys.flatMap((key) => listGuards(sides[key].plays().project, file[key])),
   );
   const changedInInventory = owners.flatMap(({ changedNames }) => changedNames);
-  const editedNames = [
+  // `variables.old` are those that the edited files change or remove, and `variables.new` those that they change or add.
+  const changedOrAdded = [
     ...new Set([...changedInInventory, ...edited.variables.old, ...edited.variables.new]),
   ];
-  // A variable that only the new side defines is not among these.
-  const changed = new Set([...changedInInventory, ...edited.variables.old]);
-  // The names in the guards of the edited files, and in those on the way to them.
-  const guardWords = new Set(
-    [...editedGuards, ...listGuardsAround(project, edited.roles, editedNames)].flatMap(
+  const neverSwitches = new Set([...changedInInventory, ...edited.variables.old]);
+  // The names in the guards of the edited files, and in the guards on the way to them.
+  const namesInGuards = new Set(
+    [...editedGuards, ...listGuardsAround(project, edited.roles, changedOrAdded)].flatMap(
       listIdentifiers,
     ),
   );
   // The names that an edited condition reads, or that an edited file compares with a text, as in `tier == "gold"`.
-  const deciding = new Set([...editedGuards.flatMap(listComparedNames), ...edited.conditionWords]);
-  const candidates = new Set([...guardWords, ...edited.readWords]);
-  const defaults = (candidates.size === 0 ? [] : listRoles(project).installed).flatMap((role) =>
+  const switchesWithAnyDefault = new Set([
+    ...editedGuards.flatMap(listComparedNames),
+    ...edited.conditionWords,
+  ]);
+  // A switch is read by a guard or by the edited text, and has a default.
+  const candidates = new Set([...namesInGuards, ...edited.readWords]);
+  const roleDefaults = (candidates.size === 0 ? [] : listRoles(project).installed).flatMap((role) =>
     readDefaults(project, role),
   );
-  const values = new Map(
-    [...defaults, ...listEntriesOfAll(owners)].map(({ key, value }) => [key, value]),
+  // A value for the group `all` counts as a default too, and beats that of a role.
+  const defaultByName = new Map(
+    [...roleDefaults, ...listEntriesOfAll(owners)].map(({ key, value }) => [key, value]),
   );
   return [...candidates].filter((name) => {
-    const value = values.get(name);
-    if (value === undefined || changed.has(name)) return false;
-    // A variable that only the edited text reads is a switch if its default is a mere placeholder.
-    if (!guardWords.has(name)) return isPlaceholder(value);
-    // A default in a guard is a switch if it is off, as `app_enabled: false` is, or if it is among the `deciding` names.
-    return isOff(value) || deciding.has(name);
+    const value = defaultByName.get(name);
+    if (value === undefined || neverSwitches.has(name)) return false;
+    // A variable that no guard reads is a switch only if its default is a mere placeholder.
+    if (!namesInGuards.has(name)) return isPlaceholder(value);
+    return isOff(value) || switchesWithAnyDefault.has(name);
   });
 }
 
@@ -127,6 +131,7 @@ function isPlaceholder(value: Node): boolean {
   return value.kind === 'null' || (value.kind === 'map' && value.entries.length === 0);
 }
 
+/** A default that is false, null or empty, such as `app_enabled: false` or `app_users: []`. */
 function isOff(value: Node): boolean {
   if (value.kind === 'list' || value.kind === 'map') return listParts(value).length === 0;
   return (

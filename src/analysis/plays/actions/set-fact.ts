@@ -47,7 +47,8 @@ export function setFact(step: TaskStep): void {
 /** Sets each key to the result of its value. The keys and the values may be templates. */
 export function setFacts(step: TaskStep, entries: readonly Entry[]): void {
   const { keep } = step.run.interpreter;
-  // A step that must not evaluate the task gets these layers instead.
+  // An earlier step may see this write too, as in the next iteration of a looped include. Evaluating the task for that
+  // step could need the step's own result, so it gets these layers, which are guessed from the text alone.
   const guesses = keep(step.node, setFacts, () =>
     entries.map((entry) => guessLayer(step, 'set_fact', entry)),
   );
@@ -153,6 +154,7 @@ function inOrderOf({ orderNotes = [] }: Iteration, assignment: Assignment): Assi
  */
 function replace(earlier: Fact | undefined, next: Assignment, doubts: readonly Condition[]): Fact {
   const fact = { ...next, doubts: isTemplated(next.name) ? withDoubt(doubts) : doubts };
+  // `ownDoubt` is never shared: it is the same object in all iterations, but `when` may decide differently for each item.
   const isDoubtOfEarlier = (doubt: Condition): boolean =>
     doubt !== ownDoubt && earlier?.doubts.includes(doubt) === true;
   return earlier === undefined || fact.doubts.every(isDoubtOfEarlier)
@@ -195,38 +197,49 @@ export function guessLayer(step: TaskStep, kind: Kind, entry: Entry): PlayLayer 
   return toLayer(step, kind, { entry, name: entry.key, value });
 }
 
-/**
- * The layer of an assignment; equal assignments give the same object. If the value is not known, the layer holds the
- * written text and counts as only possible, but still hides lower layers.
- */
+/** The layer of an assignment. Equal assignments give the same object, so that hosts share all that follows from it. */
 export function toLayer(step: TaskStep, kind: Kind, { entry, name, value }: Assignment): PlayLayer {
-  const { keep, layers, sharing } = step.run.interpreter;
+  const { keep, sharing } = step.run.interpreter;
+  // Undefined if the value is not known.
   const node = nodeOf(value);
-  // A recipe lets the renderer of files evaluate the argument again, to show the parts of it that are known.
+  // A *recipe* points to the argument behind an unknown value. With it, the renderer of files can evaluate the argument
+  // again, and show the parts of it that are known.
   const hasRecipe =
     node === undefined && kind === 'set_fact' && !isTemplated(name) && isRepeatable(step);
-  const origin = keyOfOrigin(value.kind === 'unknown' ? value.parts : node);
+  // The cache key has all that may differ between two layers of one `entry`. A value that is just as written needs no
+  // key. A recipe holds its step, so it adds the number of that step.
+  const inputsKey = keyOfOrigin(value.kind === 'unknown' ? value.parts : node);
   const isUnlogged = hasFlag(step, 'no_log');
-  const valueKey = node === entry.value ? '' : keyOf(value) + origin;
+  const valueKey = node === entry.value ? '' : keyOf(value) + inputsKey;
   const key = `${name} ${isUnlogged} ${hasRecipe && sharing.numberOf(step)}\n${valueKey}`;
   const result = hasRecipe ? withRecipe(value, { kind: 'fact', step, node: entry.value }) : value;
-  return keep(entry, key, (): PlayLayer => {
-    const toMap = (shown: Node): PlayLayer['vars'] => ({
-      ...mapAt(entry, []),
-      entries: [{ ...entry, key: name, value: shown }],
-    });
-    const given = isUnlogged ? asUnlogged(entry.value) : entry.value;
-    const written = toMap(isTemplated(name) ? undecidedAt(entry.value) : given);
-    const layer = { ...plainLayer(kind, written), combines: layers.combines, written };
-    return node === undefined
-      ? { ...layer, condition: mayApply, result, hidesLower: true }
-      : { ...layer, vars: node === entry.value ? written : toMap(node) };
+  return keep(entry, key, () => buildLayer(step, kind, { entry, name, value: result }, isUnlogged));
+}
+
+/** A layer with one variable. Its `written` has the argument as it is written, and its `vars` has the evaluated value. */
+function buildLayer(
+  step: TaskStep,
+  kind: Kind,
+  { entry, name, value }: Assignment,
+  isUnlogged: boolean,
+): PlayLayer {
+  const toMap = (content: Node): PlayLayer['vars'] => ({
+    ...mapAt(entry, []),
+    entries: [{ ...entry, key: name, value: content }],
   });
+  const argument = isUnlogged ? asUnlogged(entry.value) : entry.value;
+  const written = toMap(isTemplated(name) ? undecidedAt(entry.value) : argument);
+  const { combines } = step.run.interpreter.layers;
+  const layer = { ...plainLayer(kind, written), combines, written };
+  const node = nodeOf(value);
+  // If the value is not known, `vars` keeps the written text. The layer counts as only possible, but hides lower ones.
+  if (node === undefined) return { ...layer, condition: mayApply, result: value, hidesLower: true };
+  return { ...layer, vars: node === entry.value ? written : toMap(node) };
 }
 
 /**
- * Whether evaluating the argument again, once and for the host that reads it, gives the value. Only an interpreter with
- * `takesVisible` serves the renderer of files, which does that.
+ * Whether the renderer of files can get the value by evaluating the argument again, once and for the host that reads it.
+ * The renderer works only with an interpreter that has `takesVisible`, so the other interpreters need no recipes.
  */
 function isRepeatable(step: TaskStep): boolean {
   return (

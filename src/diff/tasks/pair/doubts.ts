@@ -1,11 +1,10 @@
 /**
- * Finds the *suspects* of a call that looks the same on both sides: the changed variables and files that a part of it
- * may read which was not evaluated. For example, an encrypted template may read a changed `port`, or include a changed
- * file in `templates/`. The review then says that the task may change.
+ * Finds out why a task may change although its *call*, the task as one host runs it, looks the same on both sides. That
+ * happens if a part of the call was not evaluated: an encrypted template may read a changed `port`, or include a changed
+ * file. Such variables and files are the *suspects*, and the review names them.
  *
- * A *cause* is a changed variable, group, file or task, and the *spread* has the *words*, mostly names of variables,
- * that each cause may change. A set of causes is a bit mask, in which `0n` means none. A call is *opaque* if a part of it
- * was not evaluated. A call with a `gap` stands for a whole role or file that was not read.
+ * The candidates are the *causes* of the call: the changed things that may reach it, as a bit mask (`reach/causes.ts`).
+ * A file is a suspect if the call may read it. A variable is one if the call may read it and its value differs.
  */
 import { basename, dirname } from 'node:path';
 import { findVariableReads, isOpaque } from '../../../analysis/catalog/compared-calls.js';
@@ -35,14 +34,12 @@ import { leaveOut } from '../differences.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { unite } from '../../model/lists.js';
 
-/**
- * The search for a variable that differs evaluates at most this many. Beyond that, the edited ones count as suspects.
- */
-const maxEvaluated = 300;
-/** So many edited variables are evaluated even if one is known to differ, in order to name them. */
+/** How many of the edited variables are evaluated first. All of them that differ are named, so this limits the names. */
 const maxNamed = 4;
+/** How many further variables are evaluated in search of one that differs, if none of the first ones does. */
+const maxEvaluated = 300;
 
-/** `causes` are those that reach the calls on this host. */
+/** Returns the names of the suspects. `causes` are those that reach the calls on this host. */
 export function findSuspects(
   playbook: PlaybookComparison,
   calls: Both<Call>,
@@ -51,49 +48,65 @@ export function findSuspects(
 ): readonly string[] {
   const { result, standIn, mayEvaluate } = playbook;
   const { step } = calls.new;
-  // Made-up hosts get no suspects. A `standIn` runs a play without hosts, and a guest is a host that no play names.
+  // Made-up hosts get no suspects. `standIn` is set if the host is invented, as for a play that matches no real host. A
+  // guest is invented to show the variables of a group or host that no play names.
   const isMadeUp = standIn !== undefined || isGuest(step, host);
+  // A call is *opaque* if a part of it was not evaluated.
   if (causes === noCauses || isMadeUp || !isOpaque(calls.new) || !mayEvaluate(step, host))
     return [];
   const suspects = result.work.searchDoubts(() => listSuspects(playbook, calls, host, causes));
+  // The search is not run once the limit on such work is spent. `leaveOut` then notes that the host was not compared.
   if (suspects === undefined) leaveOut(result, 'calls', step, host);
   return suspects ?? [];
 }
 
+/** The suspects in three parts: variables of this host, files, and what the call may read from other hosts. */
 function listSuspects(
   playbook: PlaybookComparison,
   calls: Both<Call>,
   host: string,
   causes: Causes,
 ): readonly string[] {
+  // `origins.list` turns a mask of causes into their kinds and names.
   const { origins } = playbook.edits;
   const files = origins
     .list(causes)
     .flatMap((origin) => (isSuspectFile(playbook, calls, host, origin) ? origin.name : []));
-  // The unevaluated parts read any variable, or those whose names some expressions pick, as `vars[name ~ '_port']`
-  // does.
-  const reads = findVariableReads(calls.new);
-  const readCauses =
-    reads === 'any'
-      ? causes
-      : reads.reduce((sum, code) => sum | (findPickedCauses(playbook, code) ?? causes), 0n) &
-        causes;
-  if (readCauses === 0n) return [...new Set(files)];
-  // The changed groups and inventory variables that the call may read from other hosts are named without evaluating
-  // them.
+  const readCauses = selectReadCauses(playbook, calls.new, causes);
+  if (readCauses === noCauses) return [...new Set(files)];
+  // `fromOthers` selects the causes that the call may read from other hosts, as through `hostvars`. The groups and
+  // inventory variables among them are named without being evaluated, except for a role or file that was not read.
   const ofOtherHosts = origins
-    .list(calls.new.gap ? 0n : readCauses & origins.fromOthers())
+    .list(isUnreadCode(calls.new) ? noCauses : readCauses & origins.fromOthers())
     .filter(({ kind, isOfPlay }) => kind === 'group' || (kind === 'variable' && !isOfPlay))
     .map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name));
   const variables = listSuspectVariables(playbook, calls, host, readCauses);
   return [...new Set([...variables, ...files, ...ofOtherHosts])];
 }
 
+/** Whether the call stands for a whole role or file of tasks that was not read. */
+function isUnreadCode(call: Call): boolean {
+  return call.gap !== undefined;
+}
+
+/** Those of the `causes` that may change a variable which the unevaluated parts of the call read. */
+function selectReadCauses(playbook: PlaybookComparison, call: Call, causes: Causes): Causes {
+  // These parts read any variable, or only those that some expressions *pick* by name, as `vars[name ~ '_port']` does.
+  const reads = findVariableReads(call);
+  if (reads === 'any') return causes;
+  return (
+    reads.reduce((sum, code) => sum | (findPickedCauses(playbook, code) ?? causes), noCauses) &
+    causes
+  );
+}
+
 const pickedCauses = oncePerObject((_spread: Spread) => new Map<string, Causes | undefined>());
 
 /**
- * The causes that reach the variables whose names an expression may pick, on any host. Undefined if it may pick any
- * name.
+ * The causes that may change a variable which the expression `code` picks. Undefined if it may pick any name.
+ *
+ * The `spread` has all *words* that the change may affect, each with its causes. A word is something that a task may
+ * read: mostly the name of a variable, but also a group or a file.
  */
 function findPickedCauses({ edits, spread }: PlaybookComparison, code: string): Causes | undefined {
   return memo(pickedCauses(spread), code, () => {
@@ -105,6 +118,7 @@ function findPickedCauses({ edits, spread }: PlaybookComparison, code: string): 
     const names = [...spread.words].filter(
       (word) => /^\w+$/.test(word) && patterns.some((pattern) => fitsPattern(pattern, word)),
     );
+    // The variable may be picked from another host, so `widen` makes its causes count for all hosts.
     return edits.origins.widen(spread.causesOf(names));
   });
 }
@@ -114,8 +128,10 @@ const indexFiles = oncePerObject(
 );
 
 /**
- * Whether a cause is a file that the calls may read. A cause of the kind `file` reaches the tasks that name the file. A
- * `near file` or `far file` reaches those that compute a name which may fit it.
+ * Whether a cause is a file that the calls may read. Its kind says how the changed file `a.conf` has reached them:
+ * - `file`: by its name, as in `src: a.conf`.
+ * - `near file`: it fits a computed name such as `src: "{{ item }}.conf"`, and is on the search path of the task.
+ * - `far file`: it fits a computed name that may lead into another role.
  */
 function isSuspectFile(
   playbook: PlaybookComparison,
@@ -125,11 +141,11 @@ function isSuspectFile(
 ): boolean {
   const file = kind.endsWith('file') ? indexFiles(playbook.edits.files).get(name) : undefined;
   if (file === undefined) return false;
-  if (calls.new.gap)
-    return isHandedFile(playbook, calls, host, { file, isByName: kind === 'file' });
-  if (kind === 'file' && isOnlyLoaded(playbook, file)) return false;
-  // A computed name matters only if a run chooses the source of a written file, which then has no known `source`.
-  if (kind !== 'file' && calls.new.files.every(({ source }) => source !== undefined)) return false;
+  const isByName = kind === 'file';
+  if (isUnreadCode(calls.new)) return isHandedFile(playbook, calls, host, { file, isByName });
+  if (isByName && isOnlyLoaded(playbook, file)) return false;
+  // A computed name cannot lead to the file if the source of each file that the call writes is known.
+  if (!isByName && calls.new.files.every(({ source }) => source !== undefined)) return false;
   return (
     mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old)
   );
@@ -137,7 +153,7 @@ function isSuspectFile(
 
 /**
  * Whether a file of tasks or variables is only loaded, and no variable or task names it for another purpose. Its tasks
- * or values are then compared as such, and no lookup reads its text. `hidden` is set if a side cannot read it.
+ * or values are then compared one by one, and no lookup reads its text. `hidden` is set if a side cannot read the file.
  */
 function isOnlyLoaded(
   { spread, rows }: PlaybookComparison,
@@ -165,9 +181,9 @@ const listWordsOfTasks = oncePerObject(
 );
 
 /**
- * Whether the project hands a file to a role or include that was not read: the entry of that role or include, or a
- * variable of the host, names the file. A file of variables that the play loads counts only through its variables.
- * `isByName` is false if the file only fits a computed name.
+ * Whether the project *hands* a file to a role or include that was not read, as `app_config: files/app.conf` may. The
+ * path is then in a variable of the host, in a task, or in the entry of that role or include. A file of variables that
+ * the play loads counts only through its variables. `isByName` is false if the file only fits a computed name.
  */
 function isHandedFile(
   { spread, catalogs }: PlaybookComparison,
@@ -177,11 +193,13 @@ function isHandedFile(
 ): boolean {
   if (file.role !== undefined || file.kind === 'playbook' || !file.listHosts().includes(host))
     return false;
+  // The old side is used only for a file that the change removes.
   const key = catalogs.new.plays.project.files.system.kindOf(file.paths.new) ? 'new' : 'old';
   const path = file.paths[key];
   const { step, gap } = calls[key];
   // The *readers* of a word are the variables whose values have it.
   const listReaders = (word: string): readonly string[] => [...spread.readersOf(word)];
+  // Evaluates a variable for the host, and says whether a path in its value leads to the file: `yes`, `no` or `may`.
   const namesFile = (variable: string): Verdict =>
     judgeHanding(catalogs[key], { step, host }, variable, path);
   if (!isByName) {
@@ -195,12 +213,14 @@ function isHandedFile(
     node !== undefined &&
     wordsIn(step.run.interpreter.project).ofValue(node).includes(wordOfPath(path));
   const variables = listReaders(wordOfPath(path));
+  // A variable counts unless its value on this host is known to lack the path, or to lead to another file.
   const isInVariable = variables.some(
     (name) =>
       (listPossibleValues({ step, host }, name)?.some(hasPath) ?? true) && namesFile(name) !== 'no',
   );
   // If no variable has the path, it comes from a task, such as a `set_fact`.
   const isFromTask = variables.length === 0 && file.kind !== 'variables';
+  // The last place to look is the include itself, or the entry that lists the missing role.
   return isInVariable || isFromTask || hasPath(step.task?.node ?? (gap && entryOf(gap, step)));
 }
 
@@ -218,13 +238,13 @@ function listSuspectVariables(
   // The causes without the files that only fit a computed name.
   const definite =
     causes & ~origins.select(({ kind }) => kind === 'near file' || kind === 'far file');
-  const isReached = (name: string): boolean => (spread.causesOf([name]) & definite) !== 0n;
+  const isReached = (name: string): boolean => (spread.causesOf([name]) & definite) !== noCauses;
   const edited = all.flatMap(({ kind, name }) =>
     kind === 'variable' && isReached(name) ? name : [],
   );
-  // An edited task may give other variables to code that was not read.
-  const hasUnreadCode = calls.new.gap !== undefined || listUnrendered(calls.new).length > 0;
-  if (hasUnreadCode && all.some(({ kind }) => kind === 'task')) {
+  // An edit of a task, as of its `vars`, may change the variables of a role or template that was not read.
+  const hasUnreadPart = isUnreadCode(calls.new) || listUnrendered(calls.new).length > 0;
+  if (hasUnreadPart && all.some(({ kind }) => kind === 'task')) {
     // The maps of variables that plays, roles and tasks give the step, in two levels of precedence.
     const layers = mapBoth(calls, ({ step }) => listLayersAt(step, host));
     const mapsAt = (level: 'below' | 'above'): Both<readonly MapNode[]> =>
@@ -239,21 +259,27 @@ function listSuspectVariables(
   };
   const listValid = (names: readonly string[]): readonly string[] =>
     [...new Set(names)].filter((name) => /^[A-Za-z_]\w*$/.test(name));
-  const first = listValid(edited).slice(0, maxNamed);
-  const differing = first.filter(differs);
+  const firstEdited = listValid(edited).slice(0, maxNamed);
+  const differing = firstEdited.filter(differs);
   if (differing.length > 0) return differing;
-  const rest = listValid([...edited, ...listRoots(spread).filter(isReached)]).slice(first.length);
-  const next = rest.slice(0, maxEvaluated).find(differs);
-  if (next !== undefined) return [next];
-  return rest.length > maxEvaluated ? first : [];
+  const untried = listValid([...edited, ...listRoots(spread).filter(isReached)]).slice(
+    firstEdited.length,
+  );
+  const suspect = untried.slice(0, maxEvaluated).find(differs);
+  if (suspect !== undefined) return [suspect];
+  // If the limit has left variables untried, one of them may differ. The first edited ones are then named in its place.
+  return untried.length > maxEvaluated ? firstEdited : [];
 }
 
 /**
  * The variables at which a difference can start: those that are edited or set by a task, and those that read a changed
- * file, a group or another host. Any other variable differs only if one of these does. `entrances` are the words that
- * were given a cause directly, and `ofOtherHost('')` is the prefix of the words for reads through `hostvars`.
+ * file, a group or another host. Any other variable differs only if one of these does.
+ *
+ * With a changed `port` and `url: "x:{{ port }}"`, both are among the `variables` of the spread. Only `port` is among its
+ * `entrances`, the words that have a cause of their own.
  */
 const listRoots = oncePerObject(({ words, variables, entrances, readersOf }: Spread) => {
+  // The reads through `hostvars`, whose words start with `ofOtherHost('')`, and the changed files and groups.
   const nonVariables = [...words].filter(
     (word) => word.startsWith(ofOtherHost('')) || (entrances.has(word) && !variables.has(word)),
   );
