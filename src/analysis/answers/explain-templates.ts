@@ -12,12 +12,11 @@ import {
 import { type EvaluatedValue, evaluateValue } from '../templates/evaluate-value.js';
 import type { Evaluator } from '../templates/evaluator.js';
 import { type Node, findEntry } from '../../formats/yaml/node.js';
-import { type Path, containsTemplate } from '../templates/convert-value.js';
+import { type Path, hasPublicTemplate } from '../templates/convert-value.js';
 import type { PlayPlace } from '../answer-model/model.js';
 import type { Subject } from './ask-variable.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { createPlaceFinder } from './look.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { listDistinct } from '../answer-model/agree.js';
 import { withTasks, evaluateInEach } from '../traces/with-tasks.js';
 import { memo, once } from '../../base/data/memo.js';
@@ -42,11 +41,6 @@ export interface ExplainedRead {
 
 /** Ansible cannot follow a longer chain of templates. */
 const maxDepth = 200;
-
-/** The text of a sensitive value is secret, and so is whether it is a template. */
-export function hasPublicTemplate(node: Node | undefined): node is Node {
-  return node !== undefined && !isSensitive(node) && containsTemplate(node);
-}
 
 /** The result of a leaf in one play, or with the values of the inventory. */
 export interface TaskResult extends ExplainedResult {

@@ -6,7 +6,7 @@
 import { listDistinct } from '../answer-model/agree.js';
 import type { Subject } from './ask-variable.js';
 import { withTasks, type Task, evaluateInEach } from '../traces/with-tasks.js';
-import type { Path } from '../templates/convert-value.js';
+import { type Path, hasPublicTemplate } from '../templates/convert-value.js';
 import { evaluateValue, unknownAt, type EvaluatedValue } from '../templates/evaluate-value.js';
 import { listReads, type Read } from '../templates/reads.js';
 import type { TemplateScope } from '../templates/scopes.js';
@@ -15,7 +15,6 @@ import { memo } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { addIfNew, pushAll } from '../../base/data/arrays.js';
-import { hasPublicTemplate } from './explain-templates.js';
 
 /** Each function takes the value at a path in the variables of the host. */
 export interface HostTemplates {

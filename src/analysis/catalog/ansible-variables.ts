@@ -12,7 +12,7 @@ import { askView } from '../plays/membership.js';
 import { listGivenFacts } from '../plays/play-vars.js';
 import { listWrittenLayers, read as readVariable, listAllLayers } from '../plays/read.js';
 import type { PlayRun, Step, Viewpoint } from '../plays/trace.js';
-import type { Stack } from '../plays/written-layers.js';
+import { type Stack, allNames } from '../plays/written-layers.js';
 import type { ArgumentReader } from '../host-files/arguments.js';
 import type { Argument } from '../host-files/model.js';
 import { isCommonFact } from '../templates/run-time-names.js';
@@ -92,9 +92,6 @@ function listNames(viewpoint: Viewpoint): readonly string[] {
   const facts = listGivenFacts(step);
   return [...names].filter((name) => isReadByAnsible(name) && !facts.has(name)).sort();
 }
-
-/** Asks a log of writes, or a set of files, about all variables instead of a list of names. */
-const allNames = undefined;
 
 /** The names that `set_fact`, `add_host` and `include_vars` may set in a playbook. A registered result is no setting. */
 const listSetByTasks = oncePerObject((run: PlayRun): readonly string[] => {

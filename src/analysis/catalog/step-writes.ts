@@ -21,7 +21,7 @@ import { listVarsFiles, listPlayVars } from '../plays/play-vars.js';
 import { hasFlag } from '../plays/conditions.js';
 import { countWrites } from '../plays/state.js';
 import type { PlayRun, Step } from '../plays/trace.js';
-import type { PlayLayer, Stack } from '../plays/written-layers.js';
+import { type PlayLayer, type Stack, allNames } from '../plays/written-layers.js';
 import { endOf } from '../traces/steps.js';
 import { courseOfRun, isRepeated, listLoopWords, wordOfRole } from './step-reads.js';
 import type { Words } from './words.js';
@@ -106,9 +106,6 @@ export const isPrivateRole = oncePerObject(({ kind, use, run, play }: Step): boo
   const { defaults, vars } = exposeRole(run.interpreter.project, play, use);
   return defaults.length + vars.length === 0;
 });
-
-/** Asks a log of writes, or a set of files, about all variables instead of a list of names. */
-const allNames = undefined;
 
 /** The maps of variables that a play, a role or `include_vars` may load, for any host. */
 export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] => {

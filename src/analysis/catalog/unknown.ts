@@ -12,7 +12,7 @@ import { notSet, unknownValue } from '../playbooks/value.js';
 import { listIterations, type Pass } from '../plays/loops.js';
 import { listVarsFiles } from '../plays/play-vars.js';
 import { countWrites } from '../plays/state.js';
-import type { PlayLayer } from '../plays/written-layers.js';
+import { type PlayLayer, allNames } from '../plays/written-layers.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { variablesAt } from '../plays/read.js';
 import type { GapWrite, PlayRun, Step, TaskStep } from '../plays/trace.js';
@@ -172,9 +172,6 @@ export function checkEntryPoint({ run, use, kind, node }: Step): readonly Gap[] 
   const message = `the role \`${use.role.name}\` has no task file \`${from}\``;
   return [files.note('missing-file', from, node, message)];
 }
-
-/** Asks a log of writes, or a set of files, about all variables instead of a list of names. */
-const allNames = undefined;
 
 /** The files of variables that a play, a role or `include_vars` loads, and that were not read. */
 export function listVarsGaps(step: Step, host: string): readonly Gap[] {

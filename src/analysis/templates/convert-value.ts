@@ -309,3 +309,11 @@ export function openContainer(value: Value): Container | undefined {
   );
   return parts.length === value.entries.size ? { kind: 'map', parts } : undefined;
 }
+
+/**
+ * Whether a value has a template that may be shown. The text of a sensitive value is secret,
+ * and so is whether it is a template.
+ */
+export function hasPublicTemplate(node: Node | undefined): node is Node {
+  return node !== undefined && !isSensitive(node) && containsTemplate(node);
+}

@@ -11,6 +11,7 @@ import { findEntry, type Entry } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { HostLayers } from '../play-views.js';
 import { isTypedLayer } from './typed-layers.js';
+import { createNumbering } from '../../analysis/playbooks/numbering.js';
 
 /** A variable in a layer. */
 export interface Setting {
@@ -107,8 +108,7 @@ interface Contest {
 function contestLister(
   decide: (setters: readonly Layer[], variable: string) => Contest,
 ): (layers: readonly Layer[]) => readonly Contest[] {
-  const numbers = new Map<Layer, number>();
-  const number = (layer: Layer): number => memo(numbers, layer, () => numbers.size);
+  const number = createNumbering();
   const contests = new Map<string, Contest>();
   return (layers) => {
     const lowest = new Map<string, Layer>();

@@ -1,7 +1,7 @@
 /** Compares the variables of two hosts: first as they are written, and then the results of the templates that both have. */
 import { descend } from '../../analysis/answers/origins.js';
 import { compareResults, visitTemplatePairs } from '../../analysis/templates/compare-results.js';
-import type { Path } from '../../analysis/templates/convert-value.js';
+import { type Path, hasPublicTemplate } from '../../analysis/templates/convert-value.js';
 import { unknownAt, withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 import { decidingIn, explainLeaves, spelledKeys } from '../../ansible/layers/fold.js';
 import { pushAll } from '../../base/data/arrays.js';
@@ -19,7 +19,7 @@ import {
   type Pair,
   type VariableDifference,
 } from './model.js';
-import { hasPublicTemplate, winnersOf } from '../explain/list-values.js';
+import { winnersOf } from '../explain/list-values.js';
 import { firstOfEach } from '../../base/data/distinct.js';
 
 interface Comparison {

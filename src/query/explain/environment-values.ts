@@ -5,7 +5,7 @@
 import type { Subject } from '../../analysis/answers/ask-variable.js';
 import { isDisagreement } from '../../analysis/answer-model/agree.js';
 import { evaluateInPlays } from '../../analysis/answers/evaluate-in-plays.js';
-import { isTemplate } from '../../analysis/templates/convert-value.js';
+import { isTemplate, hasPublicTemplate } from '../../analysis/templates/convert-value.js';
 import { withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 import { explainLeaves, foldValue, isConflict } from '../../ansible/layers/fold.js';
 import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
@@ -16,7 +16,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { mapParts, listParts } from '../../formats/yaml/walk.js';
 import type { AlikeHosts } from './explain-hosts.js';
 import { explainText, nodeText } from './explain-text.js';
-import { hasValue, hasPublicTemplate } from './list-values.js';
+import { hasValue } from './list-values.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 
 type HostValue =

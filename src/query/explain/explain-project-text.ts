@@ -162,7 +162,7 @@ function placeLines(lead: string, uses: readonly Use[], limit: number): readonly
 export function projectData({ definitions, ofHosts, uses, gaps }: ProjectExplanation): ProjectJson {
   return {
     definitions: [
-      ...ofHosts.map((own) => ({ ...dataOf(own), in_sets: true, certain: true })),
+      ...ofHosts.map((definition) => ({ ...dataOf(definition), in_sets: true, certain: true })),
       ...definitions.map(definitionData),
     ],
     reads: uses.map((use) => ({

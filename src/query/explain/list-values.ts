@@ -11,9 +11,6 @@ import { counted } from '../../base/text/counted.js';
 import { type BriefResult, type ExplainContext, valueText } from './explain-text.js';
 import type { PlaysReport } from './plays-report.js';
 import { toBrief } from './result-text.js';
-import { containsTemplate } from '../../analysis/templates/convert-value.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
-import type { Node } from '../../formats/yaml/node.js';
 
 /** A value, with the places that see it. */
 export interface ListedValue {
@@ -82,11 +79,6 @@ function splitByResult(inPlays: Answer, keys: readonly string[]): readonly Liste
     places: alike.map(({ read }) => read.place),
     reads: alike.map(({ read }) => read),
   }));
-}
-
-/** Whether a value has a template whose result may be shown. */
-export function hasPublicTemplate(node: Node | undefined): boolean {
-  return node !== undefined && !isSensitive(node) && containsTemplate(node);
 }
 
 export function winnersOf(leaves: readonly Leaf[]): readonly Contribution[] {

@@ -92,12 +92,12 @@ function resultLines(result: TaskResult): readonly string[] {
     place === undefined ? "with the inventory's values" : `in ${describePlay(place.play)}`;
   const head = rowText('evaluated', resultText(result), basis);
   // What plays could not read is listed below the explanation.
-  const own = notes.flatMap(({ kind, text }) =>
+  const remarks = notes.flatMap(({ kind, text }) =>
     kind === 'gap' || kind === 'old-core' ? [] : text,
   );
   if (place === undefined && lacksPlayVariable(reads, notes))
-    own.push('add --playbook FILE to evaluate it with the values of a play');
-  return [head, ...readLines(reads, '    '), ...own.map((note) => rowText('note', note))];
+    remarks.push('add --playbook FILE to evaluate it with the values of a play');
+  return [head, ...readLines(reads, '    '), ...remarks.map((note) => rowText('note', note))];
 }
 
 /** Whether a play or role sets a variable that is read, at any depth, and is not defined. */

@@ -14,8 +14,9 @@ import type { Ledger } from './page-ledger.js';
 import { findReason, isDisabled, locateDisabling } from '../../inventory/model/disabled-hosts.js';
 import type { PageData, PageHost, PageKind } from '@inventory-script/report-page/shape';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
-import { hasPublicTemplate } from '../explain/list-values.js';
 import { inPageOrder } from './page-definitions.js';
+import { hasPublicTemplate } from '../../analysis/templates/convert-value.js';
+import { createNumbering } from '../../analysis/playbooks/numbering.js';
 
 /** The indexes that the page uses for names. */
 interface NameIndexes {
@@ -121,8 +122,7 @@ function isShared({ kind }: Layer): boolean {
  * `group_vars`. It relies on such hosts sharing one `tags` array.
  */
 function kindKeys(): (host: ResolvedHost, layers: readonly Layer[]) => string {
-  const sets = new Map<unknown, number>();
-  const number = (object: object): number => memo(sets, object, () => sets.size);
+  const number = createNumbering();
   return ({ tags, host }, layers) => {
     const key = `${number(tags)} ${[...host.definition.tags.names].sort(byCodePoint).join(' ')}`;
     if (!layers.some(({ kind }) => kind === 'group_vars')) return key;

@@ -18,7 +18,7 @@ import {
 import { nodeText, valueText } from '../explain/explain-text.js';
 import type { Layer } from '../../ansible/layers/host-layers.js';
 import type { PageData, PageLayer } from '@inventory-script/report-page/shape';
-import { hasPublicTemplate } from '../explain/list-values.js';
+import { hasPublicTemplate } from '../../analysis/templates/convert-value.js';
 
 export interface Ledger {
   /** Call it after everything has been added. */

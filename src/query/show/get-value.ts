@@ -24,9 +24,9 @@ import {
   variablesOf,
 } from './look-up-value.js';
 import { notesText } from './notes-text.js';
-import { hasPublicTemplate } from '../explain/list-values.js';
 import { lastOfEach } from '../../base/data/distinct.js';
 import { joinFirst } from '../explain/first-few.js';
+import { hasPublicTemplate } from '../../analysis/templates/convert-value.js';
 
 export interface ValueRequest {
   readonly path: string;

@@ -7,7 +7,7 @@ import { countEarlierRepeats } from '../../../analysis/host-files/trace-writers.
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import { containsTemplate } from '../../../analysis/templates/convert-value.js';
-import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import { isRepeated, listWritten } from '../../../analysis/catalog/step-reads.js';
@@ -16,6 +16,7 @@ import { mapBoth, type Both } from '../../model/both.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { checkEntryPoint } from '../../../analysis/catalog/unknown.js';
 import { splitGiven } from './given-variables.js';
+import { createNumbering } from '../../../analysis/playbooks/numbering.js';
 
 export type StepKey = (step: Step) => number;
 
@@ -29,8 +30,7 @@ interface StepKeys {
 }
 
 export function createStepKeys(sides: Both<PlaySide>): StepKeys {
-  const numbers = new Map<string, number>();
-  const numberOf = (text: string): number => memo(numbers, text, () => numbers.size);
+  const numberOf = createNumbering();
   const ofNode = oncePerObject((node: Node) => numberOf(keyOfValue(node)));
   const createKey = ({ identify }: PlaySide, strip: (node: Node) => Node): StepKey => {
     const keyOf: StepKey = oncePerObject((step: Step) => {
