@@ -1,0 +1,1 @@
+export function withStableShapes(code: string): Promise<string>;
