@@ -218,10 +218,19 @@ function indexNamers(all: Files, root: string, searchedFiles: readonly string[])
       liesIn(project, path, 'tasks', 'handlers', 'meta') &&
       ![name.path, ...climbingWords].some((word) => /\/(?:tasks|handlers|meta)\b/.test(word)) &&
       !targets.some(testOf(name));
+    // `include_tasks: "{{ os }}.yml"` fits `galaxy.yml` too, but a file with keys at its top is no list of tasks.
+    const includesMap = ({ folders, path: name }: WrittenName): boolean =>
+      folders?.join() === 'tasks' &&
+      name.includes(wildcard) &&
+      /^\w+:/m.test(readSource(all, path)?.text ?? '');
     return targets
       .flatMap((target) =>
         listCandidates(basename(target)).filter(
-          (name) => name.file !== path && leadsTo(name, target) && !isFarFetched(name),
+          (name) =>
+            name.file !== path &&
+            leadsTo(name, target) &&
+            !isFarFetched(name) &&
+            !includesMap(name),
         ),
       )
       .map((name) => toNamer(name, path));

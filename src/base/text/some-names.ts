@@ -1,11 +1,15 @@
 /** Lists of names in messages. */
 
-/** Lists up to three distinct names in their original order, and counts the rest. */
+/** Such as "a, b and c", or "a, b, c and 2 more". Each name counts once. */
+export function nameSome(names: Iterable<string>, max = 3): string {
+  const distinct = [...new Set(names)];
+  const rest = distinct.length > max ? [`${distinct.length - max} more`] : [];
+  return joinWithAnd([...distinct.slice(0, max), ...rest]);
+}
+
+/** Like `nameSome`, with each name in backticks. */
 export function someNames(names: Iterable<string>): string {
-  const uniqueNames = [...new Set(names)];
-  const quoted = uniqueNames.slice(0, 3).map((name) => `\`${name}\``);
-  if (uniqueNames.length > 3) return `${quoted.join(', ')} and ${uniqueNames.length - 3} more`;
-  return joinWithAnd(quoted);
+  return nameSome(Array.from(names, (name) => `\`${name}\``));
 }
 
 /** Such as "a, b and c". */

@@ -106,9 +106,3 @@ function findGap(
   }
   return undefined;
 }
-
-/** Such as "a, b and 3 more". */
-export function listSome(names: readonly string[], max = 2): string {
-  const rest = names.length > max ? ` and ${names.length - max} more` : '';
-  return names.slice(0, max).join(', ') + rest;
-}

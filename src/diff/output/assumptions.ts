@@ -5,7 +5,6 @@
  */
 import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { listSome } from '../model/change-line.js';
 import {
   type RoleOffPath,
   type ShownDoubt,
@@ -16,6 +15,7 @@ import {
 import type { Quote } from '../model/host-words.js';
 import { selectDoubts, listNames } from './merged-review.js';
 import { plural } from '../../base/text/counted.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 type Kind = ShownDoubt['kind'];
 type Wording<Wanted extends Kind> = (
@@ -25,7 +25,7 @@ type Wording<Wanted extends Kind> = (
 
 /** Returns a wording that appends the names of the doubts to a sentence. */
 function naming(sentence: string): (doubts: readonly { readonly name: string }[]) => string {
-  return (doubts) => `${sentence}: ${listSome(listNames(doubts))}`;
+  return (doubts) => `${sentence}: ${nameSome(listNames(doubts))}`;
 }
 
 /** A sentence about roles outside the search path, which ends with the settings that they need. */
@@ -35,7 +35,7 @@ function describeGuess(doubts: readonly RoleOffPath[], quote: Quote): string {
     doubts.map(({ needs }) => needs),
     quote,
   );
-  const roles = `the ${plural(names.length, 'role')} ${listSome(names.map(quote))}`;
+  const roles = `the ${plural(names.length, 'role')} ${nameSome(names.map(quote))}`;
   return `Ansible does not find ${roles}, so this review reads a guess: ${advice}`;
 }
 
@@ -48,7 +48,7 @@ export function describeUnreadSources(
     groupedBy(sources, ({ cause }) => cause),
     ([cause, alike]) => {
       const files = unite(alike, ({ file }) => quote(file));
-      return `${listSome(files)} ${plural(files.length, ...causeWords[cause])}`;
+      return `${nameSome(files)} ${plural(files.length, ...causeWords[cause])}`;
     },
   );
   return clauses.join(', and ') || 'There is no inventory in the usual places';
@@ -71,9 +71,9 @@ const wordings: { readonly [Each in Kind]?: Wording<Each> } = {
   'unknown-hosts': (doubts) =>
     `${describeUnreadSources(doubts.flatMap(({ sources }) => sources))}, so this compares any host of each group, with the variables in Git`,
   'private-source': (doubts, quote) =>
-    `Both sides read ${listSome(doubts.map(({ name }) => quote(name)))} from outside Git, so ${plural(doubts.length, 'its', 'their')} own changes are not compared`,
+    `Both sides read ${nameSome(doubts.map(({ name }) => quote(name)))} from outside Git, so ${plural(doubts.length, 'its', 'their')} own changes are not compared`,
   'other-repository': (doubts, quote) =>
-    `The revisions are those of the Git repository ${listSome(doubts.map(({ name }) => quote(name)))}, so edits outside it are not compared`,
+    `The revisions are those of the Git repository ${nameSome(doubts.map(({ name }) => quote(name)))}, so edits outside it are not compared`,
   'lost-role': (doubts, quote) => `After this change, ${describeGuess(doubts, quote)}`,
   'regained-role': naming(
     'Ansible now finds what was outside its search path, and was only guessed',

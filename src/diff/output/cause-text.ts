@@ -4,7 +4,7 @@
  */
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import type { Cause } from '../model/review.js';
-import { nameSome } from './page.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 /** Names the plays that see the change, such as ", in site.yml and 3 more". Empty if the inventory alone shows it. */
 export function reachText({ plays = [] }: Cause): string {

@@ -5,10 +5,10 @@
  *     Compared HEAD~1 with HEAD in hosts.ini. Not read: 1 vault. Also changed: README.md.
  */
 import { counted } from '../../base/text/counted.js';
-import { joinWithAnd } from '../../base/text/some-names.js';
+import { nameSome, joinWithAnd } from '../../base/text/some-names.js';
 import { type SideName, unite } from '../model/review.js';
 import { wordAssumption } from './assumptions.js';
-import { nameSome, joinSentences } from './page.js';
+import { joinSentences } from './page.js';
 import { selectDoubts, type MergedReview, listNames } from './merged-review.js';
 import type { Quote } from '../model/host-words.js';
 

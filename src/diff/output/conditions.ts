@@ -11,7 +11,7 @@ import {
 } from '../../query/render/describe-conditions.js';
 import { nameHosts } from '../model/host-words.js';
 import { type ShownFile, type ShownTask, splitBy, unite, type Group } from '../model/review.js';
-import { nameSome } from './page.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 /** One way to a task or file. `guards` are those of its `conditions` that the project has written as `when`. */
 type Guarded = Pick<ShownFile, 'hosts' | 'conditions' | 'guards' | 'labels'> & {

@@ -16,7 +16,7 @@ import {
 } from '../model/review.js';
 import { listFailing, isFailing } from './failures.js';
 import { listEffects } from './host-sections.js';
-import { type MergedReview, listHostChanges } from './merged-review.js';
+import { listNames, type MergedReview, listHostChanges } from './merged-review.js';
 import { isUnknown } from './unknowns.js';
 import { listVariables } from './variable-entries.js';
 
@@ -49,7 +49,7 @@ export function withoutEchoes(whole: MergedReview): MergedReview {
         ...review.changes,
         variables: withoutRemovals(review.changes.variables, undefinedNames, unloadedFiles),
         hosts: review.changes.hosts.map(withoutDerived),
-        others: withoutBareGroups(review.changes.others)
+        others: withoutBareGroups(review.changes)
           .filter(({ subject, name }) => subject !== 'file' || !unreadNames.has(name))
           // The row of an inventory that only one side has stands for its groups and files.
           .filter(({ subject }) => isOnBothSides(review) || !/^(?:group|file)$/.test(subject))
@@ -153,15 +153,19 @@ function foldAddedHosts(merged: MergedReview): MergedReview {
   };
 }
 
-/** Drops "group added" and "group removed" if another row names the hosts that join or leave that group. */
-function withoutBareGroups(changes: readonly ShownChange[]): readonly ShownChange[] {
+/** Drops "group added" and "group removed" if another row names a host that comes to that group or goes from it. */
+function withoutBareGroups({
+  others: changes,
+  hosts,
+}: InventoryReview['changes']): readonly ShownChange[] {
   const isOfGroup = ({ subject, keys }: ShownChange): boolean =>
     subject === 'group' && keys.length === 0;
-  const withHosts = new Set(
-    changes
-      .filter(isOfGroup)
-      .flatMap(({ action, name }) => (action === 'joined' || action === 'left' ? name : [])),
-  );
+  const withHosts = new Set([
+    ...listNames(
+      changes.filter((change) => isOfGroup(change) && /joined|left/.test(change.action)),
+    ),
+    ...hosts.flatMap(({ changes: [{ tags = [] }] }) => tags),
+  ]);
   return changes.filter(
     (change) => !(isOfGroup(change) && comesOrGoes(change) && withHosts.has(change.name)),
   );

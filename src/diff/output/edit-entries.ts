@@ -4,8 +4,9 @@
  */
 import { shorten } from '../../base/text/shorten.js';
 import { type ShownEdit, splitBy, unite } from '../model/review.js';
-import { at, nameSome, row, type Entry } from './page.js';
+import { at, row, type Entry } from './page.js';
 import { selectDoubts, type MergedReview } from './merged-review.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 /**
  * Edited keys share an entry if they are in one file. Whole files, which have no key, share one if they have the

@@ -4,9 +4,12 @@
  * variable that the user has edited never ends up in that tail.
  */
 import { counted } from '../../base/text/counted.js';
-import { aside, nameSome, row, extendEntry, type Entry, type Sign } from './page.js';
+import { aside, row, extendEntry, type Entry, type Sign } from './page.js';
 import { joinScopes, type Scope } from './merged-review.js';
 import { splitBy, unite, type Group } from '../model/review.js';
+import { keepSurplus, type Both } from '../model/both.js';
+import { nameSome } from '../../base/text/some-names.js';
+import { pushAll } from '../../base/data/arrays.js';
 
 /** An entry of the page, with the hosts that get it. */
 export interface Effect extends Scope {
@@ -31,7 +34,7 @@ export const maxAddedRows = 30;
 const maxFollowingRows = 300;
 
 export function foldEffects(effects: readonly Effect[]): readonly Effect[] {
-  return foldOverflow(foldVariants(effects));
+  return foldOverflow(foldVariants(splitBy(effects, keyOfEdit).map(toExample)));
 }
 
 /** Equal for scopes with the same hosts and inventories. */
@@ -40,18 +43,41 @@ export function keyOfScope({ hosts, inventories, standIn }: Scope): string {
 }
 
 /**
- * Shows the first `maxVariants` variants of each task or template, and one row for the rest. Otherwise a changed line
- * with `{{ inventory_hostname }}` would take one entry for each host.
+ * Equal for the variants of a task or template that lose and gain the same words, apart from the names of their hosts.
+ * `web1:80 → web1:81` and `web2:80 → web2:81` are one edit, while `80 → 81` and `80 → 82` are two.
  */
+function keyOfEdit(effect: Effect): unknown {
+  const { origin, rows, hosts, isEdited } = effect;
+  if (origin === undefined) return effect;
+  // Git shows a task that is newly written or deleted, so one example is enough whatever its values are.
+  if (isEdited && isAddedOrRemoved(effect)) return origin;
+  const words: Both<string[]> = { old: [], new: [] };
+  for (const { sign, cells } of rows)
+    for (const { text } of cells) {
+      const [before = '', after = ''] = sign === '+' ? ['', text] : text.split(' → ');
+      pushAll(words.old, listWords(before, hosts));
+      pushAll(words.new, listWords(after, hosts));
+    }
+  return JSON.stringify([origin, keepSurplus(words)]);
+}
+
+/** The words and signs of a text, without the name of the first host. */
+function listWords(text: string, [host = '']: readonly string[]): readonly string[] {
+  const spaceOut = (part: string): string => part.replaceAll(/\b/g, ' ');
+  return spaceOut(text).replaceAll(spaceOut(host), ' ').match(/\S+/g) ?? [];
+}
+
+/** One effect for the variants with the same edit, with the rows of the first. */
+function toExample(variants: Group<Effect>): Effect {
+  const [first, second] = variants;
+  if (second === undefined) return first;
+  return { ...join(variants), rows: extendEntry(first.rows, aside('(one example; -v shows all)')) };
+}
+
+/** Shows the first `maxVariants` variants of each task or template, and one row for the rest. */
 function foldVariants(effects: readonly Effect[]): readonly Effect[] {
   // An effect without an origin is its own key, and so stays alone.
   return splitBy(effects, (effect) => effect.origin ?? effect).flatMap((all) => {
-    const [first, second] = all;
-    // Git shows a newly written task, so one example is enough.
-    if (second && first.isEdited && first.sign === '+') {
-      const example = aside('(values differ by host)');
-      return { ...join(all), rows: extendEntry(first.rows, example) };
-    }
     // The variants with the most rows have the most to say, so the others are folded.
     const [firstFolded, ...otherFolded] = all
       .toSorted((left, right) => right.rows.length - left.rows.length)
@@ -76,7 +102,7 @@ function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
     (left, right) => Number(right.isEdited) - Number(left.isEdited),
   );
   for (const effect of editsFirst) {
-    const kind = effect.sign === '+' || effect.sign === '-' ? 'addedOrRemoved' : 'following';
+    const kind = isAddedOrRemoved(effect) ? 'addedOrRemoved' : 'following';
     // What the user has edited is never folded, except for added or removed tasks.
     if (effect.isEdited && (kind === 'following' || effect.noun === 'variable')) continue;
     if (room[kind] <= 0) overflow.add(effect);
@@ -98,6 +124,10 @@ function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
     ];
     return { ...rest, rows: [row(rest.sign, cells)] };
   });
+}
+
+function isAddedOrRemoved({ sign }: Effect): boolean {
+  return sign === '+' || sign === '-';
 }
 
 function join(group: Group<Effect>): Effect {

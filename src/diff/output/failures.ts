@@ -9,7 +9,7 @@ import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted, plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
-import { joinWithAnd } from '../../base/text/some-names.js';
+import { nameSome, joinWithAnd } from '../../base/text/some-names.js';
 import {
   findMissingName,
   isNewFailure,
@@ -21,7 +21,7 @@ import {
   type Group,
 } from '../model/review.js';
 import { describeWays } from './conditions.js';
-import { at, detail, nameSome, remark, row, showLine, type Entry } from './page.js';
+import { at, detail, remark, row, showLine, type Entry } from './page.js';
 import {
   describeScope,
   joinScopes,

@@ -9,10 +9,11 @@
 import { type ShownFile, splitBy, unite, type Group } from '../model/review.js';
 import { describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, type Effect } from './effects.js';
-import { aside, detail, nameSome, remark, row, showLine, type Entry, signs } from './page.js';
+import { aside, detail, remark, row, showLine, type Entry, signs } from './page.js';
 import { joinScopes, type MergedReview, type WithInventories } from './merged-review.js';
 import { describeExpected } from './task-entries.js';
 import { showsHole } from '../../analysis/host-files/model.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 type File = WithInventories<ShownFile>;
 

@@ -6,14 +6,14 @@
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted, plural } from '../../base/text/counted.js';
-import { joinWithAnd } from '../../base/text/some-names.js';
+import { nameSome, joinWithAnd } from '../../base/text/some-names.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
 import type { Quote } from '../model/host-words.js';
 import { findUncertainty, isCertain, isNewFailure, type Verdict, unite } from '../model/review.js';
 import { describeUnreadSources } from './assumptions.js';
 import { listFailing } from './failures.js';
 import { listEffects } from './host-sections.js';
-import { nameSome, joinSentences } from './page.js';
+import { joinSentences } from './page.js';
 import {
   describeScope,
   selectDoubts,

@@ -8,10 +8,11 @@ import type { InventoryEntry, InventoryReview, Review, ShownRemainder } from '..
 import { wordAssumption } from './assumptions.js';
 import { withoutEchoes } from './echoes.js';
 import { describeVerdict } from './first-line.js';
-import { nameSome, row, section, type Entry, type Section, type Sign } from './page.js';
+import { row, section, type Entry, type Section, type Sign } from './page.js';
 import { mergeReviews, selectDoubts } from './merged-review.js';
 import { listUnknowns } from './unknowns.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 type Inventory = InventoryEntry<InventoryReview>;
 

@@ -21,7 +21,6 @@ import {
   aside,
   detail,
   keepFirst,
-  nameSome,
   remark,
   row,
   section,
@@ -35,6 +34,7 @@ import {
 import { gather, type MergedReview, type WithInventories, inInventories } from './merged-review.js';
 import { pairRows } from './part-rows.js';
 import { valueRows, valueText } from './value-rows.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 /** In the order of the output. */
 const titles: Readonly<Record<Exclude<Subject, 'variable'>, string>> = {

@@ -16,7 +16,7 @@ import {
   splitBy,
   unite,
 } from '../model/review.js';
-import { nameSome } from './page.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 /** A finding with the names of the inventories that have it. The list is empty if only one inventory is compared. */
 export type WithInventories<Finding> = Finding & { readonly inventories: readonly string[] };
@@ -187,5 +187,9 @@ function coversAllHosts(merged: MergedReview, scope: Scope): boolean {
 
 /** Such as " in production and staging". Empty if only one inventory is compared. */
 export function inInventories(inventories: readonly string[], quote: Quote): string {
-  return inventories.length === 0 ? '' : ` in ${nameSome(inventories.map(quote))}`;
+  const names = inventories.map((path) => quote(path.replace(usualPath, '$1')));
+  return names.length === 0 ? '' : ` in ${nameSome(names)}`;
 }
+
+/** Captures `production` in `inventories/production` and in `inventories/production/hosts.yml`. */
+const usualPath = /^(?:inventor\w+|environments)\/([^/.]+)(?:\/(?:hosts|inventory)(?:\.\w+)?)?$/;

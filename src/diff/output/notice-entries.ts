@@ -6,8 +6,9 @@ import { plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { describeHosts } from '../model/host-words.js';
 import { type ChangeHead, type ShownTask, startsOrStops, splitBy } from '../model/review.js';
-import { at, nameSome, row, type Entry } from './page.js';
+import { at, row, type Entry } from './page.js';
 import { type MergedReview, listNames } from './merged-review.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 /** Plays that gain or lose the same hosts share an entry. */
 export function listPlayEntries(changes: readonly ChangeHead[]): readonly Entry[] {

@@ -10,7 +10,6 @@
  *     Compared HEAD~1 with HEAD in hosts.ini. Not read: 1 vault.           the closing line
  */
 import { counted } from '../../base/text/counted.js';
-import { joinWithAnd } from '../../base/text/some-names.js';
 import type { ChangeLine } from '../model/change-line.js';
 import type { Place, Action, ShownFile, ShownTask } from '../model/review.js';
 import type { Quote } from '../model/host-words.js';
@@ -104,13 +103,6 @@ export function showLine({ sign, text, isRemark }: ChangeLine): Row {
 export function section(title: Prose | string, entries: readonly Entry[]): readonly Section[] {
   if (entries.length === 0) return [];
   return [{ title: typeof title === 'string' ? () => title : title, entries }];
-}
-
-/** Such as "a, b and c", or "a, b, c and 2 more". Each name counts once. */
-export function nameSome(names: readonly string[], max = 3): string {
-  const distinct = [...new Set(names)];
-  const rest = distinct.length > max ? [`${distinct.length - max} more`] : [];
-  return joinWithAnd([...distinct.slice(0, max), ...rest]);
 }
 
 /** The first entries of a long list, and one that counts the rest. */

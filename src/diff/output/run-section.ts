@@ -5,7 +5,7 @@
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
 import type { Run, Trap } from '../model/review.js';
-import { row, section, value, type Entry, type Section } from './page.js';
+import { keepFirst, row, section, value, type Entry, type Section } from './page.js';
 import type { MergedReview } from './merged-review.js';
 
 const maxRuns = 10;
@@ -17,13 +17,10 @@ export function listRunSections(
 ): readonly Section[] {
   const entries = reviews.flatMap(({ runs }) => runs.list).map(describeRun);
   const isComplete = !isLacking && reviews.every(({ runs }) => runs.isComplete);
-  const rest = isVerbose ? [] : entries.splice(maxRuns);
+
   return section(
     `Affected runs (choose those that you mean to run${isComplete ? '' : '; the list may be incomplete'})`,
-    [
-      ...entries,
-      ...(rest.length > 0 ? [[row(' ', [`… and ${rest.length} more; -v lists all`])]] : []),
-    ],
+    keepFirst(entries, isVerbose ? Infinity : maxRuns),
   );
 }
 

@@ -24,7 +24,6 @@ import { keyOfScope, maxAddedRows, type Effect } from './effects.js';
 import {
   aside,
   at,
-  nameSome,
   remark,
   row,
   showLine,
@@ -41,6 +40,7 @@ import {
   type WithInventories,
 } from './merged-review.js';
 import { keepShared } from '../../query/render/describe-conditions.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 type Task = WithInventories<ShownTask>;
 
@@ -139,9 +139,7 @@ function keyOfCause(task: Joined): unknown {
   if (inheritedCondition !== undefined) return key(role, inheritedCondition);
   if (!task.isOfRole || kind === 'play') return task;
   // With `isOfRole`, the task starts or stops with its whole role, or only inherits a changed keyword.
-  return startsOrStops(task)
-    ? JSON.stringify([status, role, isNewlyWritten(task)])
-    : key(role, lines);
+  return startsOrStops(task) ? JSON.stringify([status, role, isNewlyWritten(task)]) : key(lines);
 }
 
 function toEffect(merged: MergedReview, group: Group<Joined>): Effect {
@@ -159,7 +157,7 @@ function toEffect(merged: MergedReview, group: Group<Joined>): Effect {
       group.flatMap(({ ways }) => ways),
       ({ causes }) => causes,
     ),
-    isEdited: first.isEdited && !first.isOfRole,
+    isEdited: first.isEdited && (isSingle || !first.isOfRole),
     // Effects with the same origin are results of one task on different hosts, which the page may fold.
     ...(isSingle && { origin: first.status + first.place.text }),
   };

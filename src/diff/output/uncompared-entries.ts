@@ -3,7 +3,7 @@
  * cannot tell what this changes on web1".
  */
 import { type UncomparedFile, splitBy, type Group } from '../model/review.js';
-import { aside, nameSome, row, type Entry, type Cells } from './page.js';
+import { aside, row, type Entry, type Cells } from './page.js';
 import {
   describeScope,
   joinScopes,
@@ -11,6 +11,7 @@ import {
   type MergedReview,
   type WithInventories,
 } from './merged-review.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 type File = WithInventories<UncomparedFile>;
 

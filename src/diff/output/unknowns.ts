@@ -17,7 +17,7 @@ import {
 } from '../model/review.js';
 import { wordAssumption } from './assumptions.js';
 import { listUnexplainedEdits } from './edit-entries.js';
-import { at, nameSome, row, showLine, toFindOut, type Entry, type Sign } from './page.js';
+import { at, row, showLine, toFindOut, type Entry, type Sign } from './page.js';
 import {
   describeScope,
   joinScopes,
@@ -29,6 +29,7 @@ import {
 import { countPlaces, titleOf } from './task-entries.js';
 import { listUncomparedFiles } from './uncompared-entries.js';
 import { listUnreadVersions } from './version-entries.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 type Task = WithInventories<ShownTask>;
 

@@ -3,8 +3,10 @@
  * with all their places.
  */
 import { type ShownWarning, splitBy, unite, type Group } from '../model/review.js';
-import { aside, at, keepFirst, nameSome, remark, row, type Entry } from './page.js';
+import { aside, at, keepFirst, remark, row, type Entry } from './page.js';
 import type { MergedReview, WithInventories } from './merged-review.js';
+import { inInventories } from './merged-review.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 /** Without `-v`, the section has at most this many entries. */
 const maxEntries = 20;
@@ -28,13 +30,13 @@ export function listWarningEntries(merged: MergedReview): readonly Entry[] {
 function describeWarning(merged: MergedReview, group: Group<WithInventories<ShownWarning>>): Entry {
   const [{ code, subject, suggestion, description, remark: more = '' }] = group;
   const inventories = unite(group, (warning) => warning.inventories);
-  const isInSome = inventories.length > 0 && inventories.length < merged.reviews.length;
+
   const places = group.map(({ place }) => at(place).text);
   const meant = suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
   return [
     row('?', [
       subject === undefined ? code + meant : `${code}: ${subject}${meant}`,
-      isInSome ? `in ${nameSome(inventories)}` : '',
+      inventories.length < merged.reviews.length ? inInventories(inventories, String).trim() : '',
       aside(nameSome(places, merged.isVerbose ? Infinity : 3)),
     ]),
     remark(`${description} ${more}`.trim()),

@@ -15,7 +15,7 @@ import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { inputsOf, listInputs } from '../../formats/jinja/template-files.js';
 import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
-import { contrast, type ChangeLine, listSome } from '../model/change-line.js';
+import { contrast, type ChangeLine } from '../model/change-line.js';
 import { compareLines, type ChangedLine } from './file-lines.js';
 import { createContextFinder, maxWidth, type Context } from './line-context.js';
 import type { HidingRules } from './hiding-rules.js';
@@ -30,6 +30,7 @@ import {
   type ValueTest,
 } from './hide-lines.js';
 import { splitBy } from '../model/lists.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 interface Published {
   readonly lines: readonly ChangeLine[];
@@ -94,7 +95,7 @@ export function publishLines(
   if (shownCount < changed.length)
     lines.push({ sign: ' ', text: `… and ${changed.length - shownCount} more` });
   const hiddenRemark =
-    hiddenNames.size === 0 ? '' : `${listSome([...hiddenNames], 4)} changed (not shown)`;
+    hiddenNames.size === 0 ? '' : `${nameSome(hiddenNames, 4)} changed (not shown)`;
   return { lines, hiddenRemark };
 }
 

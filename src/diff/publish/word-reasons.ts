@@ -4,8 +4,7 @@
  */
 import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
 import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
-import { someNames } from '../../base/text/some-names.js';
-import { listSome } from '../model/change-line.js';
+import { nameSome, someNames } from '../../base/text/some-names.js';
 import type { DerivedValue, Note } from '../model/model.js';
 import type { NameReason, Reason } from '../model/reasons.js';
 import type { MissingName } from '../model/task-changes.js';
@@ -32,7 +31,7 @@ const sentences: { readonly [Kind in keyof ByKind]: (reason: ByKind[Kind]) => st
   'open-name': ({ variable, at }) =>
     `${at} reads the file that \`${variable}\` names, and only the inventory knows which`,
   retagged: ({ tasks }) =>
-    `ansible.cfg selects tasks by their tags, so the new tags decide whether these run: ${listSome(tasks, 3)}`,
+    `ansible.cfg selects tasks by their tags, so the new tags decide whether these run: ${nameSome(tasks)}`,
   'unread-project': ({ folder }) =>
     `the playbooks in ${folder} were not compared; run diff there, with -i`,
   unreadable: ({ side, detail }) => `cannot be read on the ${side} side: ${detail}`,
@@ -51,7 +50,7 @@ const sentences: { readonly [Kind in keyof ByKind]: (reason: ByKind[Kind]) => st
   'dropped-file': () => 'the play no longer loads that file',
   'moved-playbook': ({ varsFolder }) => `the playbook has moved away from ${varsFolder}/`,
   'left-groups': ({ groups }) =>
-    `the host has left the ${plural(groups.length, 'group')} ${listSome(groups)}`,
+    `the host has left the ${plural(groups.length, 'group')} ${nameSome(groups)}`,
 
   'unset-name': ({ setters, isOfSomeHosts }) =>
     (isOfSomeHosts ? 'Some hosts lose its value. ' : '') + describeSetters(setters),

@@ -3,7 +3,7 @@
  * The text stands below the explanation of the inventory's value (`report.head`), and has a paragraph for each answer:
  * which plays see it, where it is set, and which tasks read it.
  */
-import { limitLines, listSome } from './first-few.js';
+import { limitLines } from './first-few.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import { describeGaps, gapsData } from '../../analysis/playbooks/gap-messages.js';
 import { describePlay, lineOf, type Play } from '../../analysis/playbooks/model.js';
@@ -29,6 +29,7 @@ import { haveSameValue } from '../../analysis/answer-model/agree.js';
 import { keyOfWinners } from '../../analysis/answers/join-answers.js';
 import { playData, resultData } from './result-text.js';
 import { partAt, listLostInPlays, describeRead } from './short-rows.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 const maxReads = 8;
 
@@ -44,7 +45,7 @@ export function playsText(whole: PlaysReport): string {
     ...countLines(report),
     ...(elsewhere.length === 0
       ? []
-      : [`it is set in ${listSome(elsewhere.map(lineOf))}, which nothing reads for ${host}`]),
+      : [`it is set in ${nameSome(elsewhere.map(lineOf))}, which nothing reads for ${host}`]),
     ...(gaps.length === 0
       ? []
       : [`may be ${hasAnyValue ? 'overridden' : 'set'} in what could not be read:`]),
@@ -116,7 +117,7 @@ function describePlaces(
   const names = [...new Set(sorted.map(describe))];
   const isOne = names.length === 1;
   return {
-    subject: listSome(names, 2),
+    subject: nameSome(names, 2),
     condition: places.some(({ isAlwaysRun }) => isAlwaysRun)
       ? ''
       : `, if ${isOne ? 'it runs' : 'they run'} on ${report.host}`,
@@ -197,7 +198,7 @@ function countLines({ results, others, head }: PlaysReport): readonly string[] {
   const note =
     differing.length === 0 || head.leaves.length === 0
       ? ''
-      : `; ${listSome(differing.map(describePlay), 1)} would see another value`;
+      : `; ${nameSome(differing.map(describePlay), 1)} would see another value`;
   return [`${subject} ${count === 1 ? 'does' : 'do'} not visibly read it${note}`];
 }
 

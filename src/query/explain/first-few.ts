@@ -1,12 +1,6 @@
 /** Shows the first few items of a long list, and says how many are left out. */
-import { joinWithAnd } from '../../base/text/some-names.js';
 
-/** Such as "a, b and 3 more". */
-export function listSome(texts: readonly string[], count = 3): string {
-  return texts.length > count ? joinFirst(texts, count) : joinWithAnd(texts);
-}
-
-/** Like `listSome`, but a list that fits has only commas: "a, b". */
+/** Such as "a, b and 3 more". Unlike with `nameSome`, a list that fits has only commas: "a, b". */
 export function joinFirst(texts: readonly string[], count: number): string {
   return texts.slice(0, count).join(', ') + andMore(texts.length - count);
 }

@@ -2,7 +2,7 @@
  * The text of `explain HOST VARIABLE`. Its first line is the answer. Then come the places that set the
  * value, a task that reads it, and the doubts that can affect it.
  */
-import { andMore, listSome } from './first-few.js';
+import { andMore } from './first-few.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import type { DroppedValue } from '../../ansible/layers/dropped-values.js';
 import {
@@ -51,6 +51,7 @@ import type { PlayPlace, Read } from '../../analysis/answer-model/model.js';
 import { type PlaysReport, focus } from './plays-report.js';
 import { keyOfSpan, keyOfWinners } from '../../analysis/answers/join-answers.js';
 import { toBrief } from './result-text.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 export interface Explanation {
   readonly keys: readonly string[];
@@ -303,7 +304,7 @@ function keywordLines({ keys: [name = ''], report }: Explanation): readonly stri
       .filter((keyword) => value !== undefined && contradicts(keyword, value));
   });
   const places = [...new Set(lost.map(lineOf))];
-  return lost[0] ? [rowText('beats', `the keyword ${lost[0].key} at ${listSome(places, 1)}`)] : [];
+  return lost[0] ? [rowText('beats', `the keyword ${lost[0].key} at ${nameSome(places, 1)}`)] : [];
 }
 
 /** For a variable that no play visibly reads. */
@@ -311,7 +312,7 @@ function unreadLines({ leaves, report }: Explanation): readonly string[] {
   const { results = [], others = [], elsewhere = [], host = '' } = report ?? {};
   if (elsewhere.length > 0 && !results.some((result) => hasValue(result.leaves)))
     return [
-      rowText('set in', `${listSome(elsewhere.map(lineOf), 1)}, which nothing reads for ${host}`),
+      rowText('set in', `${nameSome(elsewhere.map(lineOf), 1)}, which nothing reads for ${host}`),
     ];
   if (results.length > 0 || others.length === 0 || leaves.length === 0) return [];
   const places = others.flatMap((other) =>

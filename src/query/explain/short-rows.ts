@@ -20,8 +20,8 @@ import {
   type Row,
 } from './explain-text.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { listSome } from './first-few.js';
 import { addIfNew } from '../../base/data/arrays.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 export const lineWidth = 120;
 
@@ -100,7 +100,7 @@ export function mapLines(
     const dropped = ofLayer.flatMap(({ leaf }) =>
       leaf.outcome === 'nothing' ? pathText(leaf.keys.slice(keys.length)) : [],
     );
-    const more = dropped.length === 0 ? [] : [`no longer set: ${listSome(dropped)}`];
+    const more = dropped.length === 0 ? [] : [`no longer set: ${nameSome(dropped)}`];
     return {
       label: 'replaced',
       writer: { ...writer, node, span: node },

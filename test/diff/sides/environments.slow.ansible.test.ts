@@ -58,6 +58,12 @@ interface Row {
 
 const rows: readonly Row[] = [
   {
+    title: 'names an environment by its folder, and no group that the row of a new host names',
+    edit: { ...resize, 'inventories/prod/hosts': '[web]\nprod1\n[db]\nprod2\n' },
+    exitCode: 1,
+    lines: [/^Hosts in prod\n\+ prod2 {2}groups db .*\n\n(?!Groups)/m, /staging1 in staging\)/],
+  },
+  {
     title:
       'an environment with only the file of a plugin gets stand-ins for an edit of its variables',
     files: {

@@ -191,8 +191,8 @@ describe('several inventories without a default', () => {
       const { exitCode, stdout } = await diff(flags);
       expect(exitCode).to.equal(1);
       expect(stdout.replaceAll('`', ''))
-        .to.include('on prod1, staging1 in inventories/prod/hosts and inventories/staging/hosts')
-        .and.include('on lab1 in inventories/lab/hosts');
+        .to.include('on prod1, staging1 in prod and staging')
+        .and.include('on lab1 in lab');
       expect(stdout.match(/enrol \d/g)).to.have.members(['enrol 1', 'enrol 5']);
     }
     expect(await diff('--json')).to.deep.equal(await diff('--json -r'));

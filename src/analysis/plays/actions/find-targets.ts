@@ -19,6 +19,7 @@ import type { Variables } from '../../playbooks/variables.js';
 import { findNamed, noteOpenName, placeOf } from '../find-files.js';
 import type { Iteration } from '../loops.js';
 import type { TaskStep } from '../trace.js';
+import { listChain } from '../open-conditions.js';
 
 /** A file of tasks, or a role with the arguments that this host gives it. */
 export interface Target {
@@ -45,9 +46,14 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
   const { paths, isKnown, gap } = findNamed(step, variables, name);
   // A name without fixed text, such as `{{ hook }}`, fits every file.
   const isWild = !isKnown && gap !== undefined && !hasFixedText(toPattern(name));
+  // `{{ ansible_os_family }}.yml` fits `main.yml` too, but does not mean a file that has led to the include.
+  const isCandidate = (path: string): boolean =>
+    /\.ya?ml$/.test(path) &&
+    listChain(step).every(({ task }) => task?.node.source.path !== path) &&
+    !(isWild && leadsBack(step, path, name));
   const targets = paths
-    .filter((path) => (isKnown || /\.ya?ml$/.test(path)) && files.system.kindOf(path) === 'file')
-    .filter((path) => !isWild || !leadsBack(step, path, name))
+    .filter((path) => isKnown || isCandidate(path))
+    .filter((path) => files.system.kindOf(path) === 'file')
     .map((path) => ({ key: path, path }));
   // For a known name, a path was dropped above only if it is not a file.
   const missing =

@@ -10,11 +10,11 @@ import { shorten } from '../../../base/text/shorten.js';
 import { withoutStandIn } from '../../../base/text/stand-in-names.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
 import { mapBoth, type Both, keepUnshared } from '../../model/both.js';
-import { listSome } from '../../model/change-line.js';
 import { unite } from '../../model/lists.js';
+import { nameSome } from '../../../base/text/some-names.js';
 
 export function describeReason(inputs: Both<Inputs>): string {
-  return `${listSome(listChangedInputs(inputs)) || 'a part that only a run knows'} changed`;
+  return `${nameSome(listChangedInputs(inputs)) || 'a part that only a run knows'} changed`;
 }
 
 const reasonsOf = oncePerObject((_digests: Digests) => new Map<string, string>());

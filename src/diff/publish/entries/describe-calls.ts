@@ -24,7 +24,7 @@ import {
   inputsOfArguments,
   type PartChange,
 } from '../../files/call-parts.js';
-import { conditionLine, line, listSome, remarkLine } from '../../model/change-line.js';
+import { conditionLine, line, remarkLine } from '../../model/change-line.js';
 import { isPrivate } from '../../../analysis/catalog/make-call.js';
 import { textOfArgument } from '../../../analysis/host-files/arguments.js';
 import { compareContents, type Description } from './describe-change.js';
@@ -51,6 +51,7 @@ import { signLines, describeLone } from './describe-lone.js';
 import { wordFailure, wordReason } from '../word-reasons.js';
 import { isStepEdited, listNotifiedBy, nameOfCall } from './call-facts.js';
 import { actionOf } from '../../model/model.js';
+import { someNames } from '../../../base/text/some-names.js';
 
 /**
  * `call` is the new call, or else the old one. `isInFiles` says that the review shows the files of the call
@@ -112,7 +113,7 @@ export function describeSwitches(difference: Difference, { step }: Call): string
     actionOf(calls.old, calls.new)
   ];
   const state = isStepEdited(difference, step) ? `${edit}; ` : '';
-  const names = listSome(switches.map((name) => `\`${name}\``));
+  const names = someNames(switches);
   return hasUnread(step, host)
     ? `${state}${names} may come from a missing role, an unread file or -e`
     : `${state}nothing in the project sets ${names}, but a run can, as with -e`;
@@ -164,8 +165,8 @@ function describeSuspects(call: Call, suspects: readonly string[]): string {
     call.gap?.message ??
     listUnrendered(call)[0]?.gap.message.replace(/^the content of `.*?` is unknown: /, '') ??
     'only Ansible can evaluate a part';
-  const names = suspects.slice(0, 3).map((name) => `\`${name}\``);
-  return `${cause}, and ${call.gap?.isRole ? '' : 'that '}may read ${names.join(', ')}${suspects.length > 3 ? ' and more' : ''}`;
+
+  return `${cause}, and ${call.gap?.isRole ? '' : 'that '}may read ${someNames(suspects)}`;
 }
 
 /** For a call that both sides make. */
@@ -233,12 +234,13 @@ function describeUnequal(
   const parts = withEditedAssertion(calls, listChangedParts(digests, calls)).filter(
     ({ keys: [key = ''] }) => !isInFiles || !/^(?:dest|path|mode|owner|group)$/.test(key),
   );
-  // With `no_log` or `diff: false`, only the keys of the changed arguments are shown.
+  // With `no_log` or `diff: false`, what the module gets is only named. Keywords such as `become` are shown.
   const isHidden = isPrivate(calls.old.keywords) || isPrivate(calls.new.keywords);
   const ofParts = parts.flatMap((part) => {
     const ofPart = publishPart(calls, part, hiding);
     const [key = ''] = part.keys;
-    return isHidden && ofPart.length > 0 && !/^(?:no_log|diff)$/.test(key)
+
+    return isHidden && isForModule(part) && ofPart.length > 0
       ? line(' ', [key, 'changed (not shown)'])
       : ofPart.map((shown) => ({ ...shown, key }));
   });
@@ -274,6 +276,11 @@ function describeUnequal(
       parts.every(({ isKeyword }) => isKeyword) &&
       !comparer.isEdited(calls.new.step, 'new'),
   };
+}
+
+/** Whether a part is an argument, or lies in a keyword that is a map, such as `environment` and `module_defaults`. */
+function isForModule({ isKeyword, keys, old, new: current }: PartChange): boolean {
+  return !isKeyword || keys.length > 1 || old?.kind === 'map' || current?.kind === 'map';
 }
 
 /**

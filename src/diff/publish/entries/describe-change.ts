@@ -5,7 +5,6 @@
  */
 import { describeSourceFault } from '../../../analysis/catalog/faults/describe-fault.js';
 import { oncePerObject, memo } from '../../../base/data/memo.js';
-import { listSome } from '../../model/change-line.js';
 import { nameOf } from '../../../analysis/host-files/contents.js';
 import { certainlyDiffer, type Digests } from '../../../analysis/host-files/digests.js';
 import {
@@ -33,6 +32,7 @@ import type { HidingRules } from '../hiding-rules.js';
 import { publishLines } from '../publish-lines.js';
 import { describeReason, explainOnce } from './changed-inputs.js';
 import { showConditions } from '../publish-conditions.js';
+import { nameSome } from '../../../base/text/some-names.js';
 
 export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines'>;
 
@@ -249,7 +249,7 @@ function compareHoles(contents: Both<readonly Segment[]>, digests: Digests): rea
   return Array.from(
     groupedBy(reasons, ({ reason }) => reason),
     ([reason, alike]) =>
-      `${listSome(alike.map(({ written }) => inBrackets(shorten(showCode(written, true), 60))))} may change, because ${reason}`,
+      `${nameSome(alike.map(({ written }) => inBrackets(shorten(showCode(written, true), 60))))} may change, because ${reason}`,
   );
 }
 

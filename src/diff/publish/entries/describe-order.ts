@@ -8,10 +8,11 @@ import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { mapBoth } from '../../model/both.js';
-import { line, listSome, type ChangeLine } from '../../model/change-line.js';
+import { line, type ChangeLine } from '../../model/change-line.js';
 import { nameHosts } from '../../model/host-words.js';
 import type { Move } from '../../tasks/differences.js';
 import { nameOfCall } from './call-facts.js';
+import { nameSome } from '../../../base/text/some-names.js';
 
 /** `call` is the task or play that has moved. */
 export function describeMove(move: Move, call: Call): ChangeLine {
@@ -19,7 +20,7 @@ export function describeMove(move: Move, call: Call): ChangeLine {
     const { old, new: current } = mapBoth(move.hosts, (hosts) =>
       hosts.map((host) => nameHosts([host])),
     );
-    return line(' ', ['order of hosts', `${listSome(old, 3)} → ${listSome(current, 3)}`]);
+    return line(' ', ['order of hosts', `${nameSome(old)} → ${nameSome(current)}`]);
   }
   // The call has moved `before` or `after` the call `passed`, which the `passedHosts` run. `tasks` are all that move
   // with it.

@@ -6,12 +6,12 @@ import { endsRun } from '../../../analysis/catalog/faults/model.js';
 import { gathersOnlyIfAsked } from '../../../analysis/catalog/implicit-calls.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { mapBoth, type Both, keepUnshared } from '../../model/both.js';
-import { listSome } from '../../model/change-line.js';
 import { hasNeverTag, haveSameModule, partsOfCall } from '../../files/call-parts.js';
 import type { Difference } from '../../tasks/differences.js';
 import { keyWithoutHandler } from '../../tasks/reach/align-stops.js';
 import { showCode } from '../../../query/render/show-content.js';
 import { listNotifiedBy } from './call-facts.js';
+import { nameSome } from '../../../base/text/some-names.js';
 
 export function listOtherChanges(
   { comparer: { handlersOf } }: Difference,
@@ -71,7 +71,7 @@ function describeHandlers(calls: Both<Call>, handlersOf: (call: Call) => string)
       .filter((name) => !unanswered.includes(name));
   });
   const { old, new: current } = mapBoth(keepUnshared(handlers), (names) =>
-    listSome(
+    nameSome(
       names.map((name) => `"${showCode(name, false)}"`),
       4,
     ),
