@@ -122,7 +122,7 @@ describe('in the sources,', () => {
   it('the printers of diff know the review, and not the comparison', () => {
     const ofDiff = listTargets('diff/output/').filter((to) => to.startsWith('diff/'));
     expect([...new Set(ofDiff)]).to.have.members(
-      ['review.js', 'change-line.js', 'host-sets.js', 'host-words.js'].map(
+      ['review.js', 'both.js', 'change-line.js', 'host-sets.js', 'host-words.js'].map(
         (name) => `diff/model/${name}`,
       ),
     );

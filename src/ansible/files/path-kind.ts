@@ -152,3 +152,8 @@ function withFlags(system: System, outer: Folder, folder: string): Folder {
     (name === 'test' && system.kindOf(join(folder, 'group_vars')) === undefined);
   return isTest ? { ...outer, isTest } : outer;
 }
+
+/** Whether a name such as `web1.yml.example` or `all.yml.bak` is that of a spare copy, after which no host or group is named. */
+export function isSpareYaml(path: string): boolean {
+  return /\.ya?ml\.\w+$/.test(path);
+}

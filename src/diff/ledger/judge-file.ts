@@ -26,7 +26,7 @@ import {
   type Fate,
 } from './model.js';
 import type { JoinedEvidence } from './open-evidence.js';
-import { classifyPath } from '../../ansible/files/path-kind.js';
+import { isSpareYaml, classifyPath } from '../../ansible/files/path-kind.js';
 
 /** For a file that neither a play nor the inventory is known to use. `listProjects` may have to read the playbooks. */
 export function judgeUnreached(
@@ -39,7 +39,8 @@ export function judgeUnreached(
   if (files.system.kindOf(path) === undefined) return unreached('no-play-used');
   // `home` is the folder that holds the file's `templates/`, `vars/` or the like.
   const { kind, home, role, isTest } = classifyPath({ files }, path);
-  if (kind === 'group_vars' || kind === 'host_vars') return idle('no-host-gets');
+  if (kind === 'group_vars' || kind === 'host_vars')
+    return isSpareYaml(path) ? outside : idle('no-host-gets');
   const mayBeOfAnsible = kind !== 'other' && kind !== 'plugins';
   if (!mayBeOfAnsible || /(?:\.md|\/\.gitkeep|\/\.gitignore)$/.test(path)) return outside;
   const projects = listProjects();

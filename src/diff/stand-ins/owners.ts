@@ -13,6 +13,7 @@ import { haveSameText } from '../plays/changed-folders.js';
 import { findChangedInMaps } from '../plays/changed-names.js';
 import { type PlaySide, parseOn } from '../plays/play-side.js';
 import { listInlineVariables } from '../plays/inline-variables.js';
+import { isSpareYaml } from '../../ansible/files/path-kind.js';
 
 export interface Owner {
   readonly kind: VarsKind;
@@ -43,7 +44,8 @@ export function listOwners(sides: Both<PlaySide>): readonly Owner[] {
     ]);
     for (const folder of openVarsFolders(inventory.files.system, [...parents], extensions, sops))
       for (const name of new Set(folder.entries.map((entry) => folder.findOwner(entry))))
-        for (const path of folder.findFiles(name)) addOwner(folder.kind, name)[side].push(path);
+        if (!isSpareYaml(name))
+          for (const path of folder.findFiles(name)) addOwner(folder.kind, name)[side].push(path);
   }
   // The variables that the sources themselves give to groups, as in `[web:vars]`.
   const inline = mapBoth(sides, listInlineVariables);
