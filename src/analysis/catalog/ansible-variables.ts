@@ -3,14 +3,21 @@
  * can bring more, so each name that starts with `ansible_` and that the project sets counts as an input of its tasks.
  */
 import { oncePerObject } from '../../base/data/memo.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 import { nowhere } from '../../base/source/source.js';
 import { looksLikeRouteSocket } from '../../inventory/resolve/control-path.js';
 import { templateAt } from '../playbooks/nodes.js';
 import { keyOf, nodeOf, notSet } from '../playbooks/value.js';
 import { ansibleNamesIn, noHost } from '../plays/hosts.js';
-import { askView } from '../plays/membership.js';
+import { mayBeComputed } from '../plays/computed-names.js';
+import { askView, membershipAt } from '../plays/membership.js';
 import { listGivenFacts } from '../plays/play-vars.js';
-import { listWrittenLayers, read as readVariable, listAllLayers } from '../plays/read.js';
+import {
+  listLayers,
+  listWrittenLayers,
+  read as readVariable,
+  listAllLayers,
+} from '../plays/read.js';
 import type { PlayRun, Step, Viewpoint } from '../plays/trace.js';
 import { type Stack, allNames } from '../plays/written-layers.js';
 import type { ArgumentReader } from '../host-files/arguments.js';
@@ -20,9 +27,9 @@ import { containsTemplate } from '../templates/convert-value.js';
 import { wordsIn } from './words.js';
 import { askShared } from '../host-files/ask-shared.js';
 
-/** Only templates read `ansible_managed` and the facts, and only the inventory reads `ansible_group_priority`. */
+/** Only templates read `ansible_managed`, `ansible_env` and the other facts, and only the inventory reads `ansible_group_priority`. */
 export function isReadByAnsible(name: string): boolean {
-  return /^ansible_(?!(?:managed|group_priority)$)\w+$/.test(name) && !isCommonFact(name);
+  return /^ansible_(?!(?:managed|env|group_priority)$)\w+$/.test(name) && !isCommonFact(name);
 }
 
 /**
@@ -60,21 +67,41 @@ export const beforeTasks = oncePerObject((start: Step): Step => ({ ...start, unt
  * calls.
  */
 function listChangedSinceStart(viewpoint: Viewpoint): string {
-  const { steps, interpreter } = viewpoint.step.run;
-  const start = { step: beforeTasks(steps[0] ?? viewpoint.step), host: viewpoint.host };
-  const { ofValue } = wordsIn(interpreter.project);
-  const hasChanged = (setting: string): boolean => {
-    const names = new Set([setting]);
-    // Iterating over a set includes the names that the templates add meanwhile.
-    for (const name of names) {
-      const value = readVariable(viewpoint, name);
-      if (keyOf(value) !== keyOf(readVariable(start, name))) return true;
-      const node = nodeOf(value);
-      for (const word of node && containsTemplate(node) ? ofValue(node) : []) names.add(word);
-    }
-    return false;
-  };
-  return listNames(viewpoint).filter(hasChanged).join(' ');
+  const { step, host } = viewpoint;
+  const start = { step: beforeTasks(step.run.steps[0] ?? step), host };
+  const settings = listNames(viewpoint);
+  const names = withVariablesRead(start, settings);
+  // The *layers* are the maps through which plays, roles and tasks set these variables. For a catalog, a file that was
+  // not read sets nothing.
+  const keyOfLayers = (reader: Step): string =>
+    listAllLayers(listLayers(reader, host, names))
+      .flatMap((layer) => (layer.isUnread ? [] : step.run.interpreter.sharing.numberOf(layer)))
+      .join();
+  // Mostly the step has the layers and the groups of the start, which spares reading each variable twice.
+  const isUntouched =
+    keyOfLayers(step) === keyOfLayers(start.step) &&
+    membershipAt(viewpoint)(host) === membershipAt(start)(host) &&
+    !names.some((name) => mayBeComputed(step, name));
+  if (isUntouched) return '';
+  const hasChanged = (name: string): boolean =>
+    keyOf(readVariable(viewpoint, name)) !== keyOf(readVariable(start, name));
+  return settings
+    .filter((setting) => withVariablesRead(start, [setting]).some(hasChanged))
+    .join(' ');
+}
+
+/** Some variables, and those that their templates may read, directly or not. Equal results are one list. */
+function withVariablesRead(viewpoint: Viewpoint, names: readonly string[]): readonly string[] {
+  const { project, keep } = viewpoint.step.run.interpreter;
+  return askShared(viewpoint, `read by ${names.join()}`, (asked) => {
+    const all = [
+      ...reachableFrom(names, (name) => {
+        const node = nodeOf(readVariable(asked, name));
+        return node && containsTemplate(node) ? wordsIn(project).ofValue(node) : [];
+      }),
+    ];
+    return keep(withVariablesRead, all.join(), () => all);
+  });
 }
 
 /**

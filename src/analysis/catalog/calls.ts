@@ -22,7 +22,7 @@ import type { Inputs, OpenCondition } from '../host-files/model.js';
 import { readItems, type Items } from '../host-files/read-items.js';
 import { callOf, readKeyOfStep } from './keywords.js';
 import { madeUpCall, makeCall, type CallJob } from './make-call.js';
-import type { Call, Entry, Named, SkipReason } from './model.js';
+import { isCall, type Call, type Entry, type Named, type SkipReason } from './model.js';
 import { findRefusedCondition } from './refused-conditions.js';
 import { findSkip, isFirstHost, explainOtherHost, readNamedValues } from './skips.js';
 import { listLongLoop, listUnrendered, exceededLimit } from './unknown.js';
@@ -138,7 +138,7 @@ function runLoop(
   if (!engine.isCompared) return [failing];
   // A comparison still needs the arguments, since a run may give the missing name.
   const entries = passes.flatMap(run);
-  const firstCall = entries.find((entry) => entry.kind === 'call');
+  const firstCall = entries.find(isCall);
   if (firstCall === undefined) return [failing];
   return entries.map((entry) =>
     entry === firstCall ? { ...firstCall, fault: failing.fault } : entry,

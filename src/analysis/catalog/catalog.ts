@@ -12,6 +12,7 @@ import type { ByHost } from '../plays/by-host.js';
 import { otherHost } from '../plays/hosts.js';
 import { listSteps, type FileTest } from '../plays/list-steps.js';
 import type { PlannedPlay } from '../plays/run-playbooks.js';
+import { originalOf } from '../plays/repeated-runs.js';
 import { accessOf, type Access } from '../plays/sources.js';
 import type { Interpreter, PlayRun, RunFlags, Step, TaskStep } from '../plays/trace.js';
 import { readController } from '../templates/controller.js';
@@ -24,7 +25,7 @@ import { listApplying, type Plays } from '../traces/open-plays.js';
 import { listCalls, type CallOptions } from './calls.js';
 import { listEncryptedPlaybooks } from './encrypted-playbooks.js';
 import { checkArguments, makePlayStartCall } from './implicit-calls.js';
-import type { Entry, PlayEntries, Unknown } from './model.js';
+import { isCall, type Entry, type PlayEntries, type Unknown } from './model.js';
 import { withNotified } from './notified.js';
 import { writtenName } from './picked-handlers.js';
 import { isInRefused, listRefusedCalls } from './refused.js';
@@ -89,9 +90,15 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
       // The start of a role makes a call only if the role has `argument_specs` to check.
       return findSpec(step) ? checkArguments(openJob(step, host)) : [];
     };
-    const callsOf = oncePerObject((step: Step) =>
-      interpreter.sharing.share((host) => list(step, host)),
-    );
+    const callsOf: Catalog['callsOf'] = oncePerObject((step: Step): ByHost<readonly Entry[]> => {
+      const original = originalOf(step);
+      if (original === step) return interpreter.sharing.share((host) => list(step, host));
+      // An earlier playbook has the same step after the same plays, so its entries only need this step as their place.
+      const repeat = oncePerObject((entries: readonly Entry[]) =>
+        entries.map((entry) => ({ ...entry, step })),
+      );
+      return (host) => repeat(callsOf(original)(host));
+    });
     const { hosts } = interpreter;
     const hasHost = (host: string): boolean =>
       host === otherHost || host === hosts.implicit || hosts.read().hosts.has(host);
@@ -167,7 +174,7 @@ export function listPlay({ callsOf }: Catalog, run: PlayRun, host: string): Play
       ...(step.kind === 'play' ? [] : callsOf(step)(host)),
     ],
   });
-  const start = steps[0] && callsOf(steps[0])(host).find((entry) => entry.kind === 'call');
+  const start = steps[0] && callsOf(steps[0])(host).find(isCall);
   return { playbook, name, span: node, start, entries };
 }
 

@@ -20,6 +20,7 @@ import { playKeywords, readKeyOfStep } from './keywords.js';
 import type { Call } from './model.js';
 import { entryPointOf, findSpec, traceArguments, findRefusedOption } from './role-arguments.js';
 import { type StepJob, nameStep } from './job.js';
+import { indexAt } from '../plays/list-steps.js';
 
 /**
  * The call for the start of a play. Its arguments are the keywords of the play, such as `serial`. In a comparison, its
@@ -109,7 +110,7 @@ export function checkArguments(job: StepJob): readonly Call[] {
   if (use === undefined || spec === undefined || (flags && findRefusal(flags, tags))) return [];
   // The step after the start of the role is its first file, whose conditions say whether the role has run before. Times
   // count steps, so they give its index.
-  const next = run.steps[step.time + 1 - (run.steps[0]?.time ?? 0)];
+  const next = run.steps[indexAt(run, step.time + 1)];
   const inner = next?.parent === step ? next : step;
   const doubts = findDoubts(inner, host);
   if (doubts === undefined) return [];

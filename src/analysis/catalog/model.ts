@@ -63,6 +63,10 @@ export interface Call extends Named {
   readonly notes: readonly string[];
 }
 
+export function isCall(entry: Entry): entry is Call {
+  return entry.kind === 'call';
+}
+
 /** A condition that ansible-core 2.19 and later refuse. */
 export interface RefusedCondition {
   readonly written: string;

@@ -95,9 +95,9 @@ export function isOwnAction({ run }: Step, module: string): boolean {
   return listOwnPlugins(run.interpreter.project).actions.has(module.replace(/^.*\./, ''));
 }
 
-/** Whether the module is known to read no file of the project, although it may have a `src`. For a firewall, that is an address. */
+/** Whether the module is known to read no file of the project, although it may have a `src`. For a firewall, that is an address, and `sysctl_file` lies on the host. */
 export function namesNoFile(module: string): boolean {
-  return /(?:^|\.)(?:file|fetch|slurp|debug|fail|assert|mount|ufw|iptables|firewalld)$/.test(
+  return /(?:^|\.)(?:file|fetch|slurp|debug|fail|assert|mount|ufw|iptables|firewalld|sysctl)$/.test(
     module,
   );
 }

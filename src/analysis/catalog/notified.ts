@@ -15,7 +15,7 @@ import { findEntryDoubts } from '../plays/conditions.js';
 import { isIncluded } from '../plays/handler-loads.js';
 import { listChain } from '../plays/open-conditions.js';
 import type { Step, Flush } from '../plays/trace.js';
-import type { Call, Entry } from './model.js';
+import { isCall, type Call, type Entry } from './model.js';
 import {
   createPicker,
   describeValues,
@@ -93,7 +93,7 @@ function hidesTasks(entry: Entry): boolean {
 /** Whether the host runs its notified handlers. `--skip-tags` can suppress that at the end of a section. */
 function judgeFlush({ meta }: Flush, { run }: Step, callsOf: HostSteps['callsOf']): Verdict {
   if (meta === undefined) return run.interpreter.flags?.skipTags.length ? 'may' : 'yes';
-  const call = callsOf(meta).find((entry) => entry.kind === 'call');
+  const call = callsOf(meta).find(isCall);
   if (call === undefined) return 'no';
   return call.conditions.length === 0 ? 'yes' : 'may';
 }

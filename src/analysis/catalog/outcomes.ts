@@ -12,6 +12,7 @@ import { traceShared } from '../host-files/renderer.js';
 import { findLoop } from '../playbooks/tasks.js';
 import { hasFlag, mayReach } from '../plays/conditions.js';
 import { listLoopNames } from '../plays/loops.js';
+import { originalOf } from '../plays/repeated-runs.js';
 import type { Step, TaskStep } from '../plays/trace.js';
 import { unknownFor } from '../templates/convert-value.js';
 import { steers } from './calls.js';
@@ -27,9 +28,9 @@ import { listInheritedValues } from './keywords.js';
  */
 export function traceOutcome(catalog: Catalog, step: Step, host: string): Inputs | undefined {
   if (!catalog.hasHost(host)) return undefined;
-  return askShared({ step, host }, catalog, (asked) => {
-    if (!mayReach(step, asked.host)) return undefined;
-    const job = catalog.openJob(step as TaskStep, asked.host);
+  return askShared({ step: originalOf(step), host }, catalog, (asked) => {
+    if (!mayReach(asked.step, asked.host)) return undefined;
+    const job = catalog.openJob(asked.step as TaskStep, asked.host);
     // `undefined` asks about the task as a whole. With a map in `register`, each key names a part of the result too.
     const names = [undefined, ...entriesOf(nodeAt(step.node, 'register')).map(({ key }) => key)];
     const traceNames = (): Inputs => names.map((name) => traceShared(job, asked, name));

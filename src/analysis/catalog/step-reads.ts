@@ -12,7 +12,7 @@ import type { Entry, Node } from '../../formats/yaml/node.js';
 import { stringsIn, textOf } from '../playbooks/fields.js';
 import type { Project } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
-import { templateAt } from '../playbooks/nodes.js';
+import { filterEntries, templateAt } from '../playbooks/nodes.js';
 import type { Task } from '../playbooks/tasks.js';
 import { takesCommand } from '../playbooks/written-call.js';
 import { findMapLoop, readMapLoop } from '../plays/map-loops.js';
@@ -62,10 +62,15 @@ export const roleParameters = 'role parameters';
 const keyOfTasks = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers|roles)$/;
 
 /** The YAML of a step and of the plays, roles and blocks around it, without the tasks inside these. */
-export function listWritten({ kind, node, scope, task }: Step): readonly Node[] {
-  return [
-    ...new Set([...scope.keywords, ...(task?.blocks ?? []), ...(kind === 'file' ? [] : [node])]),
-  ].map(withoutTasks);
+function listWritten({ kind, node, scope }: Step, except: readonly Node[] = []): readonly Node[] {
+  return [...new Set(kind === 'file' ? scope.keywords : [...scope.keywords, node])]
+    .filter((written) => !except.includes(written))
+    .map(withoutTasks);
+}
+
+/** The part of `listWritten` that a step does not inherit from its parent. */
+export function listOwnWritten(step: Step): readonly Node[] {
+  return listWritten(step, step.parent?.scope.keywords);
 }
 
 /**
@@ -73,14 +78,12 @@ export function listWritten({ kind, node, scope, task }: Step): readonly Node[] 
  * their own.
  */
 const withoutTasks = oncePerObject((node: Node): Node => {
-  if (node.kind !== 'map' || nodeAt(node, 'role') !== undefined) return node;
+  if (nodeAt(node, 'role') !== undefined) return node;
   const isPlay = nodeAt(node, 'hosts') !== undefined;
-  return {
-    ...node,
-    entries: node.entries.filter(
-      ({ key }) => !keyOfTasks.test(key) && !(isPlay && /^(?:vars|hosts|name)$/.test(key)),
-    ),
-  };
+  return filterEntries(
+    node,
+    ({ key }) => !keyOfTasks.test(key) && !(isPlay && /^(?:vars|hosts|name)$/.test(key)),
+  );
 });
 
 /** A string in a condition, whose templates may have quotes of their own. */
@@ -269,9 +272,6 @@ function listWrittenWords(step: Step): Words[] {
   if (ofLoop === undefined) return listWritten(step).map(read);
   const isGuard = ({ key, value }: Entry): boolean =>
     key === 'when' && guardOfKey.test(textOf(value)?.replaceAll(/\s/g, '') ?? '');
-  const withoutGuard = (node: Node): Node =>
-    node.kind === 'map'
-      ? { ...node, entries: node.entries.filter((entry) => !isGuard(entry)) }
-      : node;
+  const withoutGuard = (node: Node): Node => filterEntries(node, (entry) => !isGuard(entry));
   return [ofLoop, ...listWritten(step).map(withoutGuard).map(read)];
 }

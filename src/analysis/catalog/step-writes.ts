@@ -19,7 +19,7 @@ import { listAssigned, listRegistered, isOptional } from '../playbooks/tasks.js'
 import { noHost } from '../plays/hosts.js';
 import { listVarsFiles, listPlayVars } from '../plays/play-vars.js';
 import { hasFlag } from '../plays/conditions.js';
-import { countWrites } from '../plays/state.js';
+import { findWriteOf } from '../plays/state.js';
 import type { PlayRun, Step } from '../plays/trace.js';
 import { type PlayLayer, type Stack, allNames } from '../plays/written-layers.js';
 import { endOf } from '../traces/steps.js';
@@ -168,11 +168,8 @@ export function listLoadedPaths(step: Step): Readonly<Record<'all' | 'holds', re
  */
 function listFileSets(step: Step): readonly Stack[] {
   if (step.task?.action !== 'include_vars') return [];
-  // One record for each `include_vars` that has found files, in the order of the run.
-  const loads = step.run.state.loaded.find(allNames);
-  const firstFromHere = loads[countWrites(loads, step.time)];
   // `guesses` gives all that the task may load, without deciding its conditions for a particular host.
-  return firstFromHere?.step === step ? firstFromHere.guesses(noHost) : [];
+  return findWriteOf(step, step.run.state.loaded.find(allNames))?.guesses(noHost) ?? [];
 }
 
 /**

@@ -30,7 +30,7 @@ import type { OpenCondition } from '../host-files/model.js';
 import { madeUpCall } from './make-call.js';
 import { isListed, type Catalog } from './catalog.js';
 import { readKeywords } from './keywords.js';
-import type { Call } from './model.js';
+import { isCall, type Call } from './model.js';
 import {
   createPicker,
   findHandler,
@@ -70,7 +70,7 @@ export function listStops(run: PlayRun): readonly Stop[] {
   // The gaps by the time of their step. Several steps may have one time, so a gap is removed once it has its stop.
   const gaps = new Map(indexGaps(run));
   const flushes = new Set<Flush>();
-  const steps = listSteps(run.steps, () => true);
+  const steps = listSteps(run.steps);
   const listed = steps.filter(isListed);
   // The steps of the handlers at the last flush, which has all handlers of the play.
   const atEnd = listed.filter((step) => flushOf(step)?.isLast);
@@ -151,7 +151,7 @@ export function listCallsAt(
   // A handler is dropped if the same handler in the last use of its role makes the same calls.
   if (counterpart && entries.length > 0 && isCoveredBy(entries, catalog.callsOf(counterpart)(host)))
     return [];
-  const calls = entries.filter((entry) => entry.kind === 'call');
+  const calls = entries.filter(isCall);
   // Beside a call, an unknown entry mostly stands for a file that was not rendered, which that call already shows.
   const unknown = calls.length > 0 ? [] : entries.filter((entry) => entry.kind === 'unknown');
   return [...calls, ...[...unknown, ...listBroken(step, host)].map(toGapCall)];

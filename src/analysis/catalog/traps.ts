@@ -23,7 +23,7 @@ import { listLeaves, textOfArgument } from '../host-files/arguments.js';
 import { inputsOfContent, type Input } from '../host-files/model.js';
 import { listRuns, type Catalog } from './catalog.js';
 import { findGathering } from './implicit-calls.js';
-import type { Call, Entry, Named, PlayEntries } from './model.js';
+import { isCall, type Call, type Entry, type Named, type PlayEntries } from './model.js';
 import { listWhens } from './refused-conditions.js';
 import { addIfNew } from '../../base/data/arrays.js';
 
@@ -71,11 +71,11 @@ export function listTraps(
   const hasTags = flags.skipTags.length > 0 || flags.tags.join() !== 'all';
   const steps = hasTags
     ? listRuns(catalog, host)
-        .flatMap((run) => listSteps(run.steps, () => true))
+        .flatMap((run) => listSteps(run.steps))
         .filter(({ task, isHandler }) => task && !isHandler)
     : [];
   const entries = plays.flatMap((play) => play.entries);
-  const calls = entries.filter((entry) => entry.kind === 'call');
+  const calls = entries.filter(isCall);
   const hasHandlers = flags.skipTags.includes('always') && calls.some(({ step }) => step.isHandler);
   return [
     ...findUnmatched(flags, steps),
@@ -210,7 +210,7 @@ function findSkippedGathering(plays: readonly PlayEntries[]): readonly Trap[] {
         const flag = start ? findGathering(start) : 'off';
         if (flag === 'gathers') return [];
         if (flag !== 'off') skipped ??= { flag, span };
-        for (const reader of entries.filter((entry) => entry.kind === 'call')) {
+        for (const reader of entries.filter(isCall)) {
           if (/^(?:setup|gather_facts)$/.test(reader.module)) return [];
           if (skipped === undefined) continue;
           const fact = inputsOfCall(reader).find(
@@ -279,7 +279,7 @@ const indexDelegatedFacts = oncePerObject(({ planned, callsOf }: Catalog) => {
     .flatMap((play) => listSteps(play.run().steps, isWanted))
     .filter((step) => step.task !== undefined && hasFlag(step, 'delegate_facts'))
     .flatMap((step) => listArriving(step).flatMap((host) => callsOf(step)(host)))
-    .filter((entry) => entry.kind === 'call')
+    .filter(isCall)
     .filter(({ keywords }) => keywords.has('delegate_to'));
   return groupedBy(
     new Set(calls),

@@ -11,7 +11,7 @@ import { findLoop } from '../playbooks/tasks.js';
 import { notSet, unknownValue } from '../playbooks/value.js';
 import { listIterations, type Pass } from '../plays/loops.js';
 import { listVarsFiles } from '../plays/play-vars.js';
-import { countWrites } from '../plays/state.js';
+import { findWriteOf } from '../plays/state.js';
 import { type PlayLayer, allNames } from '../plays/written-layers.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { variablesAt } from '../plays/read.js';
@@ -20,7 +20,7 @@ import { nameOf } from '../host-files/contents.js';
 import type { Call, Unknown } from './model.js';
 import { isAbsentOption } from './optional-includes.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
-import { maxSteps } from '../plays/list-steps.js';
+import { indexAt, maxSteps } from '../plays/list-steps.js';
 import { listWhens } from './refused-conditions.js';
 import { listUnreadInInventory } from '../host-files/unread.js';
 import { mayReach } from '../plays/conditions.js';
@@ -86,7 +86,7 @@ export function listMissed(step: Step, host: string): readonly Unknown[] {
   const { steps, interpreter } = step.run;
   // A file that is parsed only on demand has steps outside `run.steps`. They repeat the time of a step in that list, and
   // only that one gets the gaps of the time.
-  const isInTrace = steps[step.time - (steps[0]?.time ?? 0)] === step;
+  const isInTrace = steps[indexAt(step.run, step.time)] === step;
   const writes = isInTrace
     ? (interpreter.keep(step.run, listMissed, () => indexGaps(step.run)).get(step.time) ?? [])
     : [];
@@ -192,8 +192,10 @@ export function listVarsGaps(step: Step, host: string): readonly Gap[] {
   if (step.task?.action !== 'include_vars') return [];
   // The task may have one record for the files that it has found, and one for those that it has not.
   return [state.loaded.find(allNames), state.unread].flatMap((writes) => {
-    const write = writes[countWrites(writes, step.time)];
-    const stacks = write?.step === step ? write.effects(host).map(({ change }) => change) : [];
+    const stacks =
+      findWriteOf(step, writes)
+        ?.effects(host)
+        .map(({ change }) => change) ?? [];
     // A stack is a set of files. One with `giveUp` has the many candidates of a computed name, and is not parsed.
     return stacks.flatMap((stack) => (stack.giveUp ? [] : gapsOf(stack(allNames))));
   });

@@ -207,8 +207,8 @@ function formOf(text: string, isCode: boolean): TemplateForm | undefined {
     : undefined;
 }
 
-/** A path that may lead to another role, such as `../common/a.j2` or `roles/db/a.j2`, but not `../templates/a.j2`. */
-const leavesRole = /\.\.\/(?!templates\b|files\b)|\broles\//;
+/** A path that may lead to another role, such as `../common/a.j2` or `roles/db/a.j2`, but not `../vars/a.yml`. */
+const leavesRole = /\.\.\/(?!templates\b|files\b|vars\b)|\broles\//;
 
 /** One path, such as `../roles/{{ name }}/templates/site.j2`. It can only mean the files of that name. */
 const endsWithTemplate = /^(?:[^\s{]|\{\{[^{}]*\}\})*\/[\w.-]+\.j2$/;

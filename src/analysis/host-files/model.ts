@@ -85,7 +85,10 @@ export interface OpenCondition {
   /** Words that continue "if …", such as `result is changed`. */
   readonly written: string;
   readonly inputs: Inputs;
-  /** Set for a `when`. Each of its inputs then stands for one operand of `and`. */
+  /**
+   * Set for a `when`. Each of its inputs then stands for one operand of `and`. Its step may be that of another playbook
+   * with the same plays (`../plays/repeated-runs.ts`).
+   */
   readonly when?: Doubt['when'];
   /**
    * - `folder`: a later task has the same destination, and so replaces this file unless that is a folder.

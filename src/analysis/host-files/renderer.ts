@@ -9,6 +9,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { anything, type Inputs } from '../../formats/jinja/template-files.js';
 import type { ByHost } from '../plays/by-host.js';
 import { listChain } from '../plays/open-conditions.js';
+import { originalOf } from '../plays/repeated-runs.js';
 import { finderAt, openSources, searchAt, type Access, type Sources } from '../plays/sources.js';
 import type { PlayRun, Step, Viewpoint } from '../plays/trace.js';
 import type { Engine } from './engine.js';
@@ -76,9 +77,10 @@ const tracesOf = oncePerObject((_access: Access): Traces => ({
  */
 export function traceShared(
   { access, engine }: Pick<Renderer, 'access' | 'engine'>,
-  { step, host }: Viewpoint,
+  viewpoint: Viewpoint,
   fact: string | undefined,
 ): Inputs {
+  const step = originalOf(viewpoint.step);
   const { ofStep, spares, longest } = tracesOf(access);
   const trace = (anyHost: string): SharedTrace => {
     const spare = spares(step.run).pop() ?? engine.createTwin();
@@ -94,7 +96,7 @@ export function traceShared(
     }
   };
   const sharedTrace = memo(ofStep(step), fact, () => step.run.interpreter.sharing.share(trace));
-  const { inputs, length } = sharedTrace(host);
+  const { inputs, length } = sharedTrace(viewpoint.host);
   // If another trace is being computed, it has read this one, whose chain may be its longest.
   if (longest.length > 0) longest.push(Math.max(longest.pop() ?? 0, length));
   return inputs;

@@ -117,7 +117,7 @@ function mayBeSetUnseen({ run, time }: Step, name: string): boolean {
     keep(
       earlier,
       `returns ${name}`,
-      () => listSteps(earlier.steps, () => true).find(returnsFacts)?.time ?? Infinity,
+      () => listSteps(earlier.steps).find(returnsFacts)?.time ?? Infinity,
     );
   return (
     plugins.hasVarsPlugin ||

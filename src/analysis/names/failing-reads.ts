@@ -87,7 +87,7 @@ function listEvaluatedParts({ planned }: Catalog): readonly EvaluatedPart[] {
   const tasks = planned
     .map((play) => play.run())
     .filter((run) => listHosts(run).length > 0)
-    .flatMap((run) => listSteps(run.steps, () => true))
+    .flatMap((run) => listSteps(run.steps))
     .filter((step) => step.task !== undefined && isListed(step));
   return [...planned.map((play) => play.open()), ...tasks].flatMap((step) =>
     listEvaluatedSpans(step).map((span) => ({ step, span })),

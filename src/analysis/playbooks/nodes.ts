@@ -5,7 +5,7 @@
 import { oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf, type Span } from '../../base/source/source.js';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { listParts } from '../../formats/yaml/walk.js';
 import { unknownAt } from '../templates/evaluate-value.js';
 
@@ -32,6 +32,11 @@ export function mapAt(span: Span, entries: Iterable<readonly [string, Node]>): M
 /** A map with a single entry. */
 export function mapOf(span: Span, key: string, value: Node): MapNode {
   return mapAt(span, [[key, value]]);
+}
+
+/** A copy of a map with only some of its entries. Any other node stays as it is. */
+export function filterEntries<T extends Node>(node: T, keeps: (entry: Entry) => boolean): T {
+  return node.kind === 'map' ? { ...node, entries: node.entries.filter(keeps) } : node;
 }
 
 export function listOf(span: Span, items: readonly Node[]): Node {

@@ -59,9 +59,7 @@ export interface Variables extends Lookups {
 
 export interface TemplateRunner {
   readonly open: (lookups: Lookups) => Variables;
-  /** How often a template or condition was evaluated. */
-  readonly countEvaluations: () => number;
-  /** How often these evaluations have looked up a variable, also for the templates in its value. */
+  /** How often its evaluations have looked up a variable, also for the templates in its value. */
   readonly countReads: () => number;
 }
 
@@ -118,7 +116,7 @@ export function createTemplateRunner(
   parsed: ParsedTemplates = { trees: new Map(), paths: new Map() },
   takesVisible = false,
 ): TemplateRunner {
-  const { run, ...counters } = createLevels(readController, parsed);
+  const { run, countReads } = createLevels(readController, parsed);
   const { parse } = createTemplateReader(parsed);
   const forValues = takesVisible ? forVisibleValues : forNames;
   const open = (lookups: Lookups): Variables => {
@@ -165,7 +163,7 @@ export function createTemplateRunner(
       overlay: (read) => open({ ...lookups, read: (name) => read(name) ?? lookups.read(name) }),
     };
   };
-  return { open, ...counters };
+  return { open, countReads };
 }
 
 /** What to evaluate, and how. */
@@ -207,7 +205,7 @@ function findCause(result: Evaluation, { span, tolerance }: Question): UnknownVa
   return isCertain ? undefined : unknownValue('unsupported', span);
 }
 
-interface Levels extends Pick<TemplateRunner, 'countEvaluations' | 'countReads'> {
+interface Levels extends Pick<TemplateRunner, 'countReads'> {
   readonly run: (choices: Choices, question: Question) => Value;
 }
 
@@ -243,16 +241,13 @@ function createLevels(
   };
   const levels = new Map<string, Evaluator>();
   let depth = 0;
-  let count = 0;
   let reads = 0;
   return {
-    countEvaluations: () => count,
     countReads: () => reads,
     run(choices, question) {
       const { span, attempt, tolerance } = question;
       const notesReads = tolerance.notesReads === true;
       const evaluator = memo(levels, `${depth++} ${notesReads}`, () => create(notesReads));
-      count++;
       try {
         const findUnknown = (result: Evaluation): UnknownValue | undefined => {
           const unknown = findCause(result, question);

@@ -4,7 +4,7 @@
  */
 import type { Source } from '../../base/source/source.js';
 import { actions } from './actions/index.js';
-import type { Step } from './trace.js';
+import type { PlayRun, Step } from './trace.js';
 
 /** Says from its text whether a file can matter. It gets the step of the postponed file that has or includes it. */
 export type FileTest = (source: Source, step: Step) => boolean;
@@ -13,7 +13,10 @@ export type FileTest = (source: Source, step: Step) => boolean;
 export const maxSteps = 50_000;
 
 /** The steps of `trace`, each followed by the steps of its postponed files if one of these passes `isWanted`. */
-export function listSteps(trace: readonly Step[], isWanted: FileTest): readonly Step[] {
+export function listSteps(
+  trace: readonly Step[],
+  isWanted: FileTest = () => true,
+): readonly Step[] {
   const steps: Step[] = [];
   const add = (step: Step): void => {
     steps.push(step);
@@ -25,9 +28,13 @@ export function listSteps(trace: readonly Step[], isWanted: FileTest): readonly 
 }
 
 /** All steps that the start of a role stands for, including those of postponed files. */
-export function listStepsWithin({ run: { steps }, time, until }: Step): readonly Step[] {
-  const timeOfFirst = steps[0]?.time ?? 0;
-  return listSteps(steps.slice(time - timeOfFirst, until - timeOfFirst), () => true);
+export function listStepsWithin({ run, time, until }: Step): readonly Step[] {
+  return listSteps(run.steps.slice(indexAt(run, time), indexAt(run, until)));
+}
+
+/** The index in `run.steps` of the step with a time. The steps of a postponed file have its time, but are not there. */
+export function indexAt({ steps }: PlayRun, time: number): number {
+  return time - (steps[0]?.time ?? 0);
 }
 
 /** Whether one of the files that a step postpones passes the test. `ifUnread` is the answer for a file that cannot be read. */

@@ -16,6 +16,7 @@ import type { ByHost } from './by-host.js';
 import { beforeAnyJoin, type Membership } from './joins.js';
 import { membershipAfter } from './membership.js';
 import { isConditional, openPlay, type Entry } from './open-play.js';
+import { findOriginal } from './repeated-runs.js';
 import { createState } from './state.js';
 import type { Interpreter, PlayRun, Step } from './trace.js';
 import { runPlay } from './walk.js';
@@ -100,6 +101,8 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
       } else if (hasHosts(run)) runPlay(start);
       stepCount += run.steps.length;
       memberships.push(membershipAfter(run, membershipAt(runs.length - 1)));
+      const { imports, isForAnyHost } = itemAt(entries, runs.length);
+      if (isForAnyHost !== true) run.original = findOriginal(run, imports);
       runs.push(run);
     }
   };

@@ -83,6 +83,12 @@ export function countWrites(writes: readonly Write<unknown>[], until: number): n
   return countBefore(writes, ({ step }) => step.time < until);
 }
 
+/** The one among the writes that a step has made, if there is one. */
+export function findWriteOf<T>(step: Step, writes: readonly Write<T>[]): Write<T> | undefined {
+  const write = writes[countWrites(writes, step.time)];
+  return write?.step === step ? write : undefined;
+}
+
 /** Gets a change, and whether it has certainly happened. It returns true if it needs no earlier one. */
 type Visit<Change> = (change: Change, isCertain: boolean) => boolean;
 

@@ -64,6 +64,8 @@ export interface PlayRun {
   /** The path of the playbook that is run, and its place among the plays there. */
   readonly playbook: string;
   readonly index: number;
+  /** Set at its end: the first run of its play after the same plays, in any playbook (`repeated-runs.ts`). */
+  original?: PlayRun;
   /** What its playbook has written so far. */
   readonly state: State;
   /** Whether its pattern has the host. */

@@ -14,9 +14,9 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import { itemsOf, mapsOf } from '../playbooks/fields.js';
 import { noteWrongKind, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
 import type { VarsSource, Versions } from '../playbooks/role-order.js';
-import { mapAt } from '../playbooks/nodes.js';
+import { filterEntries, mapAt } from '../playbooks/nodes.js';
 import { unknownValue } from '../playbooks/value.js';
-import { mentions, wordSearcher } from '../playbooks/word-search.js';
+import { mentions } from '../playbooks/word-search.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 
 /** A layer with a `condition` only may apply. One with a `gap` has no variables, and may set any. */
@@ -134,7 +134,7 @@ export function listNamesIn(layers: readonly Layer[]): readonly string[] {
 export function filterLayer<T extends Layer>(layer: T, keeps: (name: string) => boolean): T {
   return {
     ...layer,
-    vars: { ...layer.vars, entries: layer.vars.entries.filter(({ key }) => keeps(key)) },
+    vars: filterEntries(layer.vars, ({ key }) => keeps(key)),
   };
 }
 
@@ -190,29 +190,26 @@ function readMaps(
   return { maps: [mapAt(startOf(source), [])], gap };
 }
 
-/** A stack with an index of the words in its sources, so that a question loads only those that have one of its names. */
+/** A stack that knows the words in its files, so that a question loads only those that have one of its names. */
 function openStack(
   files: ProjectFiles,
   sources: readonly VarsSource[],
   load: WrittenLayers['load'],
 ): Stack {
   if (sources.length === 0) return () => [];
-  const index = once(() => {
-    const texts = sources.map((source) => findSearchedText(files, source));
-    const { search } = wordSearcher(texts.map((text) => text ?? ''));
-    return {
-      search,
-      unsearchable: texts.flatMap((text, position) => (text === undefined ? position : [])),
-    };
-  });
+  const listWordsOfSources = once(() =>
+    sources.map(({ from, gap }) => {
+      const source = typeof from === 'string' && !gap ? files.readIf(from) : undefined;
+      return source && listWords(source);
+    }),
+  );
   const find = (names: Names): readonly PlayLayer[] => {
-    if (names === undefined) return load(sources, names);
-    const { search, unsearchable } = index();
-    const positions = [...new Set([...names.flatMap(search), ...unsearchable])].sort(
-      (a, b) => a - b,
-    );
+    if (names?.every((name) => /^\w+$/.test(name)) !== true) return load(sources, names);
+    const words = listWordsOfSources();
+    const mayHaveName = (index: number): boolean =>
+      names.some((name) => words[index]?.has(name) ?? true);
     return load(
-      positions.flatMap((position) => sources[position] ?? []),
+      sources.filter((_source, index) => mayHaveName(index)),
       names,
     );
   };
@@ -225,10 +222,11 @@ export function keyOfNames(names: Names): Names | string {
   return names?.length === 1 ? names[0] : names;
 }
 
-/** A text that has the names of all variables of a source. Undefined if there is none, as for an encrypted file. */
-function findSearchedText(files: ProjectFiles, { from, gap }: VarsSource): string | undefined {
-  if (gap !== undefined) return undefined;
-  if (typeof from !== 'string') return from.entries.map(({ key }) => key).join(' ');
+/** Words among which are the names of all variables of a file. Undefined if its text may lack them, as if it is encrypted. */
+const listWords = oncePerObject((source: Source): ReadonlySet<string> | undefined => {
+  const { text } = source;
   // `mentions([])` is true for a text with escapes in a key, which may spell any name.
-  return files.readIf(from, (text) => !isVaultText(text) && mentions([])?.(text) !== true)?.text;
-}
+  if (isVaultText(text) || mentions([])?.(text) === true) return undefined;
+  const keys = text.length > minOutlined ? listTopKeys(source) : undefined;
+  return keys ?? new Set(text.match(/\w+/g));
+});

@@ -10,7 +10,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { itemsOf, textOf } from '../playbooks/fields.js';
 import { readsIn, type PlacedOpenRead } from '../playbooks/file-reads.js';
 import { hasFixedText } from '../jinja/name-pattern.js';
-import { templateAt } from '../playbooks/nodes.js';
+import { filterEntries, templateAt } from '../playbooks/nodes.js';
 import {
   hasComputedName,
   listReadsInFiles,
@@ -198,9 +198,7 @@ function listReadsInText({ node, task, play }: Step, name: string): readonly Spa
 }
 
 const withoutTasks = oncePerObject((node: Node): Node =>
-  node.kind === 'map'
-    ? { ...node, entries: node.entries.filter(({ key }) => !taskLists.test(key)) }
-    : node,
+  filterEntries(node, ({ key }) => !taskLists.test(key)),
 );
 
 /** Reads such as `lookup('vars', item)`. A name with fixed text counts for every variable that fits it, and needs no host. */

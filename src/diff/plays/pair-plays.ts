@@ -21,6 +21,8 @@ export function pairBy<T>(
   const counterparts = new Map<T, T>();
   const unpaired = new Set(items.old);
   for (const keyOf of keys) {
+    // Keys may be slow to compute, and are of no use once one side has nothing left.
+    if (unpaired.size === 0 || counterparts.size === items.new.length) break;
     const groups = groupedBy(unpaired, (item) => keyOf(item, 'old'));
     const waiting = new Map([...groups].map(([key, group]) => [key, group.toReversed()]));
     for (const item of items.new.filter((candidate) => !counterparts.has(candidate))) {

@@ -105,10 +105,10 @@ describe('ten times the', () => {
         for (const { step } of findReaders(run, host, 'count')) readValue(step, host, 'count');
         steps = run.steps.length;
       }
-    return [steps, plays.interpreter().templates.countEvaluations()];
+    return [steps, plays.interpreter().templates.countReads()];
   };
   for (const part of ['hosts', 'roles', 'tasks'])
-    it(`${part} cost at most eleven times the steps and evaluations`, async () => {
+    it(`${part} cost at most eleven times the steps and reads of variables`, async () => {
       const [few, many] = [await countWork({}), await countWork({ [part]: 30 })];
       for (const [index, count] of few.entries()) {
         expect(count).to.be.above(10);

@@ -5,12 +5,13 @@
  *     roles:
  *       - {role: web, port: 81, vars: {user: www}}
  */
-import { listWritten } from '../../../analysis/catalog/step-reads.js';
+import { listOwnWritten } from '../../../analysis/catalog/step-reads.js';
 import { listParameters } from '../../../analysis/playbooks/roles.js';
 import type { Step } from '../../../analysis/traces/steps.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
+import { filterEntries, mapAt } from '../../../analysis/playbooks/nodes.js';
 
 /**
  * Splits a node into the variables that it gives and the rest. For a map, `given` always has two maps: its `vars`, and
@@ -21,15 +22,12 @@ export const splitGiven = oncePerObject(
     if (node.kind !== 'map') return { given: [], rest: node };
     const vars = nodeAt(node, 'vars');
     const parameters = nodeAt(node, 'role') === undefined ? [] : listParameters(node);
-    const entries = node.entries.filter(
-      (entry) => !parameters.includes(entry) && !(entry.value === vars && vars.kind === 'map'),
-    );
     return {
-      given: [
-        vars?.kind === 'map' ? vars : { ...node, entries: [] },
-        { ...node, entries: parameters },
-      ],
-      rest: { ...node, entries },
+      given: [vars?.kind === 'map' ? vars : mapAt(node, []), { ...node, entries: parameters }],
+      rest: filterEntries(
+        node,
+        (entry) => !parameters.includes(entry) && !(entry.value === vars && vars.kind === 'map'),
+      ),
     };
   },
 );
@@ -40,5 +38,5 @@ export const splitGiven = oncePerObject(
  */
 export const listGivenMaps: (step: Step) => readonly MapNode[] = oncePerObject((step: Step) => [
   ...(step.parent ? listGivenMaps(step.parent) : []),
-  ...listWritten(step).flatMap((node) => splitGiven(node).given),
+  ...listOwnWritten(step).flatMap((node) => splitGiven(node).given),
 ]);

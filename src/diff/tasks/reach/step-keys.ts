@@ -4,13 +4,13 @@
  * is a task, or the start of a play, role or file.
  */
 import { countEarlierRepeats } from '../../../analysis/host-files/trace-writers.js';
-import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
+import { filterEntries, keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import { containsTemplate } from '../../../analysis/templates/convert-value.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Step } from '../../../analysis/traces/steps.js';
-import { isRepeated, listWritten } from '../../../analysis/catalog/step-reads.js';
+import { isRepeated, listOwnWritten } from '../../../analysis/catalog/step-reads.js';
 import { listSections } from '../../../analysis/catalog/keywords.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import type { PlaySide } from '../../plays/play-side.js';
@@ -53,8 +53,8 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
           countEarlierRepeats(step),
           // Whether it runs only if its role has not run before.
           isRepeated(step),
-          // The YAML of the step and of the play, role entries and blocks around it, without the tasks inside these.
-          listWritten(step).map((node) => ofNode(strip(node))),
+          // The YAML of the step and of the blocks around it, without the tasks inside these. The parent's key has the rest.
+          listOwnWritten(step).map((node) => ofNode(strip(node))),
           // A handler, and any task but an include, counts with its whole text, so also with its name and its `vars`.
           task && (isHandler || !isInclude(task)) && ofNode(step.node),
         ].join(' '),
@@ -73,10 +73,5 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
 
 /** A `name` with a template stays, since it is evaluated. */
 const withoutName = oncePerObject((node: Node): Node =>
-  node.kind === 'map'
-    ? {
-        ...node,
-        entries: node.entries.filter(({ key, value }) => key !== 'name' || containsTemplate(value)),
-      }
-    : node,
+  filterEntries(node, ({ key, value }) => key !== 'name' || containsTemplate(value)),
 );
