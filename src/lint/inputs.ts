@@ -16,10 +16,19 @@ import type { Overrides } from './precedence/overrides.js';
 import type { LintedFile } from './written/scanned-file.js';
 
 export interface ProjectInputs {
+  readonly code: LintedCode;
   readonly files: LintedFiles;
   readonly hosts?: LintedHosts | undefined;
   /** The playbooks of `--playbook`, or else all. Undefined if the project has no play. */
   readonly playbooks?: Project | undefined;
+}
+
+/** The playbooks and roles, without any inventory. A rule that needs nothing else runs once for all environments. */
+export interface LintedCode extends Pick<LintedFiles, 'shownFolder'> {
+  /** The project with all its playbooks, even under `--playbook`. */
+  readonly project: Project;
+  /** The version of the ansible-core that has read the inventory, or else of the one on the PATH. */
+  readonly coreVersion: string | undefined;
 }
 
 /** The files in Ansible's own formats: INI and YAML inventories, `group_vars` and `host_vars`. */

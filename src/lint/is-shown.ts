@@ -3,6 +3,9 @@ import { isWithin } from '../base/source/relative-path.js';
 import type { Span } from '../base/source/source.js';
 import type { LintedFiles } from './inputs.js';
 
-export function isShown({ shownFolder }: LintedFiles, { source }: Span): boolean {
+export function isShown(
+  { shownFolder }: Pick<LintedFiles, 'shownFolder'>,
+  { source }: Span,
+): boolean {
   return shownFolder === undefined || isWithin(shownFolder, source.path);
 }

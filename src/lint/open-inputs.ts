@@ -20,6 +20,7 @@ import type { Source } from '../base/source/source.js';
 import type { FileLayer } from '../inventory/resolve/host-files.js';
 import type { ResolvedInventory } from '../inventory/resolve/resolved-host.js';
 import type { ProjectInputs } from './inputs.js';
+import { openCode } from './open-code.js';
 import { openPlayViews } from './play-views.js';
 import { listAcceptingFiles } from './plays/unloaded-vars.js';
 import { listUnloadableFiles } from './plays/unloadable-files.js';
@@ -82,6 +83,7 @@ export function openInputs(
     inventory.loaded?.exports.length !== 0 || isReadByExpression(name);
   const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, loadedPaths)];
   return {
+    code: openCode(use.project, project.shownFolder, settings[0]?.coreVersion),
     files: {
       ...project,
       folders,
@@ -131,6 +133,7 @@ export function openInputsWithoutHosts(
   const layers = readVarsFiles(files, folders, new Set());
   const scanned = scanVarsFiles(files, folders, new Set());
   return {
+    code: openCode(use.project, project.shownFolder),
     files: {
       ...project,
       folders,
@@ -159,7 +162,7 @@ function scanPlayFiles(
 /** The files that are not valid YAML, for their ignore comments. Omits those in `scanned`. */
 function listBrokenSources(use: VarsUse, scanned: readonly LintedFile[]): readonly Source[] {
   const paths = new Set(scanned.map(({ root }) => root.source.path));
-  return [...listUnloadableFiles(use).values()]
+  return [...listUnloadableFiles(use.project).values()]
     .map(({ span }) => span.source)
     .filter(({ path }) => !paths.has(path));
 }

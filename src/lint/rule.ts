@@ -1,6 +1,7 @@
 /** A lint rule: a function that returns findings, with the inputs that it needs. The files in `records/` list all rules. */
+import { oncePerObject } from '../base/data/memo.js';
 import type { RuleFinding } from './finding.js';
-import type { ProjectInputs, LintedFiles } from './inputs.js';
+import type { ProjectInputs, LintedCode } from './inputs.js';
 import type { Linted } from './linted.js';
 
 export type LintInputs = Partial<ProjectInputs> & { readonly typed?: Linted | undefined };
@@ -16,35 +17,31 @@ export interface LintRule {
   readonly find: (inputs: LintInputs) => Findings;
   /** The function from the rule's own file. It identifies a rule that several records name. */
   readonly search: object;
-  /** True if it finds the same for all inventories that have the same playbooks. */
-  readonly isOfPlaybooks?: boolean;
 }
 
+/** The needed inputs, and then the object with all inputs. A rule that needs only `code` gets nothing else. */
+type Arguments<Needs extends readonly Input[]> = [
+  ...{ [Index in keyof Needs]: NonNullable<LintInputs[Needs[Index]]> },
+  ...(Needs[number] extends 'code' ? [] : [LintInputs]),
+];
+
 /**
- * Makes a rule from a function. `search` gets the needed inputs in the order of `needs`, and then the object with all
- * inputs.
+ * Makes a rule from a function, which gets its inputs in the order of `needs`. One that needs only `code` runs once for
+ * all environments that share this input.
  */
 export function rule<const Needs extends readonly Input[]>(
   needs: Needs,
-  search: (
-    ...inputs: [...{ [Index in keyof Needs]: NonNullable<LintInputs[Needs[Index]]> }, LintInputs]
-  ) => Findings,
+  search: (...inputs: Arguments<Needs>) => Findings,
 ): LintRule {
+  const run = (...inputs: readonly unknown[]): Findings => search(...(inputs as Arguments<Needs>));
+  const runOnce = oncePerObject((code: LintedCode) => [...run(code)]);
   return {
     needs,
     search,
     find(inputs) {
+      if (needs.every((need) => need === 'code')) return inputs.code ? runOnce(inputs.code) : [];
       const needed = needs.map((need) => inputs[need]);
-      return needed.includes(undefined)
-        ? []
-        : search(...([...needed, inputs] as unknown as Parameters<typeof search>));
+      return needed.includes(undefined) ? [] : run(...needed, inputs);
     },
   };
-}
-
-/** Makes a rule that reads only playbooks and roles. It runs once for all inventories that have the same playbooks. */
-export function playbookRule(
-  search: (files: LintedFiles, inputs: LintInputs) => Findings,
-): LintRule {
-  return { ...rule(['files'], search), isOfPlaybooks: true };
 }

@@ -18,10 +18,10 @@ import type { Span } from '../base/source/source.js';
 import { applyLevels } from './apply-levels.js';
 import { plain, type Finding, type RuleFinding } from './finding.js';
 import { adviseOnInstalled } from './installed-advice.js';
+import { lintRules } from './records/all-records.js';
 import type { LintInputs, LintRule } from './rule.js';
 import { asHint } from './seriousness.js';
 import { levelUnreadSource, type LintSettings } from './settings.js';
-import { sharedRules } from './share-rules.js';
 import { createSilencer } from './silencer.js';
 import { createElsewhereTest } from './unchecked-comments.js';
 import { isKeptOut } from './unread-sources.js';
@@ -46,7 +46,7 @@ interface Unfolded {
 }
 
 export function* runRules(inputs: LintInputs, options: RunOptions): Steps<Finding[]> {
-  const { findings, secrets } = yield* collectFindings(inputs, options, sharedRules);
+  const { findings, secrets } = yield* collectFindings(inputs, options, lintRules);
   // A joined finding is a new diagnostic, and so has no fix.
   const fixes = new Map(findings.map(({ diagnostic, fix }) => [diagnostic, fix]));
   const folded = foldFindings(findings);

@@ -18,11 +18,13 @@ async function lint(files: Files): Promise<{ exitCode: number; output: string }>
 
 /** How often each rule runs during `work`, such as `shared 1` for a rule on playbooks. Equal counts are listed once. */
 async function countRuns(work: () => Promise<void>): Promise<readonly string[]> {
-  const counted = lintRules.map((rule) => ({ rule, find: rule.find, runs: 0 }));
+  const counted = lintRules.map((rule) => ({ rule, find: rule.find, results: new Set<object>() }));
   for (const each of counted) {
+    // Each run gives a list of its own.
     const find: typeof each.find = (inputs) => {
-      each.runs++;
-      return each.find(inputs);
+      const findings = each.find(inputs);
+      each.results.add(findings);
+      return findings;
     };
     Object.assign(each.rule, { find });
   }
@@ -31,9 +33,10 @@ async function countRuns(work: () => Promise<void>): Promise<readonly string[]> 
   } finally {
     for (const { rule, find } of counted) Object.assign(rule, { find });
   }
-  return [
-    ...new Set(counted.map(({ rule, runs }) => `${rule.isOfPlaybooks ? 'shared' : 'own'} ${runs}`)),
-  ];
+  const counts = counted.map(
+    ({ rule, results }) => `${rule.needs.join() === 'code' ? 'shared' : 'own'} ${results.size}`,
+  );
+  return [...new Set(counts)];
 }
 
 const site = (task: string): Files => ({ 'site.yml': `- hosts: web\n  tasks:\n    - ${task}\n` });

@@ -3,7 +3,7 @@
  * are links, and where a path, a group or a host is mentioned. Documentation and comments do not count.
  */
 import { basename, dirname } from 'node:path';
-import { memo, once } from '../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Project } from '../playbooks/model.js';
@@ -33,7 +33,7 @@ export function findLinesIn(source: Source, pattern: RegExp): readonly Span[] {
     .map(({ 0: line, index }) => ({ source, start: index, end: index + line.length }));
 }
 
-export function openProjectText(project: Project): ProjectText {
+export const openProjectText = oncePerObject((project: Project): ProjectText => {
   const { files } = project;
   const { system } = files;
   const findLines: ProjectText['findLines'] = (pattern, paths) =>
@@ -58,4 +58,4 @@ export function openProjectText(project: Project): ProjectText {
     return links;
   });
   return { listLinks, findLines };
-}
+});

@@ -31,7 +31,6 @@ import type {
 import { adaptRules } from '../../lint/adapt-rules.js';
 import { nameFinding } from '../../lint/finding-names.js';
 import type { RuleFinding } from '../../lint/finding.js';
-import { findInstalledVersion } from '../../lint/installed-version.js';
 import { lintedOf } from '../../lint/linted.js';
 import { lintOptionsFor } from '../../lint/neighbours.js';
 import { openInputs, openInputsWithoutHosts } from '../../lint/open-inputs.js';
@@ -40,11 +39,10 @@ import {
   openProjectRules,
   type PlaybookChoice,
 } from '../../lint/plays/open-project.js';
-import { recordOf } from '../../lint/records/all-records.js';
+import { lintRules, recordOf } from '../../lint/records/all-records.js';
 import type { LintInputs, LintRule } from '../../lint/rule.js';
 import { collectFindings } from '../../lint/run-rules.js';
 import { readConfiguredLevels, readSettings, type LintSettings } from '../../lint/settings.js';
-import { sharedRules } from '../../lint/share-rules.js';
 import { withDisabledHosts } from '../../lint/with-disabled.js';
 import { mergeOtherSources } from '../../lint/other-sources.js';
 import { firstOfEach } from '../../base/data/distinct.js';
@@ -72,7 +70,7 @@ export async function openSideLinter(
   const rulesWithFindings = new Set<LintRule>();
   const { warned, ...current } = lintSide(
     { ...opened, earlier: [...opened.earlier, ...others.map(asDiagnostic)] },
-    sharedRules.map((rule) => watchRule(rule, () => rulesWithFindings.add(rule))),
+    lintRules.map((rule) => watchRule(rule, () => rulesWithFindings.add(rule))),
   );
   const codesOfDiff = new Set(others.map(({ code }) => code));
   const openOld = once(async (): Promise<OpenedSide> => {
@@ -89,7 +87,7 @@ export async function openSideLinter(
     isAboutAbsence: (code) => recordOf(code).about === 'absence',
     isAboutUnreadableFile: (code) => recordOf(code).about === 'unreadable file',
     lintOld: async (rules) =>
-      lintSide(await openOld(), rules === 'all' ? sharedRules : [...rulesWithFindings]),
+      lintSide(await openOld(), rules === 'all' ? lintRules : [...rulesWithFindings]),
   };
 }
 
@@ -175,14 +173,12 @@ function lintSide(
   const { findings, secrets } = runSteps(
     collectFindings(inputs, { settings, realPath, earlier }, rules),
   );
-  const isOnNewCore = once(() => {
-    const version = inputs.files && findInstalledVersion(inputs.files.use.project, inputs.hosts);
-    return version !== undefined && version !== '' && !isOldCore(version);
-  });
+  const version = inputs.code?.coreVersion ?? '';
+  const isOnNewCore = version !== '' && !isOldCore(version);
   // A finding about this machine, or about a version of Ansible that the project does not use, must not fail a gate.
   const warnings = findings.filter(
     ({ diagnostic: { code, severity }, needsNewCore = false }) =>
-      severity !== 'hint' && recordOf(code).about !== 'machine' && (!needsNewCore || isOnNewCore()),
+      severity !== 'hint' && recordOf(code).about !== 'machine' && (!needsNewCore || isOnNewCore),
   );
   const diagnostics = warnings.map((finding) => finding.diagnostic);
   // A finding must not quote a secret, so each is told whether its place overlaps one.

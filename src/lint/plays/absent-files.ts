@@ -4,7 +4,6 @@
  * not installed may have it. The rules on missing and misspelled files share these questions.
  */
 import { basename, dirname, join, normalize, resolve } from 'node:path';
-import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { listProjectFiles, listRoles } from '../../analysis/playbooks/all-files.js';
 import { flagOf, itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -25,6 +24,7 @@ import { isThirdParty } from './third-party.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { listPlaybookFolders } from './ask-project.js';
 import { isSamePath } from './places.js';
+import { openProjectText } from '../../analysis/vars-use/project-text.js';
 
 /** A file that a task, a lookup or an import names. */
 export interface NamedFile {
@@ -108,8 +108,7 @@ const uncheckableName = /^$|^[/~]|[$*]|\{[{%#]/;
  * any file whose path ends in the name counts as present. The exceptions are a template in `files/`, and a file in an
  * unrelated role.
  */
-export function isMissing(use: VarsUse, named: NamedFile): boolean {
-  const { project } = use;
+export function isMissing(project: Project, named: NamedFile): boolean {
   const {
     name,
     owner: { source, start, end },
@@ -131,7 +130,7 @@ export function isMissing(use: VarsUse, named: NamedFile): boolean {
     ) ||
     listRoles(project).missing.some((role) => tailOf(name).includes(`/${role}/`)) ||
     candidates.some((path) => explainKeptOut(project, path) !== undefined) ||
-    listWriters(use, name).some(isOfOtherTask);
+    listWriters(project, name).some(isOfOtherTask);
   return !mayBePresent;
 }
 
@@ -198,21 +197,21 @@ const indexPaths = oncePerObject((project: Project) => {
 });
 
 /** The lines with a `dest` or a command that have the name of the file. An earlier task may create it. */
-export function listWriters(use: VarsUse, path: string): readonly Span[] {
-  return indexWriters(use).get(basename(path)) ?? [];
+export function listWriters(project: Project, path: string): readonly Span[] {
+  return indexWriters(project).get(basename(path)) ?? [];
 }
 
-const indexWriters = oncePerObject((use: VarsUse) =>
-  indexFileNames(use, /(?<![\w-])(?:dest|creates|cmd|command|shell|script)(?::\s|=)/),
+const indexWriters = oncePerObject((project: Project) =>
+  indexFileNames(project, /(?<![\w-])(?:dest|creates|cmd|command|shell|script)(?::\s|=)/),
 );
 
 /** Maps each word that may be the name of a file to the lines of YAML that have it and match `pattern`. */
 export function indexFileNames(
-  { text }: VarsUse,
+  project: Project,
   pattern: RegExp,
 ): ReadonlyMap<string, readonly Span[]> {
   const byName = new Map<string, Span[]>();
-  for (const line of text.findLines(pattern, /\.ya?ml$/))
+  for (const line of openProjectText(project).findLines(pattern, /\.ya?ml$/))
     for (const name of textAt(line).match(/[\w.-]+/g) ?? [])
       memo(byName, name, () => []).push(line);
   return byName;

@@ -12,9 +12,11 @@ import type { LintedFiles } from '../inputs.js';
 import { isLoadedByPlay, listUnloadableFiles } from './unloadable-files.js';
 import type { YamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
 
-export function findBrokenFiles({ use, listUnread }: LintedFiles): readonly RuleFinding[] {
-  const { project } = use;
-  const faults = listUnloadableFiles(use);
+export function findBrokenFiles({
+  use: { project },
+  listUnread,
+}: LintedFiles): readonly RuleFinding[] {
+  const faults = listUnloadableFiles(project);
   if (faults.size === 0) return [];
   // A variables file of a known host has the warning `ansible/unread-vars-file`.
   const ofHosts = new Set(
@@ -23,7 +25,7 @@ export function findBrokenFiles({ use, listUnread }: LintedFiles): readonly Rule
   return [...faults].flatMap(([path, fault]) =>
     ofHosts.has(path)
       ? []
-      : { diagnostic: report(project, fault), isCertainFailure: isLoadedByPlay(use, path) },
+      : { diagnostic: report(project, fault), isCertainFailure: isLoadedByPlay(project, path) },
   );
 }
 

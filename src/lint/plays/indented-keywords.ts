@@ -17,7 +17,7 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import type { RuleFinding } from '../finding.js';
-import type { LintedFiles } from '../inputs.js';
+import type { LintedCode } from '../inputs.js';
 import { listCheckedTasks } from './checked-tasks.js';
 import { listAllHandlers } from './ask-project.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
@@ -29,7 +29,7 @@ import { entriesOf } from '../../formats/yaml/look-up.js';
 const onlyOfTasks =
   /^(?:(?:changed_|failed_)?when|register|loop|loop_control|with_(?:items|dict|fileglob|nested|subelements)|become|become_user|delegate_to|run_once|ignore_errors)$/;
 
-export function findIndentedKeywords({ use: { project } }: LintedFiles): readonly RuleFinding[] {
+export function findIndentedKeywords({ project }: LintedCode): readonly RuleFinding[] {
   const modules = listCheckedTasks(project).flatMap(({ tasks }) =>
     tasks.flatMap(({ node }) => findModule(node) ?? []),
   );

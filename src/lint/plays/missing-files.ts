@@ -16,7 +16,7 @@ import type { Span } from '../../base/source/source.js';
 import { asWord, nearestName } from '../../formats/yaml/advice.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { RuleFinding } from '../finding.js';
-import type { LintedFiles } from '../inputs.js';
+import type { LintedCode } from '../inputs.js';
 import { isShown } from '../is-shown.js';
 import { asHint } from '../seriousness.js';
 import {
@@ -50,24 +50,23 @@ const subfolders: Partial<Record<string, NamedFile['subfolder']>> = {
 /** A quick test for a text that may have a task which names a file. */
 const namesFile = (text: string): boolean => /src["']? *[:=]|include|import_tasks/.test(text);
 
-export function findMissingFiles(files: LintedFiles): readonly RuleFinding[] {
-  const { use } = files;
-  const { project } = use;
+export function findMissingFiles(code: LintedCode): readonly RuleFinding[] {
+  const { project } = code;
   // A gap is something that a play needs and that could not be read. The `subfolder` of a playbook is empty.
   const playbooks = project.gaps
     .filter(({ kind, name }) => kind === 'missing-playbook' && /\.ya?ml$/.test(name))
     .map(({ name, span }): NamedFile => ({ name, subfolder: '', span, owner: span }));
   return [...playbooks, ...listNamedByTasks(project)]
-    .filter((named) => isShown(files, named.span) && isMissing(use, named))
-    .map((named) => ({ ...report(project, named), isCertainFailure: isNeeded(use, named) }));
+    .filter((named) => isShown(code, named.span) && isMissing(project, named))
+    .map((named) => ({ ...report(project, named), isCertainFailure: isNeeded(project, named) }));
 }
 
 /**
  * Whether a play certainly fails without the file. It need not if the task has a condition, since whoever makes that
  * true may supply the file. Nor need it in a role that no playbook uses, whose unknown caller may supply it.
  */
-function isNeeded(use: LintedFiles['use'], { subfolder, owner }: NamedFile): boolean {
-  if (subfolder === '') return !mayBeNeverLoaded(use, owner.source.path);
+function isNeeded(project: Project, { subfolder, owner }: NamedFile): boolean {
+  if (subfolder === '') return !mayBeNeverLoaded(project, owner.source.path);
   // Ansible loads an import with its playbook, whatever its conditions are.
   const isImport = ({ task }: Step): boolean => task !== undefined && importsTasks(task);
   // A step is the task as a play comes to it. A play with a `service` is made up, for a service or for an unused role.
@@ -75,7 +74,7 @@ function isNeeded(use: LintedFiles['use'], { subfolder, owner }: NamedFile): boo
     step.play.service === undefined &&
     isLoaded(step) &&
     (isImport(step) || (stopsOnFailure(step) && !isConditional(step)));
-  return hasStep(use.project, owner, needsFile);
+  return hasStep(project, owner, needsFile);
 }
 
 /** The files that the project's own tasks need. */

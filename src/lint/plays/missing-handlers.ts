@@ -19,7 +19,7 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { nearestName } from '../../formats/yaml/advice.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { LintedFiles } from '../inputs.js';
+import type { LintedCode } from '../inputs.js';
 import { isConditional } from './reached-tasks.js';
 import { isThirdParty } from './third-party.js';
 import { listWrittenPlays, listAllHandlers } from './ask-project.js';
@@ -32,7 +32,7 @@ interface Notification {
   readonly task: Node;
 }
 
-export function findMissingHandlers({ use: { project } }: LintedFiles): readonly Foldable[] {
+export function findMissingHandlers({ project }: LintedCode): readonly Foldable[] {
   const handlersOf = oncePerObject((play: Play) => handlersOfPlay(project, play));
   const findings = new Map<Node, Foldable>();
   // Services are left out, since the handlers of all of them share one play.

@@ -14,13 +14,12 @@ import type { Span } from '../../base/source/source.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { LintedFiles } from '../inputs.js';
+import type { LintedCode } from '../inputs.js';
 import { explainKeptOut } from '../../analysis/playbooks/ignore-files.js';
 import { listWriters } from './absent-files.js';
 import { hintIf, foldRepeats } from './shape-findings.js';
 
-export function findMissingVarsFiles({ use }: LintedFiles): readonly Foldable[] {
-  const { project } = use;
+export function findMissingVarsFiles({ project }: LintedCode): readonly Foldable[] {
   const entries = project.plays
     .filter(({ node }) => !project.files.isInstalled(node.source.path))
     .flatMap((play) => itemsOf(nodeAt(play.node, 'vars_files')).map((entry) => ({ play, entry })));
@@ -30,7 +29,7 @@ export function findMissingVarsFiles({ use }: LintedFiles): readonly Foldable[] 
     const isMissing = ({ play }: { readonly play: Play }): boolean =>
       names.every((name) => isCertainlyMissing(project, play, name));
     if (names.length === 0 || !uses.every(isMissing)) return [];
-    const writer = names.map((name) => listWriters(use, name).at(-1)).find(Boolean);
+    const writer = names.map((name) => listWriters(project, name).at(-1)).find(Boolean);
     return report(entry, names, uses[0].play, writer);
   });
 }

@@ -80,16 +80,15 @@ function findMisspelledFiles(
   files: LintedFiles,
   hosts: LintedHosts | undefined,
 ): readonly RuleFinding[] {
-  const { use } = files;
-  const { project } = use;
+  const { project } = files.use;
   const copied = listNamedByTasks(project).filter(({ subfolder }) => subfolder === 'files');
   const isNamedAfterHost = createHostTest(files, hosts);
   return [...copied, ...listLookedUpFiles(files, hosts)].flatMap((named) => {
-    if (!isMissing(use, named)) return [];
+    if (!isMissing(project, named)) return [];
     const { name, span, subfolder } = named;
     const near = findNearPath(project.files, listSearchedFolders(project, named), name);
     if (near === undefined || mayBeElsewhere(project, near) || isNamedAfterHost(near)) return [];
-    if (listPreparedNames(use).has(basename(name))) return [];
+    if (listPreparedNames(project).has(basename(name))) return [];
     return report(subfolder === 'files' ? 'file' : 'template', name, span, near.name);
   });
 }
@@ -119,8 +118,8 @@ function createHostTest(
 }
 
 /** The names of the files that the lookup `password` or a module with a `path` may create, or that a task tests for. */
-const listPreparedNames = oncePerObject((use: LintedFiles['use']) =>
-  indexFileNames(use, /(?<![\w-])path(?::\s|=)|\(["'](?:ansible\.builtin\.)?password["']/),
+const listPreparedNames = oncePerObject((project: Project) =>
+  indexFileNames(project, /(?<![\w-])path(?::\s|=)|\(["'](?:ansible\.builtin\.)?password["']/),
 );
 
 function report(noun: string, name: string, span: Span, meant: string): RuleFinding {

@@ -15,7 +15,7 @@ import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { LintedFiles } from '../inputs.js';
+import type { LintedCode } from '../inputs.js';
 import { isThirdParty } from './third-party.js';
 import { listWrittenTasks } from './written-tasks.js';
 
@@ -30,7 +30,7 @@ interface Registration {
   readonly lost: Node | undefined;
 }
 
-export function findOverwrittenResults({ use: { project } }: LintedFiles): readonly Foldable[] {
+export function findOverwrittenResults({ project }: LintedCode): readonly Foldable[] {
   return listWrittenTasks(project, repeatsRegister)
     .flatMap(checkTaskList)
     .filter(({ diagnostic: { span } }) => !isThirdParty(project, span.source.path));

@@ -20,8 +20,7 @@ import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { suggestName } from '../../formats/yaml/advice.js';
 import type { RuleFinding } from '../finding.js';
-import type { LintedFiles, ProjectInputs } from '../inputs.js';
-import { findInstalledVersion } from '../installed-version.js';
+import type { LintedCode } from '../inputs.js';
 import { listLoadedForms } from './loaded-forms.js';
 import { isThirdParty } from './third-party.js';
 import { isLoadedByPlay, mayBeNeverLoaded } from './unloadable-files.js';
@@ -30,17 +29,10 @@ import { hintIf } from './shape-findings.js';
 import { listInvalidPlaybooks } from './play-gaps.js';
 import { lastOfEach } from '../../base/data/distinct.js';
 
-export function findRefusedFiles(
-  { use }: LintedFiles,
-  { hosts }: Partial<ProjectInputs>,
-): readonly RuleFinding[] {
-  const { project } = use;
-  const refusals = listRefusals(project);
-  if (refusals.length === 0) return [];
-  const version = findInstalledVersion(project, hosts);
-  return judgeRefusals(project, version, refusals).map((refusal) => ({
+export function findRefusedFiles({ project, coreVersion }: LintedCode): readonly RuleFinding[] {
+  return judgeRefusals(project, coreVersion, listRefusals(project)).map((refusal) => ({
     diagnostic: report(refusal),
-    isCertainFailure: holdsForAllCores(refusal) && isLoaded(use, refusal.span.source.path),
+    isCertainFailure: holdsForAllCores(refusal) && isLoaded(project, refusal.span.source.path),
   }));
 }
 
@@ -50,8 +42,8 @@ function holdsForAllCores({ cores = allCores }: Refusal): boolean {
 }
 
 /** Whether Ansible certainly loads a file: as a playbook that is no test or sample, or through a play. */
-function isLoaded(use: LintedFiles['use'], file: string): boolean {
-  const { files, playbooks, gaps } = use.project;
+function isLoaded(project: Project, file: string): boolean {
+  const { files, playbooks, gaps } = project;
   const path = files.system.realPath(file);
   // `gaps` has the playbooks that could not be read.
   const ofPlaybooks = [
@@ -59,8 +51,8 @@ function isLoaded(use: LintedFiles['use'], file: string): boolean {
     ...gaps.map(({ span }) => span.source.path),
   ];
   return ofPlaybooks.some((other) => files.system.realPath(other) === path)
-    ? !mayBeNeverLoaded(use, path)
-    : isLoadedByPlay(use, path);
+    ? !mayBeNeverLoaded(project, path)
+    : isLoadedByPlay(project, path);
 }
 
 /**

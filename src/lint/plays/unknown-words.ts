@@ -18,8 +18,7 @@ import { textAt, type Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import type { RuleFinding } from '../finding.js';
-import type { LintedFiles, ProjectInputs } from '../inputs.js';
-import { findInstalledVersion } from '../installed-version.js';
+import type { LintedCode } from '../inputs.js';
 import { isWrongInAllVersions, reportWrongWord } from '../wrong-words.js';
 import { listCheckedTasks, type TaskList } from './checked-tasks.js';
 import { failsPlay, hasStep, isLoaded } from './reached-tasks.js';
@@ -28,11 +27,8 @@ import { listArguments } from './written-arguments.js';
 import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 import { lastOfEach } from '../../base/data/distinct.js';
 
-export function findUnknownWords(
-  { use: { project } }: LintedFiles,
-  { hosts }: Partial<ProjectInputs>,
-): readonly RuleFinding[] {
-  const vocabulary = openVocabulary(project, findInstalledVersion(project, hosts));
+export function findUnknownWords({ project, coreVersion }: LintedCode): readonly RuleFinding[] {
+  const vocabulary = openVocabulary(project, coreVersion);
   const findings = listCheckedTasks(project).flatMap((list) =>
     list.tasks.flatMap((task) => checkTask(vocabulary, list, task)),
   );

@@ -6,8 +6,7 @@
  * A *scope* is one use of a role, or the tasks of a play outside its roles.
  */
 import { basename, dirname, extname, join, normalize, resolve } from 'node:path';
-import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
-import { isNotForAnsible } from '../../analysis/vars-use/project-text.js';
+import { isNotForAnsible, openProjectText } from '../../analysis/vars-use/project-text.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
@@ -27,33 +26,36 @@ import { listInvalidPlaybooks } from './play-gaps.js';
 import { indexIncludes } from '../../analysis/names/read-surroundings.js';
 
 /** Maps the real path of each file to its first fault. */
-export const listUnloadableFiles = oncePerObject((use: VarsUse): ReadonlyMap<string, YamlFault> => {
-  const { project } = use;
-  const { files } = project;
-  const realPath = (path: string): string => files.system.realPath(path);
-  const loaded = new Set(listLoadedPaths(project));
-  const playbooks = new Set([...listInvalidPlaybooks(project)].map(realPath));
-  const faults = new Map<string, YamlFault>();
-  const inKnownFolders = listProjectFiles(project).filter((path) => liesWhereLoaded(project, path));
-  for (const path of new Set([...loaded, ...inKnownFolders])) {
-    const fault = files.admits(path) ? findYamlFault(files.all, path) : undefined;
-    if (fault === undefined || isThirdParty(project, path) || playbooks.has(realPath(path)))
-      continue;
-    if (loaded.has(path) || !mayBeNeverLoaded(use, path)) memo(faults, realPath(path), () => fault);
-  }
-  return faults;
-});
+export const listUnloadableFiles = oncePerObject(
+  (project: Project): ReadonlyMap<string, YamlFault> => {
+    const { files } = project;
+    const realPath = (path: string): string => files.system.realPath(path);
+    const loaded = new Set(listLoadedPaths(project));
+    const playbooks = new Set([...listInvalidPlaybooks(project)].map(realPath));
+    const faults = new Map<string, YamlFault>();
+    const inKnownFolders = listProjectFiles(project).filter((path) =>
+      liesWhereLoaded(project, path),
+    );
+    for (const path of new Set([...loaded, ...inKnownFolders])) {
+      const fault = files.admits(path) ? findYamlFault(files.all, path) : undefined;
+      if (fault === undefined || isThirdParty(project, path) || playbooks.has(realPath(path)))
+        continue;
+      if (loaded.has(path) || !mayBeNeverLoaded(project, path))
+        memo(faults, realPath(path), () => fault);
+    }
+    return faults;
+  },
+);
 
 /**
  * Whether a play loads the file at a real path: as a variables file, as a part of a role, or as a file of tasks. If the
  * play names it with a template, such as `{{ os }}.yml`, the file counts only if it lies where Ansible looks, and is not
  * like a test, a sample or a skeleton.
  */
-export function isLoadedByPlay(use: VarsUse, path: string): boolean {
-  const { project } = use;
+export function isLoadedByPlay(project: Project, path: string): boolean {
   const isThisFile = (other: string): boolean => project.files.system.realPath(other) === path;
   const isMeant = (isTemplated: boolean): boolean =>
-    !isTemplated || (liesWhereLoaded(project, path) && !mayBeNeverLoaded(use, path));
+    !isTemplated || (liesWhereLoaded(project, path) && !mayBeNeverLoaded(project, path));
   // Ansible loads an import with its playbook. It loads an include only when the task runs, so an include counts only if
   // a play comes to it and stops on its failure.
   const loads = (task: Task): boolean =>
@@ -133,13 +135,12 @@ function liesWhereLoaded(project: Project, path: string): boolean {
 }
 
 /** Whether a file looks like a test, a sample or a skeleton, or a task copies it. */
-export function mayBeNeverLoaded(use: VarsUse, path: string): boolean {
-  const { project } = use;
+export function mayBeNeverLoaded(project: Project, path: string): boolean {
   return (
     classifyPath(project, path).isTest ||
     isNotForAnsible(path) ||
     isInSkeleton(project, path) ||
-    isCopied(use, path)
+    isCopied(project, path)
   );
 }
 
@@ -166,16 +167,19 @@ function isInSkeleton({ root, files }: Project, path: string): boolean {
 }
 
 /** Whether a `src` or a lookup names the file. A name without a folder counts only beside it. */
-function isCopied(use: VarsUse, path: string): boolean {
-  const names = listCopiedNames(use);
+function isCopied(project: Project, path: string): boolean {
+  const names = listCopiedNames(project);
   return pathAndParents(dirname(dirname(path))).some((folder) =>
     names.has(path.slice(folder.length).replace(/^\//, '')),
   );
 }
 
 /** The relative paths, without a leading `../`, in the lines that copy, render or look up a file. */
-const listCopiedNames = oncePerObject(({ text }: VarsUse): ReadonlySet<string> => {
-  const lines = text.findLines(/\bsrc["']? *[:=]|\b(?:lookup|query|q) *\(/, /\.(?:ya?ml|j2)$/);
+const listCopiedNames = oncePerObject((project: Project): ReadonlySet<string> => {
+  const lines = openProjectText(project).findLines(
+    /\bsrc["']? *[:=]|\b(?:lookup|query|q) *\(/,
+    /\.(?:ya?ml|j2)$/,
+  );
   return new Set(
     lines.flatMap((line) =>
       (textAt(line).match(/[\w./-]+/g) ?? [])

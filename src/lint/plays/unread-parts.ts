@@ -33,8 +33,8 @@ const reportedGaps: Readonly<
   limit: ['were not read to the end', 'name the playbooks with `--playbook`'],
 };
 
-export function findUnreadPlayFiles({ use }: LintedFiles): readonly RuleFinding[] {
-  return [...reportGaps(use), ...reportGuesses(use.project)];
+export function findUnreadPlayFiles({ use: { project } }: LintedFiles): readonly RuleFinding[] {
+  return [...reportGaps(project), ...reportGuesses(project)];
 }
 
 /**
@@ -67,14 +67,13 @@ function reportGuesses(project: Project): readonly RuleFinding[] {
 }
 
 /** A gap is a playbook, role or file that a play needs, and that could not be read. */
-function reportGaps(use: LintedFiles['use']): readonly RuleFinding[] {
-  const { project } = use;
+function reportGaps(project: Project): readonly RuleFinding[] {
   return listGaps(project).flatMap((gap) => {
     const { kind, name, span, message, submodule } = gap;
     if (isBrokenPlaybook(project, gap)) {
       const { path } = span.source;
       const isCertainFailure =
-        findYamlFault(project.files.all, path) !== undefined && !mayBeNeverLoaded(use, path);
+        findYamlFault(project.files.all, path) !== undefined && !mayBeNeverLoaded(project, path);
       const finding = diagnostic(
         'lint/broken-playbook',
         span,
@@ -86,7 +85,7 @@ function reportGaps(use: LintedFiles['use']): readonly RuleFinding[] {
     // `broken-files.ts` reports this file.
     if (
       kind === 'invalid' &&
-      listUnloadableFiles(use).has(project.files.system.realPath(span.source.path))
+      listUnloadableFiles(project).has(project.files.system.realPath(span.source.path))
     )
       return [];
     // The message on a submodule that is not checked out has the command for that, so it needs no help.

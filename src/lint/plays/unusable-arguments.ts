@@ -23,7 +23,7 @@ import { wordSpan } from '../../base/source/word-span.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import type { RuleFinding } from '../finding.js';
-import type { LintedFiles } from '../inputs.js';
+import type { LintedCode } from '../inputs.js';
 import { listCheckedTasks } from './checked-tasks.js';
 import { failsPlay, hasStep, listDefaultWords } from './reached-tasks.js';
 import { findShellOperator } from './shell-operators.js';
@@ -62,7 +62,7 @@ const neededPaths: ReadonlyMap<string, readonly (readonly string[])[]> = new Map
 /** The arguments that are no paths but make one needless, as `content` does for `src`. */
 const replacingPath: ReadonlySet<string> = new Set(['content', 'clone']);
 
-export function findUnusableArguments({ use: { project } }: LintedFiles): readonly RuleFinding[] {
+export function findUnusableArguments({ project }: LintedCode): readonly RuleFinding[] {
   const findings = listCheckedTasks(project).flatMap(({ tasks }) =>
     tasks.flatMap((task) => checkTask(project, task)),
   );

@@ -15,7 +15,7 @@ import {
   findOutrankedPriorities,
   findPrioritiesInVars,
 } from '../precedence/priorities.js';
-import { playbookRule, rule } from '../rule.js';
+import { rule } from '../rule.js';
 import { findDuplicateHosts } from '../written/duplicate-hosts.js';
 import { findDuplicateKeys } from '../written/duplicate-keys.js';
 import { findIneffectiveNames } from '../written/ineffective-names.js';
@@ -40,7 +40,7 @@ export const lostValues = {
     subject: 'fold',
   },
   'lint/missing-vars-file': {
-    rules: [playbookRule(findMissingVarsFiles)],
+    rules: [rule(['code'], findMissingVarsFiles)],
     subject: 'place',
   },
   'lint/replaced-by-ansible': {

@@ -8,7 +8,7 @@ import { findIndentedKeywords } from '../plays/indented-keywords.js';
 import { findRefusedFiles } from '../plays/refused-files.js';
 import { findUnknownWords } from '../plays/unknown-words.js';
 import { findUnreadPlayFiles } from '../plays/unread-parts.js';
-import { playbookRule, rule } from '../rule.js';
+import { rule } from '../rule.js';
 import { findBrokenJinja } from '../syntax/broken-jinja.js';
 import { findUnknownFilters } from '../syntax/unknown-filters.js';
 import type { LintRecords } from './record.js';
@@ -25,23 +25,23 @@ export const refusedInput = {
     about: 'unreadable file',
   },
   'lint/refused-file': {
-    rules: [playbookRule(findRefusedFiles)],
+    rules: [rule(['code'], findRefusedFiles)],
     subject: 'suggestion',
   },
   'lint/unknown-module': {
-    rules: [playbookRule(findUnknownWords)],
+    rules: [rule(['code'], findUnknownWords)],
     subject: 'place',
   },
   'lint/unknown-argument': {
-    rules: [playbookRule(findUnknownWords), playbookRule(findIndentedKeywords)],
+    rules: [rule(['code'], findUnknownWords), rule(['code'], findIndentedKeywords)],
     subject: 'place',
   },
   'lint/unknown-choice': {
-    rules: [playbookRule(findUnknownWords)],
+    rules: [rule(['code'], findUnknownWords)],
     subject: 'suggestion',
   },
   'lint/unknown-filter': {
-    rules: [rule(['files'], findUnknownFilters)],
+    rules: [rule(['files', 'code'], findUnknownFilters)],
     subject: 'place',
   },
   'lint/broken-jinja': { rules: [rule(['files'], findBrokenJinja)] },

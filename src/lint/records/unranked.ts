@@ -48,12 +48,12 @@ export const unranked = {
   },
   'lint/installed-condition': { rules: [rule(['files'], findBrokenConditions)] },
   'lint/dead-setting': {
-    rules: [rule(['files'], findRetiredWords)],
+    rules: [rule(['files', 'code'], findRetiredWords)],
     subject: 'place',
   },
-  'lint/injected-fact': { rules: [rule(['files'], findRetiredWords)] },
+  'lint/injected-fact': { rules: [rule(['files', 'code'], findRetiredWords)] },
   'lint/deprecated': {
-    rules: [rule(['files'], findBrokenConditions), rule(['files'], findRetiredWords)],
+    rules: [rule(['files'], findBrokenConditions), rule(['files', 'code'], findRetiredWords)],
   },
   'lint/left-undefined': {
     needs: ['another command'],

@@ -15,7 +15,7 @@ import { findOverwrittenResults } from '../plays/overwritten-results.js';
 import { findRefusedOptions } from '../plays/refused-options.js';
 import { findUnlistedHosts } from '../plays/unlisted-hosts.js';
 import { findUnusableArguments } from '../plays/unusable-arguments.js';
-import { playbookRule, rule } from '../rule.js';
+import { rule } from '../rule.js';
 import { findDamagedTemplates } from '../syntax/damaged-templates.js';
 import { findListsAsText } from '../syntax/lists-as-text.js';
 import { findWrongFactKeys } from '../syntax/wrong-fact-keys.js';
@@ -44,7 +44,7 @@ export const wrongValues = {
     dependsOnCaller: true,
   },
   'lint/missing-file': {
-    rules: [playbookRule(findMissingFiles)],
+    rules: [rule(['code'], findMissingFiles)],
     subject: 'place',
   },
   'lint/misspelled-path': {
@@ -52,7 +52,7 @@ export const wrongValues = {
     subject: 'place',
   },
   'lint/missing-handler': {
-    rules: [playbookRule(findMissingHandlers)],
+    rules: [rule(['code'], findMissingHandlers)],
     about: 'absence',
     subject: 'handler',
     dependsOnCaller: true,
@@ -69,13 +69,13 @@ export const wrongValues = {
     ifInstalled: 'keep the help',
   },
   'lint/unusable-argument': {
-    rules: [playbookRule(findUnusableArguments), rule(['files', 'hosts'], findRefusedOptions)],
+    rules: [rule(['code'], findUnusableArguments), rule(['files', 'hosts'], findRefusedOptions)],
     needs: ['all plays'],
   },
   'lint/damaged-template': { rules: [rule(['files'], findDamagedTemplates)] },
   'lint/misread-result': { rules: [rule(['files'], findMisreadResults)] },
   'lint/overwritten-result': {
-    rules: [rule(['files'], findOverwrittenResults)],
+    rules: [rule(['code'], findOverwrittenResults)],
     subject: 'place',
   },
   'lint/misspelled-key': {

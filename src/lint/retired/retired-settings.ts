@@ -6,16 +6,12 @@ import { minorOf } from '../../ansible/plugin-setup/python-packages.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Span } from '../../base/source/source.js';
 import { findHome, type ConfigFile } from '../../formats/ansible-config/read-config.js';
-import type { LintedFiles, LintedHosts } from '../inputs.js';
-import { findInstalledVersion } from '../installed-version.js';
+import type { LintedCode } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { retired, type DeadKey } from './retired-table.js';
 import { locateOption } from '../settings.js';
 
-export function findRetiredSettings(
-  { use: { project } }: LintedFiles,
-  hosts: LintedHosts | undefined,
-): readonly Diagnostic[] {
+export function findRetiredSettings({ project, coreVersion }: LintedCode): readonly Diagnostic[] {
   const { all, system } = project.files;
   const config = all.config();
   const { file } = config;
@@ -27,9 +23,7 @@ export function findRetiredSettings(
     .flatMap((dead) =>
       dead.sections
         .filter((section) => file.lookUp(section, dead.key) !== undefined)
-        .map((section) =>
-          reportKey(dead, section, locate(section, dead.key), findInstalledVersion(project, hosts)),
-        ),
+        .map((section) => reportKey(dead, section, locate(section, dead.key), coreVersion)),
     );
   const ofSections = retired.deadSections
     .filter((section) => file.listKeys(section).some((key) => !hasDefault(file, key)))

@@ -15,8 +15,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { TextRange } from '../../formats/jinja/scan-jinja.js';
 import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-files.js';
 import type { RuleFinding } from '../finding.js';
-import type { LintedFiles, ProjectInputs } from '../inputs.js';
-import { findInstalledVersion } from '../installed-version.js';
+import type { LintedCode, LintedFiles, ProjectInputs } from '../inputs.js';
 import { listCheckedTasks } from '../plays/checked-tasks.js';
 import { isWrongInAllVersions, reportWrongWord } from '../wrong-words.js';
 import { failsWithText, type Usage } from './jinja-texts.js';
@@ -33,10 +32,11 @@ interface NamedPlugin extends TextRange {
 
 export function findUnknownFilters(
   files: LintedFiles,
+  { coreVersion }: LintedCode,
   { hosts }: Partial<ProjectInputs>,
 ): readonly RuleFinding[] {
   const { project } = files.use;
-  const vocabulary = openVocabulary(project, findInstalledVersion(project, hosts));
+  const vocabulary = openVocabulary(project, coreVersion);
   const listWrong = oncePerObject((statements: readonly JinjaStatement[]) =>
     listPlugins(statements).flatMap((plugin) => {
       const wrong = checkName(vocabulary, plugin.kind, plugin.name);
