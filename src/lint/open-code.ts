@@ -11,18 +11,16 @@ export function openCode(
   readingVersion?: string,
 ): LintedCode {
   const { all } = project.files;
-  const code = {
-    project,
-    shownFolder,
-    coreVersion: readingVersion ?? findCoreVersion(all.machine),
-  };
+  const coreVersion =
+    readingVersion ?? all.keepForAll(findCoreVersion, '', () => findCoreVersion(all.machine));
+  const code = { project, shownFolder, coreVersion };
   // The services of an inventory count as its own plays.
   if (project.plays.some(({ service }) => service)) return code;
   // A play may include other files of tasks for each inventory, through `inventory_dir`.
   const key = [
     project.root,
     shownFolder,
-    code.coreVersion,
+    coreVersion,
     project.playbooks.map(({ path }) => path),
     listDistinctScopes(project).map(({ taskFiles }) => taskFiles),
   ];

@@ -6,7 +6,7 @@
 import { basename, dirname, join } from 'node:path';
 import { pushAll, addIfNew } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerKey, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
@@ -54,11 +54,7 @@ type LoadedPlace = Omit<FileUse, 'users'> & { readonly users: Set<FileUser> };
 export function findDirectUse(project: Project, path: string): FileUse | undefined {
   const { files } = project;
   const { places } = listPlaces(project);
-  // The uses of the path itself, and of the folders above it.
-  const around = pathAndParents(path).flatMap((place) => [
-    ...(places.get(place) ?? []),
-    ...listUsesAsUnknownRole(project, place),
-  ]);
+  const around = listUsesAround(project)(path);
   // A link or submodule stands for all that is in it.
   const inside =
     files.system.kindOf(path) === 'folder'
@@ -79,15 +75,25 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
   return { users, kind: isContent ? 'content' : first.kind, role };
 }
 
+/** Returns a function that lists the uses of a path itself, and then those of the folders above it. */
+const listUsesAround = oncePerObject((project: Project) => {
+  const list: (path: string) => readonly LoadedPlace[] = oncePerKey((path) => [
+    ...(listPlaces(project).places.get(path) ?? []),
+    ...listUsesAsUnknownRole(project, path),
+    ...(dirname(path) === path ? [] : list(dirname(path))),
+  ]);
+  return list;
+});
+
 /**
  * A play may use roles whose names we cannot tell, as with `include_role: {name: "{{ app }}"}`. If `part` is a folder
  * such as `tasks`, this gives the plays that may so use the role around it.
  */
 function listUsesAsUnknownRole(project: Project, part: string): readonly LoadedPlace[] {
   const { openRoles } = listPlaces(project);
-  const kind = findKindOfPart(basename(part));
+  const kind = openRoles.size === 0 ? undefined : findKindOfPart(basename(part));
+  if (kind === undefined) return [];
   const role = dirname(part);
-  if (kind === undefined || openRoles.size === 0) return [];
   const isRole = hasRoleFiles(project.files.system, role);
   const plays = pathAndParents(dirname(role)).flatMap((parent) =>
     (openRoles.get(parent) ?? []).flatMap(({ play, hasOnlyRoles }) => {

@@ -171,5 +171,8 @@ function addTasks(add: Add, tasks: readonly Task[]): void {
  * name.
  */
 export function computesDefinitions(text: string): boolean {
-  return text.includes('set_fact') && /[}%]\}\w*["']? *[:=]/.test(text);
+  return text.includes('set_fact') && computedKey.test(text);
 }
+
+/** Matches `"{{ kind }}_port":`, `{{ kind }}_port=`, and `port_{{ kind }}` at the start of a line. */
+const computedKey = /[}%]\}\w*(?:["'] *:|["']? *=)|^[ \t-]*\w+\{[{%]/m;

@@ -3,6 +3,7 @@
  * keys such as `when`. Only the key decides what is an expression, so a variable named `when` is listed too.
  */
 import { pushAll } from '../../base/data/arrays.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
@@ -44,8 +45,10 @@ function listBareCode(node: Node, key: string): readonly Node[] {
 /** A file that is a template, or is not valid YAML, is one text. */
 export function listCodesOfFile(project: Project, source: Source): readonly JinjaCode[] {
   const root = parseUnlessTemplate(project, source);
-  return root ? listCodes(root) : [codeOfFile(source)];
+  return root ? listCodes(root) : listWhole(source);
 }
+
+const listWhole = oncePerObject((source: Source) => [codeOfFile(source)]);
 
 export function listCodesOfInventory(root: Node): readonly JinjaCode[] {
   return [...listCodes(root), ...listInventoryExpressions(root).flatMap(toExpression)];
@@ -57,7 +60,7 @@ function toExpression(span: Node): JinjaCode | [] {
     : [];
 }
 
-export function listCodes(root: Node): readonly JinjaCode[] {
+export const listCodes = oncePerObject((root: Node): readonly JinjaCode[] => {
   const codes: JinjaCode[] = [];
   walkNodes(root, (node, entry) => {
     const key = entry?.key ?? '';
@@ -69,7 +72,7 @@ export function listCodes(root: Node): readonly JinjaCode[] {
       codes.push({ value: node.value, span: node, form: isDebug ? 'expression' : 'value' });
   });
   return codes;
-}
+});
 
 /** Recognises `debug: var=port` and `action: debug var=port`, whose argument is an expression. */
 function isDebugOfVariable(key: string, text: string): boolean {

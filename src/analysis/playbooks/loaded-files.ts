@@ -65,6 +65,10 @@ export function listLoadedFiles(project: Project): readonly FileReference[] {
 
 /** Like `listLoadedFiles`, without the lookups, which are found only by reading every file. */
 export function listNamedFiles(project: Project): readonly FileReference[] {
+  return project.files.keep(project, () => findNamedFiles(project));
+}
+
+function findNamedFiles(project: Project): readonly FileReference[] {
   const named = project.plays.flatMap((play) =>
     // An entry may be a list of alternatives. They share the span of that list, as the names of one task do.
     itemsOf(nodeAt(play.node, 'vars_files')).flatMap((span) =>
@@ -104,11 +108,11 @@ function withRealFiles({ files }: Project, reference: FileReference): FileRefere
   return { ...reference, paths: paths.map((path) => files.system.realPath(path)) };
 }
 
+const loadsVars = (text: string): boolean => /(?:include|load)_vars/.test(text);
+
 /** The `include_vars` tasks of a play or role. */
 export function listIncludeTasks(project: Project, scope: TaskScope): readonly PlacedTask[] {
-  return listTasks(project, scope, (text) => /(?:include|load)_vars/.test(text)).filter(
-    ({ action }) => action === 'include_vars',
-  );
+  return listTasks(project, scope, loadsVars).filter(({ action }) => action === 'include_vars');
 }
 
 /**

@@ -4,7 +4,7 @@
  * file, since that may hold secrets.
  */
 import { join, sep } from 'node:path';
-import { memo, oncePerKey } from '../../base/data/memo.js';
+import { memo, oncePerKey, oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -70,8 +70,17 @@ export interface ParsedFile {
   readonly gap?: Gap | undefined;
 }
 
-/** Decides from its text whether a file can matter. */
+/** Decides from its text alone whether a file can matter. */
 export type TextTest = (text: string) => boolean;
+
+const resultsOf = oncePerObject((test: TextTest) =>
+  oncePerObject(({ text }: Source) => test(text)),
+);
+
+/** Applies a test once to each text, which all environments and both sides of a change share. */
+export function passes(source: Source, test: TextTest | undefined): boolean {
+  return test === undefined || resultsOf(test)(source);
+}
 
 /** A gap at the start of a file. `reason` follows the name of the file in the message, such as "is encrypted". */
 export function gapOfFile(system: System, kind: Gap['kind'], path: string, reason: string): Gap {
@@ -149,6 +158,8 @@ export interface ProjectFiles {
    * gap.
    */
   decrypt(openKeyring: () => Decrypter): Promise<boolean>;
+  /** Keeps a result that depends on the content of files, until `decrypt` changes any. */
+  keep<T>(owner: object, compute: () => T): T;
 }
 
 /** No playbook or template is that large, and parsing it would take seconds. */
@@ -168,17 +179,17 @@ export function openProjectFiles(
   roots: readonly string[],
   isInInstalled: (path: string) => boolean = () => false,
 ): ProjectFiles {
-  const { system } = all;
-  const places = openPlaces(system, roots, isInInstalled);
+  const places = openPlaces(all.system, roots, isInInstalled);
   const gaps = new Map<string, Gap>();
   const contents = new Map<string, Content>();
   const parsed = new Map<string, ParsedFile>();
   /** The encrypted files that were asked for, and whether decrypting them has been tried. */
   const encrypted = new Map<string, boolean>();
   const contentOf = (path: string): Content => memo(contents, path, () => readContent(all, path));
+  const kept = new Map<object, unknown>();
   const keeper = gapKeeper(gaps);
   const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => ({
-    gap: keeper.keepGap(gapOfFile(system, kind, path, reason)),
+    gap: keeper.keepGap(gapOfFile(all.system, kind, path, reason)),
   });
   const parse = (path: string, source: Source): ParsedFile => {
     if (!places.admits(path)) return unread('outside', path, 'is outside the project');
@@ -189,13 +200,14 @@ export function openProjectFiles(
   };
   return {
     ...places,
-    ...openFolders(system, places.admits),
+    ...openFolders(all.system, places.admits),
     all,
-    system,
+    system: all.system,
     ...keeper,
-    readIf(path, test = () => true) {
+    keep: <T>(owner: object, compute: () => T) => memo(kept, owner, compute) as T,
+    readIf(path, test) {
       const source = contentOf(path);
-      return 'text' in source && test(source.text) && places.admits(path) ? source : undefined;
+      return 'text' in source && passes(source, test) && places.admits(path) ? source : undefined;
     },
     parseIf(path, test) {
       const source = contentOf(path);
@@ -205,7 +217,7 @@ export function openProjectFiles(
         if (!isGitCryptText(source.text)) memo(encrypted, path, () => false);
         return unread('encrypted', path, encrypted.has(path) ? 'is encrypted' : lockedByGitCrypt);
       }
-      return test?.(source.text) === false ? {} : memo(parsed, path, () => parse(path, source));
+      return passes(source, test) ? memo(parsed, path, () => parse(path, source)) : {};
     },
     async decrypt(openKeyring) {
       let hasOpened = false;
@@ -219,6 +231,7 @@ export function openProjectFiles(
         contents.set(path, result.ok ? result.value : { kind: 'encrypted', reason });
         hasOpened = true;
       }
+      if (hasOpened) kept.clear();
       return hasOpened;
     },
   };

@@ -37,8 +37,13 @@ export function walkProject(
   const varsParents: string[] = [];
   const folders = [root];
   let size = 0;
+  const roleFolders = all.keep(listRolesPaths, '', () => listRolesPaths(all.system, all.config()));
   for (const folder of folders) {
-    const part = all.keep(walkPart, folder, () => walkPart(all, folder));
+    // Of all settings, only `roles_path` changes a part, and only with the folders that lie in it.
+    const inner = roleFolders.filter((path) => path.startsWith(folder));
+    const part = all.keepForAll(walkPart, [folder, ...inner].join('\n'), () =>
+      walkPart(all, folder, inner),
+    );
     pushAll(files, part.files);
     pushAll(varsParents, part.varsParents);
     pushAll(folders, part.parts.filter(enters));
@@ -55,9 +60,8 @@ export function walkOutsideRoles(all: Files, root: string): ProjectWalk {
   );
 }
 
-function walkPart(all: Files, start: string): Part {
+function walkPart(all: Files, start: string, roleFolders: readonly string[]): Part {
   const { system } = all;
-  const roleFolders = all.keep(listRolesPaths, '', () => listRolesPaths(system, all.config()));
   const folders = [start];
   const parts: string[] = [];
   const skipsFolder = (folder: string): boolean => {

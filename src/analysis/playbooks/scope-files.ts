@@ -7,7 +7,7 @@ import { textOf, stringsAt } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate, locateForTask, type SearchStart, startOfPlay } from './locate-files.js';
 import type { Play, Project, TaskScope } from './model.js';
-import type { TextTest } from './project-files.js';
+import { passes, type TextTest } from './project-files.js';
 import { listPart } from './roles.js';
 import { contentsOf } from './scopes.js';
 import { readTasks, tasksOfPlay, type Task } from './tasks.js';
@@ -32,10 +32,10 @@ export function listTaskFiles(
 export function listTasks(
   project: Project,
   scope: TaskScope,
-  test: TextTest,
+  test?: TextTest,
 ): readonly PlacedTask[] {
   const { play, use } = scope;
-  const isInPlay = use === undefined && test(play.node.source.text);
+  const isInPlay = use === undefined && passes(play.node.source, test);
   const paths = listTaskFiles(project, scope).filter((path) => project.files.readIf(path, test));
   const inFiles = paths.flatMap((path) => {
     const { root } = /\.(?:j2|md|py|sh|txt)$/.test(path) ? {} : project.files.parseIf(path);
@@ -110,7 +110,7 @@ export const indexScopes = oncePerObject((project: Project) =>
 /** Whether the playbook of a play, or any file of its tasks and roles, has a text that passes the test. */
 export function mayHaveTask(project: Project, play: Play, test: TextTest): boolean {
   return (
-    test(play.node.source.text) ||
+    passes(play.node.source, test) ||
     listDistinctScopes(project, [play]).some((scope) =>
       listTaskFiles(project, scope).some((path) => project.files.readIf(path, test)),
     )

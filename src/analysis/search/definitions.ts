@@ -20,7 +20,13 @@ import {
 } from '../playbooks/file-definitions.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
-import { distinctGaps, type Gap, noteUnfound, isPlainText } from '../playbooks/project-files.js';
+import {
+  distinctGaps,
+  type Gap,
+  noteUnfound,
+  isPlainText,
+  passes,
+} from '../playbooks/project-files.js';
 import { walkOutsideRoles } from '../playbooks/project-walk.js';
 import { indexNames } from './name-index.js';
 import { listMissing } from './project-gaps.js';
@@ -106,8 +112,6 @@ const purposes = oncePerObject((project: Project) =>
   oncePerKey((path) => findPurpose(project, path)),
 );
 
-const mayComputeNames = oncePerObject(({ text }: Source) => computesDefinitions(text));
-
 /** The definitions in one file. The kind `file` marks a file, or a map of variables, whose purpose is not known. */
 function searchFile(project: Project, path: string, name: string | undefined): ProjectDefinitions {
   const { files } = project;
@@ -115,7 +119,10 @@ function searchFile(project: Project, path: string, name: string | undefined): P
   if (purpose === undefined) return nothing;
   const source = files.readIf(path, isPlainText);
   const lacksName =
-    source && name !== undefined && !mayComputeNames(source) && !mayHaveName(source, name);
+    source &&
+    name !== undefined &&
+    !passes(source, computesDefinitions) &&
+    !mayHaveName(source, name);
   if (lacksName) return nothing;
   // A file of no known purpose may be another inventory.
   const inInventory = source && purpose.kind === 'file' && searchInventory(project, source, name);

@@ -1,7 +1,8 @@
 /** Finds the files of a project whose text has a name, so that only these need to be parsed. */
 import { basename } from 'node:path';
-import { oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
 import { relativePath } from '../../base/source/relative-path.js';
+import { openTwins } from '../../base/text/twins.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
@@ -21,6 +22,8 @@ interface NameIndex {
   list(name: string, test: TextTest): readonly string[];
   /** Every word of those files. */
   listWords(): Iterable<string>;
+  /** The words that are one edit away from a name. */
+  listTwins(name: string): readonly string[];
 }
 
 /** For `list`, if only the files with the name are wanted. */
@@ -52,12 +55,14 @@ function createIndex(all: Files, paths: readonly string[]): NameIndex {
     return text !== undefined && isPlainText(text) ? text : undefined;
   });
   const { search, listWords } = wordSearcher(texts.map((text) => text ?? ''));
+  const indexTwins = once(() => openTwins(listWords()));
   const passing = oncePerObject((test: TextTest) =>
     texts.flatMap((text, index) => (text === undefined || test(text) ? index : [])),
   );
   return {
     paths,
     listWords,
+    listTwins: (name) => indexTwins()(name),
     list: (name, test) =>
       [...new Set([...search(name), ...passing(test)])]
         .sort((a, b) => a - b)

@@ -6,7 +6,6 @@
 import { picksVariables } from '../jinja/open-reads.js';
 import { mayReadOpenly } from '../jinja/open-reads.js';
 import { mayHaveName } from '../playbooks/word-search.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
 import { positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { findKind } from '../../ansible/files/file-kind.js';
@@ -25,6 +24,7 @@ import {
   type Gap,
   type ProjectFiles,
   isPlainText,
+  passes,
 } from '../playbooks/project-files.js';
 import { mayRead } from '../playbooks/reads.js';
 import { indexNames, passesNone } from './name-index.js';
@@ -89,10 +89,6 @@ const mayComputeNames = (text: string): boolean =>
   picksVariables.test(text) || /\b(?:extract|hostvars)\b/.test(text);
 const hasOpenReads = (text: string): boolean => mayReadOpenly.test(text);
 
-const resultsOfTest = oncePerObject(
-  (_test: typeof mayComputeNames) => new WeakMap<Source, boolean>(),
-);
-
 /**
  * Yields the uses file by file, first those in the inventory. `mayCompute` is one of the tests above, or `passesNone`.
  * With `hasOpenReads`, even a computed name without fixed text counts as a use.
@@ -107,10 +103,8 @@ function* searchFiles(
   const inventoryPaths = new Set(inventory.map(({ path }) => files.system.realPath(path)));
   const find = (reads: Reads): readonly Use[] =>
     mayCompute === hasOpenReads ? findWithOpenReads(reads, name) : reads.find(name);
-  const computes = (source: Source): boolean =>
-    memo(resultsOfTest(mayCompute), source, () => mayCompute(source.text));
   for (const source of inventory)
-    if (mayHaveName(source, name) || computes(source))
+    if (mayHaveName(source, name) || passes(source, mayCompute))
       yield { uses: find(readInventory(files, source)), gaps: [] };
   for (const path of indexNames(project).list(name, mayCompute)) {
     if (inventoryPaths.has(files.system.realPath(path))) continue;
@@ -119,7 +113,7 @@ function* searchFiles(
     if (source === undefined) {
       const { gap } = mayHoldVariables(project, path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
-    } else if (computes(source) || mayRead(source, name)) {
+    } else if (passes(source, mayCompute) || mayRead(source, name)) {
       const { reads, gap } = readFile(project, source);
       yield { uses: find(reads), gaps: gap && mayRead(source, name) ? [gap] : [] };
     }

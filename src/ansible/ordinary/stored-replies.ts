@@ -34,7 +34,8 @@ export function askOrReplay(files: Files, request: OrdinaryRequest, inputs: Inpu
 async function askUnlessStored(files: Files, request: OrdinaryRequest, inputs: Inputs): Asked {
   const scope = { sources: request.sources, files: inputs.readFiles };
   const store = await openReplyStore(files.machine, scope);
-  const installation = store && digestInstallation(store.system);
+  const installation =
+    store && files.keepForAll(digestInstallation, '', () => digestInstallation(store.system));
   if (store === undefined || installation === undefined) return await askAnsible(files, request);
   const { hosts: asked = [] } = request;
   const keyOf = (names: readonly string[]): string =>

@@ -1,9 +1,13 @@
 /** Drops the items of a list that repeat a key. */
-import { groupedBy } from './grouped-by.js';
 
-/** Keeps the first item for each key. */
+/** Keeps the first item for each key. Skips items whose key is undefined. */
 export function firstOfEach<T>(items: Iterable<T>, keyOf: (item: T) => unknown): T[] {
-  return Array.from(groupedBy(items, keyOf).values(), ([first]) => first);
+  const firsts = new Map<unknown, T>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (key !== undefined && !firsts.has(key)) firsts.set(key, item);
+  }
+  return [...firsts.values()];
 }
 
 /** Keeps the last item for each key, in the order in which the keys first appear. */

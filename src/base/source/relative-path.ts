@@ -6,6 +6,11 @@ import nativeStyle from 'node:path';
 
 const emptyOrDotStep = /\/\.{0,2}(?:\/|$)/;
 
+/** Whether a path is absolute, and needs no normalizing. */
+function isPlain(path: string): boolean {
+  return path.startsWith('/') && !emptyOrDotStep.test(path);
+}
+
 /**
  * The path from `folder` to `path` with `/`, as Git and inventories write it. Absolute if they are
  * on different drives.
@@ -21,6 +26,8 @@ export function relativePath(folder: string, path: string, style = nativeStyle):
 
 /** Whether `path` is `folder` or is below it. Links are not followed. */
 export function isWithin(folder: string, path: string, style = nativeStyle): boolean {
+  if (style.sep === '/' && isPlain(folder) && isPlain(path))
+    return path.startsWith(folder) && (path[folder.length] ?? '/') === '/';
   const steps = relativePath(folder, path, style);
   return steps !== '..' && !steps.startsWith('../') && !style.isAbsolute(steps);
 }

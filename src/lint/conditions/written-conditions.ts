@@ -36,8 +36,8 @@ export const listTaskSources = oncePerObject((project: Project): readonly Source
   const paths = listProjectFiles(project).filter(
     (path) =>
       /\.ya?ml$/.test(path) &&
-      !liesIn(project, path, 'files', 'templates') &&
-      (!isOfOtherProject(dirname(path)) || findLoadedUse(project, path)),
+      (!isOfOtherProject(dirname(path)) || findLoadedUse(project, path)) &&
+      !liesIn(project, path, 'files', 'templates'),
   );
   return [...new Set(paths.map((path) => files.system.realPath(path)))].flatMap(
     (path) => files.readIf(path, (text) => startsWithItem(text) || isOfRole(project, path)) ?? [],
@@ -71,13 +71,15 @@ export function startsWithItem(text: string): boolean {
 }
 
 export const listConditions = oncePerObject((project: Project): readonly Conditions[] =>
-  parseTaskSources(project, mayHaveCondition).flatMap((root) =>
-    listTaskLists(root).flatMap((list) => listInTasks(root, list)),
-  ),
+  parseTaskSources(project, mayHaveCondition).flatMap(listInFile),
+);
+
+const listInFile = oncePerObject((root: Node) =>
+  listTaskLists(root).flatMap((list) => listInTasks(root, list)),
 );
 
 /** The playbooks and files of tasks whose text passes the test. */
-export function parseTaskSources(project: Project, test: TextTest): readonly Node[] {
+export function parseTaskSources(project: Project, test?: TextTest): readonly Node[] {
   return listTaskSources(project).flatMap((source) => {
     const { root } = project.files.parseIf(source.path, test);
     if (root === undefined) return [];

@@ -21,7 +21,7 @@ interface LoadedForm {
 }
 
 export const listLoadedForms = oncePerObject((project: Project): readonly LoadedForm[] =>
-  parseTaskSources(project, () => true).flatMap((root) => {
+  parseTaskSources(project).flatMap((root) => {
     const form = findForm(project, root);
     return form === undefined ? [] : { root, form };
   }),

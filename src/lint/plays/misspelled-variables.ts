@@ -16,7 +16,6 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import { classifyName } from '../../base/secrecy/secret-names.js';
 import type { Span } from '../../base/source/source.js';
 import { didYouMean } from '../../base/text/suggest.js';
-import { findTwins } from '../../base/text/twins.js';
 import { findEntry, type Entry } from '../../formats/yaml/node.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { asHint } from '../seriousness.js';
@@ -42,8 +41,7 @@ export function findMisspelled(
   const all = [...variables.filter(isChecked), ...listOfPlays(project, variables)].filter(
     ({ name }) => name.length >= minLength,
   );
-  const words = all.length === 0 ? [] : indexNames(project).listWords();
-  const twins = findTwins(new Set(all.map(({ name }) => name)), words);
+  const listTwins = ({ name }: Variable): readonly string[] => indexNames(project).listTwins(name);
   const findTwinRead = oncePerKey((twin) => findRead(files, twin));
   const isUnread = unreadTester(files);
   const meetsMissingRole = missingReaderTester(project, hosts);
@@ -83,12 +81,14 @@ export function findMisspelled(
   return all
     .filter(
       (variable) =>
-        twins.has(variable.name) &&
+        listTwins(variable).length > 0 &&
         isUnread(variable) &&
         !isThirdParty(project, variable.entry.source.path),
     )
     .flatMap((variable) =>
-      [...(twins.get(variable.name) ?? [])].flatMap((twin) => check(variable, twin)).slice(0, 1),
+      listTwins(variable)
+        .flatMap((twin) => check(variable, twin))
+        .slice(0, 1),
     );
 }
 

@@ -48,7 +48,10 @@ export const listNeverSet = oncePerObject(
   (files: LintedFiles): ReadonlyMap<string, NeverSet> =>
     new Map(
       listSuspects(files).flatMap((suspect) => {
-        const finding = check(files, suspect);
+        // A similar word may be the key of some map, and no variable. Asking that first spares the search for reads.
+        const hasSign =
+          suspect.isResult || suspect.similar.some((name) => isSetAnywhere(files, name));
+        const finding = hasSign ? check(files, suspect) : undefined;
         return finding ? [[suspect.name, finding] as const] : [];
       }),
     ),

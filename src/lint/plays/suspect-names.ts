@@ -2,8 +2,13 @@
  * A quick first pass for `never-set.ts`, which then checks each name closely. It lists the names that the Jinja of the
  * plays reads and that no file has as a key, if they are read like the result of a task or resemble a name that is set.
  */
-import { parseCode } from '../../analysis/jinja/parse-code.js';
+import {
+  collectFromExpressions,
+  parseCode,
+  type JinjaCode,
+} from '../../analysis/jinja/parse-code.js';
 import { readAccess } from '../../analysis/jinja/read-access.js';
+import { listBoundNames } from '../../analysis/jinja/read-statements.js';
 import { listCodesOfFile } from '../../analysis/playbooks/jinja-codes.js';
 import { isGiven, isModuleFact } from '../../analysis/search/given-names.js';
 import { indexNames } from '../../analysis/search/name-index.js';
@@ -11,9 +16,8 @@ import { isMistyped, openNearNames, type NearName } from '../../analysis/names/n
 import type { Project } from '../../analysis/playbooks/model.js';
 import { listFilesOfPlays } from '../../analysis/playbooks/reads.js';
 import { listRegistered } from '../../analysis/playbooks/tasks.js';
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { classifySpelledName } from '../../base/secrecy/secret-names.js';
-import { walkExpressions, type JinjaStatement } from '../../formats/jinja/template-files.js';
 import type { LintedFiles } from '../inputs.js';
 import { listWrittenTasks } from './written-tasks.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
@@ -34,21 +38,13 @@ const resultTest = /^(?:changed|failed|skipped|succeeded)$/;
 export function listSuspects({ use: { project }, sources }: LintedFiles): readonly Suspect[] {
   if (project.plays.length === 0) return [];
   const setNames = listSetNames(project, sources);
-  const unset = new Set<string>();
-  const results = new Set<string>();
-  for (const statements of listStatements(project))
-    walkExpressions(statements, (node) => {
-      // In `probe.rc`, the steps are the variable `probe` and the key `rc`. A read through `hostvars` does not count.
-      const { through, steps: [first, key] = [] } =
-        readAccess(node.type === 'test' ? node.value : node) ?? {};
-      if (through !== 'name' || first?.word === undefined || setNames.has(first.word)) return;
-      const isResult = key
-        ? resultKey.test(key.word ?? '')
-        : node.type === 'test' && resultTest.test(node.name);
-      unset.add(first.word);
-      if (isResult) results.add(first.word);
-    });
-  const names = [...unset].filter((name) => !isGiven(name) && !isModuleFact(name));
+  const reads = readSources(project, listFilesOfPlays(project))
+    .flatMap((source) => listReadNames(listCodesOfFile(project, source)))
+    .filter(({ name }) => !setNames.has(name));
+  const names = [...new Set(reads.map(({ name }) => name))].filter(
+    (name) => !isGiven(name) && !isModuleFact(name),
+  );
+  const results = new Set(reads.filter(({ isResult }) => isResult).map(({ name }) => name));
   const listNear = openNearNames(names, setNames);
   return names.flatMap((name) => {
     const isResult = results.has(name);
@@ -85,6 +81,8 @@ function listKeys(sources: readonly Source[]): ReadonlySet<string> {
   return new Set(sources.flatMap(({ text }) => text.match(/\b\w+\b(?=:\s|=(?!=))/g) ?? []));
 }
 
+const hasRegister = (text: string): boolean => text.includes('register');
+
 /** All keys in YAML files and inventories, whether or not they are variables, and all registered names. */
 function listSetNames(project: Project, inventories: readonly Source[]): ReadonlySet<string> {
   const { paths } = indexNames(project);
@@ -94,15 +92,30 @@ function listSetNames(project: Project, inventories: readonly Source[]): Readonl
     listKeys(readSources(project, paths.filter(mayHaveKeys))),
   );
   const names = new Set([...listKeys(inventories), ...ofFiles]);
-  for (const { node } of listWrittenTasks(project, (text) => text.includes('register')).flat())
+  for (const { node } of listWrittenTasks(project, hasRegister).flat())
     for (const { name } of listRegistered(node)) names.add(name);
   return names;
 }
 
-function listStatements(project: Project): ReadonlySet<readonly JinjaStatement[]> {
-  return new Set(
-    readSources(project, listFilesOfPlays(project))
-      .flatMap((source) => listCodesOfFile(project, source))
-      .map((code) => parseCode(code).statements),
-  );
-}
+type ReadName = Pick<Suspect, 'name' | 'isResult'>;
+
+/** The variables that some texts read, without the names that they bind themselves. */
+const listReadNames = oncePerObject((codes: readonly JinjaCode[]) =>
+  [...new Set(codes.map((code) => parseCode(code).statements))].flatMap((statements) =>
+    collectFromExpressions(statements, (node): ReadName | [] => {
+      // In `probe.rc`, the steps are the variable `probe` and the key `rc`. A read through `hostvars` does not count.
+      const { through, steps: [first, key] = [] } =
+        readAccess(node.type === 'test' ? node.value : node) ?? {};
+      if (
+        through !== 'name' ||
+        first?.word === undefined ||
+        listBoundNames(statements).has(first.word)
+      )
+        return [];
+      const isResult = key
+        ? resultKey.test(key.word ?? '')
+        : node.type === 'test' && resultTest.test(node.name);
+      return { name: first.word, isResult };
+    }),
+  ),
+);

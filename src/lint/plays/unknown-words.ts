@@ -46,7 +46,7 @@ function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly
   // `refused-files.ts` reports a task with two modules, and `include`.
   if (secondModule !== undefined || call.module === 'include' || !/^[\w.]+$/.test(call.module))
     return [];
-  const entries = listArguments(task, call);
+  const entries = listArguments(task);
   // The vocabulary has the modules, arguments and choices of the installed Ansible, and gives the words that it lacks. A
   // word is spared if a `when` on the version keeps the task from the versions that lack it.
   const words = checkCall(vocabulary, {

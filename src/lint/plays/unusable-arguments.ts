@@ -15,6 +15,7 @@ import { isTemplated, replaceTemplates } from '../../analysis/jinja/name-pattern
 import type { Task } from '../../analysis/playbooks/tasks.js';
 import { findModule, readCall } from '../../analysis/playbooks/written-call.js';
 import { mayBeAdded } from '../../analysis/vocabulary/added-names.js';
+import { memo } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { identify } from '../../base/diagnostics/folding.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -71,10 +72,9 @@ export function findUnusableArguments({ project }: LintedCode): readonly RuleFin
 }
 
 function checkTask(project: Project, task: Task): readonly RuleFinding[] {
-  const call = readCall(task.node, findModule(task.node));
-  const { module, writtenModule } = call;
+  const { module, writtenModule } = readCall(task.node, findModule(task.node));
   if (module !== 'command' && module !== 'shell' && !neededPaths.has(module)) return [];
-  const args = listArguments(task, call);
+  const args = listArguments(task);
   const command = args.get('_raw_params') ?? args.get('cmd');
   const findings = [
     ...(command && module === 'command' ? checkCommand(command, args) : []),
@@ -98,6 +98,8 @@ function checkCommand(command: Entry, args: Arguments): readonly RuleFinding[] {
   return checkOperator('command', command, help);
 }
 
+const shellErrors = new WeakMap<Task, string | undefined>();
+
 function checkShell(
   project: Project,
   task: Task,
@@ -106,9 +108,11 @@ function checkShell(
 ): readonly RuleFinding[] {
   // With a `{% … %}` or a comment of Jinja, the command that the shell gets is not known.
   if (value.kind !== 'string' || /\{[%#]/.test(value.value)) return [];
-  const message = findShellError(
-    replaceTemplates(value.value, () => shellHole),
-    textOf(args.get('executable')?.value),
+  const message = memo(shellErrors, task, () =>
+    findShellError(
+      replaceTemplates(value.value, () => shellHole),
+      textOf(args.get('executable')?.value),
+    ),
   );
   const help = 'look for an open quote or bracket, and for a line that starts with `|` or `&&`';
   return message === undefined || mayGetExecutable(project, task)

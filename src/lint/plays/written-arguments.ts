@@ -5,7 +5,8 @@
 import { entriesIn } from '../../analysis/playbooks/fields.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
-import type { WrittenCall } from '../../analysis/playbooks/written-call.js';
+import { findModule, readCall } from '../../analysis/playbooks/written-call.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { spanOf } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
@@ -14,12 +15,10 @@ import type { Entry, Node } from '../../formats/yaml/node.js';
  * Maps the name of each argument that certainly reaches the module to its entry. An argument written with the module
  * beats one under the keyword `args`.
  */
-export function listArguments(
-  task: Task,
-  { entries, freeForm }: WrittenCall,
-): ReadonlyMap<string, Entry> {
+export const listArguments = oncePerObject(({ node }: Task): ReadonlyMap<string, Entry> => {
+  const { entries, freeForm } = readCall(node, findModule(node));
   const written = [
-    ...entriesIn(nodeAt(task.node, 'args')),
+    ...entriesIn(nodeAt(node, 'args')),
     ...entries,
     ...(freeForm ? [{ ...spanOf(freeForm), key: '_raw_params', value: freeForm }] : []),
   ];
@@ -27,7 +26,7 @@ export function listArguments(
   for (const [key, { value }] of args)
     if (isTemplated(key) || mayBeOmitted(value)) args.delete(key);
   return args;
-}
+});
 
 function mayBeOmitted(value: Node): boolean {
   return value.kind === 'string' && isTemplated(value.value) && /\bomit\b/.test(value.value);

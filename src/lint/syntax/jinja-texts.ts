@@ -23,6 +23,9 @@ export interface Usage {
   readonly task?: Task;
 }
 
+/** The usage of a text that no play evaluates. */
+export const nowhere: Usage = { listPlaces: () => [], isReached: () => false };
+
 /** A template file, a string in YAML, or a condition. */
 export interface JinjaText extends JinjaCode {
   readonly usage: Usage;

@@ -3,6 +3,7 @@
  * In `{{ (ports + extra) | join(',') }}`, these are `ports` and `extra`.
  */
 import { listBoundNames } from '../../analysis/jinja/read-statements.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { shortName } from '../../formats/jinja/expressions.js';
 import {
   walkExpressions,
@@ -32,25 +33,27 @@ const listFilters: ReadonlySet<string> = new Set([
 /**
  * Lists the expressions that are read as lists. One that starts with a name which the template itself sets is left out.
  */
-export function listListReads(statements: readonly JinjaStatement[]): readonly ListRead[] {
-  const reads: ListRead[] = [];
-  const locals = listBoundNames(statements);
-  const add = (sum: JinjaNode, reader: string): void => {
-    for (const operand of listSummands(sum))
-      if (!locals.has(findBase(operand) ?? '')) reads.push({ operand, reader });
-  };
-  walkStatements(statements, (outer) => {
-    if (outer.type === 'for') add(outer.iterable, 'for');
-  });
-  walkExpressions(statements, (node) => {
-    if (node.type !== 'filter') return;
-    const reader = shortName(node.name);
-    if (listFilters.has(reader)) add(node.value, reader);
-    if (combiningFilters.has(reader))
-      for (const operand of node.args.positional) add(operand, reader);
-  });
-  return reads;
-}
+export const listListReads = oncePerObject(
+  (statements: readonly JinjaStatement[]): readonly ListRead[] => {
+    const reads: ListRead[] = [];
+    const locals = listBoundNames(statements);
+    const add = (sum: JinjaNode, reader: string): void => {
+      for (const operand of listSummands(sum))
+        if (!locals.has(findBase(operand) ?? '')) reads.push({ operand, reader });
+    };
+    walkStatements(statements, (outer) => {
+      if (outer.type === 'for') add(outer.iterable, 'for');
+    });
+    walkExpressions(statements, (node) => {
+      if (node.type !== 'filter') return;
+      const reader = shortName(node.name);
+      if (listFilters.has(reader)) add(node.value, reader);
+      if (combiningFilters.has(reader))
+        for (const operand of node.args.positional) add(operand, reader);
+    });
+    return reads;
+  },
+);
 
 /** Splits `a + b + c` into its operands. Each of them must be a list if the sum is. */
 export function listSummands(node: JinjaNode): readonly JinjaNode[] {

@@ -24,13 +24,19 @@ import { taskSections } from '../../analysis/playbooks/tasks.js';
 import { nodeOf } from '../../analysis/playbooks/value.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { once } from '../../base/data/memo.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node, MapNode } from '../../formats/yaml/node.js';
 import { listDefaultWords } from '../plays/reached-tasks.js';
-import { listValueTexts, readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
+import {
+  listValueTexts,
+  nowhere,
+  readTemplate,
+  type JinjaText,
+  type Usage,
+} from './jinja-texts.js';
 import type { LoadedVariable } from './variable-texts.js';
 import { resultKeywords } from '../../analysis/catalog/keywords.js';
 
@@ -75,7 +81,7 @@ export function listTaskTexts(project: Project): TaskTexts {
       if (scope.use?.how === 'roles' || scope.use?.how === 'dependency')
         pushAll(texts, listInConditions(nodeAt(scope.use.node, 'when'), alwaysReached));
     const seen = new Set<Node>();
-    for (const task of listTasks(project, alike[0], () => true)) {
+    for (const task of listTasks(project, alike[0])) {
       const listSteps = once(() =>
         [...new Set(alike.map((scope) => scope.play))].flatMap(
           (user) => indexPossibleSteps(project, user, task.place.file).get(task.node) ?? [],
@@ -103,18 +109,23 @@ export function listTaskTexts(project: Project): TaskTexts {
 
 /** The texts in the keywords and arguments of a play, a block or a task. */
 export function listInOwner(owner: MapNode, usage: Usage): readonly JinjaText[] {
-  return owner.entries.flatMap(({ key, value }) => {
+  return listWritten(owner).map((text) => ({ ...text, usage }));
+}
+
+/** The same texts without a usage, which all plays and environments share. */
+const listWritten = oncePerObject((owner: MapNode) =>
+  owner.entries.flatMap(({ key, value }) => {
     if (skippedKeys.has(key)) return [];
-    if (conditionKeys.has(key)) return listInConditions(value, usage);
+    if (conditionKeys.has(key)) return listInConditions(value, nowhere);
     // Ansible removes the backslashes in `msg="{{ a | default(\"b\") }}"` before Jinja sees them.
     if (value.kind === 'string' && value.value.includes('=') && /\\["']/.test(value.value))
       return [];
     const variable = shortPluginName(key) === 'debug' ? findDebugVariable(value) : undefined;
-    if (variable !== undefined) return listInConditions(variable, usage);
+    if (variable !== undefined) return listInConditions(variable, nowhere);
     // The `that` of `assert` has conditions, which the callers list.
-    return listValueTexts({ key, value }, usage).filter(({ keys = [] }) => keys[1] !== 'that');
-  });
-}
+    return listValueTexts({ key, value }, nowhere).filter(({ keys = [] }) => keys[1] !== 'that');
+  }),
+);
 
 /** The expression of `debug: var=…`. */
 function findDebugVariable(args: Node): Node | undefined {

@@ -18,7 +18,7 @@ import type { RuleFinding } from '../finding.js';
 import type { LintedCode, LintedFiles, ProjectInputs } from '../inputs.js';
 import { listCheckedTasks } from '../plays/checked-tasks.js';
 import { isWrongInAllVersions, reportWrongWord } from '../wrong-words.js';
-import { failsWithText, type Usage } from './jinja-texts.js';
+import { failsWithText, nowhere } from './jinja-texts.js';
 import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
 import { listInConditions, listInOwner } from './task-texts.js';
 import { keyOfRealSpan } from '../plays/places.js';
@@ -69,9 +69,6 @@ function mayNamePlugin(text: string): boolean {
   return /\||\bis\b|\bfilter\b/.test(text);
 }
 
-/** The usage of a text that no play evaluates. */
-const nowhere: Usage = { listPlaces: () => [], isReached: () => false };
-
 /** The Jinja in the tasks of the roles and files that no known play uses. */
 function parseUnusedTasks(project: Project): readonly ParsedJinja[] {
   const tasks = listCheckedTasks(project).flatMap((list) => (list.isUsed ? [] : list.tasks));
@@ -96,15 +93,15 @@ const namingFilters: ReadonlyMap<string, readonly [NamedPlugin['kind'], number]>
   ['rejectattr', ['test', 1]],
 ]);
 
-function listPlugins(statements: readonly JinjaStatement[]): readonly NamedPlugin[] {
-  return collectFromExpressions<NamedPlugin>(statements, (node) => {
+const listPlugins = oncePerObject((statements: readonly JinjaStatement[]) =>
+  collectFromExpressions<NamedPlugin>(statements, (node) => {
     if (node.type !== 'filter' && node.type !== 'test') return [];
     const plugin = { kind: node.type, name: node.name, ...node.nameSpan };
     return node.type === 'filter'
       ? [plugin, ...listNamedIn(node.name, node.args.positional)]
       : plugin;
-  });
-}
+  }),
+);
 
 /** The filter or test that an argument names, as `'upper'` does in `map('upper')`. */
 function listNamedIn(filter: string, args: readonly JinjaNode[]): readonly NamedPlugin[] {

@@ -6,7 +6,11 @@ import { findDirectUse } from '../../../src/analysis/file-users/loaded-places.js
 import { openFiles } from '../../../src/ansible/files/files.js';
 import { textOf } from '../../../src/analysis/playbooks/fields.js';
 import { listNamesInYaml } from '../../../src/analysis/file-users/file-names.js';
-import { listIncludeTasks, listLoadedFiles } from '../../../src/analysis/playbooks/loaded-files.js';
+import {
+  listIncludeTasks,
+  listLoadedFiles,
+  listNamedFiles,
+} from '../../../src/analysis/playbooks/loaded-files.js';
 import {
   expandPattern,
   locate,
@@ -21,6 +25,7 @@ import { listReadsInFiles } from '../../../src/analysis/playbooks/reads.js';
 import { contentsOf } from '../../../src/analysis/playbooks/scopes.js';
 import { listOwnFiles } from '../../../src/analysis/playbooks/service-code.js';
 import { readTasks } from '../../../src/analysis/playbooks/tasks.js';
+import { ok } from '../../../src/base/data/result.js';
 import { asSensitive, isSensitive } from '../../../src/base/secrecy/secrecy.js';
 import { nodeAt } from '../../../src/formats/yaml/look-up.js';
 import { memorySystem } from '../../support/memory-system.js';
@@ -260,5 +265,33 @@ describe('a huge folder', () => {
     expect(
       expandPattern(openProjectFiles(openFolders(1001), ['/p']), '/p/files', wildcard).paths.length,
     ).to.equal(1000);
+  });
+});
+
+describe('what is kept about the files of a project', () => {
+  it('does not outlast the decryption of a file of tasks', async () => {
+    const project = open({
+      ...play('tasks: [{import_tasks: more.yml}]'),
+      'more.yml': '$ANSIBLE_VAULT;1.1;AES256\n3030\n',
+      'a.yml': 'port: 80\n',
+    });
+    const listNames = () => listNamedFiles(project).map(({ text }) => text);
+    expect(listNames()).to.deep.equal([]);
+    const decrypt = () => Promise.resolve(ok({ plaintext: '- include_vars: a.yml\n' }));
+    await project.files.decrypt(() => ({ isConfigured: true, decrypt }));
+    expect(listNames()).to.deep.equal(['a.yml']);
+  });
+
+  it('is not shared by settings with another folder of roles', () => {
+    const { all } = open({
+      'one.cfg': '[defaults]\n',
+      'two.cfg': '[defaults]\nroles_path = parts\n',
+      'parts/web/tasks/main.yml': '[]\n',
+    }).files;
+    const hasPart = (config: string): boolean =>
+      walkProject(all.withConfig(config), '/p', () => false).files.includes(
+        '/p/parts/web/tasks/main.yml',
+      );
+    expect(['/p/one.cfg', '/p/two.cfg'].map(hasPart)).to.deep.equal([true, false]);
   });
 });

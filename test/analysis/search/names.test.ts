@@ -82,6 +82,8 @@ const definitions: readonly Row[] = [
   ['a file for -e', { 'etc/globals.yml': 'app_port: 1\n' }, ['file']],
   ['set_fact', task('set_fact: app_port=1'), ['set_fact']],
   ['a computed set_fact', task('set_fact: {"{{ a }}_port": 1}'), ['set_fact']],
+  ['a computed set_fact without quotes', task('set_fact:\n        app_{{ a }}: 1'), ['set_fact']],
+  ['a computed set_fact in one line', task('set_fact: app_{{ a }}=1'), ['set_fact']],
   ['register', task('{ping: {}, register: app_port}'), ['register']],
   ['a loop', task('{ping: {}, loop_control: {loop_var: app_port}}'), ['loop_var']],
   ['a block, once', task('{block: [ping: {}, ping: {}], vars: {app_port: 1}}'), ['task vars']],

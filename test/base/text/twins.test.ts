@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { areTwins, findTwins } from '../../../src/base/text/twins.js';
+import { areTwins, findTwins, openTwins } from '../../../src/base/text/twins.js';
 
 describe('twins', () => {
   for (const [first, second, expected] of [
@@ -24,6 +24,21 @@ describe('twins', () => {
         expected,
       ]);
     });
+
+  it('an index of the words lists the twins of a name in their order, also among many alike', () => {
+    const names = fc.uniqueArray(fc.stringMatching(/^web_host_[ab1]{0,5}$/), {
+      minLength: 150,
+      maxLength: 200,
+    });
+    fc.assert(
+      fc.property(names, (words) => {
+        const listTwins = openTwins(words);
+        for (const name of words)
+          expect(listTwins(name)).to.deep.equal(words.filter((word) => areTwins(name, word)));
+      }),
+      { numRuns: 10 },
+    );
+  });
 
   it('the index finds what comparing all pairs finds', () => {
     const names = fc.array(fc.stringMatching(/^[ab1]{0,7}$/), { minLength: 20, maxLength: 40 });
