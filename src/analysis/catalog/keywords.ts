@@ -35,7 +35,7 @@ import { lastOfEach } from '../../base/data/distinct.js';
 type ReadArgument = ArgumentReader['read'];
 
 /** The module and the arguments of a task, as they are written. */
-export const callOf = oncePerObject(({ node }: Task) => readCall(node, findModule(node)));
+export const callOf = oncePerObject(({ node }: Task) => readCall(node));
 
 /** After `action`, the name of the module may be a template. */
 export function readModule({ task, node }: TaskStep, read: ReadArgument): string {

@@ -97,7 +97,7 @@ export function traceTask(tracer: Tracer, viewpoint: Viewpoint, fact: string | u
   if (fact !== undefined && mapLoop?.keys.has(fact) === true)
     return traceKey(tracer, viewpoint, mapLoop, fact);
   const { node, action } = step.task;
-  const { module, entries, freeForm } = readCall(node, findModule(node));
+  const { module, entries, freeForm } = readCall(node);
   const assignment = action === 'set_fact' ? findAssignment(viewpoint, entries, fact) : undefined;
   // `cmd` and `file` are the same as the free form, so these keys do not count.
   const args = assignment

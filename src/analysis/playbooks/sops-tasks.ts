@@ -5,7 +5,7 @@
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import { textOf } from './fields.js';
-import { findModule, readCall } from './written-call.js';
+import { readCall } from './written-call.js';
 
 export const sopsLoader = 'community.sops.load_vars';
 
@@ -19,5 +19,5 @@ export function loadsFacts(
 ): boolean {
   const wantsFacts =
     /^2\.(?:1\d|20)\./.test(coreVersion) || textOf(nodeAt(args, 'return_method')) === 'facts-only';
-  return wantsFacts && readCall(node, findModule(node)).module === sopsLoader;
+  return wantsFacts && readCall(node).module === sopsLoader;
 }

@@ -162,7 +162,7 @@ function splitCondition(condition: Node & { kind: 'string' }, line?: Node): read
 /** Visits the arguments that are expressions: `var` of `debug`, and `that` of `assert`. */
 function visitCall(collector: Collector, task: MapNode, tested: Nested | undefined): void {
   const given = findModule(task)?.value ?? nodeAt(task, 'action') ?? nodeAt(task, 'local_action');
-  const { module, entries } = readCall(task, findModule(task));
+  const { module, entries } = readCall(task);
   if (module !== 'debug' && module !== 'assert') return;
   const key = module === 'debug' ? 'var' : 'that';
   const written = entries.find((entry) => entry.key === key)?.value;

@@ -2,7 +2,7 @@
  * Reads a list of tasks into flat `Task`s. Blocks are flattened, and each way to write the module and its arguments is
  * accepted: a map, `key=value`, `action:` and `args:`.
  */
-import { readCall } from './written-call.js';
+import { readCallOf } from './written-call.js';
 import { unquote } from './split-arguments.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
@@ -193,7 +193,7 @@ export function listAssigned({ action, args }: Task): readonly Entry[] {
 
 function readAction(node: MapNode): Pick<Task, 'action' | 'args' | 'operand'> {
   const moduleEntry = node.entries.find(({ key }) => actions.has(shortPluginName(key)));
-  const { module, entries, freeForm } = readCall(node, moduleEntry);
+  const { module, entries, freeForm } = readCallOf(node, moduleEntry);
   const extra = entriesIn(nodeAt(node, 'args'));
   const action = module === sopsLoader ? 'include_vars' : module;
   return {

@@ -17,23 +17,15 @@ export function mentions(names: readonly string[] | undefined): TextTest | undef
 }
 
 export function hasWord(text: string, name: string): boolean {
-  return name === '' || findNextWord(text, name, 0) >= 0;
-}
-
-/** The first offset from `start` on at which a text has the name, or -1. */
-function findNextWord(text: string, name: string, start: number): number {
-  let index = text.indexOf(name, start);
-  while (index >= 0 && /\w/.test(text.charAt(index - 1) + text.charAt(index + name.length)))
-    index = text.indexOf(name, index + 1);
-  return index;
+  return name === '' || scanForWord(text, name).length > 0;
 }
 
 /** Where a text has the name. Each call reads the whole text. */
 export function scanForWord(text: string, name: string): readonly number[] {
   const starts: number[] = [];
   if (name === '') return starts;
-  for (let at = findNextWord(text, name, 0); at >= 0; at = findNextWord(text, name, at + 1))
-    starts.push(at);
+  for (let index = text.indexOf(name); index >= 0; index = text.indexOf(name, index + 1))
+    if (!/\w/.test(text.charAt(index - 1) + text.charAt(index + name.length))) starts.push(index);
   return starts;
 }
 

@@ -6,7 +6,7 @@
  *     action: copy src=a
  *     action: {module: copy, src: a}
  */
-import { memo } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
@@ -40,15 +40,11 @@ export function takesCommand(module: string): boolean {
   return /^(?:command|shell|raw|script|(?:ansible\.windows\.)?win_(?:command|shell))$/.test(module);
 }
 
+/** The call of the module that `findModule` gives. */
+export const readCall = oncePerObject((task: MapNode) => readCallOf(task, findModule(task)));
+
 /** `moduleEntry` is the entry that names the module. Without it, `action` or `local_action` does. */
-export function readCall(task: MapNode, moduleEntry: Entry | undefined): WrittenCall {
-  return memo(calls, moduleEntry ?? task, () => parseCall(task, moduleEntry));
-}
-
-/** A call depends only on the entry of its module, or without one on its task. */
-const calls = new WeakMap<Entry | MapNode, WrittenCall>();
-
-function parseCall(task: MapNode, moduleEntry: Entry | undefined): WrittenCall {
+export function readCallOf(task: MapNode, moduleEntry: Entry | undefined): WrittenCall {
   const given = moduleEntry?.value ?? nodeAt(task, 'action') ?? nodeAt(task, 'local_action');
   if (given === undefined)
     return { module: '', writtenModule: '', entries: [], freeForm: undefined };

@@ -7,7 +7,7 @@
  * The finding is at the number, which may stand in a variable or in an item of a loop.
  */
 import type { Task } from '../../analysis/playbooks/tasks.js';
-import { findModule, readCall } from '../../analysis/playbooks/written-call.js';
+import { readCall } from '../../analysis/playbooks/written-call.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf, textAt } from '../../base/source/source.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
@@ -78,7 +78,7 @@ function mayHaveNumber(text: string): boolean {
 
 function listModes({ node, args }: Task): readonly Entry[] {
   const isMode = ({ key }: Entry): boolean => key === 'mode' || key === 'directory_mode';
-  const { module, entries } = readCall(node, findModule(node));
+  const { module, entries } = readCall(node);
   if (!fileModules.has(module.replace(/^community\.(?:general|crypto)\./, ''))) return [];
   // The module's own arguments win over those of the keyword `args`.
   const modes = [...args.entries.filter(isMode).reverse(), ...entries.filter(isMode)];

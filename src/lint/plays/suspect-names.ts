@@ -101,7 +101,7 @@ type ReadName = Pick<Suspect, 'name' | 'isResult'>;
 
 /** The variables that some texts read, without the names that they bind themselves. */
 const listReadNames = oncePerObject((codes: readonly JinjaCode[]) =>
-  [...new Set(codes.map((code) => parseCode(code).statements))].flatMap((statements) =>
+  codes.map(parseCode).flatMap(({ statements }) =>
     collectFromExpressions(statements, (node): ReadName | [] => {
       // In `probe.rc`, the steps are the variable `probe` and the key `rc`. A read through `hostvars` does not count.
       const { through, steps: [first, key] = [] } =

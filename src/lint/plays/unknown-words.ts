@@ -42,7 +42,7 @@ export function findUnknownWords({ project, coreVersion }: LintedCode): readonly
 function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly RuleFinding[] {
   const { project } = vocabulary;
   const [module, secondModule] = task.node.entries.filter(({ key }) => !isTaskKeyword(key));
-  const call = readCall(task.node, module);
+  const call = readCall(task.node);
   // `refused-files.ts` reports a task with two modules, and `include`.
   if (secondModule !== undefined || call.module === 'include' || !/^[\w.]+$/.test(call.module))
     return [];

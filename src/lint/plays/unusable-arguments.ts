@@ -13,7 +13,7 @@ import { flagOf, textOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { isTemplated, replaceTemplates } from '../../analysis/jinja/name-pattern.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
-import { findModule, readCall } from '../../analysis/playbooks/written-call.js';
+import { readCall } from '../../analysis/playbooks/written-call.js';
 import { mayBeAdded } from '../../analysis/vocabulary/added-names.js';
 import { memo } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -72,7 +72,7 @@ export function findUnusableArguments({ project }: LintedCode): readonly RuleFin
 }
 
 function checkTask(project: Project, task: Task): readonly RuleFinding[] {
-  const { module, writtenModule } = readCall(task.node, findModule(task.node));
+  const { module, writtenModule } = readCall(task.node);
   if (module !== 'command' && module !== 'shell' && !neededPaths.has(module)) return [];
   const args = listArguments(task);
   const command = args.get('_raw_params') ?? args.get('cmd');

@@ -5,7 +5,7 @@
 import { entriesIn } from '../../analysis/playbooks/fields.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
-import { findModule, readCall } from '../../analysis/playbooks/written-call.js';
+import { readCall } from '../../analysis/playbooks/written-call.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { spanOf } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -16,7 +16,7 @@ import type { Entry, Node } from '../../formats/yaml/node.js';
  * beats one under the keyword `args`.
  */
 export const listArguments = oncePerObject(({ node }: Task): ReadonlyMap<string, Entry> => {
-  const { entries, freeForm } = readCall(node, findModule(node));
+  const { entries, freeForm } = readCall(node);
   const written = [
     ...entriesIn(nodeAt(node, 'args')),
     ...entries,
