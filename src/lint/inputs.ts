@@ -24,16 +24,16 @@ export interface ProjectInputs {
 }
 
 /** The playbooks and roles, without any inventory. A rule that needs nothing else runs once for all environments. */
-export interface LintedCode extends Pick<LintedFiles, 'shownFolder'> {
-  /** The project with all its playbooks, even under `--playbook`. */
-  readonly project: Project;
+export interface LintedCode extends Pick<LintedFiles, 'project' | 'shownFolder'> {
   /** The version of the ansible-core that has read the inventory, or else of the one on the PATH. */
   readonly coreVersion: string | undefined;
 }
 
 /** The files in Ansible's own formats: INI and YAML inventories, `group_vars` and `host_vars`. */
 export interface LintedFiles {
-  /** The project with all its playbooks, even under `--playbook`, and the search for what uses a variables file. */
+  /** The project with all its playbooks, even under `--playbook`. */
+  readonly project: Project;
+  /** The search in that project for what uses a variables file. */
   readonly use: VarsUse;
   /** The `group_vars` and `host_vars` folders beside the inventory and the playbooks. */
   readonly folders: readonly VarsFolder[];

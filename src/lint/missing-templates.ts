@@ -17,7 +17,7 @@ export function findMissingTemplates(
   const listUsedByHosts = once(() =>
     listFiles([...new Set(listServicesOfHosts(linted.resolution))]),
   );
-  const project = files?.use.project;
+  const project = files?.project;
   return [...listFiles([...inventoryOf(linted).services.values()])].flatMap(([file, noun]) => {
     const { span, value } = file;
     const path = pathFrom(span.source, value);

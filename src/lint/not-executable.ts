@@ -5,11 +5,11 @@ import { plain, type Finding } from './finding.js';
 import type { LintedFiles } from './inputs.js';
 import { type Linted, mainSourceOf } from './linted.js';
 
-export function findNotExecutable(linted: Linted, { use }: LintedFiles): Finding[] {
+export function findNotExecutable(linted: Linted, { project }: LintedFiles): Finding[] {
   const source = mainSourceOf(linted);
   const shebang = source && /^#!.*inventory-script.*/.exec(source.text)?.[0];
   if (source === undefined || shebang === undefined) return [];
-  const mode = use.project.files.system.modeOf(source.path);
+  const mode = project.files.system.modeOf(source.path);
   if (mode === undefined || (mode & 0o111) !== 0 || linted.usesPlugin()) return [];
   return [
     plain(

@@ -54,12 +54,13 @@ const ofUnreadFiles: readonly Code[] = ['ansible/unread-vars-file', 'syntax/too-
 export function openInputs(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
-  { named, ...project }: LintedProject,
+  { named, ...choice }: LintedProject,
 ): ProjectInputs {
-  const { use, playbookDir } = project;
+  const { use, playbookDir, shownFolder } = choice;
+  const { project } = use;
   const { files } = inventory;
   const isTyped = inventory.format === 'typed';
-  const views = openPlayViews(inventory, resolved, use.project.plays, playbookDir);
+  const views = openPlayViews(inventory, resolved, project.plays, playbookDir);
   // `undefined` asks for the settings that hold if no folder of a playbook is given.
   const playFolders = [undefined, ...views.all.map(({ folder }) => folder)];
   const settings = playFolders.map((folder) => inventory.readSettings(folder));
@@ -83,13 +84,14 @@ export function openInputs(
     inventory.loaded?.exports.length !== 0 || isReadByExpression(name);
   const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, loadedPaths)];
   return {
-    code: openCode(use.project, project.shownFolder, settings[0]?.coreVersion),
+    code: openCode(project, shownFolder, settings[0]?.coreVersion),
     files: {
-      ...project,
+      ...choice,
+      project,
       folders,
       sources: listSourceTexts(inventory),
       scanned,
-      scanTasks: () => scanPlayFiles(use, folders, scanned),
+      scanTasks: () => scanPlayFiles(project, folders, scanned),
       listLayers: () => [...layers, ...listUnloadedFiles()],
       listUnread: () => [
         ...checkedViews
@@ -110,7 +112,7 @@ export function openInputs(
         ),
       ),
     },
-    playbooks: use.project.plays.length === 0 ? undefined : named,
+    playbooks: project.plays.length === 0 ? undefined : named,
   };
 }
 
@@ -118,10 +120,11 @@ export function openInputs(
 export function openInputsWithoutHosts(
   files: Files,
   folder: string,
-  { named, ...project }: LintedProject,
+  { named, ...choice }: LintedProject,
 ): ProjectInputs {
-  const { use, playbookDir } = project;
-  const { plays } = use.project;
+  const { use, playbookDir, shownFolder } = choice;
+  const { project } = use;
+  const { plays } = project;
   const settings = readPlaySettings(files.system, [folder], playbookDir, files.config());
   const folders = listVarsFolders(files, [
     settings,
@@ -133,13 +136,14 @@ export function openInputsWithoutHosts(
   const layers = readVarsFiles(files, folders, new Set());
   const scanned = scanVarsFiles(files, folders, new Set());
   return {
-    code: openCode(use.project, project.shownFolder),
+    code: openCode(project, shownFolder),
     files: {
-      ...project,
+      ...choice,
+      project,
       folders,
       sources: [],
       scanned,
-      scanTasks: () => scanTaskFiles(use.project, listBrokenSources(use, scanned)),
+      scanTasks: () => scanTaskFiles(project, listBrokenSources(project, scanned)),
       listLayers: () => layers,
       listUnread: () => layers.flatMap((file) => file.unread ?? []),
     },
@@ -149,20 +153,20 @@ export function openInputsWithoutHosts(
 
 /** Scans playbooks, tasks and the other files outside `folders` whose ignore comments count. */
 function scanPlayFiles(
-  use: VarsUse,
+  project: Project,
   folders: readonly VarsFolder[],
   scanned: readonly LintedFile[],
 ): readonly LintedFile[] {
-  const accepting = listAcceptingFiles(use.project).filter(
+  const accepting = listAcceptingFiles(project).filter(
     ({ path }) => !folders.some((folder) => isWithin(folder.path, path)),
   );
-  return scanTaskFiles(use.project, [...accepting, ...listBrokenSources(use, scanned)]);
+  return scanTaskFiles(project, [...accepting, ...listBrokenSources(project, scanned)]);
 }
 
 /** The files that are not valid YAML, for their ignore comments. Omits those in `scanned`. */
-function listBrokenSources(use: VarsUse, scanned: readonly LintedFile[]): readonly Source[] {
+function listBrokenSources(project: Project, scanned: readonly LintedFile[]): readonly Source[] {
   const paths = new Set(scanned.map(({ root }) => root.source.path));
-  return [...listUnloadableFiles(use.project).values()]
+  return [...listUnloadableFiles(project).values()]
     .map(({ span }) => span.source)
     .filter(({ path }) => !paths.has(path));
 }

@@ -79,7 +79,7 @@ export function* collectFindings(
   }
   const { files } = inputs;
   const reported = applyComments(inputs, realPath, ofTyped, ofProject).map((finding) =>
-    files ? adviseOnInstalled(files.use.project, finding) : finding,
+    files ? adviseOnInstalled(files.project, finding) : finding,
   );
   const levelled = [
     ...listUnreadSources(inputs)
@@ -131,7 +131,7 @@ function listUnreadSources({ files, hosts }: LintInputs): readonly Diagnostic[] 
   return (hosts?.inventory.unreadSources ?? []).map((error) => {
     const isExcused =
       error.code === 'import/needs-running' ||
-      (files && isKeptOut(files.use.project.files.all, error.span.source.path));
+      (files && isKeptOut(files.project.files.all, error.span.source.path));
     return isExcused ? asHint(error) : error;
   });
 }

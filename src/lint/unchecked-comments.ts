@@ -17,16 +17,14 @@ import type { LintInputs } from './rule.js';
 export function createElsewhereTest(inputs: LintInputs): (word: Span) => boolean {
   const { typed, files } = inputs;
   const isShared = typed && createSharedTest(typed);
-  const taskSources = once(() => new Set(files && listTaskSources(files.use.project)));
+  const taskSources = once(() => new Set(files && listTaskSources(files.project)));
   return (word) => {
     const code = findCode(textAt(word));
     if (code !== undefined && !canFindAll(inputs, code)) return true;
     // A comment in a playbook or role may be needed by any other inventory of the project. Every inventory has the group
     // `all`, so asking `findInOthers` for that group finds any other one that reads the folder.
     if (files !== undefined && taskSources().has(word.source))
-      return (
-        files.use.findInOthers(join(files.use.project.root, 'group_vars'), 'all') !== undefined
-      );
+      return files.use.findInOthers(join(files.project.root, 'group_vars'), 'all') !== undefined;
     // The comment is in a `group_vars` or `host_vars` folder, or else in the inventory itself.
     const folder = files?.folders.find(({ path }) => isWithin(path, word.source.path));
     return folder === undefined
@@ -60,7 +58,7 @@ function has({ files, hosts, playbooks }: LintInputs, need: Need): boolean {
       return files !== undefined;
     case 'all plays':
       return (
-        (playbooks === undefined || playbooks === files?.use.project) &&
+        (playbooks === undefined || playbooks === files?.project) &&
         hosts?.inventory.unreadSources.length === 0
       );
     case 'all hosts':

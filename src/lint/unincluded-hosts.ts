@@ -14,9 +14,9 @@ import { filesOf, type Linted, mainSourceOf } from './linted.js';
 /** How many files and folders are searched for other inventories. If there are more, nothing is reported. */
 const maxSearched = 50_000;
 
-export function findUnincludedHosts(linted: Linted, { use }: LintedFiles): Finding[] {
+export function findUnincludedHosts(linted: Linted, { project }: LintedFiles): Finding[] {
   const { realPath } = linted;
-  const files = use.project.files.all;
+  const files = project.files.all;
   const { system } = files;
   const source = mainSourceOf(linted);
   const loose = listLooseParts(

@@ -32,7 +32,7 @@ export function findBrokenConditions(
   files: LintedFiles,
   { hosts }: { readonly hosts?: LintedHosts | undefined },
 ): readonly RuleFinding[] {
-  const { project } = files.use;
+  const { project } = files;
   const variablesOf = openVariableTypes(files, hosts);
   // An alias repeats a condition, which is reported once.
   const seen = new Set<Node>();

@@ -50,7 +50,7 @@ export function findMisreadResults(
   files: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
 ): readonly RuleFinding[] {
-  const { project } = files.use;
+  const { project } = files;
   const listRegistrations = openRegistrations(files, hosts);
   const findings = new Map<string, RuleFinding>();
   for (const conditions of listConditions(project))

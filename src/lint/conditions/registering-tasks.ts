@@ -54,7 +54,7 @@ export function openRegistrations(
   files: LintedFiles,
   hosts: LintedHosts | undefined,
 ): (name: string, conditions: Conditions) => readonly Registration[] {
-  const { project } = files.use;
+  const { project } = files;
   const listDefinitions = indexDefinitions(files, hosts);
   const byPlace = oncePerObject(
     (all: readonly Registration[]) =>

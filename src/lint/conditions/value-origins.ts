@@ -61,7 +61,7 @@ const maxDepth = 6;
 const maxReads = 2000;
 
 export function openOrigins(files: LintedFiles, hosts: LintedHosts | undefined): Origins {
-  const { project } = files.use;
+  const { project } = files;
   const index = indexDefinitions(files, hosts);
   const runsWith = runsWithTester(project);
   const start = (reader: Reader): OriginSearch => ({

@@ -52,7 +52,7 @@ export function openVariableTypes(
   files: LintedFiles,
   hosts: LintedHosts | undefined,
 ): (conditions: Conditions) => LookUp {
-  const { project } = files.use;
+  const { project } = files;
   const listDefinitions = indexDefinitions(files, hosts);
   const runsWith = runsWithTester(project);
   return ({ keyword, value, owners }) => {

@@ -63,12 +63,12 @@ function listSimilarSettings(name: string): readonly string[] {
 }
 
 /** A computed name does not count: `'ansible_' ~ interface` is common, and fits every setting. */
-function isRead({ use, sources }: LintedFiles, name: string): boolean {
-  return findWrittenUses(use.project, name, sources).some(({ how }) => how !== 'computed');
+function isRead({ project, sources }: LintedFiles, name: string): boolean {
+  return findWrittenUses(project, name, sources).some(({ how }) => how !== 'computed');
 }
 
 /** A plugin of the project declares its variables in its documentation, as `- name: ansible_ssm_user`. */
-function isOfPlugin({ use: { project } }: LintedFiles, name: string): boolean {
+function isOfPlugin({ project }: LintedFiles, name: string): boolean {
   const declares = (text: string): boolean => text.includes(`name: ${name}`);
   return indexNames(project).paths.some(
     (path) => path.endsWith('.py') && project.files.readIf(path, declares) !== undefined,

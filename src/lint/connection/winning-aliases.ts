@@ -40,7 +40,7 @@ interface Clash {
 }
 
 export function findWinningAliases(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
-  const isRead = oncePerKey((name): boolean => isUsed(files.use.project, name, files.sources));
+  const isRead = oncePerKey((name): boolean => isUsed(files.project, name, files.sources));
   const clashes = hosts.views
     .listHosts()
     .flatMap(listClashes)

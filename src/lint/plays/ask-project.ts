@@ -11,8 +11,11 @@ import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { handlersOfScope } from '../../analysis/playbooks/handlers.js';
 
 /** The places in the project and its inventory that set a variable, whether or not a play loads them. */
-export function definitionsOf({ use, sources }: LintedFiles, name: string): readonly Definition[] {
-  return findDefinitions(use.project, name, sources).definitions;
+export function definitionsOf(
+  { project, sources }: LintedFiles,
+  name: string,
+): readonly Definition[] {
+  return findDefinitions(project, name, sources).definitions;
 }
 
 export function isSetAnywhere(files: LintedFiles, name: string): boolean {
@@ -20,8 +23,8 @@ export function isSetAnywhere(files: LintedFiles, name: string): boolean {
 }
 
 /** The places in the project and its inventory that read a variable. */
-export function readsOf({ use, sources }: LintedFiles, name: string): readonly NameRead[] {
-  return findReads(use.project, name, sources);
+export function readsOf({ project, sources }: LintedFiles, name: string): readonly NameRead[] {
+  return findReads(project, name, sources);
 }
 
 /** The plays of a project, joined with the hosts of the inventory. */

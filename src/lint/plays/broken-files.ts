@@ -12,10 +12,7 @@ import type { LintedFiles } from '../inputs.js';
 import { isLoadedByPlay, listUnloadableFiles } from './unloadable-files.js';
 import type { YamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
 
-export function findBrokenFiles({
-  use: { project },
-  listUnread,
-}: LintedFiles): readonly RuleFinding[] {
+export function findBrokenFiles({ project, listUnread }: LintedFiles): readonly RuleFinding[] {
   const faults = listUnloadableFiles(project);
   if (faults.size === 0) return [];
   // A variables file of a known host has the warning `ansible/unread-vars-file`.

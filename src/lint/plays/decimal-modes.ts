@@ -38,7 +38,7 @@ export function findDecimalModes(
   files: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
 ): readonly RuleFinding[] {
-  const { project } = files.use;
+  const { project } = files;
   const origins = openOrigins(files, hosts);
   const listDefinitions = indexDefinitions(files, hosts);
   // Before ansible-core 2.19, a template turns a number into text, which is harmless here. The exception is a template

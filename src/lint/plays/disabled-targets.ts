@@ -33,9 +33,7 @@ export function findDisabledTargets(files: LintedFiles, hosts: LintedHosts): rea
       ...listVariables(files, hosts).flatMap(({ name, entry }) =>
         name === variable ? entry.value : [],
       ),
-      ...findDefinitions(files.use.project, variable).definitions.flatMap(
-        ({ value }) => value ?? [],
-      ),
+      ...findDefinitions(files.project, variable).definitions.flatMap(({ value }) => value ?? []),
     ].map(publicText),
   );
   const listTargets = ({ variable, host, word }: Partial<Record<string, string>> = {}): Host[] => {

@@ -25,7 +25,7 @@ export function findHostlessReads(
   files: LintedFiles,
   { hosts }: { readonly hosts?: LintedHosts | undefined },
 ): readonly Foldable[] {
-  const { project } = files.use;
+  const { project } = files;
   const listNames = once(() => new Set(listVariables(files, hosts).map(({ name }) => name)));
   const findDefinition = oncePerKey((name) => findOnlyInInventory(files, name));
   return [...new Set(listHostless(project))].flatMap((node) =>

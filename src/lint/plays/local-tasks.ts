@@ -32,7 +32,7 @@ export function isLocalKeyword({ key, value }: Entry): boolean {
 }
 
 export function findRemoteLocalTasks(
-  { use: { project } }: LintedFiles,
+  { project }: LintedFiles,
   hosts: LintedHosts,
 ): readonly Foldable[] {
   if (hosts.resolved.hosts.every(({ host }) => host.definition.transport === undefined)) return [];

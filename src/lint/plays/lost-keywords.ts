@@ -27,7 +27,7 @@ import type { Project } from '../../analysis/playbooks/model.js';
 import { playsOf, listWrittenPlays } from './ask-project.js';
 
 export function findLostKeywords(
-  { use: { project } }: LintedFiles,
+  { project }: LintedFiles,
   hosts: LintedHosts,
 ): readonly Foldable[] {
   return [...keywordOfVariable.keys()].flatMap((variable) =>

@@ -24,7 +24,7 @@ import { listTemplated } from '../templates/templated-values.js';
 import { playsOf } from './ask-project.js';
 
 export function findMisdirectedTasks(
-  { use: { project } }: LintedFiles,
+  { project }: LintedFiles,
   hosts: LintedHosts,
 ): readonly Foldable[] {
   const byTarget = once(() =>

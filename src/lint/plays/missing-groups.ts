@@ -17,7 +17,7 @@ import { encloses } from '../../analysis/names/enclosing-spans.js';
 
 export function findMissingGroups(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   if (hosts.unread !== undefined) return [];
-  const { project } = files.use;
+  const { project } = files;
   const reads = readsOf(files, 'groups')
     .flatMap(({ keys }) => keys.slice(0, 1))
     .filter(({ guard }) => !expectsUnset(guard));

@@ -36,7 +36,7 @@ export function findMisspelledKeys(
   files: LintedFiles,
   { hosts }: { readonly hosts?: LintedHosts | undefined },
 ): readonly Foldable[] {
-  const { project } = files.use;
+  const { project } = files;
   const variables = listVariables(files, hosts);
   const entries = [
     ...[...variables, ...listOfPlays(project, variables)].map(({ entry }) => entry),

@@ -32,7 +32,7 @@ export function findMisspelledPaths(
   files: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
 ): readonly RuleFinding[] {
-  return [...findMisspelledRoles(files.use.project), ...findMisspelledFiles(files, hosts)];
+  return [...findMisspelledRoles(files.project), ...findMisspelledFiles(files, hosts)];
 }
 
 /** Reports each misspelled role at the first use of its name, where the hint on a missing role would be. */
@@ -80,7 +80,7 @@ function findMisspelledFiles(
   files: LintedFiles,
   hosts: LintedHosts | undefined,
 ): readonly RuleFinding[] {
-  const { project } = files.use;
+  const { project } = files;
   const copied = listNamedByTasks(project).filter(({ subfolder }) => subfolder === 'files');
   const isNamedAfterHost = createHostTest(files, hosts);
   return [...copied, ...listLookedUpFiles(files, hosts)].flatMap((named) => {

@@ -37,7 +37,7 @@ export function findMisspelled(
   variables: readonly Variable[],
   isChecked: (variable: Variable) => boolean,
 ): readonly UnreadFinding[] {
-  const { project } = files.use;
+  const { project } = files;
   const all = [...variables.filter(isChecked), ...listOfPlays(project, variables)].filter(
     ({ name }) => name.length >= minLength,
   );

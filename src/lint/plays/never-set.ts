@@ -59,10 +59,7 @@ export const listNeverSet = oncePerObject(
 
 /** A `Suspect` is a name that no file has as a key. It has `similar` names that are set, or is read like a result. */
 function check(files: LintedFiles, { name, similar, isResult }: Suspect): NeverSet | undefined {
-  const {
-    use: { project },
-    sources,
-  } = files;
+  const { project, sources } = files;
   const { reads, misplaced } = findOnlyReads(files, name) ?? { reads: [] };
   const hasDefaults = reads.some(hasDefault);
   // A `default` at only some of the reads shows that the author knows when the name is set.
@@ -136,7 +133,7 @@ function findOnlyReads(
   files: LintedFiles,
   name: string,
 ): { readonly reads: readonly NameRead[]; readonly misplaced: Span | undefined } | undefined {
-  const { project } = files.use;
+  const { project } = files;
   const mentions = listMentions(project, name);
   if (mentions.some(isInProse)) return undefined;
   const reads = readsOf(files, name).filter(({ through }) => through === 'name');

@@ -16,8 +16,7 @@ import type { LintedFiles } from '../inputs.js';
 import { isThirdParty } from './third-party.js';
 import { listWrittenPlays } from './ask-project.js';
 
-export function findVersionsInPlays({ use, listLayers }: LintedFiles): readonly RuleFinding[] {
-  const { project } = use;
+export function findVersionsInPlays({ project, listLayers }: LintedFiles): readonly RuleFinding[] {
   const { files } = project;
   // Another rule checks the inventory and its files, even a file of `group_vars` that `vars_files` names too.
   const ofInventory = once(() => new Set(listLayers().map(({ vars }) => vars.source.path)));

@@ -31,10 +31,10 @@ const subscript = /^(.+)\[\d+[:-]\d+\]$/;
 const dashInRange = /(?<=\[\d+)-(?=\d+\])/g;
 
 export function findPatternRanges(
-  { use }: LintedFiles,
+  { project }: LintedFiles,
   { resolved }: LintedHosts,
 ): readonly Foldable[] {
-  const parts = use.project.plays
+  const parts = project.plays
     .flatMap(listPatternParts)
     .filter(({ value }) => range.test(value) && !value.startsWith('~'));
   if (parts.length === 0) return [];

@@ -21,7 +21,7 @@ type VariableTest = (variable: Pick<Variable, 'name' | 'entry'>) => boolean;
  * read, since an alias may use it.
  */
 export const unreadTester = oncePerObject((files: LintedFiles): VariableTest => {
-  const { project } = files.use;
+  const { project } = files;
   // A lookup of a variables file may use all its keys.
   const lookedUp = once(
     () =>

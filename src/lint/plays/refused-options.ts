@@ -31,7 +31,7 @@ function restrictsValues({ files }: Project, path: string): boolean {
 }
 
 export function findRefusedOptions(
-  { use: { project } }: LintedFiles,
+  { project }: LintedFiles,
   hosts: LintedHosts,
 ): readonly RuleFinding[] {
   const specs = listProjectFiles(project).filter(

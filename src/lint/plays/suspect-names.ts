@@ -35,7 +35,7 @@ export interface Suspect {
 const resultKey = /^(?:changed|failed|skipped|rc|stat|std(?:out|err)(?:_lines)?)$/;
 const resultTest = /^(?:changed|failed|skipped|succeeded)$/;
 
-export function listSuspects({ use: { project }, sources }: LintedFiles): readonly Suspect[] {
+export function listSuspects({ project, sources }: LintedFiles): readonly Suspect[] {
   if (project.plays.length === 0) return [];
   const setNames = listSetNames(project, sources);
   const reads = readSources(project, listFilesOfPlays(project))

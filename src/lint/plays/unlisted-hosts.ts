@@ -25,7 +25,7 @@ export function findUnlistedHosts(
   { inventory, resolved, unread }: LintedHosts,
 ): readonly Foldable[] {
   if (inventory.format !== 'typed' || inventory.merged || unread !== undefined) return [];
-  const { project } = files.use;
+  const { project } = files;
   const indexReads = oncePerObject((play: Play) => {
     const reads = listDistinctScopes(project, [play])
       .flatMap((scope) => listReadsOfScope(project, scope))

@@ -22,7 +22,7 @@ import { lastOfEach } from '../../base/data/distinct.js';
 export function findPicksByChance(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   const inventory = readBack(hosts.resolved);
   const picks = [
-    ...findPicksInPatterns(inventory, files.use.project.plays.flatMap(listPatternParts)),
+    ...findPicksInPatterns(inventory, files.project.plays.flatMap(listPatternParts)),
     ...listInJinja(files, hosts, inventory),
   ];
   // A text that several plays use is listed several times.

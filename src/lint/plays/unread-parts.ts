@@ -33,7 +33,7 @@ const reportedGaps: Readonly<
   limit: ['were not read to the end', 'name the playbooks with `--playbook`'],
 };
 
-export function findUnreadPlayFiles({ use: { project } }: LintedFiles): readonly RuleFinding[] {
+export function findUnreadPlayFiles({ project }: LintedFiles): readonly RuleFinding[] {
   return [...reportGaps(project), ...reportGuesses(project)];
 }
 

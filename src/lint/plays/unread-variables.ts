@@ -43,7 +43,7 @@ export function findUnreadVariables(
   _named: Project,
   { hosts }: Partial<ProjectInputs>,
 ): readonly Foldable[] {
-  const { project } = files.use;
+  const { project } = files;
   const variables = listVariables(files, hosts);
   const groups = [
     ...(hosts?.inventory.listGroups() ?? []).map(({ name }) => name),

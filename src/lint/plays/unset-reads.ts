@@ -36,7 +36,7 @@ const roleFolders = ['tasks', 'handlers', 'templates', 'defaults', 'vars', 'meta
 const maxTries = 3;
 
 export const openUnsetReads = oncePerObject((files: LintedFiles): UnsetReads => {
-  const { project } = files.use;
+  const { project } = files;
   const find = oncePerKey((name): UnsetRead | undefined => {
     if (isSetAnywhere(files, name)) return undefined;
     const { installed } = listRoles(project);

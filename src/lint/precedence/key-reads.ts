@@ -49,8 +49,8 @@ function needsPath({ keys }: NameRead, path: Keys): boolean {
 }
 
 /** The reads of a variable, without those of a key for which the same file has a default or an `is defined` anywhere. */
-function listNeeded({ use, sources }: LintedFiles, name: string): readonly NameRead[] {
-  const reads = findReads(use.project, name, sources);
+function listNeeded({ project, sources }: LintedFiles, name: string): readonly NameRead[] {
+  const reads = findReads(project, name, sources);
   const identify = ({ span, keys }: NameRead, length: number): string =>
     [span.source.path, ...keys.slice(0, length).map(({ key }) => key)].join('\n');
   const guarded = new Set(
@@ -66,7 +66,7 @@ function listNeeded({ use, sources }: LintedFiles, name: string): readonly NameR
 
 /** Returns a function that picks the hosts which get the values of a file, or may be in a play that uses it. */
 function reachFinder(
-  { use: { project }, sources }: LintedFiles,
+  { project, sources }: LintedFiles,
   { inventory, resolved }: LintedHosts,
 ): (place: Span, hosts: readonly string[]) => readonly string[] {
   const plays = once(() => openPlays(project, inventory, resolved));

@@ -27,7 +27,7 @@ export function findRetiredVariables(
   files: LintedFiles,
   hosts: LintedHosts | undefined,
 ): readonly Foldable[] {
-  const { project } = files.use;
+  const { project } = files;
   const injectsFacts = project.files.all.config().get(settings.INJECT_FACTS_AS_VARS)?.value;
   const isInstalled = oncePerObject(({ path }: Source) => isThirdParty(project, path));
   const isSetByProject = oncePerKey((name) => isSetAnywhere(files, name));

@@ -49,7 +49,7 @@ export const listAnsibleReads = oncePerRun(
   (files: LintedFiles, hosts: LintedHosts | undefined): readonly AnsibleRead[] => {
     const byPlace = groupedBy(
       listParsedJinja(files, hosts).filter(({ text }) => mayReadAnsible.test(text.value)),
-      ({ text }) => `${keyOfRealSpan(files.use.project, text.span)}:${text.value.length}`,
+      ({ text }) => `${keyOfRealSpan(files.project, text.span)}:${text.value.length}`,
     );
     return [...byPlace.values()].flatMap((copies) => {
       const [{ text, statements }] = copies;

@@ -20,7 +20,7 @@ export function findBrokenJinja(
   files: LintedFiles,
   { hosts }: { readonly hosts?: LintedHosts | undefined },
 ): readonly RuleFinding[] {
-  const { project } = files.use;
+  const { project } = files;
   const extensions =
     project.files.all.config().get(settings.DEFAULT_JINJA2_EXTENSIONS)?.value ?? [];
   const findings = new Map<string, RuleFinding>();

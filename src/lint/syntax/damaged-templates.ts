@@ -35,7 +35,7 @@ export function findDamagedTemplates(
   { hosts }: Partial<ProjectInputs>,
 ): readonly RuleFinding[] {
   const listDefinitions = indexDefinitions(files, hosts);
-  const { project } = files.use;
+  const { project } = files;
   const checked = new Set<string>();
   return listParsedJinja(files, hosts).flatMap((parsed): readonly RuleFinding[] => {
     const { form, value, span, usage } = parsed.text;

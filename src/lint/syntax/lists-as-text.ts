@@ -40,7 +40,7 @@ export function findListsAsText(
   files: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
 ): readonly RuleFinding[] {
-  const { project } = files.use;
+  const { project } = files;
   const texts = listParsedJinja(files, hosts);
   // The texts that may build a list.
   const built = new Set(texts.filter(mayBuildList));

@@ -37,7 +37,7 @@ export function listLookedUpFiles(
       // A file that no task certainly renders may only be copied.
       if (name === undefined || (form === 'file' && !usage.isReached())) continue;
       const span = spanOfNode(parsed.text, term);
-      const place = `${keyOfRealSpan(files.use.project, span)} ${name}`;
+      const place = `${keyOfRealSpan(files.project, span)} ${name}`;
       memo(byPlace, place, () => ({ name, subfolder, span, owner: usage.task?.node ?? span }));
     }
   }

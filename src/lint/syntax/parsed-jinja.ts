@@ -27,11 +27,11 @@ export interface ParsedJinja extends SyntaxCheck {
 }
 
 export const listParsedJinja = oncePerRun((files: LintedFiles, hosts: LintedHosts | undefined) =>
-  parseAll(files.use.project, listTexts(files, hosts)),
+  parseAll(files.project, listTexts(files, hosts)),
 );
 
 function listTexts(files: LintedFiles, hosts: LintedHosts | undefined): JinjaText[] {
-  const { project } = files.use;
+  const { project } = files;
   const ofTasks = listTaskTexts(project);
   const variables = [...ofTasks.variables, ...listLoadedVariables(files, hosts)];
   // The text of a variable is reached if a reached text reads the variable, so the list refers to itself.

@@ -35,7 +35,7 @@ export function findUnknownFilters(
   { coreVersion }: LintedCode,
   { hosts }: Partial<ProjectInputs>,
 ): readonly RuleFinding[] {
-  const { project } = files.use;
+  const { project } = files;
   const vocabulary = openVocabulary(project, coreVersion);
   const listWrong = oncePerObject((statements: readonly JinjaStatement[]) =>
     listPlugins(statements).flatMap((plugin) => {

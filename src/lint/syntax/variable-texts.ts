@@ -30,7 +30,7 @@ export function listLoadedVariables(
   files: LintedFiles,
   hosts: LintedHosts | undefined,
 ): readonly LoadedVariable[] {
-  const { project } = files.use;
+  const { project } = files;
   const included = new Set(listNamedFiles(project).flatMap(({ paths }) => paths));
   const maps = new Set([
     ...[...listVarsOfPlays(project), ...(hosts ? [] : files.listLayers())].map(({ vars }) => vars),
@@ -63,7 +63,7 @@ function listReadingPlaces(project: Project, file: string): readonly SearchStart
  * may lie in another variable.
  */
 export function listVariableTexts(
-  { use, sources }: LintedFiles,
+  { project, sources }: LintedFiles,
   variables: readonly LoadedVariable[],
   isEvaluated: (span: Span) => boolean,
 ): readonly JinjaText[] {
@@ -74,7 +74,7 @@ export function listVariableTexts(
       answers.set(name, false);
       // Ansible itself reads its settings.
       if (name.startsWith('ansible_')) return true;
-      return findWrittenUses(use.project, name, sources).some(
+      return findWrittenUses(project, name, sources).some(
         (read) => isCertain(read) && isEvaluated(read.span),
       );
     });

@@ -72,7 +72,7 @@ export function openMistakeSigns(
   // not installed, since the other environment may just override its default.
   return (missing, ofOtherEnvironments) =>
     findSimilar(missing) ??
-    (missing.worksElsewhere || isOfMissingRole(files.use.project, missing.name)
+    (missing.worksElsewhere || isOfMissingRole(files.project, missing.name)
       ? undefined
       : findElsewhere(missing, ofOtherEnvironments));
 }

@@ -30,7 +30,7 @@ import { plain } from '../finding.js';
 import { listVarsOfPlays } from '../plays/ask-project.js';
 
 export function findSelfReferences(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
-  const { project } = files.use;
+  const { project } = files;
   const isSetAs = (name: string, ...kinds: RegExp[]): boolean =>
     findDefinitions(project, name).definitions.some(({ kind }) =>
       kinds.some((pattern) => pattern.test(kind)),

@@ -35,7 +35,7 @@ export function findDottedNames(
   files: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
 ): readonly Foldable[] {
-  const { project } = files.use;
+  const { project } = files;
   const inMaps = once(() => listLoadedIntoMaps(project));
   const entries = listDottedEntries(files, hosts).filter(
     (entry) =>
@@ -65,7 +65,7 @@ export function findDottedNames(
 
 /** The entries with such a name in inventories, variables files and roles. Lists each place once. */
 function listDottedEntries(files: LintedFiles, hosts: LintedHosts | undefined): readonly Entry[] {
-  const { project } = files.use;
+  const { project } = files;
   const paths = new Set([
     ...listRoles(project).installed.flatMap((role) =>
       (['defaults', 'vars'] as const).flatMap((part) => findRoleFiles(project.files, role, part)),
@@ -104,7 +104,7 @@ function listLoadedIntoMaps(project: Project): ReadonlySet<string> {
 }
 
 /** The dotted names that stand in quotes as a key or an argument, as in `lookup('vars', 'shop.port')`. */
-function listQuotedNames({ use: { project }, sources }: LintedFiles): ReadonlySet<string> {
+function listQuotedNames({ project, sources }: LintedFiles): ReadonlySet<string> {
   const readsByName = (text: string): boolean => /vars|extract/.test(text);
   const texts = [
     ...sources,

@@ -18,8 +18,8 @@ import { once, oncePerObject } from '../../base/data/memo.js';
 import { writtenValue } from './inventory-lines.js';
 import { itemAt } from '../../base/data/arrays.js';
 
-export function findDuplicateKeys({ scanned, use }: LintedFiles): readonly Foldable[] {
-  return [...scanned, ...scanSuspectTasks(use.project)].flatMap(checkFile).map((finding) => ({
+export function findDuplicateKeys({ scanned, project }: LintedFiles): readonly Foldable[] {
+  return [...scanned, ...scanSuspectTasks(project)].flatMap(checkFile).map((finding) => ({
     diagnostic: finding,
     explainedBy: finding.severity === 'hint' ? listWarningsOfCopies(scanned, finding.span) : [],
   }));

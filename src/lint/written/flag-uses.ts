@@ -18,7 +18,7 @@ export interface FlagUse {
   readonly span?: Span;
 }
 
-export function judgeFlagUses({ use: { project }, sources }: LintedFiles, name: string): FlagUse {
+export function judgeFlagUses({ project, sources }: LintedFiles, name: string): FlagUse {
   const reads = findReads(project, name, sources);
   const test = reads.find(({ purpose, keys }) => purpose === 'truth' && keys.length === 0);
   if (test !== undefined) return { kind: 'tested', span: test.span };

@@ -55,7 +55,7 @@ function checkOwnName(
   places: readonly Variable[],
   files: LintedFiles,
 ): readonly Diagnostic[] {
-  const { project } = files.use;
+  const { project } = files;
   const scannedPaths = new Set(files.scanned.map(({ root }) => root.source.path));
   // The sources that may have expressions: typed inventories, and the settings of plugins.
   const expressionFiles = new Set(
@@ -101,7 +101,7 @@ function checkOwnName(
 function checkSetting(
   name: string,
   places: readonly Variable[],
-  { use: { project }, sources }: LintedFiles,
+  { project, sources }: LintedFiles,
 ): readonly Diagnostic[] {
   if (isUsed(project, name, sources)) return [];
   const setting = name === 'remote_user' ? 'ansible_user' : `ansible_${name}`;

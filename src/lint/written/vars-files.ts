@@ -9,9 +9,9 @@ import { asHint } from '../seriousness.js';
 import { firstOfEach } from '../../base/data/distinct.js';
 
 /** An encrypted file, or a plugin that was not run, gets only a hint, because that is no fault of the project. */
-export function findUnreadFiles({ use, listUnread }: LintedFiles): readonly RuleFinding[] {
+export function findUnreadFiles({ project, listUnread }: LintedFiles): readonly RuleFinding[] {
   const isEncrypted = (path: string): boolean => {
-    const read = use.project.files.all.read(path);
+    const read = project.files.all.read(path);
     return read.ok && isVaultText(read.value.text);
   };
   const describe = (names: readonly string[]): string =>
@@ -24,7 +24,7 @@ export function findUnreadFiles({ use, listUnread }: LintedFiles): readonly Rule
       return { diagnostic: asHint(diagnostic), fold: { key: '', name, describe } };
     return {
       diagnostic,
-      isCertainFailure: findLoadFault(use.project.files.all, path, 'map') !== undefined,
+      isCertainFailure: findLoadFault(project.files.all, path, 'map') !== undefined,
     };
   });
 }
