@@ -78,6 +78,7 @@ describe('get', () => {
     ['get db1 app.login.password', 1, 'add `--reveal`'],
     ['get db1 app.login.pasword', 1, 'add `--reveal`'],
     ['get web1', 2, 'get requires HOST PATH'],
+    ['get -z web1 port', 2, 'unknown flag -z'],
   ]);
 
   it('agrees with --host on every variable', async () => {

@@ -134,9 +134,21 @@ function explain(
     const value = flag === undefined || flag.kind === 'boolean' ? '' : flag.value;
     return { fault: `--${name} requires a value: ${value}`, help: undefined };
   }
-  if (message.startsWith('Not enough non-option arguments'))
-    return { fault: `${command.name} requires ${operandsText(command)}`, help: undefined };
-  return { fault: message.split('\n')[0] ?? '', help: undefined };
+  if (!message.startsWith('Not enough non-option arguments'))
+    return { fault: message.split('\n')[0] ?? '', help: undefined };
+  // yargs takes the word after an unknown flag for its value, and then misses that operand.
+  const stray = listUnknownFlags(command, args);
+  return stray.length > 0
+    ? explainUnknown(stray, command, args, commands)
+    : { fault: `${command.name} requires ${operandsText(command)}`, help: undefined };
+}
+
+/** The names of the plain flags, such as `-r` and `--all`, that the command does not have. */
+function listUnknownFlags(command: CommandUsage, args: readonly string[]): readonly string[] {
+  const known = new Set([...flagsOf(command)].flatMap(([name, { short }]) => [name, short]));
+  return args
+    .flatMap((word) => /(?<=^-)[a-z]$|(?<=^--)(?!no-)[a-z-]+$/.exec(word)?.[0] ?? [])
+    .filter((name) => !known.has(name));
 }
 
 /** Flags of other tools, and their equivalents here. */

@@ -107,7 +107,7 @@ function describeSwitch(
       ...removed.map((file) => `removed ${show(file)}, which Git has`),
       ...(left.length > 0
         ? [
-            `delete ${someNames(left)}, which Ansible still reads if -i names the file or its folder`,
+            `still to do: delete ${someNames(left)}, which Ansible still reads if -i names the file or its folder`,
           ]
         : []),
       'everyone who runs plays now needs `inventory-script` on the PATH',

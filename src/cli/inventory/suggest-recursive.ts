@@ -9,13 +9,18 @@ import { runFolder } from '../../base/source/display-name.js';
 import type { CommandRequest } from '../arguments/context.js';
 import type { CommandResult } from '../terminal/output.js';
 
-/** A line for standard error. Empty if the user has named the inventory, or the project has no other. */
-export function suggestRecursive(system: System, { file }: CommandRequest): string {
+/** A line for standard error. Empty if the user has named the inventory, or the project has no other.
+ * A command without `--recursive` gives its own `advice`. */
+export function suggestRecursive(
+  system: System,
+  { file }: CommandRequest,
+  advice = 'add `--recursive` (`-r`) to look in all of them',
+): string {
   if (file !== undefined) return '';
   const { environments } = searchForHint(system, runFolder(system));
   return environments.filter(({ isOnlyDynamic }) => isOnlyDynamic !== true).length < 2
     ? ''
-    : 'inventory-script: this project has other environments; add `--recursive` (`-r`) to look in all of them\n';
+    : `inventory-script: this project has other environments; ${advice}\n`;
 }
 
 /** Adds that line to a failure, if one of its `errors` is about an unknown name. */
@@ -24,8 +29,9 @@ export function withRecursiveHint(
   request: CommandRequest,
   result: CommandResult,
   errors: readonly Diagnostic[],
+  advice?: string,
 ): CommandResult {
   return errors.some(({ code }) => code === 'resolve/unknown-selection')
-    ? { ...result, stderr: result.stderr + suggestRecursive(system, request) }
+    ? { ...result, stderr: result.stderr + suggestRecursive(system, request, advice) }
     : result;
 }

@@ -36,6 +36,7 @@ import { openTerminal } from '../terminal/open-terminal.js';
 import { failure } from '../terminal/report-failure.js';
 import { withHostHelp } from '../inventory/suggest-host.js';
 import { listUnknownGroups } from '../ansible/unknown-values.js';
+import { withRecursiveHint } from '../inventory/suggest-recursive.js';
 
 interface TasksOptions {
   readonly host: string;
@@ -63,8 +64,10 @@ export async function runTasks(context: Context, options: TasksOptions): Promise
     async (listed) => {
       const { valid, inventory, resolved, diagnostics } = selectIfImplicit(listed, options.host);
       const host = resolved.hosts[0]?.host.name;
-      if (!valid || host === undefined)
-        return failure(system, withHostHelp(diagnostics, inventory, options.host), colour);
+      if (!valid || host === undefined) {
+        const result = failure(system, withHostHelp(diagnostics, inventory, options.host), colour);
+        return withRecursiveHint(system, context, result, diagnostics, 'choose one with `-i`');
+      }
       const { value: flags, diagnostics: ofLimit } = readRunFlags(system, inventory, options);
       if (hasErrors(ofLimit)) return failure(system, ofLimit, colour);
       const plays = openPlays(

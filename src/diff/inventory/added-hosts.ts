@@ -4,7 +4,6 @@
  * while their tag gets another `pg_version`, only that variable is listed.
  *
  * A value that the host sets itself is only compared if removed hosts had the same tags, and agreed on a value.
- * Differences between variables files alone are left to `plays/`.
  *
  * A *layer* is one map of variables that a host gets, such as the `vars` of a tag or a file in `group_vars`. The groups
  * of an ordinary inventory count as tags.
@@ -32,6 +31,7 @@ import type { Both } from '../model/both.js';
 import { createChange, createCause, toAspects } from './create-change.js';
 import { addHost, type SharedChange } from './host-sets.js';
 import { unite } from '../model/lists.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** The kinds of layers that are *shared*: hosts get them through their tags or groups. */
 const sharedKinds = new Set<Layer['kind']>(['inventory', 'tag', 'group', 'group_vars']);
@@ -48,7 +48,7 @@ const incomparable = /^ansible_(?:(?:ssh_)?host|control_path(?:_dir)?|ssh_privat
 interface Baseline {
   /** The layers that it would get through these tags. */
   readonly shared: readonly Layer[];
-  /** Whether the old side has a *peer*, a host with these tags. Without one, `shared` lacks the variables files. */
+  /** Whether the old side has a *peer*, a host with these tags. Without one, `shared` has only the variables files that other old hosts get. */
   readonly hasPeer: boolean;
   /** All layers of each removed host with these tags. */
   readonly removed: readonly (readonly Layer[])[];
@@ -120,7 +120,15 @@ function createBaselineFinder(
   const removedByTags = once(() => groupedBy(matches.removed, ({ tags }) => keyOf(tags)));
   const wasSetOnAny = createValueTest(old, old.resolved.hosts);
   const oldNames = new Map([...renames].map(([from, to]) => [to, from]));
-  const { inventory } = old.resolved;
+  const { inventory, hosts } = old.resolved;
+  const filesByGroup = once(() => {
+    const layers = hosts.flatMap(listGroupFiles);
+    return groupedBy(
+      lastOfEach(layers, ({ vars }) => vars),
+      ({ name }) => name,
+    );
+  });
+
   return (tags, added) => {
     const peers = peersByTags().get(tags);
     if (peers !== undefined)
@@ -138,9 +146,17 @@ function createBaselineFinder(
     const shared = [
       ...(old.listInlineLayers?.(names) ?? []),
       ...listSharedLayers(inventory, oldTags),
+      ...unite(listGroupFiles(added), ({ name = '' }) => name).flatMap(
+        (name) => filesByGroup().get(name) ?? [],
+      ),
     ];
     return { shared, hasPeer: false, removed: [], wasSet: wasSetOnAny };
   };
+}
+
+/** The layers that a host gets from `group_vars`, lowest first. */
+function listGroupFiles({ files }: ResolvedHost): readonly Layer[] {
+  return files?.listLayers().filter(({ kind }) => kind === 'group_vars') ?? [];
 }
 
 /** Returns a test for whether any layer of these old hosts has a value at a path. */
@@ -197,22 +213,20 @@ function createComparer(
 }
 
 /**
- * Leaves out two kinds of differences. Without a peer, the old variables files are not known, so nothing counts that a
- * file decides. And a text that an old host already had may be a credential that was moved or copied, as from the
+ * Leaves out two kinds of differences. Without a peer, a variables file counts only if the old one of its group is
+ * known. And a text that an old host already had may be a credential that was moved or copied, as from the
  * `vars` of `db1` to the tag `db`.
  */
 function isWorthShowing(
   { keys, old, new: current, deciding }: LayerDifference,
-  { hasPeer, wasSet }: Baseline,
+  { hasPeer, shared, wasSet }: Baseline,
 ): boolean {
-  if (!hasPeer && deciding.some(isFile)) return false;
+  const isKnown = ({ kind, name }: Layer): boolean =>
+    kind !== 'group_vars' || shared.some((layer) => layer.kind === kind && layer.name === name);
+  if (!hasPeer && !deciding.every(isKnown)) return false;
   // Only an added value can be such a copy, and a boolean or an integer is taken to be no credential.
   if (old !== undefined || current === undefined) return true;
   return current.kind === 'bool' || current.kind === 'int' || !wasSet(keys, current);
-}
-
-function isFile({ kind }: Layer): boolean {
-  return kind === 'group_vars' || kind === 'host_vars';
 }
 
 function listNames(layers: readonly Layer[]): ReadonlySet<string> {
@@ -234,7 +248,7 @@ function listAgreed([first = [], ...others]: Baseline['removed']): readonly stri
   return [...names].filter((name) => !incomparable.test(name) && isAgreed(name));
 }
 
-/** Compares one variable between two lists of layers. Omits the differences in which only variables files take part. */
+/** Compares one variable between two lists of layers. */
 function compareVariable(
   old: readonly Layer[],
   current: readonly Layer[],
@@ -251,9 +265,7 @@ function compareVariable(
         difference.old && findLayer(old, difference.keys),
       ].filter((layer) => layer !== undefined);
       const [first, ...rest] = deciding;
-      return first === undefined || deciding.every(isFile)
-        ? []
-        : { ...difference, deciding: [first, ...rest] as const };
+      return first === undefined ? [] : { ...difference, deciding: [first, ...rest] as const };
     },
   );
 }

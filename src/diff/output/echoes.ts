@@ -140,8 +140,12 @@ function foldAddedHosts(merged: MergedReview): MergedReview {
       ...review.changes,
       hosts: hosts.map((group) => ({ ...group, plays: listPlays(group.changes[0]) })),
       notices: notices.flatMap(keepOtherHosts),
-      // If no tasks are compared, the variables are all that there is to say of a new host.
-      variables: review.comparesTasks ? variables.flatMap(keepOtherHosts) : variables,
+      // What a host sets itself comes and goes with it. An edited value of a group stays, even if only new hosts get it.
+      variables: variables.flatMap((group) =>
+        review.comparesTasks && group.cause?.kind.startsWith('host')
+          ? keepOtherHosts(group)
+          : group,
+      ),
     };
     return { ...review, changes };
   });

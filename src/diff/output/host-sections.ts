@@ -119,7 +119,11 @@ function matchCauses(merged: MergedReview, effects: readonly Effect[]): Causes {
   const listCauses = oncePerObject((effect: Effect) => {
     const hosts = new Set(effect.hosts);
     return effect.causes.slice(0, maxCauses).map((name) => {
-      const changes = byName.get(name) ?? [];
+      // A variable of another environment is no cause here.
+      const changes = (byName.get(name) ?? []).filter(
+        ({ inventories }) =>
+          inventories.length === 0 || inventories.some((path) => effect.inventories.includes(path)),
+      );
       const ofHosts = changes.filter((variable) => variable.hosts.some((host) => hosts.has(host)));
       // A template may read the variable of another host.
       return { name, changes: ofHosts.length > 0 ? ofHosts : changes };

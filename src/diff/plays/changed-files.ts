@@ -22,7 +22,7 @@ import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { historyFolder } from '../../inventory/state/file-history.js';
 import { haveSameSettings, type IgnoredLine } from '../model/settings-text.js';
-import { mapBoth, type Both, sideKeys } from '../model/both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { OwnerFiles } from './changed-folders.js';
 import { type PlaySide, existsOn, listSourcePaths, realPathOn, filesOfSides } from './play-side.js';
 import { unite } from '../model/lists.js';
@@ -84,18 +84,21 @@ function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolea
   const isIgnored: IgnoredLine = (line, section) =>
     section === '[inventory]' ? isTyped && setUpLines.has(line) : /^inventory\s*[=:]/.test(line);
   if (!differs(files, file) || !haveSameSettings(files, file, isIgnored)) return false;
-  // On each side, the setting must name exactly the sources that were compared.
-  return sideKeys.every((key) => {
-    const { inventory, unreadSources } = sides[key];
+  // The setting must name exactly the compared sources on both sides, or else concern another environment on both.
+  const isDefault = mapBoth(sides, (side, key) => {
+    const { inventory } = side;
     const { system } = inventory.files;
     const named = readSettingsFile(system, file[key]).get(settings.DEFAULT_HOST_LIST)?.value ?? [];
-    const sources = [inventory.path, ...listSourcePaths(sides[key])];
+    const sources = [inventory.path, ...listSourcePaths(side)];
     return (
-      unreadSources.length === 0 &&
       sources.every((source) => isNamedBy(system, named, source)) &&
       named.every((setting) => sources.some((source) => isNamedBy(system, [setting], source)))
     );
   });
+  return (
+    isDefault.old === isDefault.new &&
+    sides.old.unreadSources.length + sides.new.unreadSources.length === 0
+  );
 }
 
 /** All files of two copies of a project. Without any play, only those in the folders of the inventories count. */

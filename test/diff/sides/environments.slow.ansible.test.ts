@@ -58,6 +58,27 @@ interface Row {
 
 const rows: readonly Row[] = [
   {
+    title: 'gives no value of one environment as the cause of a change in another',
+    files: { 'site.yml': '- {hosts: web, tasks: [command: run]}\n' },
+    edit: {
+      'site.yml': '- {hosts: web, tasks: [command: "run {{ wait | default(9) }}"]}\n',
+      'inventories/staging/group_vars/all.yml': 'size: 1\nwait: 3\n',
+    },
+    exitCode: 1,
+    lines: [/run 9 {2}on prod1 in prod {2}(?!.*staging)/, /run 3 .*from wait unset → 3/],
+  },
+  {
+    title: 'does not doubt one environment because ansible.cfg follows the move of another',
+    files: { 'site.yml': '- {hosts: web, tasks: [command: run]}\n' },
+    edit: {
+      'ansible.cfg': setting('inventories/prod/hosts.ini'),
+      'inventories/prod/hosts': undefined,
+      'inventories/prod/hosts.ini': '[web]\nprod1\n',
+    },
+    exitCode: 0,
+    lines: [/^no differences/],
+  },
+  {
     title: 'names an environment by its folder, and no group that the row of a new host names',
     edit: { ...resize, 'inventories/prod/hosts': '[web]\nprod1\n[db]\nprod2\n' },
     exitCode: 1,
