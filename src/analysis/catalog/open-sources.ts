@@ -18,6 +18,7 @@ import { isOpaque } from './compared-calls.js';
 import type { Call } from './model.js';
 import { wordOfPath, wordsIn } from './words.js';
 import { listComputedWords } from './computed-files.js';
+import type { Step } from '../plays/trace.js';
 
 /**
  * Whether the unknown parts of a call may read the file at a real path. The answer is no only if the source is all that
@@ -31,7 +32,7 @@ export function mayReadFile(call: Call, host: string, path: string): boolean {
   // A loop over `fileglob` is unknown too, but its patterns say what it finds.
   const globs = listGlobs(step, host);
   if (globs === undefined && isOpaque({ ...call, files: [] })) return true;
-  if (src[0] && isMadeByRun(src[0])) return false;
+  if (src[0] && isMadeByRun(step, src[0])) return false;
   const { project, keep } = step.run.interpreter;
   const names = globs ?? [nameOf(src, () => '{{ x }}')];
   const fits = (candidate: string): boolean =>
@@ -55,9 +56,9 @@ export function mayReadFile(call: Call, host: string, path: string): boolean {
 }
 
 /** Whether a part is the path of what a task has downloaded or created, such as `{{ fetched.dest }}`. */
-function isMadeByRun(part: Segment): boolean {
+function isMadeByRun(step: Step, part: Segment): boolean {
   if (part.kind !== 'hole') return false;
-  return listProducers(part.inputs).some(
+  return listProducers(step, part.inputs).some(
     ({ task, node }) =>
       task !== undefined &&
       ['fetch', 'get_url', 'tempfile'].includes(callOf(task).module) &&

@@ -36,7 +36,7 @@ import { createFrame, type Frame, innermost, addInput } from '../templates/frame
 import type { ResultNote } from '../templates/notes.js';
 import { addOldCoreNote } from '../templates/old-cores.js';
 import { holdsUnlogged } from '../templates/origin.js';
-import { type ParsedTemplate, findSoleOutput } from '../templates/parse-template.js';
+import { parsedOf, type ParsedTemplate, findSoleOutput } from '../templates/parse-template.js';
 import type { SecretOptions } from '../templates/read-secret.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { listOrderNotes } from '../templates/result-order.js';
@@ -113,18 +113,15 @@ interface EngineOptions extends SecretOptions {
   readonly isCompared?: boolean | undefined;
 }
 
-/** A template is parsed once for both sides of a comparison, and for all edits. */
-const parsedTexts = oncePerObject((_texts: object) => ({
-  files: new Map() as ParsedFiles,
-  variables: { trees: new Map(), paths: new Map() },
-}));
+/** Takes the `texts` of some files. A file is parsed once for both sides of a comparison, and for all edits. */
+const parsedFilesOf = oncePerObject((_texts: object): ParsedFiles => new Map());
 
 /** All its evaluations share their limits. */
 export function createEngine(plays: Interpreter, options: EngineOptions): Engine {
   const { project, hosts } = plays;
   const { controller } = options;
   const isOldCore = controller.oldCore !== undefined;
-  const parsed = parsedTexts(project.files.all.texts);
+  const { texts } = project.files.all;
   const effort = effortOf(project);
   const watcher = createWatcher(() => stack, controller, effort);
   const recorder = createRecorder(() => evaluator.parts, effort);
@@ -136,7 +133,7 @@ export function createEngine(plays: Interpreter, options: EngineOptions): Engine
   const core = { isOld: isOldCore, readsDiffering: () => innermost(stack).readsDiffering };
   const interpreter = createFileInterpreter(
     { ...watcher, ...recorder, excuse, core, findFactName, injectsFacts: controller.injectsFacts },
-    parsed.files,
+    parsedFilesOf(texts),
   );
   // The scopes of `scopes.ts` supply all variables, so the inventory of the evaluator has none.
   const evaluator: Evaluator = createEvaluator(
@@ -144,7 +141,7 @@ export function createEngine(plays: Interpreter, options: EngineOptions): Engine
     {
       ...options,
       interpreter,
-      parsed: parsed.variables,
+      parsed: parsedOf(texts),
       isForNames: true,
       noteRead: recorder.noteRead,
     },

@@ -46,27 +46,21 @@ export function createScopes(
   finderOf: ScopeContext['finderOf'],
   findShared: SharedTraces = () => undefined,
 ): Scopes {
-  // Both caches are by step and host. A scope without `locals` is kept whole. Those of the items of a loop are opened
-  // anew, and share only the written values.
-  const plainScopes = new Map<Step, Map<string, TemplateScope>>();
-  const lookupsOfLoops = new Map<Step, Map<string, WrittenValues>>();
+  // By step and host. The scopes of all items of a loop share the written values, and one without `locals` is kept whole.
+  const opened = new Map<Step, Map<string, WrittenValues & { plain?: TemplateScope }>>();
   const open: Scopes['open'] = (viewpoint, locals) => {
     const { step, host } = viewpoint;
-    // A loop does not see the variables that keywords such as `remote_user` set.
-    const isPlain =
-      locals === undefined && !(viewpoint.ignoresKeywords && hasKeywordVariables(step));
-    if (isPlain)
-      return memo(
-        memo(plainScopes, step, () => new Map()),
-        host,
-        () => openTask(context, viewpoint, new Map(), openLookups(viewpoint)),
-      );
-    const lookups = memo(
-      memo(lookupsOfLoops, step, () => new Map<string, WrittenValues>()),
+    const values = memo(
+      memo(opened, step, () => new Map()),
       host,
       () => openLookups(viewpoint),
     );
-    return openTask(context, viewpoint, locals ?? new Map(), lookups);
+    // A loop does not see the variables that keywords such as `remote_user` set.
+    const isPlain =
+      locals === undefined && !(viewpoint.ignoresKeywords && hasKeywordVariables(step));
+    const openScope = (): TemplateScope =>
+      openTask(context, viewpoint, locals ?? new Map(), values);
+    return isPlain ? (values.plain ??= openScope()) : openScope();
   };
   const unset = new Map<Step, Set<string>>();
   // An item of an include is evaluated at that include, but only when a task inside reads it.

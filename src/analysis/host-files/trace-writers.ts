@@ -50,6 +50,7 @@ import type { PlayLayer, Stack } from '../plays/written-layers.js';
 import { unknownFor } from '../templates/convert-value.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { askShared } from './ask-shared.js';
+import { findSameStep } from '../plays/repeated-runs.js';
 
 export interface Tracer {
   /** The scope of a step on a host. `locals` beat all variables. */
@@ -71,9 +72,14 @@ export interface Tracer {
 /** Maps the first input in the trace of a task to that task. */
 const producers = new WeakMap<Input, Step>();
 
-/** The tasks whose registered results some inputs have read. */
-export function listProducers(inputs: Inputs): readonly Step[] {
-  return listInputs(inputs).flatMap((input) => producers.get(input) ?? []);
+/** The tasks whose registered results some inputs of a step have read. */
+export function listProducers(reader: Step, inputs: Inputs): readonly Step[] {
+  return (
+    listInputs(inputs)
+      .flatMap((input) => producers.get(input) ?? [])
+      // A trace may come from another playbook with the same plays, and then names the steps of that one.
+      .map((step) => findSameStep(reader.run.state.runs[step.run.index], step))
+  );
 }
 
 /** The keywords that can change what a task gives. */

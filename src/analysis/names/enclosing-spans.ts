@@ -3,11 +3,6 @@ import type { Span, Source } from '../../base/source/source.js';
 import type { Project } from '../playbooks/model.js';
 import { memo } from '../../base/data/memo.js';
 
-/** Whether the second span starts inside the first, in a file of the same path. */
-export function encloses(outer: Span, { source, start }: Span): boolean {
-  return outer.source.path === source.path && outer.start <= start && start < outer.end;
-}
-
 /**
  * The number of characters in one piece of a file. The index goes by pieces, so that a search does not go through all
  * items of the file.

@@ -22,7 +22,7 @@ import { listSteps, type PlayRun } from '../traces/steps.js';
 import { expectsUnset, findReads, type NameRead } from './reads.js';
 import { isEvaluated, isTemplate, listUsers, type NameScope } from './scope.js';
 import { listReadsOfCondition } from '../playbooks/task-reads.js';
-import { encloses } from './enclosing-spans.js';
+import { encloses } from '../../base/source/ranges.js';
 
 export interface Expectation {
   /**

@@ -17,6 +17,7 @@ import { createEvaluator, type Evaluator } from '../templates/evaluator.js';
 import { unknownMembers } from '../templates/members.js';
 import { isOldCoreNote, type ResultNote } from '../templates/notes.js';
 import {
+  createParsed,
   type ParsedTemplates,
   createTemplateReader,
   findLackingFilter,
@@ -113,7 +114,7 @@ function forVisibleCondition({ node }: Expression): Tolerance {
  */
 export function createTemplateRunner(
   readController?: () => Controller,
-  parsed: ParsedTemplates = { trees: new Map(), paths: new Map() },
+  parsed: ParsedTemplates = createParsed(),
   takesVisible = false,
 ): TemplateRunner {
   const { run, countReads } = createLevels(readController, parsed);

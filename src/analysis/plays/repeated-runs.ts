@@ -9,6 +9,7 @@
  * `base.yml` have the same steps and values in both playbooks. The first such run is the *original*, and the others
  * *repeat* it.
  */
+import { itemAt } from '../../base/data/arrays.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import { listChain } from './open-conditions.js';
 import type { PlayRun, Step } from './trace.js';
@@ -28,21 +29,16 @@ function passesKeywords({ entries }: MapNode): boolean {
 
 /** The step of the original run that a step repeats, or else the step itself. */
 export function originalOf(step: Step): Step {
-  return findSameStep(step.run.original, step) ?? step;
+  return findSameStep(step.run.original, step);
 }
 
-/** What is evaluated for a `reader` may name a step of an original run. This gives that step in the reader's playbook. */
-export function inPlaybookOf(reader: Step, step: Step): Step {
-  return findSameStep(reader.run.state.runs[step.run.index], step) ?? step;
-}
-
-/** The step at the same place in a run with the same original. Undefined for a made-up step, which has no place. */
-function findSameStep(run: PlayRun | undefined, step: Step): Step | undefined {
+/** The step at the same place in a run with the same original. A made-up step has no place, and stays as it is. */
+export function findSameStep(run: PlayRun | undefined, step: Step): Step {
   if (run === undefined || run === step.run) return step;
   const index = indexAt(step.run, step.time);
-  if (step.run.steps[index] === step) return run.steps[index];
+  if (step.run.steps[index] === step) return itemAt(run.steps, index);
   // The steps of a postponed file are in a list of their own.
   const file = listChain(step).findLast((outer) => outer !== step && outer.postponed);
   const indexInFile = file?.postponed?.listSteps().indexOf(step) ?? -1;
-  return file && findSameStep(run, file)?.postponed?.listSteps()[indexInFile];
+  return (file && findSameStep(run, file).postponed?.listSteps()[indexInFile]) ?? step;
 }

@@ -49,6 +49,7 @@ import type { Span } from '../../base/source/source.js';
 import { createSecretReader, type SecretOptions } from './read-secret.js';
 import { createScopes, findHidden, type TemplateScope, type Scopes, type Trial } from './scopes.js';
 import {
+  createParsed,
   createTemplateReader,
   type NamedPaths,
   type ParsedTemplates,
@@ -121,7 +122,7 @@ export function createEvaluator(
   inventory: TemplateInventory,
   options: EvaluatorOptions = {},
 ): Evaluator {
-  const parsed = options.parsed ?? { trees: new Map(), paths: new Map() };
+  const parsed = options.parsed ?? createParsed();
   const trial = createTrial(inventory, (withoutNotes) => openEvaluator(withoutNotes, { parsed }));
   return openEvaluator(
     inventory,

@@ -1,5 +1,5 @@
 /** What the text of a template alone shows: its syntax tree, and the variables that it names. */
-import { memo } from '../../base/data/memo.js';
+import { oncePerObject, memo } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import {
   expressionsIn,
@@ -45,6 +45,13 @@ export interface TemplateReader {
   /** Whether each part of a dotted name is a word in a text that was parsed or noted. */
   readonly isWritten: (name: string) => boolean;
 }
+
+export function createParsed(): ParsedTemplates {
+  return { trees: new Map(), paths: new Map() };
+}
+
+/** Takes the `texts` of some files. A template is parsed once for both sides of a comparison, and for all edits. */
+export const parsedOf = oncePerObject<object, ParsedTemplates>(createParsed);
 
 /** Returns functions that read each text once. */
 export function createTemplateReader({ trees, paths }: ParsedTemplates): TemplateReader {

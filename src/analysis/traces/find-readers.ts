@@ -32,6 +32,7 @@ import {
 import type { TaskStep } from '../plays/trace.js';
 import { findDoubts, mayReach } from '../plays/conditions.js';
 import { findTaskDoubts } from '../plays/loops.js';
+import { encloses } from '../../base/source/ranges.js';
 
 export interface Reader {
   readonly step: Step;
@@ -89,7 +90,7 @@ export function findReaders(
 export function maySee({ step, spans }: Reader, host: string): boolean {
   if (step.isLoading || step.kind === 'play') return true;
   const isRead = (when: Node | undefined): boolean =>
-    when !== undefined && spans.some((span) => isInside(span, when));
+    when !== undefined && spans.some((span) => encloses(when, span));
   if (step.task?.blocks.some((block) => isRead(nodeAt(block, 'when')))) return true;
   const isOwnCondition = step.task === undefined || isRead(nodeAt(step.node, 'when'));
   // Without its task, a step has only its inherited conditions. The doubts are undefined if the host skips it.
@@ -97,10 +98,6 @@ export function maySee({ step, spans }: Reader, host: string): boolean {
     ? findDoubts({ ...step, task: undefined }, host)
     : findTaskDoubts(step as TaskStep, host);
   return doubts !== undefined;
-}
-
-function isInside({ source, start }: Span, outer: Span): boolean {
-  return outer.source === source && outer.start <= start && start < outer.end;
 }
 
 /**
@@ -161,7 +158,7 @@ function seesTheSame(step: Step, earlier: Step): boolean {
 function splitLoading(candidate: Candidate): readonly Candidate[] {
   const { step, spans } = candidate;
   const early = spans.length === 0 ? [] : listLoaded(step);
-  const isEarly = (span: Span): boolean => early.some((node) => isInside(span, node));
+  const isEarly = (span: Span): boolean => early.some((node) => encloses(node, span));
   if (!spans.some(isEarly)) return [candidate];
   return [
     { step: { ...step, isLoading: true }, spans: spans.filter(isEarly), inFiles: [] },

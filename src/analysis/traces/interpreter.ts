@@ -2,7 +2,7 @@
  * Sets up the interpreter of plays for a project and its hosts, with the settings of `ansible.cfg` and the installed
  * version of Ansible.
  */
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { memo, once } from '../../base/data/memo.js';
 import type { Project } from '../playbooks/model.js';
 import { createTemplateRunner } from '../playbooks/variables.js';
 import { createSharing } from '../plays/by-host.js';
@@ -10,7 +10,7 @@ import { openNoHosts, type Hosts } from '../plays/hosts.js';
 import type { Interpreter } from '../plays/trace.js';
 import { openWrittenLayers } from '../plays/written-layers.js';
 import { readController } from '../templates/controller.js';
-import type { ParsedTemplates } from '../templates/parse-template.js';
+import { parsedOf } from '../templates/parse-template.js';
 import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { mergesMaps } from '../../inventory/vars-files/folder-settings.js';
 
@@ -20,12 +20,6 @@ interface InterpreterOptions extends Partial<Pick<Interpreter, 'takesVisible' | 
   /** False to compute everything for each host. The answers are the same. */
   readonly isShared?: boolean | undefined;
 }
-
-/** A template is parsed once for both sides of a comparison, and for all edits. */
-const parsedTemplates = oncePerObject((_texts: object): ParsedTemplates => ({
-  trees: new Map(),
-  paths: new Map(),
-}));
 
 export function openInterpreter(
   project: Project,
@@ -47,15 +41,16 @@ export function openInterpreter(
     layers: openWrittenLayers(files, merges ? 'merge' : 'replace', version ? installed : undefined),
     templates: createTemplateRunner(
       settings && once(() => controller ?? readController(files.all.system, settings)),
-      parsedTemplates(files.all.texts),
+      parsedOf(files.all.texts),
       takesVisible,
     ),
     sharing: createSharing(isShared),
-    keep<T>(owner: object, key: unknown, compute: () => T): T {
-      let ofOwner = kept.get(owner);
-      if (ofOwner === undefined) kept.set(owner, (ofOwner = new Map()));
-      return memo(ofOwner, key, compute) as T;
-    },
+    keep: <T>(owner: object, key: unknown, compute: () => T) =>
+      memo(
+        memo(kept, owner, () => new Map()),
+        key,
+        compute,
+      ) as T,
   };
 }
 

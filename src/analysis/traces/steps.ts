@@ -24,7 +24,6 @@ import { withoutConditions } from '../plays/state.js';
 
 export { fromWhen, listChain } from '../plays/open-conditions.js';
 export { isUsersName } from '../plays/open-world.js';
-export { inPlaybookOf } from '../plays/repeated-runs.js';
 export { isWork, listSteps, otherHost, type PlannedPlay, type PlayRun, type Step };
 
 /** Whether the host gets into the play and the includes around a step. */

@@ -41,3 +41,8 @@ export function overlapTest(spans: readonly Span[]): (span: Span) => boolean {
     return ranges !== undefined && overlappingRanges(ranges, span).length > 0;
   };
 }
+
+/** Whether the second span starts inside the first, in a file of the same path. */
+export function encloses(outer: Span, { source, start }: Span): boolean {
+  return outer.source.path === source.path && outer.start <= start && start < outer.end;
+}

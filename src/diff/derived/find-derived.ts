@@ -10,7 +10,7 @@
 import { compareResults, visitTemplatePairs } from '../../analysis/templates/compare-results.js';
 import type { Path } from '../../analysis/templates/convert-value.js';
 import { createEvaluator } from '../../analysis/templates/evaluator.js';
-import type { ParsedTemplates } from '../../analysis/templates/parse-template.js';
+import { createParsed, type ParsedTemplates } from '../../analysis/templates/parse-template.js';
 import {
   toTemplateInventory,
   variablesOfHost,
@@ -148,7 +148,7 @@ function openSides(request: DerivedRequest, interpreter: FileInterpreter): Both<
     newer.ordinaryGroups === undefined
       ? [newer.inventory.path]
       : documents.map(({ source }) => source.path);
-  const { parsed = { trees: new Map(), paths: new Map() } } = request;
+  const { parsed = createParsed() } = request;
   return mapBoth(request, ({ resolved, controller }, key): EvaluatedSide => {
     const viewAll = once(() => request.viewAll?.(key) ?? resolved);
     const whole = { listAll: viewAll, viewAll, files, controller };

@@ -3,7 +3,7 @@
  * `host_vars` beside its playbook. All plays in one folder see the same, so each folder is compared once.
  */
 import type { Play } from '../../analysis/playbooks/model.js';
-import type { ParsedTemplates } from '../../analysis/templates/parse-template.js';
+import { createParsed } from '../../analysis/templates/parse-template.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { oncePerObject, once } from '../../base/data/memo.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
@@ -42,7 +42,7 @@ export function compareFolders(
   const allRuns = pairRuns(sides, matchHosts(inventories).pairs, isCompared);
   // All folders share the limit on the evaluation of templates, and the parsed templates.
   const allowance = createAllowance();
-  const parsed: ParsedTemplates = { trees: new Map(), paths: new Map() };
+  const parsed = createParsed();
   const byFolder = splitBy(allRuns, ({ folders }) => `${folders.old}\n${folders.new}`);
   return byFolder.map((runs) => {
     const view = (inventory: ResolvedInventory, key: SideKey): ResolvedInventory =>

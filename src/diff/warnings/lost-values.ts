@@ -22,7 +22,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import type { Difference } from '../tasks/differences.js';
 import { isIntended, listUnseenOnSide, toNameWarning } from './name-warning.js';
-import { encloses } from '../../analysis/names/enclosing-spans.js';
+import { encloses } from '../../base/source/ranges.js';
 
 export function listLostValues(
   sides: Both<PlaySide>,

@@ -13,7 +13,7 @@ import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { isMissingEverywhere, isReportedAsSlip } from './unmatched-names.js';
 import { readsOf, playsOf } from './ask-project.js';
-import { encloses } from '../../analysis/names/enclosing-spans.js';
+import { encloses } from '../../base/source/ranges.js';
 
 export function findMissingGroups(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   if (hosts.unread !== undefined) return [];

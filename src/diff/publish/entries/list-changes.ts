@@ -11,12 +11,7 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { formatLocation } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Call } from '../../../analysis/catalog/model.js';
-import {
-  inPlaybookOf,
-  otherHost,
-  type PlayRun,
-  type Step,
-} from '../../../analysis/traces/steps.js';
+import { otherHost, type PlayRun, type Step } from '../../../analysis/traces/steps.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { distinctLines } from '../../model/change-line.js';
 import type { HidingRules } from '../hiding-rules.js';
@@ -224,9 +219,7 @@ function foldReaders(all: readonly Described[]): {
   return { kept, readers };
 }
 
-const producersOf = oncePerObject((call: Call) =>
-  listProducers(listOpenInputs(call)).map((step) => inPlaybookOf(call.step, step)),
-);
+const producersOf = oncePerObject((call: Call) => listProducers(call.step, listOpenInputs(call)));
 
 /** The notices for tasks whose calls stay the same, but whose name or tags change. */
 export function listTaskNotices({ rewritten, differences }: CatalogDiff): readonly TaskNotice[] {
