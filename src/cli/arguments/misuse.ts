@@ -145,10 +145,10 @@ function explain(
 
 /** The names of the plain flags, such as `-r` and `--all`, that the command does not have. */
 function listUnknownFlags(command: CommandUsage, args: readonly string[]): readonly string[] {
-  const known = new Set([...flagsOf(command)].flatMap(([name, { short }]) => [name, short]));
+  const flagNames = new Set([...flagsOf(command)].flatMap(([name, { short }]) => [name, short]));
   return args
     .flatMap((word) => /(?<=^-)[a-z]$|(?<=^--)(?!no-)[a-z-]+$/.exec(word)?.[0] ?? [])
-    .filter((name) => !known.has(name));
+    .filter((name) => !flagNames.has(name));
 }
 
 /** Flags of other tools, and their equivalents here. */

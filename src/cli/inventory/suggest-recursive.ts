@@ -26,12 +26,11 @@ export function suggestRecursive(
 /** Adds that line to a failure, if one of its `errors` is about an unknown name. */
 export function withRecursiveHint(
   system: System,
-  request: CommandRequest,
+  request: CommandRequest & { readonly advice?: string },
   result: CommandResult,
   errors: readonly Diagnostic[],
-  advice?: string,
 ): CommandResult {
   return errors.some(({ code }) => code === 'resolve/unknown-selection')
-    ? { ...result, stderr: result.stderr + suggestRecursive(system, request, advice) }
+    ? { ...result, stderr: result.stderr + suggestRecursive(system, request, request.advice) }
     : result;
 }

@@ -64,10 +64,8 @@ export async function runTasks(context: Context, options: TasksOptions): Promise
     async (listed) => {
       const { valid, inventory, resolved, diagnostics } = selectIfImplicit(listed, options.host);
       const host = resolved.hosts[0]?.host.name;
-      if (!valid || host === undefined) {
-        const result = failure(system, withHostHelp(diagnostics, inventory, options.host), colour);
-        return withRecursiveHint(system, context, result, diagnostics, 'choose one with `-i`');
-      }
+      if (!valid || host === undefined)
+        return refuse(context, withHostHelp(diagnostics, inventory, options.host));
       const { value: flags, diagnostics: ofLimit } = readRunFlags(system, inventory, options);
       if (hasErrors(ofLimit)) return failure(system, ofLimit, colour);
       const plays = openPlays(
@@ -109,6 +107,13 @@ export async function runTasks(context: Context, options: TasksOptions): Promise
       };
     },
   );
+}
+
+/** Prints the errors. If the host is unknown, it may be in another environment. */
+function refuse(context: Context, errors: readonly Diagnostic[]): CommandResult {
+  const { system, colour } = context;
+  const request = { ...context, advice: 'choose one with `-i`' };
+  return withRecursiveHint(system, request, failure(system, errors, colour), errors);
 }
 
 function readRunFlags(

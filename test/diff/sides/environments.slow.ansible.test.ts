@@ -1,12 +1,8 @@
 /** `diff` in projects with several environments, and across a conversion. */
 import { expect } from 'chai';
-import { overlay, type System } from '../../../src/base/platform/system.js';
 import { findInventoryFormats } from '../../../src/analysis/discover/inventory-formats.js';
-import { runCommandLine } from '../../support/command-line.js';
-import { importServers } from '../../support/import.js';
+import { diffCommits as diff } from '../../support/diff/diff-commits.js';
 import { testRepository, type Files } from '../../support/repository.js';
-
-const [server] = await importServers(1);
 
 const setting = (sources: string): string => `[defaults]\ninventory = ${sources}\n`;
 const typed = (hosts: string, rest = ''): string =>
@@ -21,31 +17,6 @@ const project = {
 const resize = { 'inventories/staging/group_vars/all.yml': 'size: 2\n' };
 const plugin = 'plugin: amazon.aws.aws_ec2\n';
 
-/** Runs `diff` on two commits, and counts how often Ansible is started. */
-async function diff(files: Files, edit: Files, line: string, hasAnsible = true) {
-  const { root, commit, system: plain } = testRepository(files);
-  commit(edit);
-  const real = hasAnsible ? server.systemIn(root) : plain();
-  let starts = 0;
-  const system: System = overlay(real, {
-    env: { ...real.env, ANSIBLE_CONFIG: undefined },
-    kindOf(path) {
-      if (!path.endsWith('/ansible-inventory')) return real.kindOf(path);
-      return hasAnsible ? 'file' : undefined;
-    },
-    run(program, args, options) {
-      if (program === 'git') return real.run(program, args, options);
-      starts++;
-      return real.run(
-        hasAnsible ? program : '/missing/ansible-inventory',
-        hasAnsible ? args : [],
-        options,
-      );
-    },
-  });
-  return { ...(await runCommandLine(system, ['diff', ...line.split(' ')])), starts };
-}
-
 interface Row {
   readonly title: string;
   readonly files?: Files;
@@ -57,16 +28,6 @@ interface Row {
 }
 
 const rows: readonly Row[] = [
-  {
-    title: 'gives no value of one environment as the cause of a change in another',
-    files: { 'site.yml': '- {hosts: web, tasks: [command: run]}\n' },
-    edit: {
-      'site.yml': '- {hosts: web, tasks: [command: "run {{ wait | default(9) }}"]}\n',
-      'inventories/staging/group_vars/all.yml': 'size: 1\nwait: 3\n',
-    },
-    exitCode: 1,
-    lines: [/run 9 {2}on prod1 in prod {2}(?!.*staging)/, /run 3 .*from wait unset → 3/],
-  },
   {
     title: 'does not doubt one environment because ansible.cfg follows the move of another',
     files: { 'site.yml': '- {hosts: web, tasks: [command: run]}\n' },
