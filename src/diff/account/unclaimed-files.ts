@@ -127,13 +127,15 @@ function isLoaded(
   });
 }
 
-/** Without the files in `group_vars` and `host_vars` that nothing loads, such as a README. */
+/** Without the files in `group_vars` and `host_vars` that nothing loads, such as those of another environment. */
 export function listClaimedOwners(
+  sides: Both<PlaySide>,
   { owners }: ChangedFiles,
-  { unclaimed }: Claims,
+  { claimed }: Claims,
 ): readonly OwnerFiles[] {
-  const unloaded = new Set(unclaimed.flatMap((file) => [file.old, file.new]));
   return owners.filter(
-    ({ paths }) => ![...paths.old, ...paths.new].every((path) => unloaded.has(path)),
+    (files) =>
+      isLoaded(sides, files) ||
+      [...files.paths.old, ...files.paths.new].some((path) => claimed.has(path)),
   );
 }

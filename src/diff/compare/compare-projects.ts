@@ -78,7 +78,7 @@ export async function compareProjects(
     ? compareCalls(sides, {
         ...changed,
         files: changed.reachable,
-        owners: listClaimedOwners(changed, claims),
+        owners: listClaimedOwners(sides, changed, claims),
         changes: [...listed.changes, ...listed.reordered],
         // The tasks that no edit can reach are not evaluated, unless this switch for the tests says so.
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
