@@ -1,1 +1,2 @@
 export function withStableShapes(code: string): Promise<string>;
+export const shapesBanner: string;
