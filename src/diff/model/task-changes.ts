@@ -92,8 +92,6 @@ type Uncertainty =
 /** It looks the same, but has a part that was not read. */
 export interface UnreadPart {
   readonly kind: 'unread part';
-  /** The reason without the names in `mayRead`, such as "only Ansible can evaluate a part, and that may read". */
-  readonly lead: string;
   /** The changed variables and files that this part may read. */
   readonly mayRead: readonly string[];
 

@@ -29,7 +29,7 @@ import {
 import { countPlaces, titleOf } from './task-entries.js';
 import { listUncomparedFiles } from './uncompared-entries.js';
 import { listUnreadVersions } from './version-entries.js';
-import { someNames, nameSome } from '../../base/text/some-names.js';
+import { nameSome } from '../../base/text/some-names.js';
 
 type Task = WithInventories<ShownTask>;
 
@@ -73,12 +73,11 @@ const entriesByKind: Readonly<
 
 export function listUnknowns(merged: MergedReview): readonly Entry[] {
   // Tasks with the same key share an entry: all roles with the same `absence` (such as "not installed"), all files that
-  // could not be read, and other tasks with the same cause. With `-v`, each task is its own key.
+  // could not be read, and other tasks with the same reason. With `-v`, each task is its own key.
   const byCause = splitBy(merged.tasks.filter(isUnknown), (task) => {
     if (merged.isVerbose) return task;
     const part = findUncertainty(task, 'unread part');
-    if (part === undefined) return task.reason;
-    return part.absence ?? (task.kind === 'unread' ? task.kind : part.lead);
+    return part?.absence ?? (part && task.kind === 'unread' ? task.kind : task.reason);
   });
   return [
     ...byCause.map((group) => describeUnknownTasks(merged, group)),
@@ -126,11 +125,10 @@ export function isUnknown(task: ShownTask): boolean {
  */
 function describeUnknownTasks(merged: MergedReview, group: Group<Task>): Entry {
   const [{ kind, reason = '', place, lines }] = group;
-  const { absence, openSource, lead = '' } = findUncertainty(group[0], 'unread part') ?? {};
+  const { absence, openSource } = findUncertainty(group[0], 'unread part') ?? {};
   const parts = group.flatMap((task) => findUncertainty(task, 'unread part') ?? []);
   const where = `on ${describeScope(merged, joinScopes(group))}`;
-  const suspects = unite(parts, ({ mayRead }) => mayRead);
-  const mayBeRead = nameSome(suspects);
+  const mayBeRead = nameSome(unite(parts, ({ mayRead }) => mayRead));
   if (absence !== undefined) {
     const advice =
       absence === 'not installed' ? adviseToInstall(merged, group) : 'git submodule update --init';
@@ -155,7 +153,7 @@ function describeUnknownTasks(merged: MergedReview, group: Group<Task>): Entry {
   // `openSource` is the verb `be` or `read`, and is set if only a run decides the `src` of the task.
   const why = openSource
     ? `its source is chosen during the run, and could ${openSource} ${mayBeRead}`
-    : `${lead} ${someNames(suspects)}`;
+    : reason;
   return [
     row('?', [
       `${nameSome(group.map(titleOf))} may change ${where}: ${why}`,

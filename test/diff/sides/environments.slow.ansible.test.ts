@@ -31,10 +31,7 @@ const rows: readonly Row[] = [
   {
     title: 'names no variable of one environment as the cause of a change in another',
     files: { 'site.yml': '- {hosts: web, tasks: [template: src=a.j2 dest=/a]}\n', 'a.j2': 'run\n' },
-    edit: {
-      'a.j2': 'run {{ wait | default(9) }}\n',
-      'inventories/staging/group_vars/web.yml': 'wait: 3\n',
-    },
+    edit: { 'a.j2': '{{ wait | d(9) }}', 'inventories/staging/group_vars/web.yml': 'wait: 3' },
     exitCode: 1,
     lines: [/on prod1 in prod {2}from a.j2$/m, /in staging {2}from wait unset → 3/],
   },

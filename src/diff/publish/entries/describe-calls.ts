@@ -156,14 +156,17 @@ function classifyCall({ gap, step, module }: Call): Subject {
   return step.task === undefined && module === 'play' ? { kind: 'play' } : { kind: 'task', module };
 }
 
-/** Why a part of a call is not known, as the start of a sentence that ends with what this part may read. */
-function describeUnread(call: Call): string {
+/**
+ * Why a call that looks the same may change. `suspects` are the changed variables and files that an unread part of
+ * it may read.
+ */
+function describeSuspects(call: Call, suspects: readonly string[]): string {
   const cause =
     call.gap?.message ??
     listUnrendered(call)[0]?.gap.message.replace(/^the content of `.*?` is unknown: /, '') ??
     'only Ansible can evaluate a part';
 
-  return `${cause}, and ${call.gap?.isRole ? '' : 'that '}may read`;
+  return `${cause}, and ${call.gap?.isRole ? '' : 'that '}may read ${someNames(suspects)}`;
 }
 
 /** For a call that both sides make. */
@@ -174,23 +177,19 @@ function comparePair(
   hiding: HidingRules,
 ): Finding | undefined {
   const { comparer, suspects } = difference;
-  // `suspects` are the changed variables and files that an unread part may read, although the calls look the same.
-  if (suspects !== undefined) {
-    const lead = describeUnread(calls.new);
+  if (suspects !== undefined)
     return {
       status: 'may change',
       lines: [],
-      reason: `${lead} ${someNames(suspects)}`,
+      reason: describeSuspects(calls.new, suspects),
       why: {
         kind: 'unread part',
-        lead,
         mayRead: suspects,
 
         absence: explainAbsence(calls.new),
         openSource: findOpenSource(calls.new, suspects),
       },
     };
-  }
   // Equal calls that have not moved are a difference only because they fail, which `withFailure` words.
   if (comparer.isSame(calls))
     return difference.hasMoved === 'no'
