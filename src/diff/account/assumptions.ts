@@ -30,7 +30,7 @@ import { splitBy, unite } from '../model/lists.js';
 
 /** The missing code and the encrypted files, which are taken to change nothing. */
 export function listAssumptions(side: PlaySide, compared: CatalogDiff): readonly Doubt[] {
-  const { project } = side.plays();
+  const project = side.project();
   return [
     ...distinctGaps(listMissing(project)).map((gap): Doubt => ({
       kind: 'missing-code',
@@ -64,7 +64,7 @@ function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): rea
   const hasHiddenValues = files.some(({ hidden, users }) => hidden && !users.every(isPlay));
   // Nothing is there to read unless the values of a host have changed, or the members of a group, or such a file.
   if (hosts.size === 0 && !spread.words.has(anyGroup) && !hasHiddenValues) return [];
-  const { project } = side.plays();
+  const project = side.project();
   const unread = listFilesOfPlays(project).filter((path) => isUnreadCode(project, path));
   return [
     ...listMissing(project).map(({ name }) => name),

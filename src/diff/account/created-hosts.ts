@@ -54,7 +54,5 @@ export function mayReachCreatedHosts(side: PlaySide, changes: readonly Change[])
     const isOfHost = cause?.kind === 'host' || cause?.kind === 'host_vars';
     return subject === 'variable' && (hosts?.length === 0 || !isOfHost);
   };
-  return (
-    changes.some(isShared) && listCreated(side.plays().project).some(({ kind }) => kind === 'host')
-  );
+  return changes.some(isShared) && listCreated(side.project()).some(({ kind }) => kind === 'host');
 }

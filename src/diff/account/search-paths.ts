@@ -78,7 +78,7 @@ interface ComputedName {
 
 /** The roles with a computed name that the comparison has guessed on this side. */
 function listComputedNames(side: PlaySide): readonly ComputedName[] {
-  const { project } = side.plays();
+  const project = side.project();
   const written = new Set(listRoleUses(project).map(({ role }) => role));
   return [...guessesOf(project.files)].flatMap(([role, { name, search }]) =>
     written.has(role)
@@ -89,7 +89,7 @@ function listComputedNames(side: PlaySide): readonly ComputedName[] {
 
 /** Each use once for each playbook. A computed name is looked up on both sides, since only one may have come to it. */
 function listUses(side: PlaySide, computed: readonly ComputedName[]): readonly RoleUse[] {
-  const { project } = side.plays();
+  const project = side.project();
   const uses = new Map<string, RoleUse>();
   const add = (place: string, { name, needs }: Role): void => {
     const key = `${place}\n${name}`;

@@ -117,7 +117,7 @@ function isLoaded(
   // The same path within the project, whichever side or copy it is on.
   const identity = finder.identify(join(parent, kind, owner));
   return [sides.new, sides.old].some((side) => {
-    const { project } = side.plays();
+    const project = side.project();
     return (
       mayExist(side, { kind, owner }) &&
       listLoadedParents(project).some(

@@ -99,7 +99,7 @@ export async function comparePlaybooks(
   const editsVariables = touched.size + owners.length > 0 || listEditedGroups(sides).length > 0;
   // A play with a `service` is generated from a typed inventory, and is in no playbook.
   const hasPlaybooks = (): boolean =>
-    sides.new.plays().project.plays.some(({ service }) => service === undefined);
+    sides.new.project().plays.some(({ service }) => service === undefined);
   // Two different inventories, such as staging and production, would differ in nearly all tasks.
   const isComparable = isOneInventory || diff.changes.length === 0;
   // Tasks that only changed variables may reach are compared unasked, but only up to a limit.
@@ -158,7 +158,7 @@ function mayBeReadByPlays(
   return reachable.some(({ new: path }) => {
     if (claimed.has(path)) return true;
     const isVariablesFile = findVarsParent(side.inventory, path) !== undefined;
-    return !isVariablesFile && side.plays().project.plays.length > 0;
+    return !isVariablesFile && side.project().plays.length > 0;
   });
 }
 

@@ -127,7 +127,7 @@ function listProjectDoubts(
   { diff, changed, comparesTasks }: ComparedPlaybooks,
   bumps: readonly Bump[],
 ): readonly Doubt[] {
-  const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
+  const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.project());
   return [
     ...(comparesTasks || changed.reachable.length > 0 ? compareSearchPaths(sides) : []),
     ...bumps.map(({ change }): Doubt => ({ kind: 'version-change', ...change })),

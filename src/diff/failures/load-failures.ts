@@ -48,10 +48,10 @@ export function listLoadFailures(
  * a playbook in a collection, which may only not be installed.
  */
 function listLostPlaybooks(sides: Both<PlaySide>): readonly LoadFailure[] {
-  const before = new Set(sides.old.plays().project.gaps.map(({ name }) => name));
+  const before = new Set(sides.old.project().gaps.map(({ name }) => name));
   return sides.new
-    .plays()
-    .project.gaps.filter(
+    .project()
+    .gaps.filter(
       ({ kind, name, submodule }) =>
         kind === 'missing-playbook' && /\.ya?ml$/.test(name) && !submodule && !before.has(name),
     )
@@ -111,7 +111,7 @@ function isMisspelledRole(sides: Both<PlaySide>, name: string): boolean {
  * too.
  */
 function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
-  const { old, new: current } = mapBoth(sides, (side) => side.plays().project);
+  const { old, new: current } = mapBoth(sides, (side) => side.project());
   const wasMissing = (): boolean => listMissing(old).some(({ name }) => name === gap.name);
   if (gap.kind === 'missing-role')
     return (

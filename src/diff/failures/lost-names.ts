@@ -55,7 +55,7 @@ function identifyFile(side: PlaySide, path: string): string {
 const indexDefinitions = oncePerObject((side: PlaySide) => {
   return oncePerKey((name) =>
     groupedBy(
-      findDefinitions(side.plays().project, name, side.inventory.sourceFiles).definitions,
+      findDefinitions(side.project(), name, side.inventory.sourceFiles).definitions,
       ({ span }) => identifyFile(side, span.source.path),
     ),
   );
@@ -90,7 +90,7 @@ function explainMove(
   { steps }: Reader,
   { kind, span }: Definition,
 ): Loss | undefined {
-  const { project } = sides.old.plays();
+  const project = sides.old.project();
   const parent = findVarsParent(project, span.source.path);
   if (parent === undefined) return undefined;
   const home = identifyFile(sides.old, parent);

@@ -159,7 +159,7 @@ function indexInvalidPlaybooks(side: PlaySide): Map<string, () => readonly strin
  * out, because the review lists it among the files that were not compared.
  */
 function listNewlyUnread(sides: Both<PlaySide>, { files }: Edits): RefusedChanges['unread'] {
-  const { old, new: current } = mapBoth(sides, (side) => side.plays().project);
+  const { old, new: current } = mapBoth(sides, (side) => side.project());
   const hostsByPath = indexInvalidPlaybooks(sides.new);
   // With `--playbook` (`isNamed`), only the named playbooks count, and the edited files add none.
   for (const { kind, paths, listHosts } of current.isNamed ? [] : files) {
@@ -209,7 +209,7 @@ function readRoot(side: PlaySide, path: string): Node | undefined {
 
 function looksLikePlaybook(side: PlaySide, path: string): boolean {
   const root = readRoot(side, path);
-  return root !== undefined && isEvidentPlaybook(side.plays().project, root);
+  return root !== undefined && isEvidentPlaybook(side.project(), root);
 }
 
 function checkPath(side: PlaySide, path: string, form: Form): readonly Findings[] {
@@ -285,8 +285,8 @@ function findReachedPlaybooks(
       const side = sides[key];
       const isEdited = (path: string): boolean => paths.has(realPathOn(side, path));
       return side
-        .plays()
-        .project.playbooks.filter(
+        .project()
+        .playbooks.filter(
           (book) => book.paths.some(isEdited) || book.plays.some((play) => users.has(play)),
         )
         .map(({ path }) => side.identify(path));

@@ -46,7 +46,7 @@ export function listRemovedSubmodules(sides: Both<PlaySide>): readonly LoadFailu
 
 /** The roles that the old side lacks because each is a submodule, whose folder the new side no longer has. */
 function listRemovedNames({ old, new: current }: Both<PlaySide>): ReadonlySet<string> {
-  const { files } = old.plays().project;
+  const { files } = old.project();
   const isRemovedSubmodule = (path: string): boolean =>
     files.system.kindOf(path) === 'folder' &&
     findAbsentSubmodule(files.all, path) !== undefined &&
@@ -61,6 +61,6 @@ function listRemovedNames({ old, new: current }: Both<PlaySide>): ReadonlySet<st
 }
 
 function listMissingRoles(side: PlaySide): readonly MissingRole[] {
-  const { project } = side.plays();
+  const project = side.project();
   return project.playbooks.flatMap((playbook) => loadPlaybook(project, playbook).missingRoles);
 }

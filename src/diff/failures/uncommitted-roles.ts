@@ -21,7 +21,7 @@ import type { PlaySide } from '../plays/play-side.js';
 
 export const listUncommittedRoles = oncePerObject(
   (sides: Both<PlaySide>): readonly GateWarning[] => {
-    const { project } = sides.new.plays();
+    const project = sides.new.project();
     const gaps = listUnsupplied(project);
     if (gaps.length === 0) return [];
     const old = sides.old.allPlays().project;

@@ -29,7 +29,7 @@ export function listUnparsed(
   edited: readonly EditedFile[],
 ): readonly LoadFailure[] {
   const side = sides.new;
-  const { project } = side.plays();
+  const project = side.project();
   // The files to check come from three lists. A later entry for the same path replaces an earlier one.
   const byPath = new Map<string, FileToParse>();
   const add = (file: FileToParse): unknown => byPath.set(file.paths.new, file);
@@ -78,8 +78,8 @@ export function listUnparsed(
 /** The real paths of the playbooks that are no valid YAML, or no list of plays. */
 export function listInvalidPlaybooks(side: PlaySide): readonly string[] {
   return side
-    .plays()
-    .project.gaps.flatMap(({ kind, span }) =>
+    .project()
+    .gaps.flatMap(({ kind, span }) =>
       kind === 'invalid' ? realPathOn(side, span.source.path) : [],
     );
 }

@@ -108,7 +108,7 @@ function watchRule(rule: LintRule, onWarning: () => void): LintRule {
 async function openSide(side: SideToLint, reading: OpenOptions): Promise<OpenedSide> {
   const { inventory, environment, root } = side;
   const { files, loaded: typed } = inventory;
-  const { isNamed, playbooks } = side.plays().project;
+  const { isNamed, playbooks } = side.project();
   // Which playbooks are linted: those of `--playbook`, or with an empty list, all that are found.
   const choice = {
     playbooks: isNamed ? playbooks.map(({ path }) => path) : [],

@@ -103,7 +103,7 @@ function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolea
 
 /** All files of two copies of a project. Without any play, only those in the folders of the inventories count. */
 function pairCopies(sides: Both<PlaySide>): readonly ChangedFile[] {
-  const hasPlays = [sides.old, sides.new].some((side) => side.plays().project.plays.length > 0);
+  const hasPlays = [sides.old, sides.new].some((side) => side.project().plays.length > 0);
   const names = unite([sides.old, sides.new], ({ inventory, root }) => {
     const folder = hasPlays ? root : inventory.files.system.realPath(dirname(inventory.path));
     const paths = isWithin(root, folder) ? listAllFiles(inventory.files.system, folder) : [];

@@ -55,7 +55,7 @@ export function comparePlays(sides: Both<PlaySide>, owners: readonly OwnerFiles[
  */
 function warnOfUnreadPlays(sides: Both<PlaySide>): readonly Diagnostic[] {
   const { old, new: current } = mapBoth(sides, (side) =>
-    side.plays().project.gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit'),
+    side.project().gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit'),
   );
   const identify = ({ span }: Gap, side: PlaySide): string => side.identify(span.source.path);
   const remaining = new Set(current.map((gap) => identify(gap, sides.new)));

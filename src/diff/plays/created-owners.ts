@@ -22,7 +22,7 @@ export function mayExist(
   return (
     hosts.has(owner) ||
     owner === 'localhost' ||
-    listCreated(side.plays().project).some(
+    listCreated(side.project()).some(
       (created) => created.kind === 'host' && (created.isOpen || canCreate(created, owner)),
     )
   );
@@ -44,7 +44,7 @@ export function isOnlyOfPlays(
 /** The `group_by` and `add_host` tasks that may put a host into a group, or into one of its children. */
 export function findFillers(side: PlaySide, group: string): readonly Created[] {
   return listFillers(
-    side.plays().project,
+    side.project(),
     group,
     (name) => readInventory(side).groups.get(name)?.children,
   );

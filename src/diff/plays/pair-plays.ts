@@ -46,7 +46,7 @@ export function pairPlays(
   const fileOf = (play: Play, side: SideKey): string =>
     play.service ? 'service' : sides[side].identify(play.node.source.path);
   return pairBy(
-    mapBoth(sides, (side) => side.plays().project.plays.filter(isCompared)),
+    mapBoth(sides, (side) => side.project().plays.filter(isCompared)),
     [
       (play, side) => [fileOf(play, side), play.name, patternOf(play)].join('\n'),
       (play) => [play.name, patternOf(play)].join('\n'),

@@ -7,7 +7,7 @@ import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { findRoot } from '../../analysis/playbooks/find-playbooks.js';
 import { openPlays, openProjectOf, type Plays } from '../../analysis/traces/open-plays.js';
 import { readBack } from '../../ansible/output/read-back.js';
-import { type Play, patternOf } from '../../analysis/playbooks/model.js';
+import { type Play, type Project, patternOf } from '../../analysis/playbooks/model.js';
 import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { RevisionTree } from '../../base/git/revision-tree.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
@@ -43,6 +43,8 @@ export interface PlaySide extends OpenSide {
   readonly root: string;
   /** Reads the playbooks on its first call. */
   readonly plays: () => Plays;
+  /** The project of `plays`. */
+  readonly project: () => Project;
   /** Like `plays`, but also with the playbooks that `--playbook` does not name. */
   readonly allPlays: () => Plays;
   /** Whether the `group_vars` and `host_vars` in a folder are compared for all who read them. */
@@ -107,6 +109,7 @@ export function openPlaySides(
       ...open,
       root,
       plays,
+      project: () => plays().project,
       allPlays: namedOnSide.length === 0 ? plays : opener([]),
       isCompared,
       identify: oncePerKey(identify),
@@ -209,6 +212,6 @@ export function filesOfSides(sides: Both<OpenSide>): Both<OpenInventory['files']
 }
 
 /** The YAML in a file of this side's project. Undefined if it cannot be read or parsed. */
-export function parseOn({ plays }: PlaySide, path: string): Node | undefined {
-  return plays().project.files.parseIf(path).root;
+export function parseOn({ project }: PlaySide, path: string): Node | undefined {
+  return project().files.parseIf(path).root;
 }

@@ -13,7 +13,7 @@ import { type PlaySide, realPathOn } from './play-side.js';
 export function readVariables(side: PlaySide, path: string): readonly MapNode[] | undefined {
   const loaded = side.inventory.varsFiles.get(path);
   if (loaded !== undefined) return loaded.unread ? undefined : [loaded.vars];
-  const { files, inventoryFolders } = side.plays().project;
+  const { files, inventoryFolders } = side.project();
   // `admits` says whether a path is within the project. An inventory may lie outside it, and installed content may lie
   // inside the inventory's folder.
   const isInstalled = side.isInstalled(path) || (files.admits(path) && files.isInstalled(path));

@@ -82,7 +82,7 @@ export function listAffected(
   }
   // A playbook that others import may not be meant to run alone, so these are affected too.
   const planned = new Set(compared.catalogs.new.planned.map(({ playbook }) => playbook));
-  const { playbooks, isNamed } = sides.new.plays().project;
+  const { playbooks, isNamed } = sides.new.project();
   // A playbook that another one imports may not be meant to run alone, so the importing playbook is affected too.
   // `paths` has a playbook's own path and those of its imports. With `--playbook` (`isNamed`), the user has chosen
   // already.
@@ -121,7 +121,7 @@ function createPlaybookFinder({
   sides,
   compared,
 }: ComparedCalls): (step: Step, standIn?: string) => readonly string[] {
-  const { project } = sides.new.plays();
+  const project = sides.new.project();
   // Maps each run of a play, on either side, to the new path of its playbook.
   const playbookByRun = new Map<PlayRun, string>();
   const played = new Set<Play>();

@@ -37,7 +37,7 @@ export function listRuns(
     return { list: [], isComplete: !calls && worded.changes.length + worded.tasks.length === 0 };
   const side = calls.sides.new;
   const { files } = side.inventory;
-  const { isNamed, playbooks } = side.plays().project;
+  const { isNamed, playbooks } = side.project();
   const affected = listAffected(calls, worded);
   // Ansible finds `ansible.cfg` only in the working directory, so the commands start in its folder.
   const home = system.env.ANSIBLE_CONFIG === undefined ? findHome(files.config()) : undefined;

@@ -43,7 +43,7 @@ export function narrowPlaybooks(
   calls: ComparedCalls,
   affected: readonly AffectedPlaybook[],
 ): readonly AffectedPlaybook[] {
-  const { playbooks } = calls.sides.new.plays().project;
+  const { playbooks } = calls.sides.new.project();
   const byPath = new Map(playbooks.map((playbook) => [playbook.path, playbook]));
   /** The path of a playbook, and those of all that it imports. */
   const listPaths = (path: string): readonly string[] => byPath.get(path)?.paths ?? [path];
@@ -76,8 +76,8 @@ function split(
   affected: AffectedPlaybook,
 ): readonly AffectedPlaybook[] | undefined {
   const narrowestFirst = calls.sides.new
-    .plays()
-    .project.playbooks.filter((inner) => inner !== outer && outer.paths.includes(inner.path))
+    .project()
+    .playbooks.filter((inner) => inner !== outer && outer.paths.includes(inner.path))
     .sort((left, right) => left.paths.length - right.paths.length);
   /** The share of an imported playbook in the change. Undefined if it is not safe alone. */
   const toPart = oncePerObject((inner: Playbook): AffectedPlaybook | undefined => {
@@ -127,8 +127,7 @@ function findImport(
         inner.imports[index]?.filter(restricts).length,
   );
   const folder = dirname(outer.path);
-  const beside =
-    folder === dirname(inner.path) ? [] : sides.new.plays().project.files.listNames(folder);
+  const beside = folder === dirname(inner.path) ? [] : sides.new.project().files.listNames(folder);
   return isSame &&
     !beside.some((name) => /^(?:(?:group|host)_vars|library|module_utils|\w+_plugins)$/.test(name))
     ? start

@@ -52,8 +52,8 @@ export function inviteGuests(
   const candidates = unnamed.map((owner) => {
     // A play that loads these files itself, as with `vars_files`, shows their changes without a guest.
     const isLoadedByPlay = sides.new
-      .plays()
-      .project.plays.some(({ node }) => node.source.text.includes(`${owner.kind}/${owner.name}/`));
+      .project()
+      .plays.some(({ node }) => node.source.text.includes(`${owner.kind}/${owner.name}/`));
     return { owner, names: isLoadedByPlay ? [] : listConcernedNames(owner, edited) };
   });
   const changed = candidates.filter(({ owner }) => owner.hasChanged);
@@ -104,7 +104,7 @@ function addReaders(names: readonly string[], entries: readonly Entry[]): readon
 function listReadingPatterns(sides: Both<PlaySide>, names: readonly string[]): readonly string[] {
   if (names.length === 0) return [];
   return unite([sides.new, sides.old], (side) => {
-    const { project } = side.plays();
+    const project = side.project();
     const reads = createTextTest(project, (text) => names.some((name) => hasWord(text, name)));
     return project.plays.filter(reads).map(patternOf);
   });

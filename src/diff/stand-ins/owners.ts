@@ -36,11 +36,11 @@ export function listOwners(sides: Both<PlaySide>): readonly Owner[] {
   const addOwner = (kind: VarsKind, name: string): Both<string[]> =>
     memo(owners, `${kind} ${name}`, () => ({ kind, name, paths: { old: [], new: [] } })).paths;
   for (const side of ['new', 'old'] as const) {
-    const { inventory, plays } = sides[side];
+    const { inventory, project } = sides[side];
     const { inventoryFolders, extensions, sops } = inventory.readSettings(undefined);
     const parents = new Set([
       ...inventoryFolders,
-      ...plays().project.plays.map(({ folder }) => folder.path),
+      ...project().plays.map(({ folder }) => folder.path),
     ]);
     for (const folder of openVarsFolders(inventory.files.system, [...parents], extensions, sops))
       for (const name of new Set(folder.entries.map((entry) => folder.findOwner(entry))))

@@ -167,7 +167,7 @@ function createTermResolver(
 ): (term: string) => readonly Target[] {
   const realHosts = new Set(side.inventory.listHosts());
   const byName = new Map(owners.map((owner) => [owner.name, owner]));
-  const addedByTasks = listCreated(side.plays().project).filter(({ how }) => how === 'add_host');
+  const addedByTasks = listCreated(side.project()).filter(({ how }) => how === 'add_host');
   return (term) => {
     // No stand-in is needed for all hosts, a regular expression (`~…`), or a host that exists without one.
     const needsNone =

@@ -34,9 +34,9 @@ export function findSwitches(
   edited: EditedText,
   owners: readonly Owner[],
 ): readonly string[] {
-  const { project } = sides.new.plays();
+  const project = sides.new.project();
   const editedGuards = edited.files.flatMap((file) =>
-    sideKeys.flatMap((key) => listGuards(sides[key].plays().project, file[key])),
+    sideKeys.flatMap((key) => listGuards(sides[key].project(), file[key])),
   );
   const changedInInventory = owners.flatMap(({ changedNames }) => changedNames);
   // `variables.old` are those that the edited files change or remove, and `variables.new` those that they change or add.

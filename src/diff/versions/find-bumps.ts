@@ -42,7 +42,7 @@ export function findBumps(
   const remaining = uncompared.flatMap((entry): UncomparedFile | [] => {
     const file = byName.get(entry.file);
     if (entry.kind !== 'settings' || file === undefined || !/\.ya?ml$/.test(file.new)) return entry;
-    const roots = mapBoth(sides, (side, key) => readYaml(side.plays().project, file[key]));
+    const roots = mapBoth(sides, (side, key) => readYaml(side.project(), file[key]));
     if (!isOnBothSides(roots)) return entry;
     // `lone` has the names of the requirements that only one side has.
     const { bumped, lone, hasOtherEdits } = pairRequirements(roots);

@@ -72,7 +72,7 @@ function readEvaluatedFile(
   side: PlaySide,
   path: string,
 ): { readonly source: Source; readonly root: Node | undefined } | undefined {
-  const { project } = side.plays();
+  const project = side.project();
   const source = project.files.readIf(path, () => true);
   if (source === undefined || !isEvaluated(toNameScope(side), path)) return undefined;
   return {
@@ -86,7 +86,7 @@ function listSetNames(
   side: PlaySide,
   path: string,
 ): { readonly defined: readonly string[]; readonly keys: readonly string[] } {
-  const file = isTemplate(side.plays().project, path) ? undefined : readEvaluatedFile(side, path);
+  const file = isTemplate(side.project(), path) ? undefined : readEvaluatedFile(side, path);
   const withoutComments = file?.source.text.replaceAll(/^[ \t]*[#;].*/gm, '');
   return {
     defined: file?.root ? definitionsIn(file.root)().map(({ name }) => name) : [],
@@ -120,7 +120,7 @@ function listNamesOfOtherFiles(sides: Both<PlaySide>): readonly string[] {
  * file.
  */
 function listFilesOfPlaybooks(side: PlaySide): ReadonlyMap<string, ReadonlyMap<string, string>> {
-  const { project } = side.plays();
+  const project = side.project();
   const loaded = groupedBy(
     listNamedFiles(project).flatMap(({ plays, paths }) => plays.map((play) => ({ play, paths }))),
     ({ play }) => play,

@@ -18,7 +18,7 @@ export function mayHideNames(sides: Both<PlaySide>, edited: readonly ChangedFile
     sideKeys.some((key) => isUnreadable(sides[key], file[key])),
   );
   if (isEdited || mayIgnoreVariables(sides, edited)) return true;
-  const absent = mapBoth(sides, (side) => listAbsentParts(side.plays().project));
+  const absent = mapBoth(sides, (side) => listAbsentParts(side.project()));
   return [...absent.new].some((name) => !absent.old.has(name));
 }
 

@@ -24,7 +24,7 @@ export function listProjectWarnings(
 ): readonly GateWarning[] {
   const files = filesOfSides(sides);
   const edited = changed.all.filter((file) => differs(files, file));
-  if (sides.new.plays().project.plays.length === 0) return ofCalls;
+  if (sides.new.project().plays.length === 0) return ofCalls;
   const renamed = listRenamedTargets(sides);
   if (edited.length === 0) return [...renamed, ...ofCalls];
   const mayBeHidden = mayHideNames(sides, edited);
@@ -52,8 +52,8 @@ function listRenamedTargets(sides: Both<PlaySide>): readonly GateWarning[] {
   if ([...current].every((name) => old.has(name))) return [];
   const { groups } = readInventory(sides.new);
   return sides.new
-    .plays()
-    .project.plays.flatMap(listPatternParts)
+    .project()
+    .plays.flatMap(listPatternParts)
     .flatMap(({ value, span }) =>
       old.has(value) && !current.has(value) && !groups.has(value) && !controllerNames.has(value)
         ? { code: 'lint/unmatched-name' as const, span, subject: value }

@@ -112,7 +112,7 @@ function wasRead({ old, new: current }: Both<PlaySide>, name: string, read: Span
 
 /** False if the read is probably never evaluated, or if its name may be a part of a secret. */
 function isReportable(side: PlaySide, read: Span): boolean {
-  const { project } = side.plays();
+  const project = side.project();
   const { path } = read.source;
   if (isEncrypted(project.files, path) || isInsideSecret(read)) return false;
   // A role may have templates that no task names, and files of tasks that nothing includes.

@@ -40,8 +40,8 @@ function describeVarsFolders(sides: Both<PlaySide>, paths: Both<string>): readon
   if (parents.old === parents.new) return [];
   // Only a folder counts that both sides have, and that the inventory does not load anyway.
   const staysOutsideInventory = (folder: string): boolean =>
-    [sides.old, sides.new].every(({ root, plays }) => {
-      const { files, inventoryFolders } = plays().project;
+    [sides.old, sides.new].every(({ root, project }) => {
+      const { files, inventoryFolders } = project();
       const path = resolve(root, folder);
       return files.system.kindOf(path) === 'folder' && !inventoryFolders.includes(dirname(path));
     });
@@ -56,7 +56,7 @@ function describeVarsFolders(sides: Both<PlaySide>, paths: Both<string>): readon
 
 /** The plays in a file. For one that only imports others, they are those of the playbooks that load it. */
 function listPlays(side: PlaySide, path: string): readonly Play[] {
-  const { playbooks } = side.plays().project;
+  const { playbooks } = side.project();
   const loaded = playbooks.flatMap(({ paths, plays }) => (paths.includes(path) ? plays : []));
   const written = loaded.filter(({ node }) => node.source.path === path);
   return written.length > 0 ? written : loaded;

@@ -139,7 +139,7 @@ function listLimits({ leftOut, lookupReaders, work }: CatalogDiff): readonly Cal
 
 function isVaultFile(side: PlaySide, path: string): boolean {
   const isVault = (text: string): boolean => isVaultText(text) && !isGitCryptText(text);
-  return side.plays().project.files.readIf(path, isVault) !== undefined;
+  return side.project().files.readIf(path, isVault) !== undefined;
 }
 
 function isSetByAnsible(name: string): boolean {

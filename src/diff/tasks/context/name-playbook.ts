@@ -15,6 +15,6 @@ export function namePlaybook(
   // A run may have an empty `playbook`. The file of its play then takes that place, unless the play is that of a
   // service.
   const path = playbook || (play.service ? '' : play.node.source.path);
-  const isOld = interpreter.project === old.plays().project;
+  const isOld = interpreter.project === old.project();
   return path && nameOn(current, isOld ? resolve(current.root, old.identify(path)) : path);
 }

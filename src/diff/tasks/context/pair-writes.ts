@@ -164,7 +164,7 @@ function createPlaybookTest(
   // Usually only the playbooks with a changed write count. All do if they run as one sequence (`--playbook`), or if a
   // changed one is new or gone, since its files are then compared with those of the others.
   const takesAll =
-    sides.new.plays().project.isNamed ||
+    sides.new.project().isNamed ||
     [...changed].some((name) => !all.old.has(name) || !all.new.has(name));
   return (name) => takesAll || changed.has(name);
 }

@@ -144,7 +144,7 @@ function followFile(
   renderings: Both<Map<string, string>>,
 ): Finding | undefined {
   for (const key of sideKeys) {
-    const { root, files } = sides[key].plays().project;
+    const { root, files } = sides[key].project();
     const isUsed = oncePerObject((used: Call['used']) =>
       [...used].some((path) => files.system.realPath(resolve(root, path)) === paths[key]),
     );

@@ -87,7 +87,7 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
   return {
     ...followed,
     variables: new Map([...followed.variables, ...findMissingRoleInputs(compared)]),
-    projects: mapBoth(sides, (side) => side.plays().project),
+    projects: mapBoth(sides, (side) => side.project()),
     areHostsKnown: areHostsKnown(sides.new),
     sources: collectRealPaths((key) =>
       [...request.sources, ...wholeFiles.map(({ paths }) => paths)].map((file) => file[key]),
@@ -162,11 +162,11 @@ function findMissingRoleInputs({ differences }: CatalogDiff): readonly [string, 
  * The files that fit a computed name of `include_vars`. A name that reads a variable of `-e` is left out, since its
  * file is chosen already.
  */
-function listChoices({ plays, inventory }: PlaySide): ReadonlySet<string> {
+function listChoices({ project, inventory }: PlaySide): ReadonlySet<string> {
   const isChosen = (name: string): boolean =>
     (name.match(/\w+/g) ?? []).some((word) => findExtraValue(inventory.files, word));
   return new Set(
-    listNamedFiles(plays().project).flatMap(({ how, isTemplated, text, paths }) =>
+    listNamedFiles(project()).flatMap(({ how, isTemplated, text, paths }) =>
       how === 'include_vars' && isTemplated && !isChosen(text) ? paths : [],
     ),
   );

@@ -305,7 +305,7 @@ function findChangedGroups(sides: Both<PlaySide>, moved: Set<string>): readonly 
  * included, since they may name a file.
  */
 function indexInventory(side: PlaySide, namesFiles: boolean): Readers {
-  const { project } = side.plays();
+  const project = side.project();
   const { files } = project;
   const paths = listLoadedParents(project)
     .flatMap(varsFoldersIn)

@@ -33,18 +33,18 @@ export function addFile(
   for (const path of [paths.old, paths.new])
     spread.addWord(wordOfPath(path), origins.add({ kind: 'file', name, role }));
   if (kind !== 'content') return;
-  const { plays, identify } = sides.new;
+  const { project, identify } = sides.new;
   const path = paths.new || paths.old;
   const folders = dirname(identify(path)).split('/');
   // Ansible looks for a relative name in roles, in `files` and `templates`, and beside the playbook.
   const isSearched =
     role !== undefined ||
     folders.some((folder) => /^(?:files|templates|\.)$/.test(folder)) ||
-    plays().project.plays.some(({ folder }) => folder.path === dirname(path));
+    project().plays.some(({ folder }) => folder.path === dirname(path));
   const aliases = listAliases(sides, paths);
   const listWords = (distance: Distance): readonly string[] =>
     aliases.flatMap((alias) => listComputedWords(distance, alias));
-  for (const word of isSearched ? listWords('near') : listFolderWords(plays().project, folders))
+  for (const word of isSearched ? listWords('near') : listFolderWords(project(), folders))
     spread.addWord(word, origins.add({ kind: 'near file', name, role }));
   for (const word of role === undefined ? [] : listWords('far'))
     spread.addWord(word, origins.add({ kind: 'far file', name }));
@@ -72,7 +72,7 @@ function listFolderWords(project: Project, folders: readonly string[]): readonly
 function listAliases(sides: Both<PlaySide>, paths: Both<string>): readonly string[] {
   return unite(sideKeys, (key) => {
     const path = paths[key];
-    const { files, root } = sides[key].plays().project;
+    const { files, root } = sides[key].project();
     return path === '' ? [] : [path, ...listLinkedPaths(files.all, root, path)];
   });
 }

@@ -63,7 +63,7 @@ const forComparison = { isCompared: true };
  * inventory lacks it.
  */
 export function openCatalogs(sides: Both<PlaySide>): Both<Catalog> {
-  const isLocal = sideKeys.some((key) => sides[key].plays().project.plays.some(targetsLocalhost));
+  const isLocal = sideKeys.some((key) => sides[key].project().plays.some(targetsLocalhost));
   return mapBoth(sides, isLocal ? openWithLocalhost : openPlainCatalog);
 }
 
@@ -173,7 +173,7 @@ function pairPlanned(
   const nameOf = ({ play, playbook }: PlannedPlay, key: SideKey): string => {
     // Plays with the same name form one sequence. With `--playbook` (`isNamed`), all named playbooks are one.
     if (play.service) return `service ${play.name ?? ''}`;
-    return sides[key].plays().project.isNamed ? '' : sides[key].identify(playbook);
+    return sides[key].project().isNamed ? '' : sides[key].identify(playbook);
   };
   const lists = mapBoth(catalogs, ({ planned }, key) =>
     splitBy(
