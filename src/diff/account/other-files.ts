@@ -9,7 +9,6 @@ import { findKind } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
@@ -24,6 +23,7 @@ import { differs, type ChangedFile } from '../plays/changed-files.js';
 import type { FileReason } from '../model/reasons.js';
 import { explainOwnerless } from './ownerless-files.js';
 import { unite } from '../model/lists.js';
+import { readSource } from '../../analysis/playbooks/project-files.js';
 
 interface Surroundings {
   readonly files: Both<Files>;
@@ -90,8 +90,8 @@ function isOfOtherInventory(
   path: string,
   projects: () => readonly Project[],
 ): boolean {
-  const source = /\.ya?ml$/.test(path) ? files.read(path, maxLength) : undefined;
-  if (source?.ok !== true || findKind(source.value) !== 'playbook') return false;
+  const source = /\.ya?ml$/.test(path) ? readSource(files, path) : undefined;
+  if (source === undefined || findKind(source) !== 'playbook') return false;
   return pathAndParents(dirname(path)).some(
     (folder) =>
       projects().some(({ root }) => folder !== root && isWithin(root, folder)) &&
@@ -112,10 +112,9 @@ interface Content {
 /** Undefined if only comments or layout have changed. `-e @FILE` takes YAML or JSON. */
 function readContent(files: Both<Files>, file: ChangedFile): Content | undefined {
   const mayBeYaml = /^[^.]+$|\.(?:ya?ml|json|vault)$/.test(basename(file.new));
-  const sources = mapBoth(file, (path, key) => {
-    const source = mayBeYaml ? files[key].read(path, maxLength) : undefined;
-    return source?.ok === true ? source.value : undefined;
-  });
+  const sources = mapBoth(file, (path, key) =>
+    mayBeYaml ? readSource(files[key], path) : undefined,
+  );
   const roots = mapBoth(sources, (source, key): Node | undefined => {
     const parsed = source && findKind(source) === 'other' ? files[key].parse(source) : undefined;
     return parsed?.ok === true ? parsed.value : undefined;

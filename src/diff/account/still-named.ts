@@ -13,6 +13,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { splitBy } from '../model/lists.js';
+import { textAt } from '../../base/source/source.js';
 
 /** A name in a play or task, and the files that it can lead to. */
 interface Naming {
@@ -55,9 +56,7 @@ function listNamings({ root, plays }: PlaySide): readonly Naming[] {
 
 /** Whether Ansible takes the first of several files that exists. */
 function hasAlternatives({ how, span }: FileReference): boolean {
-  return (
-    how === 'vars_files' || span.source.text.slice(span.start, span.end).includes('first_found')
-  );
+  return how === 'vars_files' || textAt(span).includes('first_found');
 }
 
 /** The files that `include_role` names with `defaults_from` or `vars_from`. */

@@ -52,14 +52,14 @@ function identifyFile(side: PlaySide, path: string): string {
 }
 
 /** Gives the definitions of a name, grouped by their files. */
-const indexDefinitions = oncePerObject((side: PlaySide) => {
-  return oncePerKey((name) =>
+const indexDefinitions = oncePerObject((side: PlaySide) =>
+  oncePerKey((name) =>
     groupedBy(
       findDefinitions(side.project(), name, side.inventory.sourceFiles).definitions,
       ({ span }) => identifyFile(side, span.source.path),
     ),
-  );
-});
+  ),
+);
 
 function explainLoss(
   sides: Both<PlaySide>,

@@ -32,6 +32,7 @@ import { createChange, createCause, toAspects } from './create-change.js';
 import { addHost, type SharedChange } from './host-sets.js';
 import { unite } from '../model/lists.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { sameLayer } from './origins.js';
 
 /** The kinds of layers that are *shared*: hosts get them through their tags or groups. */
 const sharedKinds = new Set<Layer['kind']>(['inventory', 'tag', 'group', 'group_vars']);
@@ -221,8 +222,8 @@ function isWorthShowing(
   { keys, old, new: current, deciding }: LayerDifference,
   { hasPeer, shared, wasSet }: Baseline,
 ): boolean {
-  const isKnown = ({ kind, name }: Layer): boolean =>
-    kind !== 'group_vars' || shared.some((layer) => layer.kind === kind && layer.name === name);
+  const isKnown = (layer: Layer): boolean =>
+    layer.kind !== 'group_vars' || shared.some((other) => sameLayer(other, layer));
   if (!hasPeer && !deciding.every(isKnown)) return false;
   // Only an added value can be such a copy, and a boolean or an integer is taken to be no credential.
   if (old !== undefined || current === undefined) return true;
@@ -297,6 +298,6 @@ function toChange(difference: LayerDifference): Change {
   return {
     ...createChange('variable', nameOfDifference(difference), keys, toAspects(difference, keys)),
     cause: createCause(layer, 'edited'),
-    isSameLayer: otherLayer?.kind === layer.kind && otherLayer.name === layer.name,
+    isSameLayer: otherLayer !== undefined && sameLayer(otherLayer, layer),
   };
 }

@@ -153,7 +153,7 @@ function withNewNames(
   );
 }
 
-function sameLayer(left: Layer, right: Layer): boolean {
+export function sameLayer(left: Layer, right: Layer): boolean {
   return left.kind === right.kind && left.name === right.name;
 }
 

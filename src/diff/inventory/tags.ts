@@ -5,7 +5,7 @@
 import type { Tag } from '../../inventory/model/inventory.js';
 import { includeChains } from '../../inventory/resolve/tag-sets.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { Span } from '../../base/source/source.js';
 import { memoizePairs, addHost, type SharedChange } from './host-sets.js';
@@ -22,7 +22,7 @@ import {
   addedOrRemoved,
 } from './create-change.js';
 import { pairByName, indexByName, isOnBothSides, areSameLists } from './pair-lists.js';
-import { unite } from '../model/lists.js';
+import { indexBy, unite } from '../model/lists.js';
 
 /** Returns the changes of the definitions, and then those of the members. Each part is sorted by the name of the tag. */
 export function compareTags(
@@ -43,7 +43,9 @@ function compareDefinitions(sides: Both<Side>, newName: NewName): Change[] {
     ({ resolved }) =>
       new Map([...resolved.inventory.tags].map(([name, tag]) => [newName(name), tag])),
   );
-  const hostsByTag = once(() => indexHostsByTag(sides.new));
+  const hostsByTag = once(() =>
+    indexBy(sides.new.resolved.hosts, ({ tags }) => tags.map(({ name }) => name)),
+  );
   return pairByName(byNewName).flatMap(([name, tags]) => {
     if (!isOnBothSides(tags)) return addedOrRemoved('tag', name, tags);
     const compareField = (key: string, read: (tag: Tag) => number | readonly string[]): Change[] =>
@@ -64,17 +66,10 @@ function compareDefinitions(sides: Both<Side>, newName: NewName): Change[] {
     const renamed: Change = {
       ...createChange('tag', name, [], aspects),
       action: 'renamed',
-      hosts: hostsByTag().get(name) ?? [],
+      hosts: (hostsByTag().get(name) ?? []).map(({ host }) => host.name),
     };
     return [renamed, ...changes];
   });
-}
-
-function indexHostsByTag({ resolved }: Side): ReadonlyMap<string, readonly string[]> {
-  const index = new Map<string, string[]>();
-  for (const { host, tags } of resolved.hosts)
-    for (const { name } of tags) memo(index, name, () => []).push(host.name);
-  return index;
 }
 
 function spanOfField({ documents }: Side, tag: Tag, key: string): Span {

@@ -2,7 +2,6 @@
  * Finds what a change has edited in its files. A file is cut into *units*, such as tasks and variables. A unit is edited if the
  * other side has no equal one.
  */
-import { maxLength } from '../../analysis/playbooks/project-files.js';
 import type { Files } from '../../ansible/files/files.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
@@ -13,6 +12,7 @@ import { readUnits } from './read-units.js';
 import { keyOfUnit } from './spelling.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import { readSource } from '../../analysis/playbooks/project-files.js';
 
 /** A unit, with where it stands. */
 export interface PlacedUnit extends Unit {
@@ -30,8 +30,8 @@ export function listUnits(
   path: string,
 ): readonly PlacedUnit[] | undefined {
   if (files.system.kindOf(path) === undefined) return [];
-  const source = files.read(path, maxLength);
-  const root = source.ok && !isVaultText(source.value.text) ? files.parse(source.value) : undefined;
+  const source = readSource(files, path);
+  const root = source && !isVaultText(source.text) ? files.parse(source) : undefined;
   const real = files.system.realPath(path);
   return root?.ok === true
     ? readUnits(classifyPath({ files }, path), root.value)?.map((unit) => ({

@@ -8,7 +8,6 @@
 import { listMissing } from '../../analysis/search/project-gaps.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
@@ -27,6 +26,7 @@ import {
 } from './model.js';
 import type { JoinedEvidence } from './open-evidence.js';
 import { isSpareYaml, classifyPath } from '../../ansible/files/path-kind.js';
+import { readSource } from '../../analysis/playbooks/project-files.js';
 
 /** For a file that neither a play nor the inventory is known to use. `listProjects` may have to read the playbooks. */
 export function judgeUnreached(
@@ -81,10 +81,7 @@ export function judgeContent(
   const finding = evidence.ofFile(paths.new) ?? evidence.ofFile(paths.old);
   const isShown = finding?.stage === 'differs';
   const readTexts = (): Both<string> =>
-    mapBoth(file, (path, side) => {
-      const source = files[side].read(path, maxLength);
-      return source.ok ? source.value.text : '';
-    });
+    mapBoth(file, (path, side) => readSource(files[side], path)?.text ?? '');
   // The known text of all files that each side has rendered with this template.
   const renderings = mapBoth(paths, (path, side) => evidence.renderingOf(side, path));
   const rendering = renderings.new ?? renderings.old;

@@ -5,7 +5,6 @@
  * the review must doubt its edit (see `model.ts`).
  */
 import type { Files } from '../../ansible/files/files.js';
-import { maxLength } from '../../analysis/playbooks/project-files.js';
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../model/both.js';
@@ -21,6 +20,7 @@ import {
 } from './model.js';
 import type { JoinedEvidence } from './open-evidence.js';
 import { spell } from './spelling.js';
+import { readSource } from '../../analysis/playbooks/project-files.js';
 
 /**
  * The fate of an edit that changes no call with the variables in Git, but may do so with those of the unseen inventory.
@@ -92,8 +92,8 @@ export function judgeDisplaced(
 /** Whether a file has the same units in the same places on both sides, apart from their labels and spelling. */
 export function isSameByText(files: Both<Files>, file: ChangedFile): boolean {
   const { old, new: current } = mapBoth(file, (path, side) => {
-    const source = files[side].read(path, maxLength);
-    const root = source.ok ? files[side].parse(source.value) : undefined;
+    const source = readSource(files[side], path);
+    const root = source && files[side].parse(source);
     if (!root?.ok) return '';
     const spellings = (listUnits(files[side], side, path) ?? []).flatMap((unit) =>
       spellUnit(root.value, unit),

@@ -10,7 +10,7 @@ import { otherOf, type Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import { differs } from '../plays/changed-files.js';
 import { pairBy } from '../plays/pair-plays.js';
-import { type PlaySide, filesOfSides } from '../plays/play-side.js';
+import { existsOn, type PlaySide, filesOfSides } from '../plays/play-side.js';
 import type { LintedSide, LintFinding, SideLinter } from './side-linter.js';
 import { movePath } from '../sides/move-path.js';
 import { listUnpaired } from '../inventory/pair-lists.js';
@@ -65,8 +65,7 @@ function listUnmatched(
     sides[key].identify(span.source.path);
   /** Like `fileOf`, but all files that only one side has count as one, because any of them may be a renamed one. */
   const keptFileOf = (finding: LintFinding, key: SideKey): string => {
-    const { system } = sides[otherOf(key)].inventory.files;
-    const isKept = system.kindOf(toOtherSide(sides, key, finding.span.source.path)) !== undefined;
+    const isKept = existsOn(sides[otherOf(key)], toOtherSide(sides, key, finding.span.source.path));
     return isKept ? fileOf(finding, key) : '';
   };
   const pairs = pairBy(findings, [

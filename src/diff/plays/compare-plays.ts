@@ -13,7 +13,7 @@ import { mapBoth, type Both, sideKeys } from '../model/both.js';
 import { type PlaySide, inHostOrder, realPathOn } from './play-side.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import { keyOfCompared } from '../inventory/compared-values.js';
+import { keyOfPosition, keyOfCompared } from '../inventory/compared-values.js';
 import { amendDiff } from './amend-diff.js';
 import { joinDerived } from '../derived/collect.js';
 import { readVariables } from './read-variables.js';
@@ -70,8 +70,7 @@ function warnOfUnreadPlays(sides: Both<PlaySide>): readonly Diagnostic[] {
 function keyOfChange({ name, old, new: current, cause }: Change): string {
   const aspects = [old, current].flatMap((aspect) => [
     keyOfCompared(aspect?.value),
-    aspect?.span?.source.path,
-    aspect?.span?.start,
+    keyOfPosition(aspect?.span),
   ]);
   return [name, ...aspects, cause?.kind, cause?.reason].join('\n');
 }

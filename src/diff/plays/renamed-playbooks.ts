@@ -6,13 +6,13 @@
 import { basename } from 'node:path';
 import { isPlaybook } from '../../analysis/file-users/may-be-reached.js';
 import type { Files } from '../../ansible/files/files.js';
-import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { listChanged, type ChangedFile } from './changed-files.js';
 import { pairBy } from './pair-plays.js';
 import { type PlaySide, existsOn } from './play-side.js';
 import { isOnBothSides } from '../inventory/pair-lists.js';
+import { readSource } from '../../analysis/playbooks/project-files.js';
 
 interface Playbook {
   readonly path: string;
@@ -44,9 +44,9 @@ export function findRenamedPlaybooks(
 }
 
 function readPlaybook(files: Files, path: string): Playbook | undefined {
-  const source = files.read(path, maxLength);
-  if (!source.ok || !isPlaybook(files, path)) return undefined;
-  const text = source.value.text.replaceAll('\r\n', '\n');
+  const source = readSource(files, path);
+  if (source === undefined || !isPlaybook(files, path)) return undefined;
+  const text = source.text.replaceAll('\r\n', '\n');
   return { path, text, lines: groupedBy(text.match(/.{0,63}\n|.{1,64}/g) ?? [], (line) => line) };
 }
 

@@ -6,6 +6,7 @@ import { isRedacted } from '../../base/secrecy/secrecy.js';
 import type { PartDifference } from '../model/review.js';
 import { wordsOf, type DisplayValue } from './display.js';
 import { keepSurplus } from '../model/both.js';
+import { areSameLists } from '../inventory/pair-lists.js';
 
 /** Undefined for values of different kinds, and for those that have too little in common. */
 export function partDifference(
@@ -16,8 +17,7 @@ export function partDifference(
   const newParts = splitValue(current);
   if (oldParts === undefined || oldParts.unit !== newParts?.unit) return undefined;
   const [before, after] = [oldParts.texts, newParts.texts];
-  if (before.length === after.length && before.every((text, index) => text === after[index]))
-    return undefined;
+  if (areSameLists(before, after, Object.is)) return undefined;
   const { old: removed, new: added } = keepSurplus({ old: before, new: after });
   const isAlike = removed.length + added.length <= (before.length + after.length) / 2;
   return isAlike ? { unit: oldParts.unit, oldCount: before.length, removed, added } : undefined;

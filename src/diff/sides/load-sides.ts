@@ -12,6 +12,7 @@ import type { Doubt } from '../model/comparison.js';
 import { listBrokenFiles } from './broken-vars.js';
 import type { Origins } from './side-environments.js';
 import { loadSide, type LoadedSide, type LoadOptions, type SideOrigin } from './side.js';
+import { lastOfEach } from '../../base/data/distinct.js';
 
 /** The name and the messages of a loaded side, without its content. */
 export type SideOutcome = Omit<LoadedSide, 'side' | 'inventory'>;
@@ -90,12 +91,8 @@ export function listStoppingErrors({
  */
 export function distinctWarnings(sides: readonly SideOutcome[]): readonly Diagnostic[] {
   // A map keeps the last entry of each key, so the list of each side is reversed.
-  const diagnosticsByMessage = new Map(
-    sides
-      .flatMap(({ diagnostics }) => [...diagnostics].reverse())
-      .map((diagnostic) => [`${diagnostic.code} ${diagnostic.message}`, diagnostic]),
-  );
-  return [...diagnosticsByMessage.values()].sort((a, b) =>
+  const all = sides.flatMap(({ diagnostics }) => diagnostics.toReversed());
+  return lastOfEach(all, ({ code, message }) => `${code} ${message}`).sort((a, b) =>
     formatLocation(a.span) < formatLocation(b.span) ? -1 : 1,
   );
 }

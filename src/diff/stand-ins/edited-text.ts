@@ -4,7 +4,6 @@
  * inventory that cannot be read.
  */
 import { basename } from 'node:path';
-import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { codeRanges } from '../../formats/jinja/scan-jinja.js';
@@ -21,6 +20,7 @@ import {
 import { type PlaySide, filesOfSides } from '../plays/play-side.js';
 import type { Owner } from './owners.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
+import { readSource } from '../../analysis/playbooks/project-files.js';
 
 export interface EditedText {
   /** The changed files outside `group_vars` and `host_vars` that a play may reach. */
@@ -114,10 +114,10 @@ function listEditedLines(
   sides: Both<PlaySide>,
   file: ChangedFile,
 ): readonly { readonly line: string; readonly isNextEdited: boolean }[] {
-  const lines = mapBoth(file, (path, key) => {
-    const source = sides[key].inventory.files.read(path, maxLength);
-    return source.ok ? source.value.text.split('\n') : [];
-  });
+  const lines = mapBoth(
+    file,
+    (path, key) => readSource(sides[key].inventory.files, path)?.text.split('\n') ?? [],
+  );
   return sideKeys.flatMap((key) => {
     const others = new Set(lines[otherOf(key)]);
     return lines[key].flatMap((line, index) =>

@@ -110,7 +110,7 @@ function listGuards(
 ): readonly string[] {
   if (files.system.kindOf(path) !== 'file') return [];
   if (!/\.ya?ml$/.test(path) || liesIn({ files, root: top }, path, 'templates'))
-    return listCode(files.readIf(path, () => true)?.text ?? '', /^(?:if|elif|for)$/);
+    return listCode(files.readIf(path)?.text ?? '', /^(?:if|elif|for)$/);
   const { root } = files.parseIf(path);
   return collectFromNodes(root ? [root] : [], (node) => {
     const guards = entriesOf(node).filter(({ key }) => /^(?:when|loop|with_\w+)$/.test(key));

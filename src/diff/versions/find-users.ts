@@ -52,7 +52,7 @@ const indexRoles = oncePerObject((project: Project) =>
 const indexMentions = oncePerObject((project: Project) => {
   const listWords = (text: string): readonly string[] => [...new Set(text.match(/\b\w+\.\w+/g))];
   const listInFile = oncePerKey((path): readonly string[] =>
-    listWords(project.files.readIf(path, () => true)?.text ?? ''),
+    listWords(project.files.readIf(path)?.text ?? ''),
   );
   return indexBy(project.plays, (play) => {
     const { scopes } = contentsOf(project, play);

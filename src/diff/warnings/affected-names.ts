@@ -73,7 +73,7 @@ function readEvaluatedFile(
   path: string,
 ): { readonly source: Source; readonly root: Node | undefined } | undefined {
   const project = side.project();
-  const source = project.files.readIf(path, () => true);
+  const source = project.files.readIf(path);
   if (source === undefined || !isEvaluated(toNameScope(side), path)) return undefined;
   return {
     source,

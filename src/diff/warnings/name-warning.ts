@@ -15,7 +15,7 @@ import {
 import { findComputedSetting } from '../../analysis/traces/computed-setters.js';
 import type { Span } from '../../base/source/source.js';
 import type { Both } from '../model/both.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { areHostsKnown, type PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import type { GateWarning } from '../model/gate-warning.js';
 
@@ -80,6 +80,6 @@ export function toNameWarning(
   };
 }
 
-export function isInventoryRead({ inventory }: PlaySide): boolean {
-  return inventory.unknownHosts === undefined && inventory.unreadSources.length === 0;
+export function isInventoryRead(side: PlaySide): boolean {
+  return areHostsKnown(side) && side.inventory.unreadSources.length === 0;
 }

@@ -15,6 +15,7 @@ import type { GateWarning } from '../model/gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { chooseSyntax } from './syntax-faults.js';
 import { addIfNew } from '../../base/data/arrays.js';
+import { keyOfPosition } from '../inventory/compared-values.js';
 
 /** One warning for each template, or for each task that has none. */
 export function listUnparsableFiles(
@@ -27,7 +28,7 @@ export function listUnparsableFiles(
   for (const { writes } of pairs) {
     const { old, new: current } = writes;
     if (!old || !current) continue;
-    const origin = current.source ?? `${current.span.source.path}:${current.span.start}`;
+    const origin = current.source ?? keyOfPosition(current.span);
     const partners = memo(checked, current, () => new Set());
     if (warnings.has(origin) || !addIfNew(partners, old) || !breaksFile(old, current)) continue;
     const template =
