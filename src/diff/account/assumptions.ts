@@ -102,7 +102,7 @@ function listAssumingTasks(
 
 /** The locked vaults that the hosts of the compared calls load. The last step of each play sees all that the play loads. */
 function listAssumedVaults(
-  { inventory }: PlaySide,
+  { files }: PlaySide,
   { reached, catalogs }: CatalogDiff,
 ): readonly Doubt[] {
   const steps = [...reached.new].flatMap(([step, byHost]) =>
@@ -114,5 +114,5 @@ function listAssumedVaults(
   const ofRealHosts = lastSteps.filter(({ host }) => catalogs.new.hasHost(host));
   return unite(ofRealHosts, listVaultsAt)
     .sort(byCodePoint)
-    .map((path) => doubtVault(inventory.files.system, path));
+    .map((path) => doubtVault(files.system, path));
 }

@@ -79,18 +79,20 @@ export function listNotCompared(
 }
 
 /** The templates, roles and task files that are compared as parts of a service. */
-const listServiceFiles = oncePerObject(({ side, inventory }: PlaySide): ReadonlySet<string> => {
-  const templates = [...(side.templates?.values() ?? [])];
-  const maps = [
-    ...templates.flatMap(({ included }) => included ?? []),
-    ...[...(side.serviceTasks?.values() ?? [])].flatMap(({ roles, files }) => [
-      files,
-      ...roles.values(),
-    ]),
-  ];
-  return new Set(
-    [...templates, ...maps.flatMap((files) => [...files.values()])].flatMap((file) =>
-      file ? inventory.files.system.realPath(file.source.path) : [],
-    ),
-  );
-});
+const listServiceFiles = oncePerObject(
+  ({ side, files: { system } }: PlaySide): ReadonlySet<string> => {
+    const templates = [...(side.templates?.values() ?? [])];
+    const maps = [
+      ...templates.flatMap(({ included }) => included ?? []),
+      ...[...(side.serviceTasks?.values() ?? [])].flatMap(({ roles, files }) => [
+        files,
+        ...roles.values(),
+      ]),
+    ];
+    return new Set(
+      [...templates, ...maps.flatMap((files) => [...files.values()])].flatMap((file) =>
+        file ? system.realPath(file.source.path) : [],
+      ),
+    );
+  },
+);

@@ -21,7 +21,7 @@ export function listRetaggedFiles(
   edits: Edits,
   compared: CatalogDiff,
 ): readonly UncomparedFile[] {
-  const flags = readTagFlags(sides.new.inventory.files.config());
+  const flags = readTagFlags(sides.new.files.config());
   if (flags.skipTags.length === 0 && flags.tags.join() === 'all') return [];
   const steps = pairSteps(sides, compared)
     .filter((pair) => !pair.new.isHandler)

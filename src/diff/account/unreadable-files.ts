@@ -25,7 +25,7 @@ export function listUnreadable(
   files: readonly ChangedFile[],
 ): readonly UnreadableFile[] {
   const findReason = (file: ChangedFile, key: SideKey): FileReason | undefined => {
-    const read = sides[key].inventory.files.system.stampOf(file[key]);
+    const read = sides[key].files.system.stampOf(file[key]);
     const isUnread = 'failure' in read && read.failure !== 'missing' && read.failure !== 'folder';
     return isUnread ? { kind: 'unreadable', side: key, detail: read.detail } : undefined;
   };

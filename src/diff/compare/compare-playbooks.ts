@@ -193,7 +193,7 @@ async function compareWithPlays(
 
 function createsGroups(sides: Both<PlaySide>, file: ChangedFile): boolean {
   return sideKeys.some((key) => {
-    const source = sides[key].inventory.files.read(file[key]);
+    const source = sides[key].files.read(file[key]);
     return source.ok && /\b(?:group_by|add_host)\b/.test(source.value.text);
   });
 }

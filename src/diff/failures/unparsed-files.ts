@@ -59,11 +59,10 @@ export function listUnparsed(
     add({ ...file, expected: file.kind === 'variables' ? ofVariables : 'yaml' });
   }
   return [...byPath.values()].flatMap(({ expected, paths, listHosts }) => {
-    const fault = findLoadFault(side.inventory.files, paths.new, expected);
+    const fault = findLoadFault(side.files, paths.new, expected);
     if (fault === undefined) return [];
     const isOld =
-      paths.old !== '' &&
-      findLoadFault(sides.old.inventory.files, paths.old, expected) !== undefined;
+      paths.old !== '' && findLoadFault(sides.old.files, paths.old, expected) !== undefined;
     if (isOld || (expected === 'data' && isRefusedWithPlaybook(project, fault))) return [];
     const { span, reason: message } = fault;
     return {

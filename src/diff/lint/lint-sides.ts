@@ -168,7 +168,7 @@ function lintSide(
   { side, inputs, earlier, settings }: OpenedSide,
   rules: readonly LintRule[],
 ): LintedSide & { readonly warned: ReadonlySet<string> } {
-  const { files } = side.inventory;
+  const { files } = side;
   const realPath = (path: string): string => files.system.realPath(path);
   const { findings, secrets } = runSteps(
     collectFindings(inputs, { settings, realPath, earlier }, rules),
@@ -202,20 +202,20 @@ function lintSide(
 }
 
 /** Whether a file is encrypted in Git, even if it can be read here. */
-function isEncrypted(files: SideToLint['inventory']['files'], path: string): boolean {
+function isEncrypted(files: SideToLint['files'], path: string): boolean {
   const stored = files.read(path);
   return (stored.ok && isVaultText(stored.value.text)) || files.isUnlocked(path);
 }
 
 /** Converts a finding for the review. A file name such as `HEAD:site.yml` loses its revision. */
 function toLintFinding(
-  { inventory }: SideToLint,
+  { files }: SideToLint,
   finding: RuleFinding,
   isSecret: (span: Span) => boolean,
 ): LintFinding {
   const { code, span, forGate, severity } = finding.diagnostic;
   const { source } = span;
-  const name = source.path === '' ? source.name : displayName(inventory.files.system, source.path);
+  const name = source.path === '' ? source.name : displayName(files.system, source.path);
   const hasRevision = source.name.endsWith(`:${name}`);
   return {
     code,

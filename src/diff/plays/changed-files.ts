@@ -86,10 +86,9 @@ function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolea
   if (!differs(files, file) || !haveSameSettings(files, file, isIgnored)) return false;
   // The setting must name exactly the compared sources on both sides, or else concern another environment on both.
   const isDefault = mapBoth(sides, (side, key) => {
-    const { inventory } = side;
-    const { system } = inventory.files;
+    const { system } = side.files;
     const named = readSettingsFile(system, file[key]).get(settings.DEFAULT_HOST_LIST)?.value ?? [];
-    const sources = [inventory.path, ...listSourcePaths(side)];
+    const sources = [side.inventory.path, ...listSourcePaths(side)];
     return (
       sources.every((source) => isNamedBy(system, named, source)) &&
       named.every((setting) => sources.some((source) => isNamedBy(system, [setting], source)))
@@ -104,9 +103,9 @@ function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolea
 /** All files of two copies of a project. Without any play, only those in the folders of the inventories count. */
 function pairCopies(sides: Both<PlaySide>): readonly ChangedFile[] {
   const hasPlays = [sides.old, sides.new].some((side) => side.project().plays.length > 0);
-  const names = unite([sides.old, sides.new], ({ inventory, root }) => {
-    const folder = hasPlays ? root : inventory.files.system.realPath(dirname(inventory.path));
-    const paths = isWithin(root, folder) ? listAllFiles(inventory.files.system, folder) : [];
+  const names = unite([sides.old, sides.new], ({ inventory, files, root }) => {
+    const folder = hasPlays ? root : files.system.realPath(dirname(inventory.path));
+    const paths = isWithin(root, folder) ? listAllFiles(files.system, folder) : [];
     return [...paths.map((path) => relativePath(root, path)), 'ansible.cfg'];
   });
   return names
@@ -116,7 +115,7 @@ function pairCopies(sides: Both<PlaySide>): readonly ChangedFile[] {
 
 /** Whether a path is a link that leads to the same folder on both sides, or to the same place in each copy. */
 function leadsToSameFolder(sides: Both<PlaySide>, file: ChangedFile): boolean {
-  const targets = mapBoth(sides, ({ inventory: { files }, root }, key) => {
+  const targets = mapBoth(sides, ({ files, root }, key) => {
     if (files.system.kindOf(file[key]) !== 'folder') return [];
     const target = files.system.realPath(file[key]);
     return [target, relativePath(root, target)];
@@ -193,18 +192,12 @@ export function listReachable(
 ): readonly ChangedFile[] {
   const mayBeReachedOn = (side: PlaySide, path: string): boolean =>
     existsOn(side, path) &&
-    mayBeReached(
-      side.inventory.files,
-      side.root,
-      [...listSourcePaths(side), ...side.unreadSources],
-      path,
-    );
+    mayBeReached(side.files, side.root, [...listSourcePaths(side), ...side.unreadSources], path);
   return files.filter((file) => {
     if (mayBeReachedOn(sides.new, file.new)) return true;
     // The old side is asked only for a deleted file or a playbook. If any other file has lost its use, the file that
     // named it has changed too, and is listed itself.
-    const needsOldSide =
-      isPlaybook(sides.old.inventory.files, file.old) || !existsOn(sides.new, file.new);
+    const needsOldSide = isPlaybook(sides.old.files, file.old) || !existsOn(sides.new, file.new);
     return needsOldSide && mayBeReachedOn(sides.old, file.old);
   });
 }

@@ -23,8 +23,7 @@ export interface OwnerFiles {
 }
 
 export function findChangedOwners(sides: Both<PlaySide>): readonly OwnerFiles[] {
-  const isOneProject =
-    sides.old.inventory.files === sides.new.inventory.files && sides.old.root === sides.new.root;
+  const isOneProject = sides.old.files === sides.new.files && sides.old.root === sides.new.root;
   const owners = mapBoth(sides, (side) => listOwners(side, isOneProject));
   return [...new Map([...owners.old, ...owners.new])].flatMap(([id, owner]) => {
     const paths = mapBoth(owners, (ofSide) => ofSide.get(id)?.paths ?? []);
@@ -37,10 +36,10 @@ export function haveSameText(sides: Both<PlaySide>, paths: Both<readonly string[
   return areSameLists(texts.old, texts.new, Object.is);
 }
 
-function readText({ inventory }: PlaySide, path: string): string | undefined {
-  const source = inventory.files.read(path);
+function readText({ files }: PlaySide, path: string): string | undefined {
+  const source = files.read(path);
   if (source.ok) return source.value.text;
-  const read = inventory.files.system.readFile(path);
+  const read = files.system.readFile(path);
   return 'bytes' in read ? decodeLeniently(read.bytes) : undefined;
 }
 
@@ -52,11 +51,11 @@ type Owner = Omit<OwnerFiles, 'paths'> & { readonly paths: readonly string[] };
  * inventories can differ, and no other is listed.
  */
 function listOwners(side: PlaySide, isOneProject: boolean): ReadonlyMap<string, Owner> {
-  const { inventory, root, identify } = side;
-  const { system } = inventory.files;
+  const { inventory, files, root, identify } = side;
+  const { system } = files;
   const { inventoryFolders, extensions, readsVarsFiles, sops } = inventory.readSettings(undefined);
   const parents = [
-    ...(isOneProject ? [] : walkOutsideRoles(inventory.files, root).varsParents),
+    ...(isOneProject ? [] : walkOutsideRoles(files, root).varsParents),
     ...inventoryFolders.map((folder) => system.realPath(folder)),
   ];
   const owners = new Map<string, Owner>();

@@ -41,5 +41,16 @@ function openSide(
   const isOutside = privateSources && repository && !isWithin(repository.root, side.folder);
   const home = isOutside === true ? runFolder(analysis.files.system) : undefined;
   const borrower = environment?.borrower;
-  return inventory && { side, inventory, tree, isInstalled, unreadSources, home, borrower };
+  return (
+    inventory && {
+      side,
+      inventory,
+      files: inventory.files,
+      tree,
+      isInstalled,
+      unreadSources,
+      home,
+      borrower,
+    }
+  );
 }

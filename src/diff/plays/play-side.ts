@@ -27,6 +27,8 @@ export interface OpenSide {
   /** The resolved hosts, and the documents that they come from. */
   readonly side: Side;
   readonly inventory: OpenInventory;
+  /** The files from which the inventory is read. Unlike those of the project, they may lie anywhere. */
+  readonly files: OpenInventory['files'];
   /** Set if the files come from a revision of Git. */
   readonly tree: RevisionTree | undefined;
   /** Whether a path is in a role or collection that Git ignores. */
@@ -119,12 +121,12 @@ export function openPlaySides(
 }
 
 /** Whether a side has a file or folder. An empty path stands for a file that the side lacks. */
-export function existsOn({ inventory }: OpenSide, path: string): boolean {
-  return path !== '' && inventory.files.system.kindOf(path) !== undefined;
+export function existsOn({ files }: OpenSide, path: string): boolean {
+  return path !== '' && files.system.kindOf(path) !== undefined;
 }
 
-export function realPathOn({ inventory }: OpenSide, path: string): string {
-  return inventory.files.system.realPath(path);
+export function realPathOn({ files }: OpenSide, path: string): string {
+  return files.system.realPath(path);
 }
 
 /** False if made-up hosts take the place of a source that was not read, such as a dynamic inventory. */
@@ -153,7 +155,7 @@ function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
   const folders = mapBoth(sides, ({ side, home }) => system.realPath(home ?? side.folder));
   const areInTwoTrees = workTreeOf(system, folders.old) !== workTreeOf(system, folders.new);
   const roots = mapBoth(folders, (folder, key) => {
-    const { files } = sides[key].inventory;
+    const { files } = sides[key];
     const { project } = files.system;
     const mayBeCopy = areInTwoTrees && project === undefined;
     return findRoot(overlay(system, { project }), folder, files.config(), mayBeCopy);
@@ -175,7 +177,7 @@ function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
  * projects. Undefined if one holds the other.
  */
 export function findCopies(system: System, sides: Both<OpenSide>): Both<string> | undefined {
-  const projects = mapBoth(sides, ({ inventory }) => inventory.files.system.project);
+  const projects = mapBoth(sides, ({ files }) => files.system.project);
   const areTwoProjects = projects.old !== projects.new;
   const parents = mapBoth(sides, ({ side }, key) =>
     pathAndParents(system.realPath((areTwoProjects ? projects[key] : undefined) ?? side.folder)),
@@ -202,13 +204,13 @@ export function inHostOrder(side: PlaySide, hosts: readonly string[]): readonly 
 }
 
 /** The name by which the review calls a file of this side. */
-export function nameOn({ inventory }: OpenSide, path: string): string {
-  return displayName(inventory.files.system, path);
+export function nameOn({ files }: OpenSide, path: string): string {
+  return displayName(files.system, path);
 }
 
 /** The files from which each side is read. */
 export function filesOfSides(sides: Both<OpenSide>): Both<OpenInventory['files']> {
-  return mapBoth(sides, ({ inventory }) => inventory.files);
+  return mapBoth(sides, ({ files }) => files);
 }
 
 /** The YAML in a file of this side's project. Undefined if it cannot be read or parsed. */

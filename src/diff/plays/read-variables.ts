@@ -20,7 +20,7 @@ export function readVariables(side: PlaySide, path: string): readonly MapNode[] 
   if (!isInstalled && inventoryFolders.some((folder) => isWithin(realPathOn(side, folder), path))) {
     // A file in the folder of the inventory is read as its `group_vars` are. No group is known here, so the owner is
     // empty.
-    const varsFile = readVarsFile(side.inventory.files, { kind: 'group_vars', owner: '', path });
+    const varsFile = readVarsFile(side.files, { kind: 'group_vars', owner: '', path });
     if (varsFile.unread === undefined) return [varsFile.vars];
   }
   const { root } = files.parseIf(path);

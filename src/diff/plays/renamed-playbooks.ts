@@ -38,7 +38,7 @@ export function findRenamedPlaybooks(
   });
   if (pathsOfOneSide.old.length === 0 || pathsOfOneSide.new.length === 0) return [];
   const playbooks = mapBoth(pathsOfOneSide, (paths, key) =>
-    paths.flatMap((path) => readPlaybook(sides[key].inventory.files, path) ?? []),
+    paths.flatMap((path) => readPlaybook(sides[key].files, path) ?? []),
   );
   return pairMostSimilar(playbooks).map((pair) => mapBoth(pair, ({ path }) => path));
 }

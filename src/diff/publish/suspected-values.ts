@@ -90,7 +90,7 @@ function listUnsharedValues(leaves: readonly Leaf[], others: readonly Leaf[]): r
 
 function readLeaves(side: PlaySide, path: string, use: FileUse['kind']): readonly Leaf[] {
   if (path === '' || !(use === 'variables' || use === 'tasks' || use === 'playbook')) return [];
-  const source = side.inventory.files.read(path);
+  const source = side.files.read(path);
   if (!source.ok) return [];
   const root = parseOn(side, path);
   if (root !== undefined) return listLeaves(root, '', use === 'variables');

@@ -116,7 +116,7 @@ function listEditedLines(
 ): readonly { readonly line: string; readonly isNextEdited: boolean }[] {
   const lines = mapBoth(
     file,
-    (path, key) => readSource(sides[key].inventory.files, path)?.text.split('\n') ?? [],
+    (path, key) => readSource(sides[key].files, path)?.text.split('\n') ?? [],
   );
   return sideKeys.flatMap((key) => {
     const others = new Set(lines[otherOf(key)]);

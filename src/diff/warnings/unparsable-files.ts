@@ -32,7 +32,7 @@ export function listUnparsableFiles(
     const partners = memo(checked, current, () => new Set());
     if (warnings.has(origin) || !addIfNew(partners, old) || !breaksFile(old, current)) continue;
     const template =
-      current.source === undefined ? undefined : sides.new.inventory.files.read(current.source);
+      current.source === undefined ? undefined : sides.new.files.read(current.source);
     const span = template?.ok ? startOf(template.value) : spanOf(current.span);
     warnings.set(origin, {
       code: 'lint/unparsable-output',

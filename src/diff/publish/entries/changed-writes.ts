@@ -63,7 +63,7 @@ export function describeWrites(
   tools: HidingRules & { readonly digests: Digests },
   { findCauses, differences }: Pick<Presentation, 'findCauses'> & Pick<CatalogDiff, 'differences'>,
 ): { readonly files: readonly FileChange[]; readonly shownFailures: ReadonlySet<Failure> } {
-  const { system } = sides.new.inventory.files;
+  const { system } = sides.new.files;
   const describe = createDescriber(tools);
   const findWriters = indexWriters(sides, differences);
   const shownFailures = new Set<Failure>();

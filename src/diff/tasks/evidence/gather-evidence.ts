@@ -162,9 +162,9 @@ function findMissingRoleInputs({ differences }: CatalogDiff): readonly [string, 
  * The files that fit a computed name of `include_vars`. A name that reads a variable of `-e` is left out, since its
  * file is chosen already.
  */
-function listChoices({ project, inventory }: PlaySide): ReadonlySet<string> {
+function listChoices({ project, files }: PlaySide): ReadonlySet<string> {
   const isChosen = (name: string): boolean =>
-    (name.match(/\w+/g) ?? []).some((word) => findExtraValue(inventory.files, word));
+    (name.match(/\w+/g) ?? []).some((word) => findExtraValue(files, word));
   return new Set(
     listNamedFiles(project()).flatMap(({ how, isTemplated, text, paths }) =>
       how === 'include_vars' && isTemplated && !isChosen(text) ? paths : [],

@@ -159,14 +159,13 @@ const generalSettings =
 /** Whether a changed path may affect every task, as a submodule, a link to a folder and some settings do. */
 function reachesAllTasks(sides: Both<PlaySide>, file: EditedFile): boolean {
   const isFolder = (key: SideKey): boolean =>
-    file.paths[key] !== '' &&
-    sides[key].inventory.files.system.kindOf(file.paths[key]) === 'folder';
+    file.paths[key] !== '' && sides[key].files.system.kindOf(file.paths[key]) === 'folder';
   return sideKeys.some(isFolder) || changesSetting(sides, file, generalSettings);
 }
 
 function changesSetting(sides: Both<PlaySide>, { paths }: EditedFile, lines: RegExp): boolean {
   const { old, new: current } = mapBoth(paths, (path, key) => {
-    const source = path.endsWith('.cfg') ? sides[key].inventory.files.read(path) : undefined;
+    const source = path.endsWith('.cfg') ? sides[key].files.read(path) : undefined;
     return source?.ok ? source.value.text.match(lines)?.join() : undefined;
   });
   return old !== current;
@@ -273,7 +272,7 @@ function findChangedVariables(
 
 /** The variables of `-e`. */
 function listExtraMaps(side: PlaySide): readonly MapNode[] {
-  return listExtraVars(side.inventory.files).flatMap((extra) =>
+  return listExtraVars(side.files).flatMap((extra) =>
     typeof extra === 'string' ? (readVariables(side, extra) ?? []) : extra,
   );
 }
