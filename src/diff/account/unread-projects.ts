@@ -13,6 +13,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { FileReason } from '../model/reasons.js';
+import { readText } from '../model/read-text.js';
 
 /** Undefined unless the file belongs to such a project. `listProjects` gives those of the compared inventories. */
 export function explainUnreadProject(
@@ -36,8 +37,6 @@ export function explainUnreadProject(
 }
 
 function hasInventory(files: Files, home: string): boolean {
-  const settings = files.read(join(home, 'ansible.cfg'));
-  return (
-    (settings.ok && /^inventory\s*[=:]/m.test(settings.value.text)) || hasOwnInventory(files, home)
-  );
+  const settings = readText(files, join(home, 'ansible.cfg'));
+  return /^inventory\s*[=:]/m.test(settings) || hasOwnInventory(files, home);
 }

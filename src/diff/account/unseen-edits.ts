@@ -19,6 +19,7 @@ import type { Files } from '../../ansible/files/files.js';
 import { itemAt } from '../../base/data/arrays.js';
 import { lastOfEach } from '../../base/data/distinct.js';
 import { unite } from '../model/lists.js';
+import { readText } from '../model/read-text.js';
 
 interface UnseenSearch {
   readonly files: Both<Files>;
@@ -76,10 +77,8 @@ function createUseTest({ coverages, listProjects }: UnseenSearch): (file: Change
     coverages.some(({ origins }) => {
       const { environment, analysis } = origins.new;
       const { files } = analysis;
-      const source = environment?.sources.some((place) => isWithin(place, path))
-        ? files.read(path)
-        : undefined;
-      if (source?.ok === true && hasShebang(source.value.text)) return true;
+      const isSource = environment?.sources.some((place) => isWithin(place, path));
+      if (isSource && hasShebang(readText(files, path))) return true;
       return uses().some((findUse) => findUse(files.system.realPath(path))?.kind === 'content');
     });
 }

@@ -14,7 +14,7 @@ import { accountForRest } from '../account/other-files.js';
 import type { Claims } from '../account/unclaimed-files.js';
 import { listUnfoundFiles } from '../account/unfound-roles.js';
 import { listUnseenEdits } from '../account/unseen-edits.js';
-import { mapBoth, type Both } from '../model/both.js';
+import type { Both } from '../model/both.js';
 import {
   doubtUncompared,
   type Comparison,
@@ -26,7 +26,7 @@ import {
 import type { Evidence } from '../model/evidence.js';
 import { accountForEdits } from '../ledger/account-for-edits.js';
 import type { ChangedFile } from '../plays/changed-files.js';
-import { locateProject } from '../sides/side-environments.js';
+import { filesOfOrigins, locateProject } from '../sides/side-environments.js';
 import type { SideOrigin } from '../sides/side.js';
 import { hasUnclaimedContent, areHostsKnown } from '../model/verdict.js';
 import { explainOpenName } from '../account/open-names.js';
@@ -64,7 +64,7 @@ export function accountForChange(
   const [first] = coverages;
   if (first === undefined) return { comparesTasks, doubts: [] };
   // All inventories have the same two sets of files.
-  const files = mapBoth(first.origins, ({ analysis }) => analysis.files);
+  const files = filesOfOrigins(first.origins);
   const listProjects = once(() => openProjects(system, coverages));
   const claimed = listClaimed(coverages);
   // The changed files that no inventory is known to use.

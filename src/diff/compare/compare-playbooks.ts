@@ -35,6 +35,7 @@ import { comparePlays, type PlayChanges } from '../plays/compare-plays.js';
 import { type PlaySide, filesOfSides } from '../plays/play-side.js';
 import type { GateLevel } from '../model/verdict.js';
 import { isStructural } from '../derived/change-index.js';
+import { readText } from '../model/read-text.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
   /** True for `--tasks`, `--files` and a gate (`--fail-on`). Otherwise, the change decides whether tasks are compared. */
@@ -192,8 +193,7 @@ async function compareWithPlays(
 }
 
 function createsGroups(sides: Both<PlaySide>, file: ChangedFile): boolean {
-  return sideKeys.some((key) => {
-    const source = sides[key].files.read(file[key]);
-    return source.ok && /\b(?:group_by|add_host)\b/.test(source.value.text);
-  });
+  return sideKeys.some((key) =>
+    /\b(?:group_by|add_host)\b/.test(readText(sides[key].files, file[key])),
+  );
 }

@@ -34,7 +34,7 @@ import {
   loadSides,
   type SideOutcome,
 } from '../sides/load-sides.js';
-import type { Origins } from '../sides/side-environments.js';
+import { filesOfOrigins, type Origins } from '../sides/side-environments.js';
 import { hasUnreadSources, type LoadOptions } from '../sides/side.js';
 import { foldStandIns } from '../stand-ins/fold-hosts.js';
 import { loadWithStandIns, type StandInSettings } from '../stand-ins/load-with-stand-ins.js';
@@ -106,10 +106,7 @@ export async function compare(
         value: compareLoneInventory(toComparison(listed, names), loaded, inGit, play.asksForTasks),
         diagnostics: [],
       };
-  const warnings = [
-    ...diagnostics,
-    ...checkExtraFiles(mapBoth(origins, (origin) => origin.analysis.files)),
-  ];
+  const warnings = [...diagnostics, ...checkExtraFiles(filesOfOrigins(origins))];
   // The warnings of the comparison itself are reported like those of a third side.
   sides.push({ name: names.new, valid: true, diagnostics: warnings, unreadSources: [] });
   const comparison = {

@@ -16,6 +16,7 @@ import type { OpenLinter } from '../lint/side-linter.js';
 import { listStoppingErrors } from '../sides/load-sides.js';
 import type { LoadedSide, SideOrigin } from '../sides/side.js';
 import { claimOnly } from '../account/unclaimed-files.js';
+import { filesOfOrigins } from '../sides/side-environments.js';
 
 /** The two sides of an inventory, after they have been loaded. */
 export interface LoadedChange {
@@ -96,7 +97,7 @@ async function listEditedErrors(
     // There is no comparison that could add warnings of its own.
     others: [],
   });
-  const files = mapBoth(origins, ({ analysis }) => analysis.files);
+  const files = filesOfOrigins(origins);
   const isEdited = (path: string): boolean => differs(files, onBothSides(path));
   return linter.current.findings
     .filter(({ code, isError }) => isError || linter.isAboutUnreadableFile(code))

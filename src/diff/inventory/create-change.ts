@@ -15,6 +15,7 @@ import {
 } from '../model/model.js';
 import { keyOfCompared, nodeValue } from './compared-values.js';
 import type { Node } from '../../formats/yaml/node.js';
+import { isOnBothSides, pairByName } from './pair-lists.js';
 
 /** A change without hosts or a cause. It counts as added or removed if a side has no aspect. */
 export function createChange(
@@ -94,4 +95,15 @@ interface ValueSetter {
 /** Blames a change on what sets the value. A value that this program sets (`tool`) counts as that of the host. */
 export function createCause({ kind, name, order }: ValueSetter, reason: Cause['reason']): Cause {
   return { kind: kind === 'tool' ? 'host' : kind, name, order, reason };
+}
+
+/** Lists the definitions that only one side has as added or removed, and compares the others. All are sorted by name. */
+export function compareByName<Definition extends Span>(
+  subject: Subject,
+  definitions: Both<ReadonlyMap<string, Definition>>,
+  compare: (name: string, pair: Both<Definition>) => Change | readonly Change[],
+): Change[] {
+  return pairByName(definitions).flatMap(([name, pair]) =>
+    isOnBothSides(pair) ? compare(name, pair) : addedOrRemoved(subject, name, pair),
+  );
 }

@@ -23,7 +23,7 @@ import { compareTemplates, findUnitEffects } from './templates.js';
 import { compareRoleVars } from './role-vars.js';
 import { compareServiceTasks } from './service-tasks.js';
 import { mapBoth, type Both } from '../model/both.js';
-import { createChange, createCause, compareLabels, addedOrRemoved } from './create-change.js';
+import { compareByName, createChange, createCause, compareLabels } from './create-change.js';
 import { pairByName, isOnBothSides, latestOf } from './pair-lists.js';
 
 export function compareServices(
@@ -39,8 +39,7 @@ const taskKeys = new Set(['roles', 'pre_tasks', 'tasks', 'post_tasks']);
 
 function compareDefinitions(sides: Both<Side>): Change[] {
   const defined = mapBoth(sides, ({ resolved }) => resolved.inventory.services);
-  return pairByName(defined).flatMap(([name, services]) => {
-    if (!isOnBothSides(services)) return addedOrRemoved('service', name, services);
+  return compareByName('service', defined, (name, services) => {
     const changes = [
       ...compareOrder(services),
       ...compareComponents(sides, services),
@@ -178,8 +177,7 @@ function causeOf(pair: HostPair, assignments: Assignments, renames: TagRenames):
 /** Compares the declarations of secret sources. The secrets themselves are never read. */
 export function compareSecretSources(sides: Both<Side>): Change[] {
   const declared = mapBoth(sides, ({ resolved }) => resolved.inventory.secretSources);
-  return pairByName(declared).flatMap(([name, sources]) => {
-    if (!isOnBothSides(sources)) return addedOrRemoved('secret_source', name, sources);
+  return compareByName('secret_source', declared, (name, sources) => {
     const fields = mapBoth(sources, (source) => secretSourceData([source]));
     if (dataDifferences(sides, fields).length === 0) return [];
     const aspects = mapBoth(sources, (source) => ({

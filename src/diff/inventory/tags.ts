@@ -16,12 +16,12 @@ import { spanAtKeys } from './span-at-keys.js';
 import { jsonValue } from './compared-values.js';
 import { mapBoth, type Both, keepUnshared } from '../model/both.js';
 import {
+  compareByName,
   createChange,
   createMembershipChange,
   compareLabels,
-  addedOrRemoved,
 } from './create-change.js';
-import { pairByName, indexByName, isOnBothSides, areSameLists } from './pair-lists.js';
+import { indexByName, areSameLists } from './pair-lists.js';
 import { indexBy, unite } from '../model/lists.js';
 
 /** Returns the changes of the definitions, and then those of the members. Each part is sorted by the name of the tag. */
@@ -46,8 +46,7 @@ function compareDefinitions(sides: Both<Side>, newName: NewName): Change[] {
   const hostsByTag = once(() =>
     indexBy(sides.new.resolved.hosts, ({ tags }) => tags.map(({ name }) => name)),
   );
-  return pairByName(byNewName).flatMap(([name, tags]) => {
-    if (!isOnBothSides(tags)) return addedOrRemoved('tag', name, tags);
+  return compareByName('tag', byNewName, (name, tags) => {
     const compareField = (key: string, read: (tag: Tag) => number | readonly string[]): Change[] =>
       compareLabels(
         { subject: 'tag', name, keys: [key] },

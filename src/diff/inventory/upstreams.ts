@@ -11,7 +11,7 @@ import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
 import type { Change, ComparedValue, Side, Aspect } from '../model/model.js';
 import { secretValue, nodeValue, textValue } from './compared-values.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
-import { createChange, addedOrRemoved } from './create-change.js';
+import { compareByName, createChange } from './create-change.js';
 import { pairByName, indexByName, isOnBothSides } from './pair-lists.js';
 
 type UseResult = ReferenceUse['result'];
@@ -50,8 +50,7 @@ export function compareUpstreams(sides: Both<Side>): Change[] {
 
 function compareDeclarations(sides: Both<Side>): Change[] {
   const declared = mapBoth(sides, ({ resolved }) => indexByName(resolved.inventory.upstreams));
-  return pairByName(declared).flatMap(([name, upstreams]) => {
-    if (!isOnBothSides(upstreams)) return addedOrRemoved('upstream', name, upstreams);
+  return compareByName('upstream', declared, (name, upstreams) => {
     // The paths are relative to each inventory, so that two copies of a project are equal.
     const folders = mapBoth(upstreams, ({ directory }, side) =>
       directory

@@ -22,6 +22,7 @@ import type { LintFinding, OpenLinter, SideLinter } from './side-linter.js';
 import type { LoadedSide, SideOrigin } from '../sides/side.js';
 import { listProjectWarnings } from '../warnings/project-warnings.js';
 import { varsFoldersIn } from '../../analysis/vars-use/vars-paths.js';
+import { readText } from '../model/read-text.js';
 
 export interface WarningRequest {
   readonly openLinter: OpenLinter;
@@ -124,8 +125,7 @@ function createIgnoredTest(
     return [...files, ...machine.walk(varsFolders, { maxEntries }).files].flatMap((path) => {
       if (isIgnored?.(path) !== true || isInstalled(path) || !mayHoldVariables.test(path))
         return [];
-      const source = machine.read(path);
-      return source.ok ? source.value.text : [];
+      return readText(machine, path);
     });
   });
   return (name) => name !== '' && listTexts().some((text) => hasWord(text, name));

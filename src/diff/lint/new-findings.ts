@@ -14,6 +14,7 @@ import { existsOn, type PlaySide, filesOfSides } from '../plays/play-side.js';
 import type { LintedSide, LintFinding, SideLinter } from './side-linter.js';
 import { movePath } from '../sides/move-path.js';
 import { listUnpaired } from '../inventory/pair-lists.js';
+import { readText } from '../model/read-text.js';
 
 /**
  * Returns the new ones among `candidates`. The old side is first linted with only the `likely` rules, those that have
@@ -107,10 +108,10 @@ function createHiddenTest(
   );
   return (path) => {
     const oldPath = toOtherSide(sides, 'new', path);
-    const oldSource = files.old.read(oldPath);
+
     return (
       linted.old.unreadable.has(oldPath) ||
-      (oldSource.ok && isVaultText(oldSource.value.text)) ||
+      isVaultText(readText(files.old, oldPath)) ||
       findAbsentSubmodule(files.old, oldPath) !== undefined ||
       (repairsFile && !differs(files, { old: oldPath, new: path }))
     );

@@ -8,10 +8,10 @@ import { createAnalysis } from '../../analysis/analysis.js';
 import { isIgnoredByGit } from '../../ansible/files/ignore-rules.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
-import { mapBoth, type Both } from '../model/both.js';
+import type { Both } from '../model/both.js';
 import type { UncomparedFile, SideKey } from '../model/model.js';
 import { readThrough, joinNames } from '../sides/mixed-files.js';
-import type { Origins } from '../sides/side-environments.js';
+import { filesOfOrigins, type Origins } from '../sides/side-environments.js';
 import type { SideOrigin } from '../sides/side.js';
 import { onBothSides } from './changed-files.js';
 import { type PlaySide, listSourcePaths, nameOn } from './play-side.js';
@@ -54,7 +54,7 @@ export function addUntrackedFiles(
  */
 function hasLeftGit(system: System, origins: Both<SideOrigin>, path: string): boolean {
   const root = origins.new.repository?.root;
-  const files = mapBoth(origins, ({ analysis }) => analysis.files);
+  const files = filesOfOrigins(origins);
   const isInGit = (key: SideKey): boolean =>
     files[key].system.kindOf(path) !== undefined && !origins[key].isInstalled(path);
   if (root === undefined || isInGit('new') || !isInGit('old')) return false;

@@ -42,8 +42,7 @@ export function comparisonOf(
 ): Comparison {
   const [first, second] = words;
   if (first === undefined) return { old: head, new: workingTree, fromMergeBase: false };
-  const isPath = (operand: string): boolean =>
-    !onlyRevisions && operand !== '' && system.kindOf(resolve(system.cwd, operand)) !== undefined;
+  const isPath = (operand: string): boolean => !onlyRevisions && isExistingPath(system, operand);
   // An operand that starts with `/`, `./` or `../` is a path even if it does not exist.
   const operandOf = (operand: string): DiffOperand =>
     isPath(operand) || (!onlyRevisions && /^\.{0,2}\//.test(operand))
@@ -73,4 +72,9 @@ export function comparisonOf(
 function revisionOf(argument: string): Extract<DiffOperand, { kind: 'revision' }> {
   const [, revision, path] = /^((?:[^:{}]|\{[^{}]*\}?|\})+):(.*)$/s.exec(argument) ?? [];
   return { kind: 'revision', revision: revision ?? argument, path };
+}
+
+/** Whether a word of the command line is an existing file or folder. */
+export function isExistingPath(system: System, word: string): boolean {
+  return word !== '' && system.kindOf(resolve(system.cwd, word)) !== undefined;
 }

@@ -13,7 +13,7 @@ import {
 import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { fileWord } from '../../base/text/shell-word.js';
-import { comparisonOf, type DiffOperand } from './operands.js';
+import { isExistingPath, comparisonOf, type DiffOperand } from './operands.js';
 
 interface RevisionRange {
   readonly repository: Repository;
@@ -107,6 +107,7 @@ export function withPathHelp(
 
 /** Suggests `-i` if an argument that should be a revision is an existing path. */
 function pathHelp(system: System, argument = ''): string | undefined {
-  const isPath = argument !== '' && system.kindOf(resolve(system.cwd, argument)) !== undefined;
-  return isPath ? `for the file or folder, use -i ${fileWord(argument)}` : undefined;
+  return isExistingPath(system, argument)
+    ? `for the file or folder, use -i ${fileWord(argument)}`
+    : undefined;
 }

@@ -159,3 +159,8 @@ export async function askGitForChanges(
   if (from.repository === undefined) throw new Error('a revision has no repository');
   return await changedFiles(system, from.repository, from.commit, to?.commit);
 }
+
+/** The files from which each side is read. */
+export function filesOfOrigins(origins: Both<SideOrigin>): Both<Files> {
+  return mapBoth(origins, ({ analysis }) => analysis.files);
+}

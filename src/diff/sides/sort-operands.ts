@@ -6,6 +6,7 @@ import { resolve } from 'node:path';
 import { findRepository, resolveRevision } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import type { PairOptions, SortedOperands } from './pair-inventories.js';
+import { isExistingPath } from './operands.js';
 
 export async function sortOperands(
   system: System,
@@ -24,9 +25,8 @@ export async function sortOperands(
 
 /** Whether an operand is a path. One that does not exist is a path if it starts with `/`, `./` or `../`. */
 async function isPath(system: System, word: string, prefersRevisions: boolean): Promise<boolean> {
-  const path = resolve(system.cwd, word);
-  if (word === '' || system.kindOf(path) === undefined) return /^\.{0,2}\//.test(word);
+  if (!isExistingPath(system, word)) return /^\.{0,2}\//.test(word);
   if (!prefersRevisions) return true;
-  const lookup = await findRepository(system, path);
+  const lookup = await findRepository(system, resolve(system.cwd, word));
   return !lookup.ok || !(await resolveRevision(lookup.value.repository, word)).ok;
 }

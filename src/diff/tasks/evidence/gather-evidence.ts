@@ -34,6 +34,7 @@ import { listUnpaired } from '../../inventory/pair-lists.js';
 import { judgeNodes } from './judge-nodes.js';
 import { unite } from '../../model/lists.js';
 import { inheritedKeywords } from '../../../analysis/playbooks/written-call.js';
+import { readText } from '../../model/read-text.js';
 
 interface EvidenceRequest {
   readonly edits: Edits;
@@ -127,9 +128,8 @@ function isOnlyEncryptedAgain(sides: Both<PlaySide>, { kind, paths, hidden }: Ed
   if (kind !== 'variables' || hidden !== undefined || paths.old === '' || paths.new === '')
     return false;
   const { old, new: current } = mapBoth(paths, (path, key) => {
-    const { inventory } = sides[key];
-    const source = inventory.files.read(path);
-    if (!source.ok || !isVaultText(source.value.text)) return undefined;
+    const { inventory, files } = sides[key];
+    if (!isVaultText(readText(files, path))) return undefined;
     return inventory.varsFiles.get(path)?.vars ?? parseOn(sides[key], path);
   });
   if (old?.kind !== 'map' || current?.kind !== 'map') return false;

@@ -45,6 +45,7 @@ import { listEditedGroups } from '../../plays/inline-variables.js';
 import { addFile } from './file-causes.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import { varsFoldersIn } from '../../../analysis/vars-use/vars-paths.js';
+import { readText } from '../../model/read-text.js';
 
 export interface EditRequest {
   /** What the comparison of the inventories has found. */
@@ -164,10 +165,9 @@ function reachesAllTasks(sides: Both<PlaySide>, file: EditedFile): boolean {
 }
 
 function changesSetting(sides: Both<PlaySide>, { paths }: EditedFile, lines: RegExp): boolean {
-  const { old, new: current } = mapBoth(paths, (path, key) => {
-    const source = path.endsWith('.cfg') ? sides[key].files.read(path) : undefined;
-    return source?.ok ? source.value.text.match(lines)?.join() : undefined;
-  });
+  const { old, new: current } = mapBoth(paths, (path, key) =>
+    path.endsWith('.cfg') ? readText(sides[key].files, path).match(lines)?.join() : undefined,
+  );
   return old !== current;
 }
 
