@@ -18,7 +18,7 @@ import { isUnreadCode, listFilesOfPlays } from '../../analysis/playbooks/reads.j
 import { findRequirements } from '../../analysis/playbooks/requirements.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { concatBoth, mapBoth, type Both } from '../model/both.js';
 import type { Doubt } from '../model/comparison.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { CatalogDiff } from '../tasks/differences.js';
@@ -26,7 +26,7 @@ import { findRespelled, identifyTask } from '../tasks/context/edited-tasks.js';
 import type { Edits } from '../tasks/reach/edits.js';
 import { doubtVault } from './locked-files.js';
 import { lastOfEach } from '../../base/data/distinct.js';
-import { splitBy, unite } from '../model/lists.js';
+import { namesOf, splitBy, unite } from '../model/lists.js';
 
 /** The missing code and the encrypted files, which are taken to change nothing. */
 export function listAssumptions(side: PlaySide, compared: CatalogDiff): readonly Doubt[] {
@@ -67,7 +67,7 @@ function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): rea
   const project = side.project();
   const unread = listFilesOfPlays(project).filter((path) => isUnreadCode(project, path));
   return [
-    ...listMissing(project).map(({ name }) => name),
+    ...namesOf(listMissing(project)),
     ...unread.map((path) => displayName(project.files.system, path)),
   ];
 }
@@ -97,7 +97,7 @@ function listAssumingTasks(
     }),
   );
   // A task that both sides have is listed once, at its new place.
-  return [...new Map([...places.old, ...places.new]).values()].sort(byCodePoint);
+  return [...new Map(concatBoth(places)).values()].sort(byCodePoint);
 }
 
 /** The locked vaults that the hosts of the compared calls load. The last step of each play sees all that the play loads. */

@@ -3,7 +3,7 @@ import { listHostsOfPlay } from '../../analysis/traces/open-plays.js';
 import { describePlay, type Play } from '../../analysis/playbooks/model.js';
 import type { Verdict } from '../../analysis/playbooks/value.js';
 import { spanOf } from '../../base/source/source.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { concatBoth, mapBoth, type Both } from '../model/both.js';
 import { matchHosts } from '../inventory/match-hosts.js';
 import type { Change } from '../model/model.js';
 import { pairPlays } from '../plays/pair-plays.js';
@@ -11,6 +11,7 @@ import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
 import { lastOfEach } from '../../base/data/distinct.js';
 import { createChange } from '../inventory/create-change.js';
 import { latestOf } from '../inventory/pair-lists.js';
+import { namesOf } from '../model/lists.js';
 
 /** Whether a play runs on a host, as a number. The difference of two ranks says how that has changed. */
 const ranks: Readonly<Record<Verdict, number>> = { no: 0, may: 1, yes: 2 };
@@ -53,7 +54,7 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
             ranks[state.new] - ranks[state.old] === rankChange &&
             (state.isOnBothSides || !isUncertain),
         );
-        const names = moved.map(({ name }) => name);
+        const names = namesOf(moved);
         return names.length === 0 ? [] : { ...describe(plays), action, hosts: names, isUncertain };
       }),
     );
@@ -79,7 +80,7 @@ function openReachedHosts(
         (host) => positions[key].get(host) ?? [],
       ),
     );
-    return [...new Set([...reached.old, ...reached.new])]
+    return [...new Set(concatBoth(reached))]
       .sort((left, right) => left - right)
       .flatMap((position) => hosts[position] ?? []);
   };

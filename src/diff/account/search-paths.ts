@@ -10,7 +10,7 @@ import { dismissGuesses } from '../../analysis/playbooks/needed-setting.js';
 import { guessesOf, guessRole } from '../../analysis/playbooks/tracked-roles.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { concatBoth, mapBoth, type Both } from '../model/both.js';
 import type { Doubt } from '../model/comparison.js';
 import type { PlaySide } from '../plays/play-side.js';
 
@@ -35,7 +35,7 @@ export function compareSearchPaths(sides: Both<PlaySide>): readonly Doubt[] {
   const computed = [sides.old, sides.new].flatMap(listComputedNames);
   const uses = mapBoth(sides, (side) => listUses(side, computed));
   // The doubts name the guesses, so the usual notices about them are withdrawn.
-  dismissGuesses(sides.new.files.system, [...uses.old, ...uses.new]);
+  dismissGuesses(sides.new.files.system, concatBoth(uses));
   const additions = new Set(uses.old.map(({ addition }) => addition));
   const byKey = mapBoth(uses, (all) => groupedBy(all, ({ key }) => key));
   // The old uses that the new side lacks, by the name of the role. Their playbook may have moved.

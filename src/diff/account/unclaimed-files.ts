@@ -5,7 +5,7 @@
  */
 import { join } from 'node:path';
 import { isPlay } from '../../analysis/file-users/file-users.js';
-import { sideKeys, type Both } from '../model/both.js';
+import { concatBoth, sideKeys, type Both } from '../model/both.js';
 import type { Evidence } from '../model/evidence.js';
 import type { OwnerFiles } from '../plays/changed-folders.js';
 import { mayExist } from '../plays/created-owners.js';
@@ -134,8 +134,6 @@ export function listClaimedOwners(
   { claimed }: Claims,
 ): readonly OwnerFiles[] {
   return owners.filter(
-    (files) =>
-      isLoaded(sides, files) ||
-      [...files.paths.old, ...files.paths.new].some((path) => claimed.has(path)),
+    (files) => isLoaded(sides, files) || concatBoth(files.paths).some((path) => claimed.has(path)),
   );
 }

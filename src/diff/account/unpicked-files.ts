@@ -20,6 +20,7 @@ import type { SideKey, UncomparedFile } from '../model/model.js';
 import { commonOf, noCauses, type Causes } from '../tasks/reach/causes.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
+import { namesOf } from '../model/lists.js';
 
 /**
  * Splits the `uncovered` files, which no compared call is known to read, into those that no host picks and those that
@@ -33,7 +34,7 @@ export function splitUnpicked(
   const names = new Set(uncovered.flatMap(({ file, reason }) => (reason ? [] : file)));
   const candidates = edits.files.filter(({ name }) => names.has(name));
   const unpicked = listUnpicked(candidates, edits, compared);
-  const dropped = new Set(unpicked.map(({ name }) => name));
+  const dropped = new Set(namesOf(unpicked));
   return { uncompared: uncovered.filter(({ file }) => !dropped.has(file)), unpicked };
 }
 

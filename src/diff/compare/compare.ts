@@ -26,6 +26,7 @@ import { withRecordPlaces } from '../inventory/record-places.js';
 import { addDerivedValues } from '../derived/add-derived.js';
 import { mapBoth } from '../model/both.js';
 import { createChange, addedOrRemoved } from '../inventory/create-change.js';
+import { namesOf } from '../model/lists.js';
 
 /** `uses` are the references from other inventories to the exports, if they were looked up. */
 export function compareInventories(old: Side, current: Side, uses?: readonly ExportUse[]): Diff {
@@ -108,12 +109,12 @@ function compareHosts({ added, removed, renamed, disabled }: HostMatches): Chang
     ...added.map(({ host, tags }): Change => ({
       ...addedOrRemoved('host', host.name, { new: host.definition.name }),
       hosts: [host.name],
-      tags: tags.map(({ name }) => name),
+      tags: namesOf(tags),
       ...(disabled.old.has(host.name) && { switched: { to: 'enabled' } }),
     })),
     ...removed.map(({ host, tags }): Change => ({
       ...addedOrRemoved('host', host.name, { old: host.definition.name }),
-      tags: tags.map(({ name }) => name),
+      tags: namesOf(tags),
       ...describeDisabling(disabled.new.get(host.name)),
     })),
     ...renamed.map(({ old: { host: old }, new: { host }, address }): Change => ({
@@ -140,7 +141,7 @@ function describeDisabling(host: Host | undefined): Partial<Change> | undefined 
 function compareHostOrder(pairs: HostMatches['pairs'], old: Side): Change[] {
   const moved = movedHosts(pairs, old.resolved).map((pair) => pair.new.host);
   if (moved[0] === undefined) return [];
-  const hosts = moved.map(({ name }) => name);
+  const hosts = namesOf(moved);
   return [
     { ...addedOrRemoved('host', '', { new: moved[0].definition.name }), action: 'moved', hosts },
   ];

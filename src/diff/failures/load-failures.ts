@@ -28,7 +28,7 @@ import { findRoleFiles } from '../../analysis/playbooks/roles.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { RoleUse } from '../../analysis/playbooks/model.js';
 import { listUnparsed } from './unparsed-files.js';
-import { splitBy } from '../model/lists.js';
+import { namesOf, splitBy } from '../model/lists.js';
 
 export function listLoadFailures(
   sides: Both<PlaySide>,
@@ -48,7 +48,7 @@ export function listLoadFailures(
  * a playbook in a collection, which may only not be installed.
  */
 function listLostPlaybooks(sides: Both<PlaySide>): readonly LoadFailure[] {
-  const before = new Set(sides.old.project().gaps.map(({ name }) => name));
+  const before = new Set(namesOf(sides.old.project().gaps));
   return sides.new
     .project()
     .gaps.filter(

@@ -25,7 +25,7 @@ import type { Findings, Form } from '../../analysis/playbooks/refusals/model.js'
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
+import { concatBoth, mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import {
   inHostOrder,
@@ -188,7 +188,7 @@ function mayChangeRefusals(sides: Both<PlaySide>, file: EditedFile): boolean {
   );
   return (
     imported.old !== imported.new ||
-    [...findings.old, ...findings.new].some(({ refusals }) => refusals.length > 0)
+    concatBoth(findings).some(({ refusals }) => refusals.length > 0)
   );
 }
 

@@ -18,6 +18,7 @@ import { nearest } from '../../base/text/suggest.js';
 import type { Both } from '../model/both.js';
 import type { GateWarning } from '../model/gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
+import { namesOf } from '../model/lists.js';
 
 export const listUncommittedRoles = oncePerObject(
   (sides: Both<PlaySide>): readonly GateWarning[] => {
@@ -27,10 +28,8 @@ export const listUncommittedRoles = oncePerObject(
     const old = sides.old.allPlays().project;
     if (listUnsupplied(old).length > 0) return [];
     // To remove a role that a play still uses is a failure, and is reported as one.
-    const earlier = new Set(
-      [...listRoles(old).installed, ...listMissing(old)].map(({ name }) => name),
-    );
-    const present = listRoles(project).installed.map(({ name }) => name);
+    const earlier = new Set(namesOf([...listRoles(old).installed, ...listMissing(old)]));
+    const present = namesOf(listRoles(project).installed);
     return gaps
       .filter(({ name }) => !earlier.has(name))
       .map(({ name, span }) => ({

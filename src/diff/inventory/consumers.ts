@@ -15,6 +15,7 @@ import { pathFrom } from '../../base/source/path-from.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Files } from '../../ansible/files/files.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { namesOf } from '../model/lists.js';
 
 /** The folders to search for consumers, either in a revision or on disk. */
 interface ConsumerScope {
@@ -52,7 +53,7 @@ function usesIn(files: System, consumer: string, path: string, parse: ParseText)
       ({ directory }) =>
         directory && files.realPath(pathFrom(directory.span.source, directory.value)) === folder,
     );
-  const names = new Set(declarations.map(({ name }) => name));
+  const names = new Set(namesOf(declarations));
   return upstreams.uses
     .filter(({ upstream }) => names.has(upstream))
     .map(({ name, exported, locate }) => ({ exported, reference: name, span: locate() }));

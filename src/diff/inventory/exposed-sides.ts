@@ -21,7 +21,7 @@ import { hidesContent, serviceFiles } from '../../inventory/model/service-files.
 import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, otherOf, sideKeys, type Both, keepSurplus } from '../model/both.js';
+import { concatBoth, mapBoth, otherOf, sideKeys, type Both, keepSurplus } from '../model/both.js';
 import type { Diff, Side, SideKey } from '../model/model.js';
 import { findReplacedValues } from './replaced-values.js';
 import type { Difference } from '../../inventory/resolve/node-differences.js';
@@ -61,7 +61,7 @@ export const noExposure: Exposure = { exposedSides: [], replacedTexts: [] };
 /** `differences` are those of host variables: a host can get a secret that both sides define. */
 export function findExposure(sides: Both<Side>, differences: readonly Difference[]): Exposure {
   const candidates = mapBoth(sides, candidatesOf);
-  const isSecret = secretTest([...candidates.old, ...candidates.new]);
+  const isSecret = secretTest(concatBoth(candidates));
   const secrets = mapBoth(candidates, (ofSide) => ofSide.filter(isSecret));
   const secretsIn = oncePerObject((node: Node): readonly Candidate[] => {
     const inNode: Candidate[] = [];

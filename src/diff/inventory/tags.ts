@@ -22,7 +22,7 @@ import {
   compareLabels,
 } from './create-change.js';
 import { indexByName, areSameLists } from './pair-lists.js';
-import { indexBy, unite } from '../model/lists.js';
+import { namesOf, indexBy, unite } from '../model/lists.js';
 
 /** Returns the changes of the definitions, and then those of the members. Each part is sorted by the name of the tag. */
 export function compareTags(
@@ -43,9 +43,7 @@ function compareDefinitions(sides: Both<Side>, newName: NewName): Change[] {
     ({ resolved }) =>
       new Map([...resolved.inventory.tags].map(([name, tag]) => [newName(name), tag])),
   );
-  const hostsByTag = once(() =>
-    indexBy(sides.new.resolved.hosts, ({ tags }) => tags.map(({ name }) => name)),
-  );
+  const hostsByTag = once(() => indexBy(sides.new.resolved.hosts, ({ tags }) => namesOf(tags)));
   return compareByName('tag', byNewName, (name, tags) => {
     const compareField = (key: string, read: (tag: Tag) => number | readonly string[]): Change[] =>
       compareLabels(

@@ -7,7 +7,7 @@ import { listFiles, type VarsFile } from '../../inventory/resolve/host-files.js'
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { secretValue } from './compared-values.js';
 import type { Change, Side } from '../model/model.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { concatBoth, mapBoth, type Both } from '../model/both.js';
 import { createChange } from './create-change.js';
 
 interface UsedFile {
@@ -21,7 +21,7 @@ export function compareUnreadFiles(sides: Both<Side>): Change[] {
   const isShared = (path: string): boolean => byPath.old.has(path) && byPath.new.has(path);
   const byKey = mapBoth(byPath, (files, side) => withRelativePaths(files, sides[side], isShared));
   const newHosts = new Set(sides.new.resolved.hosts.map(({ host }) => host.name));
-  return [...new Map([...byKey.old, ...byKey.new])].flatMap(([key, { file, hosts }]) => {
+  return [...new Map(concatBoth(byKey))].flatMap(([key, { file, hosts }]) => {
     const spans = mapBoth(byKey, (files) => files.get(key)?.file.vars);
     if (spans.old?.source.text === spans.new?.source.text) return [];
     const aspects = mapBoth(spans, (span) => span && { value: secretValue, span });

@@ -14,7 +14,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf } from '../../base/source/source.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { concatBoth, mapBoth, otherOf, type Both } from '../model/both.js';
 import type { Edit } from '../model/comparison.js';
 import type { Evidence } from '../model/evidence.js';
 import { differs, joinRenamed, type ChangedFile } from '../plays/changed-files.js';
@@ -199,7 +199,7 @@ function judgeUnits(
     counterparts: openCounterparts(pools, evidence),
     stays: (unit) => editedNames[otherOf(unit.side)].has(keyOfName(unit)),
   };
-  const unchanged = new Set([...gained.old, ...gained.new]);
+  const unchanged = new Set(concatBoth(gained));
   // The units that have moved, by their old and new file. At least one of these two is a changed file.
   const byPaths = groupedBy(
     acrossFiles.kept.filter((pair) => !unchanged.has(pair.old) || !unchanged.has(pair.new)),

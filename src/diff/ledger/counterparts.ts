@@ -6,7 +6,7 @@
 import { findWrittenUses } from '../../analysis/search/uses.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
+import { concatBoth, mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { PlacedUnit } from './find-edits.js';
 import type { Leaf } from './model.js';
 import type { JoinedEvidence } from './open-evidence.js';
@@ -135,7 +135,7 @@ function findRenames(
       (name) => !variables[otherOf(side)].has(name) && !name.startsWith('ansible_'),
     ),
   );
-  const loneNames = new Set([...lone.old, ...lone.new]);
+  const loneNames = new Set(concatBoth(lone));
   // A value may read another variable that is renamed too, so all these names are masked in it.
   const mask = (text: string): string =>
     text.replaceAll(/\w+/g, (word) => (loneNames.has(word) ? '?' : word));

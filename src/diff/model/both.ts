@@ -52,3 +52,8 @@ export function keepSurplus<T>(
 export function listPresent<T>({ old, new: current }: Both<T | undefined>): readonly T[] {
   return [old, current].filter((item) => item !== undefined);
 }
+
+/** The items of the old side, and then those of the new side. */
+export function concatBoth<T>({ old, new: current }: Both<Iterable<T>>): T[] {
+  return [...old, ...current];
+}

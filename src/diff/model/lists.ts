@@ -31,3 +31,8 @@ export function indexBy<Item, Key>(
     for (const key of new Set(keysOf(item))) memo(index, key, () => []).push(item);
   return index;
 }
+
+/** The name of each item, in their order. */
+export function namesOf<Name>(items: readonly { readonly name: Name }[]): Name[] {
+  return items.map(({ name }) => name);
+}

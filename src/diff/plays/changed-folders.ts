@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { concatBoth, mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from './play-side.js';
 import { walkOutsideRoles } from '../../analysis/playbooks/project-walk.js';
 import { areSameLists } from '../inventory/pair-lists.js';
@@ -25,7 +25,7 @@ export interface OwnerFiles {
 export function findChangedOwners(sides: Both<PlaySide>): readonly OwnerFiles[] {
   const isOneProject = sides.old.files === sides.new.files && sides.old.root === sides.new.root;
   const owners = mapBoth(sides, (side) => listOwners(side, isOneProject));
-  return [...new Map([...owners.old, ...owners.new])].flatMap(([id, owner]) => {
+  return [...new Map(concatBoth(owners))].flatMap(([id, owner]) => {
     const paths = mapBoth(owners, (ofSide) => ofSide.get(id)?.paths ?? []);
     return haveSameText(sides, paths) ? [] : { ...owner, paths };
   });

@@ -14,7 +14,7 @@ import {
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { concatBoth, mapBoth, type Both } from '../model/both.js';
 import { splitLines } from './file-lines.js';
 import type { HidingRules } from './hiding-rules.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';
@@ -62,7 +62,7 @@ export function openTemplates(contents: Contents, hiding: HidingRules, depth = 0
       (segment) => openBlock(segment, segments, hiding) ?? openTemplate(segment, segments, hiding),
     ),
   );
-  if (![...opened.old, ...opened.new].some(Boolean)) return closed;
+  if (!concatBoth(opened).some(Boolean)) return closed;
   const filters = mapBoth(opened, (parts) => parts.map((part) => part?.filters ?? '').join(''));
   // If one side is empty, every line of the template would count as changed.
   const isEmpty = [contents.old, contents.new].some(

@@ -14,6 +14,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { ComparedCalls } from '../compare/compare-calls.js';
 import { createOrigins, createSpread, noCauses } from '../tasks/reach/causes.js';
 import { listReaders } from '../tasks/reach/reach.js';
+import { namesOf } from '../model/lists.js';
 
 interface Wanted {
   /** The words that count wherever they are read. */
@@ -74,9 +75,7 @@ export function fetchesFile({ step }: Stop): boolean {
 export function listSetNames(stops: readonly Stop[]): ReadonlySet<string> {
   return new Set(
     stops.flatMap(({ step }) =>
-      step.task
-        ? [...listWrites(step).variables, ...listRegistered(step.node).map(({ name }) => name)]
-        : [],
+      step.task ? [...listWrites(step).variables, ...namesOf(listRegistered(step.node))] : [],
     ),
   );
 }

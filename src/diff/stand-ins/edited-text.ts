@@ -7,7 +7,7 @@ import { basename } from 'node:path';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { codeRanges } from '../../formats/jinja/scan-jinja.js';
-import { mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
+import { concatBoth, mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
 import { listUnits, matchUnits, type PlacedUnit } from '../ledger/find-edits.js';
 import { spell, textOf } from '../ledger/spelling.js';
 import {
@@ -44,7 +44,7 @@ export function readEditedText(
   owners: readonly Owner[],
 ): EditedText {
   const filesOf = filesOfSides(sides);
-  const variablesFiles = new Set(owners.flatMap(({ paths }) => [...paths.old, ...paths.new]));
+  const variablesFiles = new Set(owners.flatMap(({ paths }) => concatBoth(paths)));
   const files = listReachable(
     sides,
     listChanged(sides, inGit).filter(
@@ -72,7 +72,7 @@ export function readEditedText(
     // A unit is edited if the other side has no equal one. Its *leaves* are its single values.
     const { edited } = matchUnits({ old, new: current });
     pushAll(conditions, listEditedConditions(edited));
-    for (const { kind, name, side, leaves } of [...edited.old, ...edited.new]) {
+    for (const { kind, name, side, leaves } of concatBoth(edited)) {
       if (kind === 'variable') variables[side].add(name);
       for (const { role, value } of leaves)
         // A condition such as `when` is code as a whole. Any other value has code only between braces.

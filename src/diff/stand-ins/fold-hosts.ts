@@ -15,6 +15,7 @@ import {
 } from '../../base/text/stand-in-names.js';
 import type { Comparison, Doubt } from '../model/comparison.js';
 import { type Change, collectHosts } from '../model/model.js';
+import { namesOf } from '../model/lists.js';
 
 /** `allHosts` are those of the new side. The counts of hosts leave out the stand-ins. */
 export function foldStandIns(
@@ -39,7 +40,7 @@ export function foldStandIns(
       ? { ...doubt, uncompared: foldEntry(doubt.uncompared) }
       : doubt;
   };
-  const standInNames = new Set(standIns.map(({ name }) => name));
+  const standInNames = new Set(namesOf(standIns));
   const touched = collectHosts(comparison.changes);
   return {
     ...comparison,

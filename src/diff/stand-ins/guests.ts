@@ -20,7 +20,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import { createTextTest } from '../tasks/reach/pair-playbooks.js';
 import { listCode, listIdentifiers, type EditedText } from './edited-text.js';
 import { type Owner, listEntriesOfAll } from './owners.js';
-import { indexBy, unite } from '../model/lists.js';
+import { namesOf, indexBy, unite } from '../model/lists.js';
 
 interface GuestRequest {
   /** The groups and hosts that have variables. */
@@ -40,7 +40,7 @@ export function inviteGuests(
   sides: Both<PlaySide>,
   { owners, edited, ofPlays }: GuestRequest,
 ): { readonly guests: readonly StandInHost[]; readonly leftOut: readonly string[] } {
-  const standIns = new Set(ofPlays.map(({ name }) => name));
+  const standIns = new Set(namesOf(ofPlays));
   const groupsOfPlays = new Set(ofPlays.flatMap(({ groups }) => groups));
   const realHosts = new Set(sides.new.inventory.listHosts());
   // The groups and hosts that have no host in any play so far.

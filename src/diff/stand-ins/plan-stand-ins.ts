@@ -19,7 +19,7 @@ import { inviteGuests } from './guests.js';
 import { listOwners, type Owner } from './owners.js';
 import { findSwitches } from './switches.js';
 import { firstOfEach } from '../../base/data/distinct.js';
-import { splitBy } from '../model/lists.js';
+import { namesOf, splitBy } from '../model/lists.js';
 
 interface StandInPlan extends UnknownHosts {
   /** The groups and hosts that would be guests, if there were not too many. */
@@ -53,7 +53,7 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
       byPattern.set(pattern, distinct([...(byPattern.get(pattern) ?? []), ...standIns]));
     }
   }
-  const withVariables = new Set(owners.map(({ name }) => name));
+  const withVariables = new Set(namesOf(owners));
   const hasStaticSource = sides.new.inventory.sourceFiles.length > 0;
   // Groups with the same key can share a stand-in. A source that can be read may tell any two apart, so there is no key
   // then.
@@ -112,7 +112,7 @@ function joinAlike(
   return alike.map(([first, ...absorbed]) => ({
     ...first,
     groups: [first, ...absorbed].flatMap(({ groups }) => groups),
-    absorbed: absorbed.map(({ name }) => name),
+    absorbed: namesOf(absorbed),
   }));
 }
 

@@ -20,6 +20,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import { findUse, toNameScope } from '../plays/side-users.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Source } from '../../base/source/source.js';
+import { namesOf } from '../model/lists.js';
 
 export function listAffectedNames(
   sides: Both<PlaySide>,
@@ -61,7 +62,7 @@ function listSeemingReads(side: PlaySide, path: string): readonly string[] {
   const file = readEvaluatedFile(side, path);
   if (file === undefined) return [];
   const reads = file.root ? readsIn(file.root) : readsInTemplate(file.source);
-  return reads.listNamed().map(({ name }) => name);
+  return namesOf(reads.listNamed());
 }
 
 /**
@@ -89,7 +90,7 @@ function listSetNames(
   const file = isTemplate(side.project(), path) ? undefined : readEvaluatedFile(side, path);
   const withoutComments = file?.source.text.replaceAll(/^[ \t]*[#;].*/gm, '');
   return {
-    defined: file?.root ? definitionsIn(file.root)().map(({ name }) => name) : [],
+    defined: file?.root ? namesOf(definitionsIn(file.root)()) : [],
     // Such as `port` in `port: 80`, `"port": 80` or `web1 port=80`.
     keys: withoutComments?.match(/\b[A-Za-z_]\w*(?=["']? ?[:=])/g) ?? [],
   };

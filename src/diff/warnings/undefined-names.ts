@@ -28,6 +28,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import { listAffectedNames } from './affected-names.js';
 import { isIntended, listUnseenOnSide, toNameWarning } from './name-warning.js';
+import { namesOf } from '../model/lists.js';
 
 interface UnsetName {
   readonly name: string;
@@ -46,10 +47,7 @@ export function listUndefinedNames(
     (name) => findNewlyUnset(sides, name, editedPaths) ?? [],
   );
   if (unset.length === 0) return [];
-  const findMeant = openMeantNames(
-    scope,
-    unset.map(({ name }) => name),
-  );
+  const findMeant = openMeantNames(scope, namesOf(unset));
   return unset.flatMap(({ name, read, isLost }): GateWarning | [] => {
     const unseen = listUnseenOnSide(sides.new, name, read);
     const mayBeHidden = unseen.some(({ kind }) => kind === 'vault' || kind === 'secret store');

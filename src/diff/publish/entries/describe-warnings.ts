@@ -17,6 +17,7 @@ import type { Entries } from '../../model/comparison.js';
 import { publishPath } from '../rendered-secrets.js';
 import { wordReason } from '../word-reasons.js';
 import type { HidingRules } from '../hiding-rules.js';
+import { namesOf } from '../../model/lists.js';
 
 export function describeWarnings(
   sides: Both<PlaySide>,
@@ -44,7 +45,7 @@ function createNameHider({ inventory }: PlaySide): (warning: GateWarning) => Gat
   const names = new Set([
     ...inventory.listHosts(),
     ...(inventory.loaded ? listLeftOut(inventory.loaded.inventory) : []).map(({ name }) => name),
-    ...inventory.listGroups().map(({ name }) => name),
+    ...namesOf(inventory.listGroups()),
   ]);
   return (warning) => {
     const show = (name: string | undefined): string | undefined =>

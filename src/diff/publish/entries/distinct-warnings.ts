@@ -11,6 +11,7 @@ import type { SideLinter } from '../../lint/side-linter.js';
 import { findMissingName } from '../../model/task-changes.js';
 import { isNewFailure } from '../../model/verdict.js';
 import type { WordedComparison } from '../../model/comparison.js';
+import { namesOf } from '../../model/lists.js';
 
 type Failures = Pick<WordedComparison, 'tasks' | 'files' | 'loadFailures'> &
   Pick<SideLinter, 'isAboutUnreadableFile'>;
@@ -68,7 +69,7 @@ function createFailureTest({
   const calls = [...tasks, ...files].filter(isNewFailure);
   const isListed = createListedTest(
     [...calls, ...loadFailures].map(({ span }) => span),
-    [...calls.map((call) => findMissingName(call)?.name), ...loadFailures.map(({ name }) => name)],
+    [...calls.map((call) => findMissingName(call)?.name), ...namesOf(loadFailures)],
   );
   const templates = new Set(files.filter(isNewFailure).map(({ source }) => source));
   const unloaded = new Set(loadFailures.map(({ span }) => span.source.path));

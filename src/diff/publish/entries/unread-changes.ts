@@ -21,6 +21,7 @@ import type { Edits } from '../../tasks/reach/edits.js';
 import { createTextTest } from '../../tasks/reach/pair-playbooks.js';
 import type { WorkLimit } from '../../tasks/reach/work-limit.js';
 import type { UncomparedTasks } from '../../model/comparison.js';
+import { namesOf } from '../../model/lists.js';
 
 export function listUnreadChanges(
   sides: Both<PlaySide>,
@@ -92,7 +93,7 @@ function listUnreadPlaybookChanges(
   const unread = hosts.length === 0 ? [] : listUnreadPlaybooks(catalogs.new);
   const [first, ...others] = unread.map(({ gap }) => gap).filter((gap) => !hasWrongShape(gap));
   if (first === undefined) return [];
-  const more = others.length === 0 ? '' : `; so may ${someNames(others.map(({ name }) => name))}`;
+  const more = others.length === 0 ? '' : `; so may ${someNames(namesOf(others))}`;
   const reason = `${first.message}, and may read what changed${more}`;
   return [toUnreadChange({ span: first.span, name: first.name, reason, hosts })];
 }

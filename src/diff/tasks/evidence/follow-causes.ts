@@ -12,7 +12,7 @@ import { oncePerObject, memo } from '../../../base/data/memo.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { listParts } from '../../../formats/yaml/walk.js';
-import { mapBoth, sideKeys, type Both } from '../../model/both.js';
+import { concatBoth, mapBoth, sideKeys, type Both } from '../../model/both.js';
 import type { Evidence, Finding } from '../../model/evidence.js';
 import type { Change } from '../../model/model.js';
 import { type PlaySide, areHostsKnown, realPathOn, parseOn } from '../../plays/play-side.js';
@@ -100,7 +100,7 @@ function followVariable(
   visits: Both<readonly Visit[]>,
   editedPaths: ReadonlySet<string>,
 ): Finding {
-  const all = [...visits.old, ...visits.new];
+  const all = concatBoth(visits);
   if (all.length === 0) return findingOf('unread');
   const finding = judgeVisits(all);
   /** Whether a task that runs may get the value from an edited file. */
@@ -154,7 +154,7 @@ function followFile(
     );
     if (texts.length > 0) renderings[key].set(paths[key], [...new Set(texts)].join('\n'));
   }
-  const all = [...visits.old, ...visits.new];
+  const all = concatBoth(visits);
   return all.length === 0 ? undefined : judgeVisits(all);
 }
 

@@ -15,7 +15,14 @@ import { listChain, type Step } from '../../../analysis/traces/steps.js';
 import { findLoop } from '../../../analysis/playbooks/tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
-import { mapBoth, otherOf, sideKeys, type Both, listPresent } from '../../model/both.js';
+import {
+  concatBoth,
+  mapBoth,
+  otherOf,
+  sideKeys,
+  type Both,
+  listPresent,
+} from '../../model/both.js';
 import { digestArgument, partsOfCall, subjectOf } from '../../files/call-parts.js';
 import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
 import { segmentsOf } from '../../../analysis/host-files/arguments.js';
@@ -135,7 +142,7 @@ function pairByArguments(digests: Digests, items: Items, all: Items): readonly B
     return argument ? digestArgument(digests, argument) : '';
   };
   const names = new Set(
-    [...items.old, ...items.new].flatMap(({ call }) => [...partsOfCall(call).args.keys()]),
+    concatBoth(items).flatMap(({ call }) => [...partsOfCall(call).args.keys()]),
   );
   const kept = [...names].filter((name) => {
     const before = new Set(items.old.map(({ call }) => valueOf(call, name)));

@@ -25,7 +25,7 @@ import { pairCalls } from './pair-calls.js';
 import type { Catalog } from '../../../analysis/catalog/catalog.js';
 import { callsOfPair } from './call-comparer.js';
 import { stepsOfRow } from '../reach/align-stops.js';
-import { splitBy } from '../../model/lists.js';
+import { namesOf, splitBy } from '../../model/lists.js';
 
 /** An unedited task that a cause reaches, at one place of a playbook. */
 interface Reader {
@@ -42,7 +42,7 @@ export function compareSkippedReaders(compared: CatalogDiff, origins: Origins): 
   const shown =
     unionOf(compared.hiddenCauses.keys()) |
     unionOf(differences.map(({ causes, suspects }) => (suspects ? noCauses : causes)));
-  const shownNames = new Set(origins.list(shown).map(({ name }) => name));
+  const shownNames = new Set(namesOf(origins.list(shown)));
   const unshown = origins.select(
     ({ kind, name }) => (kind === 'variable' || kind === 'file') && !shownNames.has(name),
   );

@@ -23,7 +23,7 @@ import {
   resolveHandlerName,
   writtenName,
 } from '../../../analysis/catalog/picked-handlers.js';
-import { mapBoth, type Both } from '../../model/both.js';
+import { concatBoth, mapBoth, type Both } from '../../model/both.js';
 import { pairBy } from '../../plays/pair-plays.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
@@ -142,7 +142,7 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
     (step) => writtenName(step).toLowerCase(),
   ]);
   const renamed = new Map(pairs.map(({ old, new: current }) => [old, current]));
-  const byRun = groupedBy([...handlers.old, ...handlers.new], ({ run }) => run);
+  const byRun = groupedBy(concatBoth(handlers), ({ run }) => run);
   const answers = oncePerObject((_run: PlayRun) => new Map<string, readonly string[]>());
   /**
    * The new names of the handlers that a name notifies. The name itself is added if no handler has it, or if one of

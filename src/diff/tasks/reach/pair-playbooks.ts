@@ -24,7 +24,7 @@ import { hasWord } from '../../../analysis/playbooks/word-search.js';
 import { addIfImplicit } from '../../../ansible/ordinary/implicit-localhost.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject, oncePerKey } from '../../../base/data/memo.js';
-import { mapBoth, type Both, sideKeys, listPresent } from '../../model/both.js';
+import { concatBoth, mapBoth, type Both, sideKeys, listPresent } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
 import { pairPlays, pairBy } from '../../plays/pair-plays.js';
 import { targetsLocalhost, type PlaySide, areHostsKnown } from '../../plays/play-side.js';
@@ -100,7 +100,7 @@ export function* pairPlaybooks(
     const runs = mapBoth(pair, (plays) =>
       plays.map((planned) => planned.run()).filter(({ steps }) => steps.length > 0),
     );
-    for (const run of [...runs.old, ...runs.new]) memo(played, run.play, () => []).push(run);
+    for (const run of concatBoth(runs)) memo(played, run.play, () => []).push(run);
     const hosts = [...hostsOfRuns([...runs.new, ...runs.old])];
     yield { catalogs, hosts, stops: mapBoth(runs, (ofSide) => ofSide.flatMap(listStops)) };
   }
@@ -144,7 +144,7 @@ function* pairForMadeUpHosts(
   // If the hosts of the inventory are made up too, they cover the created ones.
   for (const pair of areHostsKnown(sides.new) ? pairs : []) {
     const runs = mapBoth(pair, (play) => (play && played.get(play)) ?? []);
-    const all = [...runs.old, ...runs.new];
+    const all = concatBoth(runs);
     if (!all.some(({ play }) => edits.plays.has(play))) continue;
     // A run that has `otherHost` has been compared for a made-up host already.
     const created = all.flatMap((run) =>
