@@ -17,10 +17,9 @@ import { distinctGaps } from '../../analysis/playbooks/project-files.js';
 import { isUnreadCode, listFilesOfPlays } from '../../analysis/playbooks/reads.js';
 import { findRequirements } from '../../analysis/playbooks/requirements.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { displayName } from '../../base/source/display-name.js';
 import { concatBoth, mapBoth, type Both } from '../model/both.js';
 import type { Doubt } from '../model/comparison.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { nameOn, type PlaySide } from '../plays/play-side.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import { findRespelled, identifyTask } from '../tasks/context/edited-tasks.js';
 import type { Edits } from '../tasks/reach/edits.js';
@@ -66,10 +65,7 @@ function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): rea
   if (hosts.size === 0 && !spread.words.has(anyGroup) && !hasHiddenValues) return [];
   const project = side.project();
   const unread = listFilesOfPlays(project).filter((path) => isUnreadCode(project, path));
-  return [
-    ...namesOf(listMissing(project)),
-    ...unread.map((path) => displayName(project.files.system, path)),
-  ];
+  return [...namesOf(listMissing(project)), ...unread.map((path) => nameOn(side, path))];
 }
 
 /** The places of the edited tasks that seem unchanged on an unlisted host, but only because a variable is taken for undefined. */

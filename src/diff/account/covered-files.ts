@@ -20,13 +20,14 @@ import { resolve } from 'node:path';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import type { CatalogDiff, Difference } from '../tasks/differences.js';
 import { listLoadedBy } from '../tasks/evidence/gather-evidence.js';
+import { indexByName } from '../inventory/pair-lists.js';
 
 export function withoutCovered(
   listed: readonly UncomparedFile[],
   edits: Edits,
   compared: CatalogDiff,
 ): readonly UncomparedFile[] {
-  const byName = new Map(edits.files.map((file) => [file.name, file]));
+  const byName = indexByName(edits.files);
   const uses = once(() => listUses(compared));
   return listed.flatMap((entry) => {
     const file = byName.get(entry.file);

@@ -11,6 +11,7 @@ import { variableName } from '../../inventory/model/safe-name.js';
 import { isDerivedPath } from '../../inventory/resolve/control-path.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { transportVariables } from '../../inventory/resolve/transport.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
 /** For each name that a template may read, the variables that have such a template on some host. */
 export type Readers = ReadonlyMap<string, ReadonlySet<string>>;
@@ -59,7 +60,7 @@ export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInvent
     for (const source of sources ?? []) if (typeof source !== 'string') maps.add(source.vars);
     for (const { name, value } of transportVariables(host)) add(name, value);
   }
-  for (const map of maps) for (const { key, value } of map?.entries ?? []) add(key, value);
+  for (const map of maps) for (const { key, value } of entriesOf(map)) add(key, value);
   return readers;
 }
 

@@ -13,7 +13,6 @@ import { secretsOf } from '../../base/diagnostics/conceal.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { identify } from '../../base/diagnostics/folding.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
-import { displayName } from '../../base/source/display-name.js';
 import { overlapTest } from '../../base/source/ranges.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Span } from '../../base/source/source.js';
@@ -46,7 +45,7 @@ import { readConfiguredLevels, readSettings, type LintSettings } from '../../lin
 import { withDisabledHosts } from '../../lint/with-disabled.js';
 import { mergeOtherSources } from '../../lint/other-sources.js';
 import { firstOfEach } from '../../base/data/distinct.js';
-import { listSourcePaths, areHostsKnown } from '../plays/play-side.js';
+import { nameOn, listSourcePaths, areHostsKnown } from '../plays/play-side.js';
 
 /** What the rules get for a side. */
 interface OpenedSide {
@@ -209,13 +208,13 @@ function isEncrypted(files: SideToLint['files'], path: string): boolean {
 
 /** Converts a finding for the review. A file name such as `HEAD:site.yml` loses its revision. */
 function toLintFinding(
-  { files }: SideToLint,
+  side: SideToLint,
   finding: RuleFinding,
   isSecret: (span: Span) => boolean,
 ): LintFinding {
   const { code, span, forGate, severity } = finding.diagnostic;
   const { source } = span;
-  const name = source.path === '' ? source.name : displayName(files.system, source.path);
+  const name = source.path === '' ? source.name : nameOn(side, source.path);
   const hasRevision = source.name.endsWith(`:${name}`);
   return {
     code,

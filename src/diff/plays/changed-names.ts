@@ -7,13 +7,13 @@ import type { MapNode, Entry } from '../../formats/yaml/node.js';
 import { isSameInOrder } from '../inventory/key-order.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { areSameLists } from '../inventory/pair-lists.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
 type Maps = Both<readonly MapNode[]>;
 
 /** Each argument is one level of precedence, so a value that moves from one to another counts as changed. */
 export function findChangedInMaps(...levels: readonly Maps[]): readonly string[] {
-  const listEntries = (maps: Iterable<MapNode>): readonly Entry[] =>
-    [...maps].flatMap(({ entries }) => entries);
+  const listEntries = (maps: Iterable<MapNode>): readonly Entry[] => [...maps].flatMap(entriesOf);
   const names = new Set(listEntries(new Set(levels.flatMap(listUnshared))).map(({ key }) => key));
   if (names.size === 0) return [];
   const byName = levels.map((level) =>

@@ -11,6 +11,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import { findChangedInMaps } from './changed-names.js';
 import { oncePerObject, memo } from '../../base/data/memo.js';
 import { haveSameText } from './changed-folders.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
 /** Maps the name of each group to the maps of variables that the inventory's sources give it. */
 export function listInlineVariables({
@@ -48,9 +49,7 @@ export const listEditedGroups = oncePerObject((sides: Both<PlaySide>): readonly 
   return [...new Set([...inline.old.keys(), ...inline.new.keys()])].flatMap((group) => {
     const maps = mapBoth(inline, (byGroup) => byGroup.get(group) ?? []);
     const names = findChangedInMaps(maps);
-    const entry = [...maps.new, ...maps.old]
-      .flatMap(({ entries }) => entries)
-      .find(({ key }) => key === names[0]);
+    const entry = [...maps.new, ...maps.old].flatMap(entriesOf).find(({ key }) => key === names[0]);
     if (entry === undefined) return [];
     return {
       group,

@@ -5,7 +5,7 @@
 import { otherHost } from '../../analysis/traces/steps.js';
 import type { Files } from '../../ansible/files/files.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import { displayName, runFolder } from '../../base/source/display-name.js';
+import { runFolder } from '../../base/source/display-name.js';
 import { listExtraFiles, listExtraVars } from '../../ansible/vars-files/extra-vars.js';
 import { isStandInName, noInventory } from '../../base/text/stand-in-names.js';
 import { findHome } from '../../formats/ansible-config/read-config.js';
@@ -15,7 +15,7 @@ import type { System } from '../../base/platform/system.js';
 import type { ComparedInventory } from '../compare/compare-sides.js';
 import type { WordedComparison } from '../model/comparison.js';
 import type { Run, Runs } from '../model/runs.js';
-import { inHostOrder } from '../plays/play-side.js';
+import { nameOn, inHostOrder } from '../plays/play-side.js';
 import { deployPlaybook, listAffected, type AffectedPlaybook } from './affected-playbooks.js';
 import { chooseLimit } from './choose-limit.js';
 import { narrowPlaybooks } from './narrow-playbooks.js';
@@ -36,7 +36,7 @@ export function listRuns(
   if (!calls?.request.isOneInventory)
     return { list: [], isComplete: !calls && worded.changes.length + worded.tasks.length === 0 };
   const side = calls.sides.new;
-  const { files } = side.inventory;
+  const { files } = side;
   const { isNamed, playbooks } = side.project();
   const affected = listAffected(calls, worded);
   // Ansible finds `ansible.cfg` only in the working directory, so the commands start in its folder.
@@ -62,7 +62,7 @@ export function listRuns(
     const paths =
       isNamed && path !== deployPlaybook ? playbooks.map((playbook) => playbook.path) : [path];
     return {
-      playbook: isAbsolute(path) ? displayName(files.system, path) : path,
+      playbook: isAbsolute(path) ? nameOn(side, path) : path,
       hosts: hosts.filter((host) => host !== otherHost && !isStandInName(host)),
       limit,
       directory: relativePath(system.realPath(system.cwd), cwd) || '.',

@@ -14,6 +14,7 @@ import { findChangedInMaps } from '../plays/changed-names.js';
 import { type PlaySide, parseOn } from '../plays/play-side.js';
 import { listInlineVariables } from '../plays/inline-variables.js';
 import { isSpareYaml } from '../../ansible/files/path-kind.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
 export interface Owner {
   readonly kind: VarsKind;
@@ -68,7 +69,7 @@ export function listOwners(sides: Both<PlaySide>): readonly Owner[] {
       paths,
       hasChanged,
       changedNames: hasChanged ? findChangedInMaps(mapBoth(listMaps, (list) => list())) : [],
-      listEntries: () => listMaps.new().flatMap(({ entries }) => entries),
+      listEntries: () => listMaps.new().flatMap(entriesOf),
     };
   });
 }

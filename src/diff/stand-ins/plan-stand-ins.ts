@@ -20,6 +20,7 @@ import { listOwners, type Owner } from './owners.js';
 import { findSwitches } from './switches.js';
 import { firstOfEach } from '../../base/data/distinct.js';
 import { namesOf, splitBy } from '../model/lists.js';
+import { indexByName } from '../inventory/pair-lists.js';
 
 interface StandInPlan extends UnknownHosts {
   /** The groups and hosts that would be guests, if there were not too many. */
@@ -166,7 +167,7 @@ function createTermResolver(
   owners: readonly Owner[],
 ): (term: string) => readonly Target[] {
   const realHosts = new Set(side.inventory.listHosts());
-  const byName = new Map(owners.map((owner) => [owner.name, owner]));
+  const byName = indexByName(owners);
   const addedByTasks = listCreated(side.project()).filter(({ how }) => how === 'add_host');
   return (term) => {
     // No stand-in is needed for all hosts, a regular expression (`~…`), or a host that exists without one.

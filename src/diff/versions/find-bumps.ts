@@ -7,12 +7,11 @@ import { readYaml } from '../../analysis/playbooks/read-yaml.js';
 import type { Requirement } from '../../analysis/playbooks/requirement-entries.js';
 import { readRequired } from '../../analysis/playbooks/requirements.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { UncomparedFile } from '../model/model.js';
 import type { ChangedFile } from '../plays/changed-files.js';
-import { type PlaySide, nameOn } from '../plays/play-side.js';
+import { realPathOn, type PlaySide, nameOn } from '../plays/play-side.js';
 import type { CopyStatus, VersionChange } from '../model/version-changes.js';
 import { isCollectionName, listAllCollections, listCopies, type Copy } from './find-copy.js';
 import { findUsers } from './find-users.js';
@@ -78,13 +77,13 @@ function describeBump(
     change: {
       ...identity,
       ...findUsers(side, identity),
-      file: displayName(files.system, file),
+      file: nameOn(side, file),
       versions: mapBoth(pair, ({ version }) => version),
       hasOtherSource: pair.old.source !== pair.new.source,
       copy,
       isCompared: copy.kind === 'tracked' && copies.every(isEdited),
     },
-    folders: candidates.filter(isInstalled).map(({ path }) => files.system.realPath(path)),
+    folders: candidates.filter(isInstalled).map(({ path }) => realPathOn(side, path)),
   });
   const installed = copies.find(isInstalled);
   if (installed)

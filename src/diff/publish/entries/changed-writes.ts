@@ -9,9 +9,8 @@ import { showsHole, type FileWrite } from '../../../analysis/host-files/model.js
 import { pushAll } from '../../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
-import { displayName } from '../../../base/source/display-name.js';
 import type { Both } from '../../model/both.js';
-import type { PlaySide } from '../../plays/play-side.js';
+import { nameOn, type PlaySide } from '../../plays/play-side.js';
 import { describeChange, type Description, withoutLines } from './describe-change.js';
 import type { FileChange } from '../../model/file-changes.js';
 import type { WritePair } from '../../files/pair-files.js';
@@ -63,7 +62,6 @@ export function describeWrites(
   tools: HidingRules & { readonly digests: Digests },
   { findCauses, differences }: Pick<Presentation, 'findCauses'> & Pick<CatalogDiff, 'differences'>,
 ): { readonly files: readonly FileChange[]; readonly shownFailures: ReadonlySet<Failure> } {
-  const { system } = sides.new.files;
   const describe = createDescriber(tools);
   const findWriters = indexWriters(sides, differences);
   const shownFailures = new Set<Failure>();
@@ -100,7 +98,7 @@ export function describeWrites(
       ...change,
       ...(failure && wordFailure(failure)),
       span,
-      source: source && displayName(system, source),
+      source: source && nameOn(sides.new, source),
       hosts: [],
       causes: [],
     }));

@@ -144,9 +144,9 @@ function followFile(
   renderings: Both<Map<string, string>>,
 ): Finding | undefined {
   for (const key of sideKeys) {
-    const { root, files } = sides[key].project();
+    const side = sides[key];
     const isUsed = oncePerObject((used: Call['used']) =>
-      [...used].some((path) => files.system.realPath(resolve(root, path)) === paths[key]),
+      [...used].some((path) => realPathOn(side, resolve(side.root, path)) === paths[key]),
     );
     const writes = new Set(visits[key].flatMap(({ calls }) => calls.flatMap((call) => call.files)));
     const texts = [...writes].flatMap(({ content, used }) =>

@@ -33,6 +33,7 @@ import { isGuest } from '../../../analysis/traces/steps.js';
 import { leaveOut } from '../differences.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { unite } from '../../model/lists.js';
+import { indexByName } from '../../inventory/pair-lists.js';
 
 /** How many of the edited variables are evaluated first. All of them that differ are named, so this limits the names. */
 const maxNamed = 4;
@@ -123,9 +124,7 @@ function findPickedCauses({ edits, spread }: PlaybookComparison, code: string): 
   });
 }
 
-const indexFiles = oncePerObject(
-  (files: readonly EditedFile[]) => new Map(files.map((file) => [file.name, file])),
-);
+const indexFiles = oncePerObject(indexByName<EditedFile>);
 
 /**
  * Whether a cause is a file that the calls may read. Its kind says how the changed file `a.conf` has reached them:

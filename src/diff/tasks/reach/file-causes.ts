@@ -11,7 +11,7 @@ import { listComputedWords, type Distance } from '../../../analysis/catalog/comp
 import { folderWord, wordOfPath } from '../../../analysis/catalog/words.js';
 import { listLinkedPaths } from '../../../analysis/file-users/linked-paths.js';
 import type { FileUse } from '../../../analysis/file-users/loaded-places.js';
-import type { Project } from '../../../analysis/playbooks/model.js';
+import { listLoadedParents, type Project } from '../../../analysis/playbooks/model.js';
 import { isWithin } from '../../../base/source/relative-path.js';
 import { type Both, sideKeys } from '../../model/both.js';
 import type { PlaySide } from '../../plays/play-side.js';
@@ -55,11 +55,7 @@ export function addFile(
  * name may start. They are the ones beside or above a playbook or an inventory.
  */
 function listFolderWords(project: Project, folders: readonly string[]): readonly string[] {
-  const starts = [
-    project.root,
-    ...project.inventoryFolders,
-    ...project.plays.map(({ folder }) => folder.path),
-  ];
+  const starts = [project.root, ...listLoadedParents(project)];
   return folders
     .filter((_folder, depth) => {
       const parent = join(project.root, ...folders.slice(0, depth));
