@@ -4,7 +4,6 @@
  */
 import { isPlay, type FileUser } from '../../analysis/file-users/file-users.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
-import { byCodePoint } from '../../base/data/order.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { actionOf, type UncomparedFile } from '../model/model.js';
 import { type PlaySide, nameOn, realPathOn, existsOn } from '../plays/play-side.js';
@@ -13,6 +12,7 @@ import { haveSameMeaning } from './same-meaning.js';
 import { findReaches, listReachedHosts, sortHosts, type SideUsers } from '../plays/side-users.js';
 import { listStillNamed } from './still-named.js';
 import { explainNamesake } from './unfound-roles.js';
+import { byText } from '../model/lists.js';
 
 export function listNotCompared(
   sides: Both<PlaySide>,
@@ -75,7 +75,7 @@ export function listNotCompared(
         isStillNamed,
       };
     })
-    .sort((left, right) => byCodePoint(left.file, right.file));
+    .sort(byText(({ file }) => file));
 }
 
 /** The templates, roles and task files that are compared as parts of a service. */

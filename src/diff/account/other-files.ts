@@ -9,7 +9,6 @@ import { findKind } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
@@ -22,7 +21,7 @@ import { actionOf, type OtherFile, type UncomparedFile } from '../model/model.js
 import { differs, type ChangedFile } from '../plays/changed-files.js';
 import type { FileReason } from '../model/reasons.js';
 import { explainOwnerless } from './ownerless-files.js';
-import { unite } from '../model/lists.js';
+import { byText, unite } from '../model/lists.js';
 import { readSource } from '../../analysis/playbooks/project-files.js';
 
 interface Surroundings {
@@ -76,7 +75,7 @@ export function accountForRest(
     if (isOfOtherInventory(files[paths.new ? 'new' : 'old'], path, projects))
       playbooks.push({ kind: 'other-playbook', name: name.file });
   }
-  const byName = (left: OtherFile, right: OtherFile): number => byCodePoint(left.file, right.file);
+  const byName = byText(({ file }: OtherFile) => file);
   return [
     ...doubtUncompared(uncompared.sort(byName)),
     ...others.sort(byName).map((file): Doubt => ({ kind: 'other-file', ...file })),

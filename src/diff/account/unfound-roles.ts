@@ -11,7 +11,6 @@ import { findNeededSetting } from '../../analysis/playbooks/needed-setting.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { Both } from '../model/both.js';
 import type { UncomparedFile } from '../model/model.js';
@@ -19,6 +18,7 @@ import { differs, type ChangedFile } from '../plays/changed-files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { UnfoundRole } from '../model/reasons.js';
 import { nameEdit } from './name-edit.js';
+import { byText } from '../model/lists.js';
 
 interface UnfoundSearch {
   readonly files: Both<Files>;
@@ -58,7 +58,7 @@ export function listUnfoundFiles(
         reason,
       }));
     })
-    .sort((left, right) => byCodePoint(left.file, right.file));
+    .sort(byText(({ file }) => file));
 }
 
 /** The roles that the plays of a project name, and that are not found. */

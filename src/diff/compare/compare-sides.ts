@@ -35,7 +35,7 @@ import {
   type SideOutcome,
 } from '../sides/load-sides.js';
 import { filesOfOrigins, type Origins } from '../sides/side-environments.js';
-import { hasUnreadSources, type LoadOptions } from '../sides/side.js';
+import { systemOf, hasUnreadSources, type LoadOptions } from '../sides/side.js';
 import { foldStandIns } from '../stand-ins/fold-hosts.js';
 import { loadWithStandIns, type StandInSettings } from '../stand-ins/load-with-stand-ins.js';
 import type { Machine } from '../sides/snapshots.js';
@@ -143,7 +143,7 @@ function listUnread(
   sides: readonly SideOutcome[],
 ): readonly Doubt[] {
   const listLocked = (warning: Diagnostic): readonly Doubt[] =>
-    listLockedFiles(origins.new.analysis.files.system, warning, projects);
+    listLockedFiles(systemOf(origins.new), warning, projects);
   const aboutSources = new Set(
     sides.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)),
   );

@@ -20,6 +20,7 @@ import { isAbsent } from '../sides/side-environments.js';
 import type { Machine } from '../sides/snapshots.js';
 import { affectedEnvironments } from '../../analysis/discover/affected-environments.js';
 import { withMissingSources } from '../sides/complete-pair.js';
+import { systemOf } from '../sides/side.js';
 
 /**
  * Whether a folder may be a skeleton: both revisions lack all the sources that its `ansible.cfg` names, although Git would
@@ -36,7 +37,7 @@ export function mayBeSkeleton({ analysis }: Machine, pair: InventoryPair): boole
   const isNowhere = (source: string): boolean =>
     isAbsolute(source) &&
     isWithin(repository.root, source) &&
-    [pair.old, pair.new].every((side) => !side.analysis.files.system.kindOf(source)) &&
+    [pair.old, pair.new].every((side) => !systemOf(side).kindOf(source)) &&
     !isKeptOutOfGit(pair.new, source) &&
     findSourceSubmodule(pair, source) === undefined;
   return sources.every(isNowhere);

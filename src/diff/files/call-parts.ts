@@ -232,8 +232,16 @@ export function withEditedAssertion(
 }
 
 /** Whether the tag `never` keeps the call out of a run without `--tags`. */
-export function hasNeverTag({ conditions }: Call): boolean {
-  return conditions.some(({ kind }) => kind === 'never');
+export function hasNeverTag(call: Call): boolean {
+  return hasCondition(call, 'never');
+}
+
+/** Whether a call depends on an open condition of this kind. */
+export function hasCondition(
+  { conditions }: Call,
+  wanted: Call['conditions'][number]['kind'],
+): boolean {
+  return conditions.some(({ kind }) => kind === wanted);
 }
 
 /** Whether the newest versions of Ansible refuse a condition of both calls, or of neither. */

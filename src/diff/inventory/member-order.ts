@@ -3,7 +3,6 @@
  * play runs. It follows from the order of the hosts that the group lists, and from that of its children.
  */
 import { readBack } from '../../ansible/output/read-back.js';
-import { byCodePoint } from '../../base/data/order.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { jsonValue } from './compared-values.js';
@@ -15,6 +14,7 @@ import type { Change } from '../model/model.js';
 import { findRepeatedGroups } from '../../ansible/output/repeated-groups.js';
 import { createChange } from './create-change.js';
 import { findNewOrder } from './pair-lists.js';
+import { byText } from '../model/lists.js';
 
 /**
  * Reports the groups whose hosts are in another order. A group that only inherits the new order from a child is left
@@ -66,7 +66,7 @@ export function compareMemberOrder(
   const repeated = findRepeatedGroups(read.new, sides.new.inventory);
   return [...reordered]
     .filter(([name]) => !reordered.has(repeated.get(name) ?? '') && isReorderedItself(name))
-    .sort(([left], [right]) => byCodePoint(left, right))
+    .sort(byText(([name]) => name))
     .map(([name, order]): Change => ({
       ...createChange('group', name, ['hosts'], {
         old: { value: jsonValue(order.old) },

@@ -1,9 +1,9 @@
 /** Compares a list or map of the old side of `diff` with that of the new side, whatever their items are. */
-import { byCodePoint } from '../../base/data/order.js';
 import { mapBoth, type Both, listPresent } from '../model/both.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { itemAt } from '../../base/data/arrays.js';
 import type { SideKey } from '../model/model.js';
+import { byText } from '../model/lists.js';
 
 export function indexByName<Item extends { readonly name: string }>(
   items: readonly Item[],
@@ -23,7 +23,7 @@ export function pairByKey<Item>(
 export function pairByName<Item>(
   maps: Both<ReadonlyMap<string, Item> | undefined>,
 ): readonly (readonly [name: string, items: Both<Item | undefined>])[] {
-  return pairByKey(maps).sort(([left], [right]) => byCodePoint(left, right));
+  return pairByKey(maps).sort(byText(([name]) => name));
 }
 
 export function isOnBothSides<Item>(items: Both<Item | undefined>): items is Both<Item> {

@@ -9,7 +9,6 @@ import type { Service } from '../../inventory/model/inventory.js';
 import { hidesContent, serviceFiles } from '../../inventory/model/service-files.js';
 import type { Assignment } from '../../inventory/resolve/services.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
-import { byCodePoint } from '../../base/data/order.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { Span } from '../../base/source/source.js';
 import { dataDifferences } from './data-differences.js';
@@ -25,6 +24,7 @@ import { compareServiceTasks } from './service-tasks.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { compareByName, createChange, createCause, compareLabels } from './create-change.js';
 import { pairByName, isOnBothSides, latestOf } from './pair-lists.js';
+import { byText } from '../model/lists.js';
 
 export function compareServices(
   sides: Both<Side>,
@@ -132,7 +132,7 @@ function compareMembers(pairs: readonly HostPair[], renames: TagRenames): Change
       ].join(' ');
       addHost(changes, key, pair.new, () => ({ ...toMemberChange(name, assignments), cause }));
     }
-  return [...changes.values()].sort((left, right) => byCodePoint(left.name, right.name));
+  return [...changes.values()].sort(byText(({ name }) => name));
 }
 
 /** How a host has one service on each side: through which tag, and in which state. */

@@ -22,7 +22,7 @@ import {
   compareLabels,
 } from './create-change.js';
 import { indexByName, areSameLists } from './pair-lists.js';
-import { namesOf, indexBy, unite } from '../model/lists.js';
+import { byText, namesOf, indexBy, unite } from '../model/lists.js';
 
 /** Returns the changes of the definitions, and then those of the members. Each part is sorted by the name of the tag. */
 export function compareTags(
@@ -117,7 +117,7 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
         );
       }
   }
-  return [...changes.values()].sort((left, right) => byCodePoint(left.name, right.name));
+  return [...changes.values()].sort(byText(({ name }) => name));
 }
 
 /** Keeps the items that only one side has. This runs for each host, so it first checks for equal lists, which is faster. */

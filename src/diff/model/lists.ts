@@ -1,6 +1,7 @@
 /** Ways to regroup a list, which all parts of `diff` need. */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
 
 /** A list with at least one item. */
 export type Group<Item> = readonly [Item, ...Item[]];
@@ -35,4 +36,9 @@ export function indexBy<Item, Key>(
 /** The name of each item, in their order. */
 export function namesOf<Name>(items: readonly { readonly name: Name }[]): Name[] {
   return items.map(({ name }) => name);
+}
+
+/** Returns a comparator that sorts items by a text, such as their name. */
+export function byText<Item>(textOf: (item: Item) => string): (left: Item, right: Item) => number {
+  return (left, right) => byCodePoint(textOf(left), textOf(right));
 }

@@ -12,7 +12,7 @@ import type { Both } from '../model/both.js';
 import type { UncomparedFile, SideKey } from '../model/model.js';
 import { readThrough, joinNames } from '../sides/mixed-files.js';
 import { filesOfOrigins, type Origins } from '../sides/side-environments.js';
-import type { SideOrigin } from '../sides/side.js';
+import { systemOf, type SideOrigin } from '../sides/side.js';
 import { onBothSides } from './changed-files.js';
 import { type PlaySide, listSourcePaths, nameOn } from './play-side.js';
 import { findReaches, listReachedHosts, sortHosts } from './side-users.js';
@@ -90,7 +90,7 @@ function withOldFiles(
 ): SideOrigin {
   if (paths.length === 0) return origins.new;
   const { files } = origins.new.analysis;
-  const old = origins.old.analysis.files.system;
+  const old = systemOf(origins.old);
   const current = origins.new.tree?.system ?? files.system;
   const kept = new Set(paths);
   const withParents = new Set(paths.flatMap(pathAndParents));

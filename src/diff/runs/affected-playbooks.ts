@@ -16,7 +16,7 @@ import type { ComparedCalls } from '../compare/compare-calls.js';
 import type { WordedComparison } from '../model/comparison.js';
 import type { Difference } from '../tasks/differences.js';
 import { areHostsKnown, existsOn } from '../plays/play-side.js';
-import { hasNeverTag } from '../files/call-parts.js';
+import { hasCondition, hasNeverTag } from '../files/call-parts.js';
 import { latestOf } from '../inventory/pair-lists.js';
 
 /** The playbook of our collection that applies the services of a typed inventory. */
@@ -178,8 +178,8 @@ function listStopsOf(
 function listNeeds({ switches = [], calls: { new: call } }: Difference): readonly string[] {
   const tags = call && hasNeverTag(call) ? call.tags : [];
   const tag = tags.find((name) => name !== 'never') ?? tags[0];
-  const hasOpenHosts = call?.conditions.some(({ kind }) => kind === 'play');
-  const pattern = hasOpenHosts ? textOf(nodeAt(call?.step.play.node, 'hosts')) : undefined;
+  const hasOpenHosts = call && hasCondition(call, 'play');
+  const pattern = hasOpenHosts ? textOf(nodeAt(call.step.play.node, 'hosts')) : undefined;
   const target = /^\{\{\s*(\w+)\s*\}\}$/.exec(pattern ?? '')?.[1] ?? [];
   return [
     ...switches.concat(target).map((name) => `-e ${name}=…`),

@@ -12,7 +12,7 @@ import type { SideOptions } from './choice.js';
 import type { InventoryPair } from './pair-inventories.js';
 import { withPrivateSources } from './private-sources.js';
 import { isAbsent, locateProject } from './side-environments.js';
-import type { SideOrigin } from './side.js';
+import { systemOf, type SideOrigin } from './side.js';
 import { noInventory } from '../../base/text/stand-in-names.js';
 import type { Machine } from './snapshots.js';
 import { mapBoth } from '../model/both.js';
@@ -44,7 +44,7 @@ export function settlePrivateSources(
 export function dropEmptyFolders(pair: InventoryPair): InventoryPair {
   if (!hasOnlyEmptyFolders(pair)) return pair;
   const isFolder = (path: string): boolean =>
-    [pair.old, pair.new].some(({ analysis }) => analysis.files.system.kindOf(path) === 'folder');
+    [pair.old, pair.new].some((origin) => systemOf(origin).kindOf(path) === 'folder');
   return {
     ...pair,
     ...mapBoth(pair, (origin) => ({ ...origin, environment: undefined })),

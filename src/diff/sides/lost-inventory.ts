@@ -18,7 +18,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import type { Comparison } from '../model/comparison.js';
 import type { DescribedWarning } from '../model/gate-warning.js';
 import { isKeptOutOfGit } from './private-sources.js';
-import type { SideOrigin } from './side.js';
+import { systemOf, type SideOrigin } from './side.js';
 import { readConfiguredLevels } from '../../lint/settings.js';
 import type { SideOptions } from './choice.js';
 import { movePath } from './move-path.js';
@@ -33,7 +33,7 @@ export function warnOfLostInventory(
 ): Comparison {
   const warning = play.failOn === 'warning' ? findLostInventory(origins) : undefined;
   if (warning === undefined) return comparison;
-  const { system } = origins.new.analysis.files;
+  const system = systemOf(origins.new);
   const { path } = warning.span.source;
   const level = readConfiguredLevels(
     system.kindOf(path) ? startWithConfig(system, path) : system,
@@ -50,9 +50,9 @@ export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning |
   const setting = before.get(settings.DEFAULT_HOST_LIST);
   // The setting must come from the file, and not from an environment variable.
   if (setting === undefined || setting.origin !== before.file?.path) return undefined;
-  const { system } = current.analysis.files;
+  const system = systemOf(current);
   // Two copies of a project have different roots.
-  const roots = mapBoth(origins, ({ analysis }) => runFolder(analysis.files.system));
+  const roots = mapBoth(origins, (origin) => runFolder(systemOf(origin)));
   const toNewSide = (path: string): string => movePath(path, roots.old, roots.new);
   const path = toNewSide(setting.origin);
   if (!system.kindOf(path) && mayLackConfig(current, path)) return undefined;
@@ -60,9 +60,7 @@ export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning |
   // The sources that the file names on the new side.
   const named = after.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
   const exists = (source: string): boolean => system.kindOf(source) !== undefined;
-  const oldSources = setting.value
-    .filter((source) => old.analysis.files.system.kindOf(source))
-    .map(toNewSide);
+  const oldSources = setting.value.filter((source) => systemOf(old).kindOf(source)).map(toNewSide);
   // The sources that are still there, but that the setting has ceased to name.
   const dropped = oldSources.filter(
     (source) => exists(source) && !isNamedBy(system, named, source),

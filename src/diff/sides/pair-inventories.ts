@@ -9,7 +9,6 @@
 import { isAbsolute, join, resolve } from 'node:path';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import { resolveSources } from '../../ansible/environments/source-format.js';
-import { byCodePoint } from '../../base/data/order.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder, type Viewpoint } from '../../base/source/display-name.js';
@@ -49,6 +48,7 @@ import { chooseRepository, type Purpose } from './choose-repository.js';
 import { mainSourceOf, nameSide } from './side.js';
 import { movePath } from './move-path.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { byText } from '../model/lists.js';
 
 export interface InventoryPair extends Origins {
   /** The display name of the inventory. */
@@ -280,7 +280,7 @@ function openPairs(
     // `addCauses` fills in `causes` and `changed`, if the sides are in Git.
     pairs.push({ ...dropMissingSources(origins), file, member, expected, causes: [], changed: [] });
   }
-  return pairs.sort((left, right) => byCodePoint(left.new.target, right.new.target));
+  return pairs.sort(byText((pair) => pair.new.target));
 }
 
 /** The same environment in another copy of the project. A source that is not absolute is a list of hosts. */
@@ -307,7 +307,5 @@ function joinCauses(pair: Origins, affected: Affected): readonly AffectingFile[]
   const environments = listEnvironments(pair);
   const causes = environments.flatMap((environment) => affected.get(environment) ?? []);
   const distinct = firstOfEach(causes, ({ file }) => file);
-  return distinct.length === 0
-    ? undefined
-    : distinct.toSorted((a, b) => byCodePoint(a.file, b.file));
+  return distinct.length === 0 ? undefined : distinct.toSorted(byText(({ file }) => file));
 }

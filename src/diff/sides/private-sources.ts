@@ -30,7 +30,7 @@ import {
   type Origins,
   mapSources,
 } from './side-environments.js';
-import type { SideOrigin } from './side.js';
+import { systemOf, type SideOrigin } from './side.js';
 import type { Machine } from './snapshots.js';
 
 /**
@@ -128,7 +128,7 @@ function listPrivatePaths(
     return !areRead && hasVars && isForeign(source) ? [source] : [];
   }
   if (isForeign(source)) return [source];
-  const sides = [origins.old, origins.new].map(({ analysis }) => analysis.files.system);
+  const sides = [origins.old, origins.new].map(systemOf);
   // True if a side has the source as a file, or as a folder with an inventory in it.
   const isOnSide = sides.some(
     (side) => side.kindOf(source) === 'file' || findFormat(side, [source]) !== 'unknown',

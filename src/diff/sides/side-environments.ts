@@ -21,7 +21,7 @@ import { inventoryNames } from '../../base/text/inventory-names.js';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
 import { mapBoth, type Both, sideKeys } from '../model/both.js';
 import type { UncomparedFile, SideKey } from '../model/model.js';
-import type { SideOrigin } from './side.js';
+import { systemOf, type SideOrigin } from './side.js';
 
 export interface SideRequest {
   /** Absolute paths, or lists of hosts. Without any, the default inventory is searched. */
@@ -115,7 +115,7 @@ export function dropMissingSources(origins: Both<SideOrigin>): Origins {
   );
   const existsOn = (side: SideKey, path: string): boolean =>
     // A source that is no absolute path is a list of hosts, such as `web1,web2`.
-    !isAbsolute(path) || origins[side].analysis.files.system.kindOf(path) !== undefined;
+    !isAbsolute(path) || systemOf(origins[side]).kindOf(path) !== undefined;
   const isNowhere = (path: string): boolean => !existsOn('old', path) && !existsOn('new', path);
   const isNamed = sideKeys.some((side) => environments[side]?.origin === 'named');
   const present = mapBoth(environments, (environment, side): SideOrigin => {

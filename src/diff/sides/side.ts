@@ -107,7 +107,7 @@ export async function loadSide(
       path: describeEnvironment(system, { sources: [mainSourceOf(environment) ?? target] }),
       otherSources: (environment?.sources.length ?? 1) - 1,
       exists,
-      isSearchedFolder: !exists && origin.analysis.files.system.kindOf(target) === 'folder',
+      isSearchedFolder: !exists && systemOf(origin).kindOf(target) === 'folder',
     },
     diagnostics:
       tree && kind === 'revision' ? all.map((each) => withRevision(each, name, tree)) : all,
@@ -331,4 +331,9 @@ export function nameSide(system: System, word: string, target: string): string {
   const folder = resolve(system.cwd, word);
   const isInside = isWithin(folder, target) && !target.endsWith(noInventory);
   return isInside ? join(word, relativePath(folder, target)) : word;
+}
+
+/** The file system as one side sees it, such as that of a revision. */
+export function systemOf({ analysis }: SideOrigin): System {
+  return analysis.files.system;
 }

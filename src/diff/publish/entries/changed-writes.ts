@@ -8,7 +8,6 @@ import type { Digests } from '../../../analysis/host-files/digests.js';
 import { showsHole, type FileWrite } from '../../../analysis/host-files/model.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { byCodePoint } from '../../../base/data/order.js';
 import type { Both } from '../../model/both.js';
 import { nameOn, type PlaySide } from '../../plays/play-side.js';
 import { describeChange, type Description, withoutLines } from './describe-change.js';
@@ -29,7 +28,7 @@ import { wordFailure } from '../word-reasons.js';
 import type { Presentation } from './list-changes.js';
 import { orderRecipients } from './name-causes.js';
 import { memoizePairs } from '../../inventory/host-sets.js';
-import { indexBy } from '../../model/lists.js';
+import { byText, indexBy } from '../../model/lists.js';
 import { latestOf } from '../../inventory/pair-lists.js';
 
 /**
@@ -108,7 +107,7 @@ export function describeWrites(
     if (alike.push(host) <= maxSearchedHosts) pushAll(entry.causes, writers.flatMap(findCauses));
   }
   const files = Array.from(changes.values(), (change) => orderRecipients(sides.new, change)).sort(
-    (left, right) => byCodePoint(left.path, right.path),
+    byText(({ path }) => path),
   );
   return { files, shownFailures };
 }

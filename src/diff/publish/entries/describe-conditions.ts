@@ -9,6 +9,7 @@ import type { Digests } from '../../../analysis/host-files/digests.js';
 import { publishWhen } from '../publish-conditions.js';
 import type { SideKey } from '../../model/model.js';
 import { listConditions } from '../../tasks/pair/edited-conditions.js';
+import { hasCondition } from '../../files/call-parts.js';
 
 /** Empty if the conditions that only a run decides are the same. */
 export function compareConditions(
@@ -32,7 +33,7 @@ export function compareConditions(
 
 /** For example, `hosts: web` becomes `web[0]`, and the order of the hosts is not known. */
 function compareHostsOfPlay(calls: Both<Call>): readonly string[] {
-  const isOpen = mapBoth(calls, ({ conditions }) => conditions.some(({ kind }) => kind === 'play'));
+  const isOpen = mapBoth(calls, (call) => hasCondition(call, 'play'));
   if (isOpen.old === isOpen.new) return [];
   return [`may ${isOpen.new ? 'no longer' : 'newly'} run here, because the play gets other hosts`];
 }

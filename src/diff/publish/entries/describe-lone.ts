@@ -17,6 +17,7 @@ import { mayChange, type Finding, mayChangeBecause } from '../../model/task-chan
 import type { Difference } from '../../tasks/differences.js';
 import { mayBeAnyItem } from '../../tasks/pair/pair-items.js';
 import { isStepEdited } from './call-facts.js';
+import { hasCondition } from '../../files/call-parts.js';
 
 /** `isInFiles` says that the review shows the files of the call elsewhere. Undefined if nothing else is left to say. */
 export function describeLone(
@@ -67,9 +68,7 @@ export function signLines(
  */
 function hasOpenItems({ fellow }: Difference, call: Call): boolean {
   if (fellow === undefined) return false;
-  return mayBeAnyItem(call)
-    ? call.conditions.some(({ kind }) => kind === 'loop')
-    : mayBeAnyItem(fellow);
+  return mayBeAnyItem(call) ? hasCondition(call, 'loop') : mayBeAnyItem(fellow);
 }
 
 /**

@@ -8,7 +8,7 @@ import { getsTo, type Step, listChain } from '../../../analysis/traces/steps.js'
 import type { Gap } from '../../../analysis/playbooks/project-files.js';
 import { once } from '../../../base/data/memo.js';
 import { mapBoth, otherOf, sideKeys } from '../../model/both.js';
-import { hasNeverTag } from '../../files/call-parts.js';
+import { hasCondition, hasNeverTag } from '../../files/call-parts.js';
 import type { Difference } from '../differences.js';
 import type { CallPair } from './call-comparer.js';
 import type { Call } from '../../../analysis/catalog/model.js';
@@ -42,9 +42,7 @@ export function openLoneCalls(
         pairs
           .filter(isOnBothSides)
           .map((pair) => pair[key].call)
-          .flatMap((call) =>
-            call.conditions.some(({ kind }) => kind === 'repeat') ? call.step.node : [],
-          ),
+          .flatMap((call) => (hasCondition(call, 'repeat') ? call.step.node : [])),
       ),
       /** The names of the roles that the host gets to. */
       roles: once(

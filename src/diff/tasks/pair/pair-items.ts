@@ -23,7 +23,7 @@ import {
   type Both,
   listPresent,
 } from '../../model/both.js';
-import { digestArgument, partsOfCall, subjectOf } from '../../files/call-parts.js';
+import { hasCondition, digestArgument, partsOfCall, subjectOf } from '../../files/call-parts.js';
 import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
 import { segmentsOf } from '../../../analysis/host-files/arguments.js';
 import { isOnBothSides, pairEqualGroups } from '../../inventory/pair-lists.js';
@@ -91,10 +91,7 @@ export function pairItems(
 /** Whether a call stands for items that only a run knows, and so may be one that the other side has. */
 export function mayBeAnyItem(call: Call): boolean {
   const subject = segmentsOf(subjectOf(call));
-  return (
-    call.conditions.some(({ kind }) => kind === 'loop') ||
-    subject?.every(({ kind }) => kind === 'hole') === true
-  );
+  return hasCondition(call, 'loop') || subject?.every(({ kind }) => kind === 'hole') === true;
 }
 
 /** The loop may be that of an include around the task. */
