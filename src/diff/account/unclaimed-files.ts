@@ -116,15 +116,13 @@ function isLoaded(
 ): boolean {
   // The same path within the project, whichever side or copy it is on.
   const identity = finder.identify(join(parent, kind, owner));
-  return [sides.new, sides.old].some((side) => {
-    const project = side.project();
-    return (
+  return [sides.new, sides.old].some(
+    (side) =>
       mayExist(side, { kind, owner }) &&
-      listLoadedParents(project).some(
+      listLoadedParents(side.project()).some(
         (folder) => side.identify(join(realPathOn(side, folder), kind, owner)) === identity,
-      )
-    );
-  });
+      ),
+  );
 }
 
 /** Without the files in `group_vars` and `host_vars` that nothing loads, such as those of another environment. */

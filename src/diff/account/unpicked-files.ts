@@ -21,6 +21,7 @@ import { commonOf, noCauses, type Causes } from '../tasks/reach/causes.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
 import { namesOf } from '../model/lists.js';
+import { areHostsKnown } from '../plays/play-side.js';
 
 /**
  * Splits the `uncovered` files, which no compared call is known to read, into those that no host picks and those that
@@ -48,13 +49,11 @@ function listUnpicked(
   compared: CatalogDiff,
 ): readonly EditedFile[] {
   const { catalogs, leftOut, lookupReaders } = compared;
-  const { inventory, project } = catalogs.new.plays;
+  const { plays } = catalogs.new;
   // Nothing may be missing: no host beyond a limit, no task that only a lookup reaches, no unknown hosts, and no
   // playbook that `--playbook` leaves out.
   const isComplete =
-    leftOut.size + lookupReaders.size === 0 &&
-    inventory.unknownHosts === undefined &&
-    !project.isNamed;
+    leftOut.size + lookupReaders.size === 0 && areHostsKnown(plays) && !plays.project.isNamed;
   return (isComplete ? candidates : []).filter((file) => {
     // Only the files that tasks copy or render can be unpicked.
     if (file.kind !== 'content') return false;
@@ -66,7 +65,7 @@ function listUnpicked(
     if (!file.computedNamers?.length)
       return (
         file.role !== undefined &&
-        liesIn(project, file.paths.new, 'files', 'templates') &&
+        liesIn(plays.project, file.paths.new, 'files', 'templates') &&
         visits.every(({ call }) => hasFoundSources(call))
       );
     // Each computed name must have been evaluated, and always with a known result.

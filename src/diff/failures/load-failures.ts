@@ -112,7 +112,7 @@ function isMisspelledRole(sides: Both<PlaySide>, name: string): boolean {
  */
 function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
   const { old, new: current } = mapBoth(sides, (side) => side.project());
-  const wasMissing = (): boolean => listMissing(old).some(({ name }) => name === gap.name);
+  const wasMissing = (): boolean => namesOf(listMissing(old)).includes(gap.name);
   if (gap.kind === 'missing-role')
     return (
       listRoleUses(old).some(({ role }) => role.name === gap.name) &&

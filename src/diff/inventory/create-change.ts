@@ -13,7 +13,7 @@ import {
   type SideKey,
   type Subject,
 } from '../model/model.js';
-import { keyOfCompared, nodeValue } from './compared-values.js';
+import { jsonValue, keyOfCompared, nodeValue } from './compared-values.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { isOnBothSides, pairByName } from './pair-lists.js';
 
@@ -106,4 +106,12 @@ export function compareByName<Definition extends Span>(
   return pairByName(definitions).flatMap(([name, pair]) =>
     isOnBothSides(pair) ? compare(name, pair) : addedOrRemoved(subject, name, pair),
   );
+}
+
+/** Shows a flag or a list of names on both sides. Only the new side has a place. */
+export function toLabelAspects(
+  { old, new: current }: Both<boolean | readonly string[]>,
+  span: Span | undefined,
+): Both<Aspect> {
+  return { old: { value: jsonValue(old) }, new: { value: jsonValue(current), span } };
 }

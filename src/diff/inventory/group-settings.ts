@@ -11,14 +11,14 @@ import {
   listTagGroups,
 } from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { jsonValue, keyOfPosition } from './compared-values.js';
+import { keyOfPosition } from './compared-values.js';
 import type { TagRenames } from './match-tags.js';
 import type { Change } from '../model/model.js';
 import { type Difference, differences } from '../../inventory/resolve/node-differences.js';
 import { hasDefaults } from '../../inventory/model/has-defaults.js';
 import { listAllDefaults, listDefaults } from '../../inventory/resolve/defaults.js';
 import { mapBoth, sideKeys, type Both } from '../model/both.js';
-import { createChange, toAspects } from './create-change.js';
+import { toLabelAspects, createChange, toAspects } from './create-change.js';
 import { pairByName, findNewOrder } from './pair-lists.js';
 
 /** Maps the old name of a group to its new one. */
@@ -51,10 +51,7 @@ export function compareChildOrder(sides: Both<ResolvedInventory>, renames: TagRe
     const order = findNewOrder(oldChildren.get(name) ?? [], children);
     if (order === undefined) return [];
     const tag = tagsByGroup.get(name);
-    const aspects = {
-      old: { value: jsonValue(order.old) },
-      new: { value: jsonValue(order.new), span: tag },
-    };
+    const aspects = toLabelAspects(order, tag);
     const members = current.hosts.filter(({ tags }) => tag && tags.includes(tag));
     return {
       ...createChange('group', name, ['children'], aspects),

@@ -5,14 +5,13 @@
 import { readBack } from '../../ansible/output/read-back.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { mapBoth, type Both } from '../model/both.js';
-import { jsonValue } from './compared-values.js';
 import { groupRenamer } from './group-settings.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import { locateGroups } from './memberships.js';
 import type { Change } from '../model/model.js';
 import { findRepeatedGroups } from '../../ansible/output/repeated-groups.js';
-import { createChange } from './create-change.js';
+import { toLabelAspects, createChange } from './create-change.js';
 import { findNewOrder } from './pair-lists.js';
 import { byText } from '../model/lists.js';
 
@@ -68,10 +67,7 @@ export function compareMemberOrder(
     .filter(([name]) => !reordered.has(repeated.get(name) ?? '') && isReorderedItself(name))
     .sort(byText(([name]) => name))
     .map(([name, order]): Change => ({
-      ...createChange('group', name, ['hosts'], {
-        old: { value: jsonValue(order.old) },
-        new: { value: jsonValue(order.new), span: locate(name) },
-      }),
+      ...createChange('group', name, ['hosts'], toLabelAspects(order, locate(name))),
       action: 'moved',
       hosts: order.new.filter((host, index) => host !== order.old[index]),
     }));

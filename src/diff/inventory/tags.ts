@@ -16,6 +16,7 @@ import { spanAtKeys } from './span-at-keys.js';
 import { jsonValue } from './compared-values.js';
 import { mapBoth, type Both, keepUnshared } from '../model/both.js';
 import {
+  toLabelAspects,
   compareByName,
   createChange,
   createMembershipChange,
@@ -148,10 +149,7 @@ function createListingChange(
   includers: readonly string[] | undefined,
 ): Change {
   const isListed = includers === undefined;
-  const aspects = {
-    old: { value: jsonValue(!isListed) },
-    new: { value: jsonValue(isListed), span: host.definition.name },
-  };
+  const aspects = toLabelAspects({ old: !isListed, new: isListed }, host.definition.name);
   return { ...createChange('tag', name, ['listed'], aspects), tags: includers };
 }
 

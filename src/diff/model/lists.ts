@@ -34,7 +34,9 @@ export function indexBy<Item, Key>(
 }
 
 /** The name of each item, in their order. */
-export function namesOf<Name>(items: readonly { readonly name: Name }[]): Name[] {
+export function namesOf<Item extends { readonly name?: string | undefined }>(
+  items: readonly Item[],
+): Item['name'][] {
   return items.map(({ name }) => name);
 }
 

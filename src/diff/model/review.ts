@@ -37,7 +37,7 @@ export {
   type MissingName,
 } from './task-changes.js';
 export { isAffected, isLacking, listResults, resultOf } from './comparison.js';
-export { splitBy, unite, type Group } from './lists.js';
+export { namesOf, splitBy, unite, type Group } from './lists.js';
 export { isNewFailure, lacksSource } from './verdict.js';
 export type { Run, Trap } from './runs.js';
 export type { VersionChange } from './version-changes.js';

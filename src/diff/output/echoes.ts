@@ -4,6 +4,7 @@
  * findings.
  */
 import {
+  namesOf,
   findMissingName,
   findUncertainty,
   nameModule,
@@ -25,8 +26,8 @@ export function withoutEchoes(whole: MergedReview): MergedReview {
   const undefinedNames = new Set(
     listFailing(merged).map((failing) => findMissingName(failing)?.name),
   );
-  const unloadedFiles = new Set(merged.loadFailures.map(({ name }) => name));
-  const unreadNames = new Set(merged.tasks.filter(isUnknown).map(({ name }) => name));
+  const unloadedFiles = new Set(namesOf(merged.loadFailures));
+  const unreadNames = new Set(namesOf(merged.tasks.filter(isUnknown)));
   const mayBeRead = merged.tasks.flatMap(
     (task) => findUncertainty(task, 'unread part')?.mayRead ?? [],
   );
@@ -115,11 +116,7 @@ function createConnectionTest(merged: MergedReview): (task: ShownTask) => boolea
 
 /** Gives each added or removed host one row with its plays, and takes it out of all other entries, except failures. */
 function foldAddedHosts(merged: MergedReview): MergedReview {
-  const addedOrRemoved = new Set(
-    listHostChanges(merged)
-      .filter(comesOrGoes)
-      .map(({ name }) => name),
-  );
+  const addedOrRemoved = new Set(namesOf(listHostChanges(merged).filter(comesOrGoes)));
   if (addedOrRemoved.size === 0) return merged;
   const keepOtherHosts = <Item extends { readonly hosts?: readonly string[] | undefined }>(
     item: Item,

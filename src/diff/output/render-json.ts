@@ -7,6 +7,7 @@ import {
 } from '../../base/text/stand-in-names.js';
 import { hostSets } from '../model/host-sets.js';
 import {
+  namesOf,
   isNewFailure,
   isCertain,
   findMissingName,
@@ -133,7 +134,7 @@ function inventoryFields(review: JsonReview): object {
     required_versions: unlessEmpty(
       selectDoubts(review, 'version-change').map((change) => versionData(change, hostFields)),
     ),
-    own_lookups: unlessEmpty(selectDoubts(review, 'own-lookup').map(({ name }) => name)),
+    own_lookups: unlessEmpty(namesOf(selectDoubts(review, 'own-lookup'))),
     host_sets: sets.map(listRealHosts),
     host_patterns: verdict.areHostsKnown ? undefined : sets.map(listPatterns),
   };

@@ -7,6 +7,7 @@
 import { plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import {
+  namesOf,
   findUncertainty,
   type ShownDoubt,
   type ShownTask,
@@ -181,7 +182,7 @@ function listAddedRoles(merged: MergedReview): readonly Entry[] {
 }
 
 function adviseToInstall(merged: MergedReview, roles: readonly Task[]): string {
-  const names = new Set(roles.map(({ name }) => name));
+  const names = new Set(namesOf(roles));
   const files = unite(selectDoubts(merged, 'missing-code'), ({ name, requirements }) =>
     requirements !== undefined && names.has(name) ? requirements : [],
   );

@@ -37,6 +37,7 @@ import { createComparer } from '../tasks/pair/call-comparer.js';
 import type { AffectedPlaybook } from './affected-playbooks.js';
 import { fetchesFile, findReader, listSetNames } from './find-reader.js';
 import { hostsOfRuns, listPlayRuns, runsOnAny } from '../tasks/reach/play-runs.js';
+import { namesOf } from '../model/lists.js';
 
 /** The result is in the order of the imports, and otherwise in that of the paths. */
 export function narrowPlaybooks(
@@ -144,7 +145,7 @@ function needsEarlier(calls: ComparedCalls, { earlier, imported }: Parts): boole
   if (earlier.some((stop) => stop.step.run.joins.length > 0 || fetchesFile(stop))) return true;
   const onSameHosts = selectOnHostsOf(earlier, imported);
   const registered = new Set(
-    imported.flatMap(({ step }) => listRegistered(step.task?.node).map(({ name }) => name)),
+    imported.flatMap(({ step }) => namesOf(listRegistered(step.task?.node))),
   );
   const setOnAnyHost = listSetNames(earlier);
   const setOnSameHosts = listSetNames(onSameHosts);

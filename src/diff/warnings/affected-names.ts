@@ -16,7 +16,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { mapBoth, sideKeys, type Both, keepUnshared } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
-import type { PlaySide } from '../plays/play-side.js';
+import { parseOn, type PlaySide } from '../plays/play-side.js';
 import { findUse, toNameScope } from '../plays/side-users.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Source } from '../../base/source/source.js';
@@ -78,7 +78,7 @@ function readEvaluatedFile(
   if (source === undefined || !isEvaluated(toNameScope(side), path)) return undefined;
   return {
     source,
-    root: isTemplateFile(project, path) ? undefined : project.files.parseIf(path).root,
+    root: isTemplateFile(project, path) ? undefined : parseOn(side, path),
   };
 }
 
