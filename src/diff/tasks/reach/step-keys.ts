@@ -29,9 +29,12 @@ interface StepKeys {
   readonly withoutVariables: Both<StepKey>;
 }
 
+/** All environments share the parsed files, so the text of a node is made once for all of them. */
+const textOfNode = oncePerObject(keyOfValue);
+
 export function createStepKeys(sides: Both<PlaySide>): StepKeys {
   const numberOf = createNumbering();
-  const ofNode = oncePerObject((node: Node) => numberOf(keyOfValue(node)));
+  const ofNode = oncePerObject((node: Node) => numberOf(textOfNode(node)));
   const createKey = ({ identify }: PlaySide, strip: (node: Node) => Node): StepKey => {
     const keyOf: StepKey = oncePerObject((step: Step) => {
       const { kind, parent, path, use, play, isHandler, task } = step;
