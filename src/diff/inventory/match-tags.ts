@@ -9,6 +9,7 @@ import { findEntry } from '../../formats/yaml/node.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { jsonOfNode } from './compared-values.js';
 import { mapBoth, otherOf, type Both, keepUnshared } from '../model/both.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
 /** The renamed tags, old name → new name. */
 export type TagRenames = ReadonlyMap<string, string>;
@@ -79,7 +80,7 @@ function splitBy(
 
 /** The variables of a tag, independent of its name. */
 function variablesText({ tag: { name, vars } }: RenameCandidate): string {
-  return (vars?.entries ?? [])
+  return entriesOf(vars)
     .map(({ key, value }) => `${key} ${jsonOfNode(value).replaceAll(name, '\0')}`)
     .sort()
     .join('\n');
@@ -105,7 +106,7 @@ function toCandidates(
 /** Whether two tags with the same signature have identical, non-empty content. */
 function isSame(left: RenameCandidate, right: RenameCandidate): boolean {
   const hasContent =
-    (left.tag.vars?.entries.length ?? 0) + left.tag.services.length + left.hosts.length > 0;
+    entriesOf(left.tag.vars).length + left.tag.services.length + left.hosts.length > 0;
   return hasContent && shareOfSameVars(left.tag, right.tag) === 1;
 }
 
@@ -129,9 +130,9 @@ function servicesText({ services }: Tag): string {
  * inside values.
  */
 function shareOfSameVars({ name, vars: left }: Tag, { name: newName, vars: right }: Tag): number {
-  const size = Math.max(left?.entries.length ?? 0, right?.entries.length ?? 0);
+  const size = Math.max(entriesOf(left).length, entriesOf(right).length);
   if (size === 0) return 1;
-  const sameEntries = (left?.entries ?? []).filter(({ key, value }) => {
+  const sameEntries = entriesOf(left).filter(({ key, value }) => {
     const newValue = right && findEntry(right, key)?.value;
     if (newValue === undefined) return false;
     return (

@@ -33,6 +33,7 @@ import { sameTransport } from './same-transport.js';
 import { jsonOfNode, nodeValue, keyOfPosition } from './compared-values.js';
 import { mapBoth, sideKeys, type Both } from '../model/both.js';
 import { pairByName } from './pair-lists.js';
+import { unite } from '../model/lists.js';
 
 /** A difference within one variable. */
 interface VariableDifference extends Difference {
@@ -284,9 +285,7 @@ function listComparer(sides: Both<Side>): (pair: HostPair) => VariableDifference
   const compareOne = variableComparer();
   // The walk compares numbers, which is faster than comparing names. The `rank` of a variable is its index in the names
   // of its side. `positions` turns that into an index in `names`, which has those of both sides.
-  const names = [...new Set([...sides.old.resolved.names, ...sides.new.resolved.names])].sort(
-    byCodePoint,
-  );
+  const names = unite([sides.old, sides.new], ({ resolved }) => resolved.names).sort(byCodePoint);
   const indexes = new Map(names.map((name, index) => [name, index]));
   const positions = mapBoth(sides, ({ resolved }) =>
     Int32Array.from(resolved.names, (name) => indexes.get(name) ?? 0),

@@ -45,7 +45,7 @@ import { readConfiguredLevels, readSettings, type LintSettings } from '../../lin
 import { withDisabledHosts } from '../../lint/with-disabled.js';
 import { mergeOtherSources } from '../../lint/other-sources.js';
 import { firstOfEach } from '../../base/data/distinct.js';
-import { nameOn, listSourcePaths, areHostsKnown } from '../plays/play-side.js';
+import { realPathOn, nameOn, listSourcePaths, areHostsKnown } from '../plays/play-side.js';
 
 /** What the rules get for a side. */
 interface OpenedSide {
@@ -168,7 +168,7 @@ function lintSide(
   rules: readonly LintRule[],
 ): LintedSide & { readonly warned: ReadonlySet<string> } {
   const { files } = side;
-  const realPath = (path: string): string => files.system.realPath(path);
+  const realPath = (path: string): string => realPathOn(side, path);
   const { findings, secrets } = runSteps(
     collectFindings(inputs, { settings, realPath, earlier }, rules),
   );

@@ -108,7 +108,6 @@ function createHiddenTest(
   );
   return (path) => {
     const oldPath = toOtherSide(sides, 'new', path);
-
     return (
       linted.old.unreadable.has(oldPath) ||
       isVaultText(readText(files.old, oldPath)) ||

@@ -32,11 +32,11 @@ export function findChangedOwners(sides: Both<PlaySide>): readonly OwnerFiles[] 
 }
 
 export function haveSameText(sides: Both<PlaySide>, paths: Both<readonly string[]>): boolean {
-  const texts = mapBoth(sides, (side, key) => paths[key].map((path) => readText(side, path)));
+  const texts = mapBoth(sides, (side, key) => paths[key].map((path) => readAnyText(side, path)));
   return areSameLists(texts.old, texts.new, Object.is);
 }
 
-function readText({ files }: PlaySide, path: string): string | undefined {
+function readAnyText({ files }: PlaySide, path: string): string | undefined {
   const source = files.read(path);
   if (source.ok) return source.value.text;
   const read = files.system.readFile(path);

@@ -90,7 +90,7 @@ export function listStoppingErrors({
  * one of the last side that has any.
  */
 export function distinctWarnings(sides: readonly SideOutcome[]): readonly Diagnostic[] {
-  // A map keeps the last entry of each key, so the list of each side is reversed.
+  // `lastOfEach` keeps the last warning of each key, so the list of each side is reversed.
   const all = sides.flatMap(({ diagnostics }) => diagnostics.toReversed());
   return lastOfEach(all, ({ code, message }) => `${code} ${message}`).sort((a, b) =>
     formatLocation(a.span) < formatLocation(b.span) ? -1 : 1,

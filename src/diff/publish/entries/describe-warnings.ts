@@ -44,7 +44,7 @@ export function describeWarnings(
 function createNameHider({ inventory }: PlaySide): (warning: GateWarning) => GateWarning {
   const names = new Set([
     ...inventory.listHosts(),
-    ...(inventory.loaded ? listLeftOut(inventory.loaded.inventory) : []).map(({ name }) => name),
+    ...namesOf(inventory.loaded ? listLeftOut(inventory.loaded.inventory) : []),
     ...namesOf(inventory.listGroups()),
   ]);
   return (warning) => {
