@@ -13,7 +13,7 @@ import { withLintLevel, type LintSettings } from './settings.js';
 export function applyLevels<T extends Explainable & Pick<RuleFinding, 'isCertainFailure'>>(
   findings: readonly T[],
   settings: LintSettings,
-  others: readonly Diagnostic[] = [],
+  others: readonly Diagnostic[],
 ): T[] {
   const levelled = findings.flatMap((finding) => {
     const diagnostic = withLintLevel(finding.diagnostic, settings);

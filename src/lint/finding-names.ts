@@ -12,6 +12,7 @@ import { textAt, type Source, type Span } from '../base/source/source.js';
 import type { RuleFinding } from './finding.js';
 import { recordOf } from './records/all-records.js';
 import type { Subject } from './records/record.js';
+import { unquote } from '../analysis/playbooks/split-arguments.js';
 
 interface FindingNames {
   /** The name that the finding is about, or else the text that it points at, which may be a secret. */
@@ -38,7 +39,7 @@ export function nameFinding(finding: RuleFinding, isSecret: (span: Span) => bool
   const { subject: kind } = recordOf(code);
   // The subject that the rule itself has given. Without one, the text at the place of the finding is tried.
   const stated = forGate?.subject ?? (kind === 'fold' ? fold?.name : undefined);
-  const text = stated ?? unquote(textAt(span)).replaceAll(/\s+/g, ' ');
+  const text = stated ?? unquote(textAt(span).trim()).replaceAll(/\s+/g, ' ');
   const shape = kind === 'handler' ? handlerShape : nameShape;
   const isName = (stated !== undefined || pointsAtName(kind, span)) && shape.test(text);
   const meant = findMeant(finding);
@@ -57,7 +58,7 @@ export function nameFinding(finding: RuleFinding, isSecret: (span: Span) => bool
 
 function findMeant({ diagnostic, pair, meant }: RuleFinding): string | undefined {
   const [suggested] = diagnostic.suggestions ?? [];
-  return suggested ? unquote(suggested.replacement) : (pair?.meant ?? meant);
+  return suggested ? unquote(suggested.replacement.trim()) : (pair?.meant ?? meant);
 }
 
 function liesInSecret(finding: Diagnostic): boolean {
@@ -71,8 +72,4 @@ function liesInSecret(finding: Diagnostic): boolean {
 function pointsAtName(kind: Subject, { source, start }: Span): boolean {
   if (kind === 'top key') return source.text[start - 1] === '\n';
   return kind === 'place' || kind === 'handler';
-}
-
-function unquote(text: string): string {
-  return text.trim().replace(/^(["'])(.*)\1$/s, '$2');
 }

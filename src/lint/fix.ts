@@ -19,7 +19,7 @@ import { byCodePoint } from '../base/data/order.js';
 import type { Span } from '../base/source/source.js';
 import { findingsWithAdopted } from './lint.js';
 import type { Finding, Fix } from './finding.js';
-import type { Neighbours, ProjectRules } from './linted.js';
+import type { ProjectRules } from './linted.js';
 import { lintOptionsFor, type RelatedInventories } from './neighbours.js';
 import { editsFor } from './removal-edits.js';
 import { withDisabledHosts } from './with-disabled.js';
@@ -31,9 +31,6 @@ export interface Fixed {
   readonly done: readonly { readonly span: Span; readonly title: string }[];
   /** The inventory after the edits. */
   readonly resolution: Resolution;
-  /** The remaining findings. */
-  readonly left: readonly Finding[];
-  readonly neighbours: Neighbours;
 }
 
 type FixableFinding = Finding & { readonly fix: Fix };
@@ -85,8 +82,6 @@ export function fixInventory(
         edited: files,
         done: done.sort(byLocation),
         resolution,
-        left,
-        neighbours: options.neighbours,
       };
     const originals = (before ??= [resolution, ...options.neighbours.resolutions]);
     const accepted = safeSubset(candidates, (subset) => {

@@ -19,7 +19,7 @@ import { isReachedByData } from './data-reach.js';
 import { listTagEntries } from '../inventory/model/tag-entries.js';
 import { entriesOf } from '../formats/yaml/look-up.js';
 import { overlapTest } from '../base/source/ranges.js';
-import { liesWithin } from './removal-edits.js';
+import { liesWithin } from '../analysis/playbooks/model.js';
 
 /** Some host needs the value, every host overrides it, or it repeats a value that the hosts get anyway. */
 type ValueEffect = 'used' | 'loses' | 'repeats';

@@ -105,9 +105,9 @@ function findOwner(project: Project, path: string): Owner | undefined {
 }
 
 function readOwner(project: Project, folder: string): Owner | undefined {
-  const exists = (path: string): boolean => project.files.system.kindOf(path) === 'file';
+  const { isFile } = project.files;
   const manifest = join(folder, 'MANIFEST.json');
-  if (basename(dirname(dirname(folder))) === 'ansible_collections' && exists(manifest)) {
+  if (basename(dirname(dirname(folder))) === 'ansible_collections' && isFile(manifest)) {
     const name = `${basename(dirname(folder))}.${basename(folder)}`;
     return describeOwner(
       'collection',
@@ -116,7 +116,7 @@ function readOwner(project: Project, folder: string): Owner | undefined {
     );
   }
   const mark = join(folder, 'meta', '.galaxy_install_info');
-  return exists(mark)
+  return isFile(mark)
     ? describeOwner('role', basename(folder), readYaml(project, mark))
     : undefined;
 }

@@ -18,9 +18,9 @@ import type { Span, Source } from '../base/source/source.js';
 import type { Decrypter } from '../ansible/files/files.js';
 import type { ProjectInputs } from './inputs.js';
 import type { LintSettings } from './settings.js';
-import { pathFrom } from '../base/source/path-from.js';
 import { serviceFiles } from '../inventory/model/service-files.js';
 import type { MapNode } from '../formats/yaml/node.js';
+import { resolveDeclared } from '../analysis/playbooks/model.js';
 
 /** Related inventories, and whether the list is complete. */
 export interface Neighbours {
@@ -127,7 +127,7 @@ export function listUpstreamsAt(
   realPath: (path: string) => string,
 ): string[] {
   return loaded.inventory.upstreams.flatMap(({ name, directory }) =>
-    directory && realPath(pathFrom(directory.span.source, directory.value)) === folder ? name : [],
+    directory && realPath(resolveDeclared(directory)) === folder ? name : [],
   );
 }
 

@@ -4,11 +4,11 @@ import { once } from '../base/data/memo.js';
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Service } from '../inventory/model/inventory.js';
 import { serviceFiles, taskFiles } from '../inventory/model/service-files.js';
-import { pathFrom } from '../base/source/path-from.js';
 import type { RuleFinding } from './finding.js';
 import type { ProjectInputs } from './inputs.js';
 import { inventoryOf, type Linted, listServicesOfHosts } from './linted.js';
 import type { Spanned } from '../base/source/source.js';
+import { resolveDeclared } from '../analysis/playbooks/model.js';
 
 export function findMissingTemplates(
   linted: Linted,
@@ -20,14 +20,14 @@ export function findMissingTemplates(
   const project = files?.project;
   return [...listFiles([...inventoryOf(linted).services.values()])].flatMap(([file, noun]) => {
     const { span, value } = file;
-    const path = pathFrom(span.source, value);
+    const path = resolveDeclared(file);
     if (linted.read(path) !== undefined) return [];
     const message = `the ${noun} \`${value}\` does not exist, or cannot be read`;
     const help = `create it, or correct the path, which is relative to \`${span.source.name}\``;
     // A file that Git ignores may exist on the machine that deploys.
     const isAbsent =
       project !== undefined &&
-      project.files.system.kindOf(path) === undefined &&
+      !project.files.exists(path) &&
       explainKeptOut(project, path) === undefined;
     return {
       diagnostic: diagnostic('lint/missing-template', span, message, { help }),

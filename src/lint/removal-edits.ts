@@ -28,6 +28,7 @@ import {
 } from './removal-lines.js';
 import { memo, oncePerObject } from '../base/data/memo.js';
 import { groupedBy } from '../base/data/grouped-by.js';
+import { liesWithin } from '../analysis/playbooks/model.js';
 
 /** The edits for all `removals`, sorted and without overlaps; undefined if one is not possible. */
 export function editsFor(
@@ -165,11 +166,6 @@ const shapeOf = oncePerObject((map: MapNode): MapShape => {
     hasMerge: findTokens(map, '<<').includes('<<'),
   };
 });
-
-/** False for an entry that a map has from a merge key, since that is written elsewhere. */
-export function liesWithin(entry: Entry, map: Span): boolean {
-  return entry.source === map.source && entry.start >= map.start && entry.end <= map.end;
-}
 
 /** Inserts `{}` after a key whose entries are all removed, so that its value stays a map. */
 function emptied(

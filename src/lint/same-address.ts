@@ -18,6 +18,7 @@ import { plain, type Finding } from './finding.js';
 import type { Linted } from './linted.js';
 import type { Host } from '../inventory/model/inventory.js';
 import { entriesOf } from '../formats/yaml/look-up.js';
+import { joinFirst } from '../analysis/playbooks/first-few.js';
 
 export function findSameAddresses({ resolution }: Linted): Finding[] {
   // A replacement may take the address of a disabled host.
@@ -42,8 +43,7 @@ export function findSameAddresses({ resolution }: Linted): Finding[] {
 function findingOf(address: string, [first, second, ...rest]: readonly Host[]): Finding | [] {
   if (first === undefined || second === undefined) return [];
   const quoted = [first, second, ...rest].map(({ name }) => `\`${name}\``);
-  const more = rest.length > 1 ? ` and ${rest.length - 1} more` : '';
-  const hostList = quoted.slice(0, 3).join(rest.length === 0 ? ' and ' : ', ') + more;
+  const hostList = rest.length === 0 ? quoted.join(' and ') : joinFirst(quoted, 3);
   const related = [first, ...rest]
     .filter(({ definition }) => definition !== second.definition)
     .map((host) => ({ span: host.definition.name, message: `\`${host.name}\` is defined here` }));

@@ -6,10 +6,10 @@
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
 import { listRoleVars } from '../inventory/model/role-vars.js';
 import { variableLayers } from '../inventory/model/variable-layers.js';
-import { pathFrom } from '../base/source/path-from.js';
 import { plain, type Finding } from './finding.js';
 import { filesOf, inventoryOf, type Linted, listServiceTemplates } from './linted.js';
 import { textsIn } from './texts.js';
+import { resolveDeclared } from '../analysis/playbooks/model.js';
 
 export function findUnusedSecretSources(linted: Linted): Finding[] {
   const { secretSources } = inventoryOf(linted);
@@ -19,8 +19,7 @@ export function findUnusedSecretSources(linted: Linted): Finding[] {
   if (sources.length === 0) return [];
   const templates = listServiceTemplates(linted);
   const texts = templates.flatMap(
-    ({ inline, file }) =>
-      inline?.value ?? (file && linted.read(pathFrom(file.span.source, file.value))) ?? [],
+    ({ inline, file }) => inline?.value ?? (file && linted.read(resolveDeclared(file))) ?? [],
   );
   if (texts.length < templates.length) return [];
   const layers = [...variableLayers(filesOf(linted)), ...listRoleVars(inventoryOf(linted))];

@@ -5,11 +5,11 @@ import { transportNames } from '../inventory/model/transport-names.js';
 import { variableLayers } from '../inventory/model/variable-layers.js';
 import type { Resolution } from '../inventory/pipeline.js';
 import { findEntry, type Node } from '../formats/yaml/node.js';
-import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { DeclaredVariable } from '../inventory/types/declared-variables.js';
 import { removable, type Finding } from './finding.js';
 import type { ProjectInputs } from './inputs.js';
 import { hasHosts, type Linted } from './linted.js';
+import { isTemplate } from '../analysis/templates/convert-value.js';
 
 export function findUnsetVariables(linted: Linted, { files }: Partial<ProjectInputs>): Finding[] {
   const declared = linted.resolution.loaded.declarations?.variables.variables ?? [];
@@ -47,8 +47,7 @@ function setterOf({ loaded }: Resolution): (variable: DeclaredVariable) => boole
 function sets(layer: Node, keys: readonly string[]): boolean {
   let node: Node = layer;
   for (const key of keys) {
-    if (node.kind !== 'map')
-      return node.kind === 'unknown' || (node.kind === 'string' && holdsTemplate(node.value));
+    if (node.kind !== 'map') return node.kind === 'unknown' || isTemplate(node);
     const entry = findEntry(node, key);
     if (entry === undefined) return false;
     node = entry.value;

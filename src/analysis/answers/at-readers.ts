@@ -14,10 +14,11 @@ import { findReaders, type Reader } from '../traces/find-readers.js';
 import { findMissingReaders } from '../traces/missing-roles.js';
 import { listInRole, listOutside, listWorkOutside, type Step } from '../traces/steps.js';
 import { findThroughAliases } from './aliases.js';
-import { keyOfLeaves, keyOfSpan } from './join-answers.js';
+import { keyOfLeaves } from './join-answers.js';
 import { type Look, type Looker, toReads } from './look.js';
 import type { PossibleValue } from '../answer-model/model.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
+import { keyOfSpan } from '../playbooks/model.js';
 
 /** Every play reads the settings of the connection. */
 export function isReadByAnsible(name: string): boolean {

@@ -25,6 +25,7 @@ import { findReaders } from '../traces/find-readers.js';
 import { classifyPath, liesIn, findVarsParent } from '../../ansible/files/path-kind.js';
 import { type Subject, openPlaysOf } from '../traces/named-plays.js';
 import { listScopes } from '../playbooks/scope-files.js';
+import { roleParts } from '../playbooks/locations.js';
 
 /** A place in a file, or with only a `source` the whole file. */
 export interface FilePosition {
@@ -62,11 +63,11 @@ type StepLister = (run: PlayRun, host: string) => readonly Step[];
 /** Each step costs a view of its hosts. */
 const maxSteps = 200;
 
-const foldersOfRole = ['defaults', 'vars', 'tasks', 'handlers', 'meta', 'templates'] as const;
+const foldersOfRole = [...roleParts, 'templates'] as const;
 
 /** Which plays use a file, and how. A template outside a role is found only through the tasks that name it. */
 export function findUse(project: Project, path: string): FileUse | undefined {
-  const target = project.files.system.realPath(path);
+  const target = project.files.realPath(path);
   // This is the usual case, and needs no walk of the project.
   const inRoles = listScopes(project).filter(
     ({ use }) => use !== undefined && target.startsWith(use.role.path + sep),
@@ -233,10 +234,10 @@ function listOwners(
   variable: WrittenVariable | undefined,
   project: Project,
 ): readonly ResolvedHost[] {
-  const { system } = project.files;
-  const target = system.realPath(source.path);
+  const { realPath } = project.files;
+  const target = realPath(source.path);
   const answers = new Map<object, boolean>();
-  const isHere = (span: Span): boolean => system.realPath(span.source.path) === target;
+  const isHere = (span: Span): boolean => realPath(span.source.path) === target;
   const hasCursor = ({ value }: Entry): boolean =>
     isHere(value) &&
     (variable === undefined ||

@@ -3,14 +3,13 @@
  * values of the inventory. Each result is a *look*: what one host sees in one place.
  */
 import { dirname } from 'node:path';
-import { pathFrom } from '../../base/source/path-from.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
 import type { Service, Template } from '../../inventory/model/inventory.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import { readsIn, readsInTemplate } from '../playbooks/file-reads.js';
-import type { Play } from '../playbooks/model.js';
+import { resolveDeclared, type Play } from '../playbooks/model.js';
 import { mapAt, textAt } from '../playbooks/nodes.js';
 import { mayReadByName, readsByName } from '../playbooks/reads.js';
 import type { Plays } from '../traces/open-plays.js';
@@ -89,7 +88,7 @@ function findReads(
     playbookFolder: inventory.readSettings(undefined).playbookFolder,
   });
   const paths = [
-    ...(file ? [pathFrom(file.span.source, file.value)] : []),
+    ...(file ? [resolveDeclared(file)] : []),
     ...[...included.values()].flatMap(({ paths: tried }) => tried.slice(-1)),
   ];
   const inFiles = paths.flatMap((path) => project.files.readIf(path, mayReadByName(name)) ?? []);

@@ -4,11 +4,11 @@
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import type { Span } from '../../base/source/source.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import { keyOfValue } from '../playbooks/nodes.js';
 import type { Answer, PlayPlace, PossibleValue } from '../answer-model/model.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { keyOfSpan } from '../playbooks/model.js';
 
 /** A joined answer has no `result`, since each of its reads has its own. */
 export function joinAnswers(answers: readonly Answer[]): readonly Answer[] {
@@ -49,10 +49,6 @@ export const keyOfLeaves = oncePerObject((leaves: readonly Leaf[]) =>
 
 export function keyOfWinners(leaves: readonly Leaf[]): string {
   return leaves.flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))).join('\n');
-}
-
-export function keyOfSpan({ source, start }: Span): string {
-  return `${source.path}:${start}`;
 }
 
 function keyOfPossible({ span, value }: PossibleValue): string {

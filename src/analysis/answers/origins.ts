@@ -13,8 +13,9 @@ import {
   type Leaf,
 } from '../../ansible/layers/fold.js';
 import type { Origin } from '../answer-model/model.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import { createNumbering } from '../playbooks/numbering.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { childOf } from '../playbooks/fields.js';
 
 /** A variable, and the keys that lead to a part of it. */
 export type Keys = readonly [string, ...string[]];
@@ -64,7 +65,7 @@ function foldLayers(
     );
     return layers.toReversed().flatMap((layer) => {
       const contribution = byLayer.get(layer);
-      const value = findEntry(layer.vars, key)?.value;
+      const value = nodeAt(layer.vars, key);
       const node = (value && descend(value, below)) ?? value;
       return contribution && node
         ? {
@@ -98,9 +99,4 @@ export function descend(node: Node, keys: readonly string[]): Node | undefined {
     return node;
   const child = childOf(node, key);
   return child && descend(child, rest);
-}
-
-export function childOf(node: Node, key: string): Node | undefined {
-  if (node.kind === 'list') return node.items[Number(key)];
-  return nodeAt(node, key);
 }

@@ -9,7 +9,7 @@
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { memo } from '../../base/data/memo.js';
 import { asSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import {
   findAliases,
   findConnection,
@@ -17,13 +17,13 @@ import {
   type PluginName,
 } from '../../inventory/model/connection.js';
 import type { Contribution } from '../../ansible/layers/fold.js';
-import type { Play } from '../playbooks/model.js';
+import { keyOfSpan, type Play } from '../playbooks/model.js';
 import { withoutUnsafeMarks } from '../templates/evaluate-value.js';
 import { haveSameValue } from '../answer-model/agree.js';
 import { askVariable, type Subject } from './ask-variable.js';
-import { keyOfSpan } from './join-answers.js';
 import type { Answer } from '../answer-model/model.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 export interface PreferredAlias {
   readonly variable: string;
@@ -81,8 +81,7 @@ async function findAlias(
   play: Play | undefined,
 ): Promise<PreferredAlias | undefined> {
   const chosenBy =
-    valueOf(await read('ansible_connection')) ??
-    (play && findEntry(play.node, 'connection')?.value);
+    valueOf(await read('ansible_connection')) ?? (play && nodeAt(play.node, 'connection'));
   const pluginName = chosenBy && scalarText(chosenBy);
   // If only a run knows the plugin, nothing is known about its aliases.
   if (chosenBy !== undefined && (pluginName === undefined || holdsTemplate(pluginName)))

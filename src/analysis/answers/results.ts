@@ -13,7 +13,8 @@ import { hidingResults } from '../templates/hide-results.js';
 import { findRunTimeObstacle } from '../templates/run-time-names.js';
 import type { Task } from '../traces/with-tasks.js';
 import type { Result } from '../answer-model/model.js';
-import { childOf, descend, type Keys } from './origins.js';
+import { descend, type Keys } from './origins.js';
+import { childOf } from '../playbooks/fields.js';
 
 export interface Secrecy {
   /** True to decrypt `!vault` values, and to evaluate secrets. */

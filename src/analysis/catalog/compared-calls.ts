@@ -15,7 +15,7 @@ import {
   type Inputs,
   type Segment,
 } from '../../formats/jinja/template-files.js';
-import { textOf, itemsOf } from '../playbooks/fields.js';
+import { itemsOf, stringAt } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { listLoopVariables } from '../playbooks/tasks.js';
 import { fromWhen } from '../plays/open-conditions.js';
@@ -93,7 +93,7 @@ function listReadNames({ step }: TaskJob, call: Call): readonly string[] {
 
 /** A computed name decides which tasks notify a handler. */
 function traceHandlerName({ step, name }: Call): Inputs {
-  const isComputed = step.isHandler && isTemplated(textOf(nodeAt(step.node, 'name')) ?? '');
+  const isComputed = step.isHandler && isTemplated(stringAt(step.node, 'name') ?? '');
   return isComputed && name ? listLeaves(name).map(inputsOf) : [];
 }
 

@@ -38,8 +38,7 @@ export function judgeHanding(
     .filter((text) => text.includes(basename(path)));
   if (namesakes.length === 0) return 'may';
   const isPath = (text: string): boolean => /^[\w./@+-]+$/.test(text);
-  const realPath = (candidate: string): string =>
-    step.run.interpreter.project.files.system.realPath(candidate);
+  const { realPath } = step.run.project.files;
   const fits = (text: string): boolean =>
     mayNamePath(text, path, realPath) || locateFile(step, text).map(realPath).includes(path);
   if (namesakes.filter(isPath).some(fits)) return 'yes';

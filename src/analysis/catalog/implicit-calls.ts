@@ -80,7 +80,7 @@ const gathering = {
  * changes the play.
  */
 export function gathersOnlyIfAsked({ run }: Step): boolean {
-  return run.interpreter.project.files.all.config().get(gathering)?.value === 'explicit';
+  return run.project.files.all.config().get(gathering)?.value === 'explicit';
 }
 
 /**

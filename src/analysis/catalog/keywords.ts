@@ -6,7 +6,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node, MapNode } from '../../formats/yaml/node.js';
-import { itemsOf, entriesIn } from '../playbooks/fields.js';
+import { entriesIn, itemsAt } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { textAt } from '../playbooks/nodes.js';
 import { listRegistered, type Task } from '../playbooks/tasks.js';
@@ -86,9 +86,7 @@ function shortNameOf(module: string): string | undefined {
 
 /** All values of a keyword that adds up, outermost first. */
 export function listInheritedValues({ scope, node, task }: Step, key: string): readonly Node[] {
-  return [...scope.keywords, ...(task ? [node] : [])].flatMap((owner) =>
-    itemsOf(nodeAt(owner, key)),
-  );
+  return [...scope.keywords, ...(task ? [node] : [])].flatMap((owner) => itemsAt(owner, key));
 }
 
 function listDefaults(step: Step): MapNode['entries'] {
@@ -145,7 +143,7 @@ export function readKeywords(step: TaskStep, read: ReadArgument): Map<string, Ar
   return definedEntries([
     ...Array.from(listKeywords(step), ([key, node]) => [key, read(node, [key])] as const),
     ['environment', toMapArgument(readEnvironment(step, read))],
-    ...resultKeywords.map((key) => [key, readCode(itemsOf(nodeAt(step.node, key)))] as const),
+    ...resultKeywords.map((key) => [key, readCode(itemsAt(step.node, key))] as const),
     [
       'register',
       toMapArgument(
@@ -197,7 +195,7 @@ export function listSections(
         (key) => nodeAt(block, key) === task?.parts[depth],
       );
       const plain = nodeAt(block, 'always') ? 'before always' : 'block';
-      return section ?? (itemsOf(nodeAt(block, 'rescue')).length > 0 ? 'rescued' : plain);
+      return section ?? (itemsAt(block, 'rescue').length > 0 ? 'rescued' : plain);
     }),
   );
 }

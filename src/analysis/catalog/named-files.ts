@@ -50,9 +50,7 @@ export function listNamedInputs(
   const files = new Set<string>();
   const names: Input[] = [];
   for (const path of new Set(paths))
-    for (const file of access.files.system.kindOf(path) === 'file'
-      ? [path]
-      : sources.listBelow(path)) {
+    for (const file of access.files.isFile(path) ? [path] : sources.listBelow(path)) {
       files.add(file);
       // The files of a folder keep their names on the host, unless `assemble` joins them.
       if (file !== path && module !== 'assemble')
@@ -80,7 +78,7 @@ export function listNamedInputs(
  * name of its result and that of a field which follows the content, as in `result.stat.checksum`.
  */
 function asksOnlyForExistence(step: Step): boolean {
-  const { project } = step.run.interpreter;
+  const { project } = step.run;
   const namesField = (text: string): boolean => /\b(?:checksum|size|mtime)\b/.test(text);
   const readers = listRegistered(step.node).flatMap(({ name }) =>
     indexNames(project).list(name, passesNone),
@@ -92,7 +90,7 @@ function asksOnlyForExistence(step: Step): boolean {
 
 /** Whether the project has an action plugin of this name. Such a plugin can read any variable. */
 export function isOwnAction({ run }: Step, module: string): boolean {
-  return listOwnPlugins(run.interpreter.project).actions.has(module.replace(/^.*\./, ''));
+  return listOwnPlugins(run.project).actions.has(module.replace(/^.*\./, ''));
 }
 
 /** Whether the module is known to read no file of the project, although it may have a `src`. For a firewall, that is an address, and `sysctl_file` lies on the host. */
@@ -126,7 +124,7 @@ function listPaths(
   return words
     .flatMap((word) => locateFile(step, word))
     .filter(sources.mayRead)
-    .filter((path) => isSource || access.files.system.kindOf(path) === 'file');
+    .filter((path) => isSource || access.files.isFile(path));
 }
 
 /**

@@ -36,9 +36,7 @@ export function mayReadFile(call: Call, host: string, path: string): boolean {
   const { project, keep } = step.run.interpreter;
   const names = globs ?? [nameOf(src, () => '{{ x }}')];
   const fits = (candidate: string): boolean =>
-    names.some((name) =>
-      mayNamePath(name, candidate, (folder) => project.files.system.realPath(folder)),
-    );
+    names.some((name) => mayNamePath(name, candidate, project.files.realPath));
   // `copy` also takes a folder.
   if (step.task.action === 'copy') return pathAndParents(path).some(fits);
   if (fits(path)) return true;

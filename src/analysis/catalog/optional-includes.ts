@@ -72,9 +72,9 @@ function findTestedPath(step: Step, host: string, result: string): string | unde
 
 /** Whether a file is certainly absent from each path at which Ansible looks for it. */
 function isAbsent(step: Step, subfolder: string, name: string): boolean {
-  const { project } = step.run.interpreter;
+  const { project } = step.run;
   const isAbsentAt = (path: string): boolean =>
-    project.files.system.kindOf(path) === undefined && explainKeptOut(project, path) === undefined;
+    !project.files.exists(path) && explainKeptOut(project, path) === undefined;
   return (
     !name.startsWith('~') &&
     listBases(placeOf(step), subfolder, name).every((base) => isAbsentAt(resolve(base, name)))

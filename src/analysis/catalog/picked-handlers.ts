@@ -5,9 +5,8 @@
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import { inputsOf, listInputs, type Segment } from '../../formats/jinja/template-files.js';
-import { textOf, stringsAt } from '../playbooks/fields.js';
+import { stringAt, stringsAt } from '../playbooks/fields.js';
 import { mayBe, isTemplated } from '../jinja/name-pattern.js';
 import { describeCachedRole } from '../playbooks/role-entries.js';
 import { resolveOne } from '../playbooks/resolve-name.js';
@@ -19,13 +18,13 @@ import { listLeaves } from '../host-files/arguments.js';
 import { nameOf } from '../host-files/contents.js';
 import type { Call, Entry } from './model.js';
 import { describeFault } from './faults/describe-fault.js';
+import { mayImport } from '../playbooks/tasks.js';
 
 /** The handler that a step is, or that includes it. Undefined for a file or an import of handlers. */
 export function findHandler(step: Step): Step | undefined {
   if (!step.isHandler) return undefined;
   return listChain(step).find(
-    ({ isHandler, task }) =>
-      isHandler && task !== undefined && !/^(?:import_|include$)/.test(task.action),
+    ({ isHandler, task }) => isHandler && task !== undefined && !mayImport(task.action),
   );
 }
 
@@ -43,7 +42,7 @@ export function flushOf({ scope }: Step): Flush | undefined {
 }
 
 export function writtenName({ node }: Step): string {
-  return textOf(nodeAt(node, 'name')) ?? '';
+  return stringAt(node, 'name') ?? '';
 }
 
 /** The name with the results of its templates, if they are known. Ansible evaluates it without a host. */

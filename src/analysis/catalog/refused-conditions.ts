@@ -4,7 +4,6 @@
  *     - command: deploy
  *       when: packages    # fails for a list, even an empty one
  */
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import {
   shortName,
@@ -12,7 +11,7 @@ import {
   type Raw,
   type Value,
 } from '../../formats/jinja/expressions.js';
-import { itemsOf } from '../playbooks/fields.js';
+import { itemsAt } from '../playbooks/fields.js';
 import { fromWhen } from '../plays/open-conditions.js';
 import type { Step } from '../plays/trace.js';
 import { isTemplate, openContainer } from '../templates/convert-value.js';
@@ -32,7 +31,7 @@ export function listWhens({
   readonly scope: Step['scope'];
   readonly node: Node | undefined;
 }): readonly Node[] {
-  return [...scope.conditions.flatMap(({ when = [] }) => when), ...itemsOf(nodeAt(node, 'when'))];
+  return [...scope.conditions.flatMap(({ when = [] }) => when), ...itemsAt(node, 'when')];
 }
 
 /** The refused condition in `failed_when`, `changed_when` or `until`, or among those of `assert`. */

@@ -8,7 +8,7 @@ import { anything, decisive, type Inputs } from '../../formats/jinja/template-fi
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import { hasUnread } from '../host-files/unread.js';
-import { flagOf, itemsOf, textOf } from '../playbooks/fields.js';
+import { flagOf, itemsOf, stringAt } from '../playbooks/fields.js';
 import type { RoleUse } from '../playbooks/model.js';
 import { keyOfValue, templateAt } from '../playbooks/nodes.js';
 import { listPart, fileArgument } from '../playbooks/roles.js';
@@ -29,7 +29,7 @@ export function entryPointOf(use: RoleUse): string {
 export const findSpec = oncePerObject(({ kind, use, run }: Step): Node | undefined => {
   if (kind !== 'role' || use === undefined) return undefined;
   if (flagOf(nodeAt(use.args, 'rolespec_validate')) === false) return undefined;
-  const { files } = run.interpreter.project;
+  const { files } = run.project;
   return listPart(files, use.role, 'meta')
     .filter((path) => /[/\\](?:argument_specs|main)\.ya?ml$/.test(path))
     .map((path) => files.parseIf(path, (text) => text.includes('argument_specs')).root)
@@ -139,7 +139,7 @@ const causesOfSetValues = new Set<Cause>([
 ]);
 
 function typeOf(option: Node): string {
-  return textOf(nodeAt(option, 'type')) ?? 'str';
+  return stringAt(option, 'type') ?? 'str';
 }
 
 function isRequired(option: Node): boolean {
@@ -172,7 +172,7 @@ const knownKey =
 /** Whether Ansible certainly accepts a value for an option, or with `isItem` as an item of its list. */
 function plainlyFits(value: Node | undefined, option: Node, isItem = false): boolean {
   if (value === undefined) return !isRequired(option);
-  const type = isItem ? (textOf(nodeAt(option, 'elements')) ?? 'raw') : typeOf(option);
+  const type = isItem ? (stringAt(option, 'elements') ?? 'raw') : typeOf(option);
   if (kindsOfType.get(type)?.test(value.kind) !== true) return false;
   if (!entriesOf(option).every(({ key }) => knownKey.test(key))) return false;
   if (type === 'list' && !isItem)

@@ -153,7 +153,7 @@ export const listReads = oncePerObject((step: Step): readonly Words[] => {
   const lists = listWrittenWords(step);
   if (isRepeated(step)) lists.push([wordOfRole(step)]);
   if (kind === 'play') {
-    const { ofValue } = wordsIn(run.interpreter.project);
+    const { ofValue } = wordsIn(run.project);
     lists.push([courseOfRun], withoutFolders(ofValue(nodeAt(node, 'hosts') ?? node)));
   }
   // A file of tasks that is broken counts as code that we cannot read.
@@ -210,11 +210,11 @@ function listSourceWords(step: Step, task: Task): Words {
   // With other delimiters, any text of the template may be code.
   const isCode = allArguments.some(({ key }) => key.endsWith('_start_string'));
   const ofPath = (path: string): Words => {
-    if (project.files.system.kindOf(path) !== 'file')
+    if (!project.files.isFile(path))
       return [folderWord(basename(path)), ...(mayRender(module) ? unknownTemplate : [nearFile])];
     return mayRender(module)
       ? wordsIn(project).ofTemplate(path, isCode)
-      : [wordOfPath(project.files.system.realPath(path))];
+      : [wordOfPath(project.files.realPath(path))];
   };
   if (names.some(isTemplated)) {
     if (!mayRender(module)) return names.map((name) => wordOfComputed('near', name));
@@ -267,7 +267,7 @@ const guardOfKey =
  * take the place of its `guardOfKey`, which would otherwise count as reading any variable.
  */
 function listWrittenWords(step: Step): Words[] {
-  const read = keywordReader(step.run.interpreter.project);
+  const read = keywordReader(step.run.project);
   const ofLoop = listLoopWords(step);
   if (ofLoop === undefined) return listWritten(step).map(read);
   const isGuard = ({ key, value }: Entry): boolean =>

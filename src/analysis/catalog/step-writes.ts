@@ -103,14 +103,14 @@ function listKeys(maps: readonly MapNode[]): Words {
 export const isPrivateRole = oncePerObject(({ kind, use, run, play }: Step): boolean => {
   if (kind !== 'role' || use?.how !== 'include_role') return false;
   // These are the `defaults/` and `vars/` that the rest of the play sees, as it does with `public: true`.
-  const { defaults, vars } = exposeRole(run.interpreter.project, play, use);
+  const { defaults, vars } = exposeRole(run.project, play, use);
   return defaults.length + vars.length === 0;
 });
 
 /** The maps of variables that a play, a role or `include_vars` may load, for any host. */
 export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] => {
   const { kind, run } = step;
-  const { files } = run.interpreter.project;
+  const { files } = run.project;
   const parse = (path: string, test?: TextTest): readonly MapNode[] =>
     mapsOf(files.parseIf(path, test).root);
   /**

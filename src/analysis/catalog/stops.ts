@@ -9,7 +9,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { decisive, listInputs, anything, type Inputs } from '../../formats/jinja/template-files.js';
-import { itemsOf, stringsIn, entriesIn } from '../playbooks/fields.js';
+import { entriesIn, itemsAt, stringsOf } from '../playbooks/fields.js';
 import type { Play } from '../playbooks/model.js';
 import { keyOfValue } from '../playbooks/nodes.js';
 import type { Gap } from '../playbooks/project-files.js';
@@ -194,7 +194,7 @@ function makeGapCall(job: StepJob, gap: Gap): Call {
     const { read } = openArguments(job, scope);
     const doubts = [
       ...describeDoubts(job, findDoubts(step, host) ?? []),
-      ...itemsOf(nodeAt(entry, 'when')).map((node) => fromWhen(node, step)),
+      ...itemsAt(entry, 'when').map((node) => fromWhen(node, step)),
     ];
     const conditions: OpenCondition[] = doubts.flatMap((doubt) => {
       // The verdict is a boolean, or else the inputs of the condition. A false one stays, since the missing code may set
@@ -240,7 +240,7 @@ export function listLayersAt(step: Step, host: string): ScopeLayers['possible'] 
 
 /** The names of the handlers that a task notifies, as they are written. */
 export function listNotified(step: Step): readonly string[] {
-  return step.task === undefined ? [] : stringsIn(itemsOf(findKeyword(step, 'notify')));
+  return step.task === undefined ? [] : stringsOf(findKeyword(step, 'notify'));
 }
 
 /**

@@ -152,7 +152,7 @@ export function listBroken(step: Step, host: string): readonly Unknown[] {
 
 /** The gap of a file of tasks that cannot be parsed, or that is no list of maps. */
 export function checkTasks({ run, path = '', postponed }: Step): readonly Gap[] {
-  const { files } = run.interpreter.project;
+  const { files } = run.project;
   if (isEncrypted(files, path) || files.readIf(path) === undefined) return [];
   const { root, gap } = files.parseIf(path);
   // The interpreter has noted the gap itself, unless it has put off parsing the file.
@@ -166,7 +166,7 @@ export function checkTasks({ run, path = '', postponed }: Step): readonly Gap[] 
 /** The gap of a role that lacks the file which `tasks_from` names. */
 export function checkEntryPoint({ run, use, kind, node }: Step): readonly Gap[] {
   if (kind !== 'role' || use === undefined) return [];
-  const { files } = run.interpreter.project;
+  const { files } = run.project;
   const from = fileArgument(use.args, 'tasks');
   if (from === undefined || findRoleFiles(files, use.role, 'tasks', use.args).length > 0) return [];
   const message = `the role \`${use.role.name}\` has no task file \`${from}\``;

@@ -98,7 +98,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
   const ofNamed = (path: string): Words =>
     !liesIn(project, path, 'templates', 'files', 'plugins', 'other') ||
     !files.readIf(path, isTemplated)
-      ? [wordOfPath(files.system.realPath(path))]
+      ? [wordOfPath(files.realPath(path))]
       : ofTemplate(path);
   /** The words of one string in the YAML file `from`. */
   const ofText = (text: string, isCode: boolean, from: string): Words => {
@@ -144,7 +144,7 @@ function readTemplate(
   const words = new Set<string>();
   // Iterating over a set includes the items that are added meanwhile.
   for (const path of paths) {
-    words.add(wordOfPath(files.system.realPath(path)));
+    words.add(wordOfPath(files.realPath(path)));
     const text = files.readIf(path, isPlainText)?.text;
     if (text === undefined) {
       for (const word of unreadCode) words.add(word);

@@ -7,7 +7,6 @@ import { basename, dirname } from 'node:path';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { recordReads } from '../../base/platform/record-reads.js';
 import type { System } from '../../base/platform/system.js';
-import { pathFrom } from '../../base/source/path-from.js';
 import { startOf, type Spanned } from '../../base/source/source.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
@@ -19,6 +18,7 @@ import { serviceFiles } from '../../inventory/model/service-files.js';
 import { listRecordFiles } from '../../inventory/model/source-files.js';
 import { stateDeclarationOf } from '../../inventory/state/declaration.js';
 import type { Dependencies } from './dependencies.js';
+import { resolveDeclared } from '../playbooks/model.js';
 
 interface TypedDependencies {
   /** The files that the inventory itself names. */
@@ -104,5 +104,5 @@ function stateOf(entry: FileDefinitions | undefined): readonly string[] {
 }
 
 function pathOf(file: Spanned<string> | undefined): readonly string[] {
-  return file === undefined ? [] : [pathFrom(file.span.source, file.value)];
+  return file === undefined ? [] : [resolveDeclared(file)];
 }

@@ -14,7 +14,7 @@ import type { Source } from '../../base/source/source.js';
 import type { Files } from '../../ansible/files/files.js';
 import { listNamesInTemplate, listNamesInYaml, type FileName } from './file-names.js';
 import { fitsPattern, wildcard } from '../jinja/name-pattern.js';
-import { openProjectFiles, readSource } from '../playbooks/project-files.js';
+import { hasYamlName, openProjectFiles, readSource } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
 import {
   classifyPath,
@@ -129,7 +129,7 @@ function listNames(place: ProjectPlace, source: Source): readonly FileName[] {
   const isTemplate =
     /\.(?:j2|jinja2?)$/.test(path) ||
     liesIn(place, path, 'templates') ||
-    (!/\.(?:ya?ml|json)$/.test(path) && includesTemplate.test(text));
+    (!hasYamlName(path) && includesTemplate.test(text));
   return (isTemplate ? listNamesInTemplate : listNamesInYaml)(source);
 }
 

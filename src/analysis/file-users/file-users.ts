@@ -38,7 +38,7 @@ export function openFileUses(
   sources: readonly string[],
 ): (path: string) => FileUse | undefined {
   const { files, root } = project;
-  const inventoryFiles = new Set(sources.map((path) => files.system.realPath(path)));
+  const inventoryFiles = new Set(sources.map(files.realPath));
   const listPaths = (path: string): readonly string[] => [
     path,
     ...listLinkedPaths(files.all, root, path),

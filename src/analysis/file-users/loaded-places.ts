@@ -56,10 +56,9 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
   const { places } = listPlaces(project);
   const around = listUsesAround(project)(path);
   // A link or submodule stands for all that is in it.
-  const inside =
-    files.system.kindOf(path) === 'folder'
-      ? [...places].flatMap(([place, uses]) => (isWithin(path, place) ? uses : []))
-      : [];
+  const inside = files.isFolder(path)
+    ? [...places].flatMap(([place, uses]) => (isWithin(path, place) ? uses : []))
+    : [];
   const all = [...around, ...inside];
   const users = [...new Set(all.flatMap((place) => [...place.users]))];
   const owner = findVarsOwner(project, path);
@@ -128,7 +127,7 @@ export function listLoadedPaths(project: Project): readonly string[] {
   const { files } = project;
   return [...listPlaces(project).places].flatMap(([path, uses]) => {
     if (uses.every(({ kind }) => kind === 'content' || kind === 'settings')) return [];
-    if (files.system.kindOf(path) !== 'folder') return path;
+    if (!files.isFolder(path)) return path;
     return files.listFiles(path).filter(hasVariablesName);
   });
 }
@@ -137,7 +136,7 @@ const unreadPlaybook: FileUse = { users: ['all'], kind: 'playbook' };
 
 /** Whether a file is a playbook that could not be read, or whose imports all lead nowhere. */
 function isUnreadPlaybook({ gaps, files }: Project, path: string): boolean {
-  return gaps.some(({ span: { source } }) => files.system.realPath(source.path) === path);
+  return gaps.some(({ span: { source } }) => files.realPath(source.path) === path);
 }
 
 /** The group or host of a file in a `group_vars` or `host_vars` that Ansible reads. */
@@ -148,7 +147,7 @@ function findVarsOwner(project: Project, path: string): FileUser | undefined {
   const [entry = ''] = inner.split(/[/\\]/);
   const isLoadedName = basename(path) === entry || hasVariablesName(path);
   const isInLoadedFolder =
-    inventoryFolders.some((folder) => files.system.realPath(folder) === home) ||
+    inventoryFolders.some((folder) => files.realPath(folder) === home) ||
     plays.some(({ folder }) => folder.path === home);
   return isLoadedName && isInLoadedFolder
     ? { kind, owner: entry.replace(/\.(?:ya?ml|json)$/, '') }
@@ -173,7 +172,7 @@ const listPlaces = oncePerObject((project: Project) => {
   const places = new Map<string, LoadedPlace[]>();
   const openRoles = new Map<string, { readonly play: Play; readonly hasOnlyRoles: boolean }[]>();
   const add: Add = (path, kind, users, role) => {
-    const uses = memo(places, files.system.realPath(path), () => []);
+    const uses = memo(places, files.realPath(path), () => []);
     const place = uses.find((use) => use.kind === kind) ?? { users: new Set(), kind, role };
     if (!uses.includes(place)) uses.push(place);
     for (const user of users) place.users.add(user);
@@ -191,7 +190,7 @@ const listPlaces = oncePerObject((project: Project) => {
     for (const role of roles) memo(playsOfRoles, role, () => new Set()).add(play);
     if (gaps.some(hidesRoles))
       for (const [parent, hasOnlyRoles] of listRoleParents(project, play.folder))
-        memo(openRoles, files.system.realPath(parent), () => []).push({ play, hasOnlyRoles });
+        memo(openRoles, files.realPath(parent), () => []).push({ play, hasOnlyRoles });
     // A missing role would be used if it appeared on the search path.
     for (const { name } of gaps.filter(({ kind }) => kind === 'missing-role'))
       for (const parent of listRoleFolders(files.system, play.folder))
@@ -288,9 +287,14 @@ function withPlaysOfSameRun(project: Project, plays: ReadonlySet<Play>): readonl
   return [...new Set([...plays, ...[...playbooks].flatMap((playbook) => playbook.plays)])];
 }
 
+/** How Ansible itself loads a file. Undefined for a file that only a task or a template names. */
+export function findLoadedUse(project: Project, path: string): FileUse | undefined {
+  return findDirectUse(project, project.files.realPath(path));
+}
+
 /** The plays that load a playbook, a file of tasks or variables, or the role around a file. */
 export function listLoadingPlays(project: Project, path: string): readonly Play[] {
-  return findDirectUse(project, project.files.system.realPath(path))?.users.filter(isPlay) ?? [];
+  return findLoadedUse(project, path)?.users.filter(isPlay) ?? [];
 }
 
 /** The playbooks that run a play, also through imports. */

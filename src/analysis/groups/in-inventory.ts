@@ -14,7 +14,7 @@ import { scanSource } from '../../ansible/ask/outline/scan-source.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import { listOrdinaryFiles, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
-import { itemsOf, textOf } from '../playbooks/fields.js';
+import { itemsAt, textOf } from '../playbooks/fields.js';
 import type { Project } from '../playbooks/model.js';
 import type { GroupUse, GroupUseKind } from './model.js';
 import { lastOfEach } from '../../base/data/distinct.js';
@@ -111,7 +111,7 @@ function listInPlugin(
 ): readonly GroupUse[] {
   const root = parseQuietly(files, source);
   const defining = entriesOf(nodeAt(root, 'groups')).filter(({ key }) => names.includes(key));
-  const parents = itemsOf(nodeAt(root, 'keyed_groups'))
+  const parents = itemsAt(root, 'keyed_groups')
     .flatMap((item) => nodeAt(item, 'parent_group') ?? [])
     .filter((parent) => names.includes(textOf(parent) ?? ''));
   return [

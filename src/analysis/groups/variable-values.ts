@@ -11,12 +11,13 @@ import { pathAt, type PathStep } from '../../formats/yaml/path-at.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';
 import { listOrdinaryFiles, type OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { mapsOf, textOf } from '../playbooks/fields.js';
+import { mapsOf } from '../playbooks/fields.js';
 import type { Project } from '../playbooks/model.js';
 import { unquote } from '../playbooks/split-arguments.js';
 import { findDefinitions, type Definition } from '../search/definitions.js';
 import { listEntrances } from '../names/read-surroundings.js';
 import { parseUnlessTemplate } from '../playbooks/read-yaml.js';
+import { findItemName } from '../playbooks/tasks.js';
 
 /** An undefined item stands for a value that is not written down, such as a fact or one of `-e`. */
 export type ValueFinder = (variable: string, place: Span) => readonly (Node | undefined)[];
@@ -80,7 +81,7 @@ function listOuterLoops(project: Project, { source }: Span): readonly (Node | un
 }
 
 function findLoopOf(task: MapNode, variable: string): Node | undefined {
-  const item = textOf(nodeAt(task, 'loop_control', 'loop_var')) ?? 'item';
+  const item = findItemName(task);
   return item === variable ? task.entries.find(({ key }) => isLoopKey(key))?.value : undefined;
 }
 

@@ -8,8 +8,7 @@ import type { FileTest } from '../plays/list-steps.js';
 import type { Step } from '../plays/trace.js';
 import { textAt } from '../../base/source/source.js';
 import { memo } from '../../base/data/memo.js';
-import { textOf } from '../playbooks/fields.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
+import { stringAt } from '../playbooks/fields.js';
 
 export interface TaskChoice {
   /** Whether a file of tasks may have such a task. */
@@ -46,7 +45,7 @@ export function chooseByDestination(paths: readonly string[]): TaskChoice['hasSt
   const answers = new Map<Step['node'], boolean>();
   return (step) =>
     memo(answers, step.node, () => {
-      const dest = textOf(nodeAt(step.task?.args, 'dest')) ?? '';
+      const dest = stringAt(step.task?.args, 'dest') ?? '';
       const start = dest.includes('..') ? '' : (/^(?:\/\w[\w.-]*)+/.exec(dest)?.[0] ?? '');
       return paths.some((path) => path.startsWith(start)) && hasStep(step);
     });

@@ -202,7 +202,7 @@ const managed = { type: 'string', env: [], ini: ['defaults.ansible_managed'] } a
 /** What Ansible gives a name that nothing sets. */
 function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | undefined {
   const { step } = viewpoint;
-  const { project } = step.run.interpreter;
+  const { project } = step.run;
   const ofKeyword = readFromKeyword(viewpoint, name);
   if (ofKeyword !== undefined || name === 'ansible_host') {
     const node = ofKeyword ? nodeOf(ofKeyword) : readDefault(viewpoint, name);

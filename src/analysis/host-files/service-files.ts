@@ -3,7 +3,6 @@
  * drop-ins of systemd. They need no playbook, so their templates see the variables of an empty play.
  */
 import { dirname, resolve } from 'node:path';
-import { pathFrom } from '../../base/source/path-from.js';
 import { nowhere } from '../../base/source/source.js';
 import { listIncludeFolders } from '../../inventory/load/included-templates.js';
 import { overridePath, unitFilePath } from '../../inventory/model/claims.js';
@@ -28,6 +27,7 @@ import {
 import { createScopes } from './scopes.js';
 import { notReadable, openSources, type Access } from '../plays/sources.js';
 import { askShared } from './ask-shared.js';
+import { resolveDeclared } from '../playbooks/model.js';
 
 interface ConfigWriter {
   /** The step whose variables the templates of services see. */
@@ -53,7 +53,7 @@ export function openConfigWriter(
     const locate = (_subfolder: string, name: string): string | undefined =>
       listIncludeFolders(template, { inventoryFolder, playbookFolder })
         .flatMap((base) => [resolve(base, 'files', name), resolve(base, name)])
-        .find((path) => project.files.system.kindOf(path));
+        .find(project.files.exists);
     const sources = openSources(access, { locate, home: undefined }, engine.note);
     const scopes = createScopes(engine, () => () => sources);
     return writeConfig({ access, engine, scopes, sources }, placed, viewpoint);
@@ -82,7 +82,7 @@ export function placeConfigs(
   ): PlacedConfig | [] => {
     if (config === undefined || path === undefined) return [];
     const file = config.template?.file ?? config.copy;
-    const source = file && pathFrom(file.span.source, file.value);
+    const source = file && resolveDeclared(file);
     return { config, path, source, notifies, name: `service ${service}` };
   };
   const listNotifiedUnits = ({ name }: Config): readonly string[] =>

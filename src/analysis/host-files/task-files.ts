@@ -13,7 +13,7 @@ import {
   inputsOf,
   isTemplateOption,
 } from '../../formats/jinja/template-files.js';
-import { textOf } from '../playbooks/fields.js';
+import { stringAt } from '../playbooks/fields.js';
 import { mayBeIgnored } from '../playbooks/ignore-files.js';
 import { listBases, locate, leavesCheckout } from '../playbooks/locate-files.js';
 import { hasFixedText, mayNamePath, toPattern } from '../jinja/name-pattern.js';
@@ -107,7 +107,7 @@ export function listWrites(job: WriteJob): readonly FileWrite[] {
     dest,
     target: knownText(target) === '' ? undefined : nameOf(target),
     span: node,
-    name: textOf(nodeAt(node, 'name')),
+    name: stringAt(node, 'name'),
     source: candidate.source,
     content: readWith(candidate),
     attributes,
@@ -196,8 +196,7 @@ function listCandidates(
       ? undefined
       : ({ kind: 'choice', written, inputs: inputsOf(src) } as const);
     const read = (): Content => (isTemplate ? renderSource(job, source) : copyFile(job, source));
-    if (access.files.system.kindOf(source) === 'file')
-      return { path: inFolder(source), source, condition, read };
+    if (access.files.isFile(source)) return { path: inFolder(source), source, condition, read };
     // With a `/` at its end, only the content of a folder is copied.
     const folder = name.endsWith('/') ? path : posix.join(path, basename(source));
     return sources.listBelow(source).map((file) => ({
@@ -218,7 +217,7 @@ function describeAbsent(step: TaskStep, path: string, mayRead: Input): Content {
   if (mayBeIgnored(project, bases, path))
     return { ...notRendered(`Git ignores \`${name}\``, [], mayRead), ignoredName: name };
   // Only a name that is written out can have a typo. A computed one, such as that of a host, has similar ones on purpose.
-  const isWrittenOut = textOf(nodeAt(step.task.args, 'src')) === name;
+  const isWrittenOut = stringAt(step.task.args, 'src') === name;
   const meant = isWrittenOut ? findNearPath(project.files, bases, name)?.name : undefined;
   return { kind: 'missing', message: `\`${name}\` does not exist`, meant, inputs: [] };
 }

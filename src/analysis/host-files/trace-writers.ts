@@ -15,10 +15,9 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import { mapsOf, textOf } from '../playbooks/fields.js';
 import { textAt, templateAt, keyOfValue } from '../playbooks/nodes.js';
-import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
+import type { Entry, Node } from '../../formats/yaml/node.js';
 import { dictOf, type Raw } from '../../formats/jinja/expressions.js';
 import {
   listInputs,
@@ -51,6 +50,7 @@ import { unknownFor } from '../templates/convert-value.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { askShared } from './ask-shared.js';
 import { findSameStep } from '../plays/repeated-runs.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 export interface Tracer {
   /** The scope of a step on a host. `locals` beat all variables. */
@@ -171,7 +171,7 @@ function traceKey(tracer: Tracer, viewpoint: Viewpoint, loop: MapLoop, fact: str
     traceWrites(tracer, viewpoint, loop.holder),
     ...loop.maps.map((map) => {
       const file = basename(map.source.path);
-      const value = findEntry(map, key)?.value;
+      const value = nodeAt(map, key);
       return [
         decisive('', file),
         value ? tracer.traceValue(tracer.open(viewpoint), `${key} in ${file}`, value) : [],
@@ -304,8 +304,8 @@ function traceWrites(tracer: Tracer, viewpoint: Viewpoint, name: string): Inputs
 function traceLayer(tracer: Tracer, viewpoint: Viewpoint, name: string, layer: PlayLayer): Inputs {
   const { kind, vars, condition, holds: nestedPaths = [], isUnread } = layer;
   if (kind === 'set_fact' || kind === 'register' || isUnread === true) return [];
-  const { files } = viewpoint.step.run.interpreter.project;
-  const written = findEntry(vars, name)?.value;
+  const { files } = viewpoint.step.run.project;
+  const written = nodeAt(vars, name);
   const prompts =
     kind === 'vars_prompt'
       ? mapsOf(nodeAt(viewpoint.step.play.node, kind)).filter(({ start }) => start === vars.start)

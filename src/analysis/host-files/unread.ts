@@ -41,14 +41,14 @@ export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean):
 /** The missing roles and unread files of a host, which may set any name. */
 function listUnreadFiles(viewpoint: Viewpoint, isTask: boolean): Inputs {
   const { step, host } = viewpoint;
-  const { project } = step.run.interpreter;
+  const { project } = step.run;
   const { files } = project;
   const ofPlays = [...listMetGaps(step.run, host), ...(isTask ? listUnreadLayers(viewpoint) : [])];
   const describe = (path: string): Inputs[number] => {
     const source = files.admits(path) ? files.all.read(path) : undefined;
     return {
       kind: 'unread',
-      name: relativePath(project.root, files.system.realPath(path)),
+      name: relativePath(project.root, files.realPath(path)),
       text: source?.ok ? source.value.text : '',
     };
   };
@@ -149,7 +149,7 @@ const listSetters = oncePerObject((project: Project) => {
 
 /** The paths of the encrypted files of variables that a host has loaded at a step. */
 export function listVaultsAt(viewpoint: Viewpoint): readonly string[] {
-  const { files } = viewpoint.step.run.interpreter.project;
+  const { files } = viewpoint.step.run.project;
 
   return [
     ...listUnreadInInventory(viewpoint),

@@ -16,8 +16,7 @@ export function indexBySpan<Item extends { readonly span: Span }>(
 ): (place: Span) => readonly Item[] {
   const pieces = new Map<string, Item[]>();
   const pieceOf = (offset: number): number => Math.floor(offset / pieceLength);
-  const keyOf = ({ path }: Source, piece: number): string =>
-    `${piece} ${files.system.realPath(path)}`;
+  const keyOf = ({ path }: Source, piece: number): string => `${piece} ${files.realPath(path)}`;
   for (const item of items) {
     const { source, start, end } = item.span;
     for (let piece = pieceOf(start); piece <= pieceOf(end); piece++)

@@ -8,8 +8,7 @@
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import { itemsOf } from '../playbooks/fields.js';
+import { itemsAt } from '../playbooks/fields.js';
 import { listPatternParts } from '../playbooks/named-targets.js';
 import { otherHost } from '../plays/hosts.js';
 import { listSteps } from '../plays/list-steps.js';
@@ -95,8 +94,8 @@ function listEvaluatedParts({ planned }: Catalog): readonly EvaluatedPart[] {
 }
 
 function listEvaluatedSpans(step: Step): readonly Span[] {
-  if (step.task === undefined) return itemsOf(nodeAt(step.node, 'hosts'));
-  const { files } = step.run.interpreter.project;
+  if (step.task === undefined) return itemsAt(step.node, 'hosts');
+  const { files } = step.run.project;
   const inherited = step.scope.conditions.flatMap(({ when = [] }) => when);
   const hosts = step.task.action === 'template' ? listHosts(step.run).slice(0, maxHosts) : [];
   const templates = [...new Set(hosts.flatMap((host) => listNamedFiles(step, host).paths))]

@@ -3,9 +3,8 @@
  * host lacks. Unlike Ansible, it goes on after the first of them. What the host skips, what `default` covers and what a
  * false `if` encloses is not needed.
  */
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { itemsOf } from '../playbooks/fields.js';
+import { itemsAt } from '../playbooks/fields.js';
 import { findLoop } from '../playbooks/tasks.js';
 import { findTaskDoubts } from '../plays/loops.js';
 import { describeDoubts, type Doubt } from '../plays/open-conditions.js';
@@ -44,7 +43,7 @@ export function listLackedNames(
   const renderer = openRenderer(access, engine, step);
   const evaluate = (): void => {
     if (step.task === undefined)
-      readAll(renderer, renderer.scopes.open({ step, host }), itemsOf(nodeAt(step.node, 'hosts')));
+      readAll(renderer, renderer.scopes.open({ step, host }), itemsAt(step.node, 'hosts'));
     else evaluateTask(renderer, step as TaskStep, host, describeDoubts({ step, host }, doubts));
   };
   // `leniently` goes on after a missing name, and `observe` collects those names as `excused`.
@@ -76,7 +75,7 @@ function evaluateTask(
     if (doubts.some(isFalse)) continue;
     readAll(renderer, scope, values);
     for (const key of resultKeywords)
-      for (const condition of itemsOf(nodeAt(step.node, key))) decide(renderer, scope, condition);
+      for (const condition of itemsAt(step.node, key)) decide(renderer, scope, condition);
     // If the task names several templates, all are rendered, since it is not known which belongs to this item.
     const paths = step.task.action === 'template' ? listNamedFiles(step, host).paths : [];
     for (const path of paths) renderFile(renderer, scope, path);

@@ -23,7 +23,7 @@ import {
 } from '../../formats/jinja/template-files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { parseCode, codeOfFile, type JinjaCode } from '../jinja/parse-code.js';
-import { mapsOf, textOf, entriesIn } from '../playbooks/fields.js';
+import { entriesIn, mapsOf, stringAt, textOf } from '../playbooks/fields.js';
 import { listSpellings, locate, type SearchStart } from '../playbooks/locate-files.js';
 import type { Project, TaskScope } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
@@ -122,7 +122,7 @@ function findTemplateDefaults(owners: readonly Node[]): Node | undefined {
 
 /** Adds the files that a `template` or `copy` task names in its `src`. */
 function addTask(index: NamingIndex, task: PlacedTask, inherited: Node | undefined): void {
-  const src = textOf(nodeAt(task.args, 'src'));
+  const src = stringAt(task.args, 'src');
   if (src === undefined || (task.action !== 'template' && task.action !== 'copy')) return;
   const defaults = findTemplateDefaults([...task.blocks, task.node]) ?? inherited;
   const options = readDelimiters([...entriesIn(defaults), ...task.args.entries]);
@@ -183,8 +183,8 @@ function addName(
 ): void {
   const { files } = place.project;
   for (const path of locate(place, rendering ? 'templates' : 'files', name).paths) {
-    if (rendering && files.system.kindOf(path) !== 'file') continue;
-    const namings = memo(index, files.system.realPath(path), () => []);
+    if (rendering && !files.isFile(path)) continue;
+    const namings = memo(index, files.realPath(path), () => []);
     // A template is followed once for each task, which also ends cycles.
     const isFollowed = namings.some((naming) => naming.rendering?.task === rendering?.task);
     namings.push({ rendering, isGuess: isTemplated(name) });

@@ -42,8 +42,8 @@ const answersOf = oncePerObject((_project: Project) => new Map<string, boolean>(
 
 /** The ways into a file, each with the tasks or entries whose conditions apply. */
 export function listEntrances(project: Project, file: string): readonly (readonly Node[])[] {
-  const { system } = project.files;
-  const path = system.realPath(file);
+  const { realPath } = project.files;
+  const path = realPath(file);
   const imports = indexImports(project).get(path);
   if (imports !== undefined) return imports.map(({ nodes }) => nodes);
   const { kind, role, inner } = classifyPath(project, file);
@@ -53,13 +53,11 @@ export function listEntrances(project: Project, file: string): readonly (readonl
   const tasks = isMain ? [] : listNamingTasks(project, file);
   if (tasks.length > 0 || role === undefined) return tasks.map((task) => [task]);
   // Any other file of a role is entered through each use of that role.
-  return (indexScopes(project).get(system.realPath(role)) ?? []).map(({ use }) =>
-    use ? [use.node] : [],
-  );
+  return (indexScopes(project).get(realPath(role)) ?? []).map(({ use }) => (use ? [use.node] : []));
 }
 
 function listNamingTasks(project: Project, file: string): readonly Node[] {
-  const includes = indexIncludes(project).get(project.files.system.realPath(file));
+  const includes = indexIncludes(project).get(project.files.realPath(file));
   if (includes !== undefined) return includes.map(({ task }) => task.node);
   return (findRenderings(project, file) ?? []).map(({ task }) => task);
 }
@@ -74,7 +72,7 @@ export const indexIncludes = oncePerObject((project: Project) =>
         const { paths, isTemplated } = locateForTask(task.place, 'tasks', nameOfFile(task), task);
         return paths.map((path) => ({ path, task, isTemplated }));
       }),
-    ({ path }) => project.files.system.realPath(path),
+    ({ path }) => project.files.realPath(path),
   ),
 );
 
@@ -92,6 +90,6 @@ const indexImports = oncePerObject(({ playbooks, files }: Project) => {
       .flatMap(({ plays, imports }) =>
         plays.map((play, index) => ({ play, nodes: imports[index] ?? [] })),
       ),
-    ({ play }) => files.system.realPath(play.node.source.path),
+    ({ play }) => files.realPath(play.node.source.path),
   );
 });

@@ -48,11 +48,11 @@ export function findReads(
     const source = files.readIf(path);
     return source !== undefined && mayRead(source, name);
   };
-  const ofInventory = new Set(inventory.map(({ path }) => files.system.realPath(path)));
+  const ofInventory = new Set(inventory.map(({ path }) => files.realPath(path)));
   // `passesNone` adds no files to those that have the name.
   const inFiles = indexNames(project)
     .list(name, passesNone)
-    .filter((path) => !ofInventory.has(files.system.realPath(path)) && hasName(path))
+    .filter((path) => !ofInventory.has(files.realPath(path)) && hasName(path))
     .map((path) => listReadsOfFile(project, path));
   const inInventory = inventory
     .filter((source) => mayHaveName(source, name))

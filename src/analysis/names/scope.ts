@@ -7,7 +7,7 @@ import type { Source, Span } from '../../base/source/source.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 import type { Project } from '../playbooks/model.js';
 import { openFileUses, type FileUse, type FileUser } from '../file-users/file-users.js';
-import { findDirectUse } from '../file-users/loaded-places.js';
+import { findLoadedUse } from '../file-users/loaded-places.js';
 
 /** A project with one of its environments. */
 export interface NameScope {
@@ -26,12 +26,7 @@ const usesOf = oncePerObject((project: Project) =>
 );
 
 export function findFileUse({ project, sources }: NameScope, path: string): FileUse | undefined {
-  return usesOf(project)(sources)(project.files.system.realPath(path));
-}
-
-/** How Ansible itself loads a file. Undefined for a file that only a task or a template names. */
-export function findLoadedUse(project: Project, path: string): FileUse | undefined {
-  return findDirectUse(project, project.files.system.realPath(path));
+  return usesOf(project)(sources)(project.files.realPath(path));
 }
 
 /** Whether Ansible loads a file as a playbook, as tasks or as variables. */

@@ -66,12 +66,11 @@ export function sortSetters(
   use: VarsUse,
   homes: readonly string[],
 ): ReadonlyMap<SetterOrigin, readonly Definition[]> {
-  const { system } = use.project.files;
   const findOrigin = ({ kind, owner = '', span: { source } }: Definition): SetterOrigin => {
     if (kind !== 'inventory' && kind !== 'group_vars' && kind !== 'host_vars') return 'run';
     // A play loads this file by its path, whichever group or host it belongs to.
     if (use.findReader(source.path)?.span !== undefined) return 'run';
-    if (!homes.some((home) => isWithin(home, system.realPath(source.path))))
+    if (!homes.some((home) => isWithin(home, use.project.files.realPath(source.path))))
       return 'other environment';
     return kind === 'group_vars' && use.findCreator(kind, owner) ? 'run' : 'inventory';
   };

@@ -180,7 +180,7 @@ export function hidesSetters(scope: NameScope, path: string): boolean {
   const source = files.readIf(path);
   return (
     // Git shows a submodule as a changed folder.
-    files.system.kindOf(path) === 'folder' ||
+    files.isFolder(path) ||
     isEncrypted(files, path) ||
     (source === undefined && files.parseIf(path).gap?.kind === 'encrypted') ||
     isBroken(scope, path) ||

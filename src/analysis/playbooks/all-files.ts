@@ -27,7 +27,7 @@ export const listRoles = oncePerObject((project: Project): ProjectRoles => {
   const { files, plays } = project;
   const installed = new Map<string, Role>();
   const missing = new Set<string>();
-  const add = (role: Role): Role => memo(installed, files.system.realPath(role.path), () => role);
+  const add = (role: Role): Role => memo(installed, files.realPath(role.path), () => role);
   for (const play of plays) {
     const { scopes, gaps } = contentsOf(project, play);
     for (const { use } of scopes) if (use !== undefined) add(use.role);
@@ -38,7 +38,7 @@ export const listRoles = oncePerObject((project: Project): ProjectRoles => {
   for (const parent of [...parents].filter(files.admits))
     for (const name of files.listNames(parent)) {
       const path = join(parent, name);
-      if (files.system.kindOf(path) !== 'folder' || !files.admits(path)) continue;
+      if (!files.isFolder(path) || !files.admits(path)) continue;
       if (files.listNames(path).length === 0) missing.add(name);
       else add({ name, path });
     }
@@ -75,9 +75,7 @@ function isOwnReport({ files }: Project, path: string): boolean {
 /** The files of the project, with its variables folders, and those of the installed roles that it uses. */
 export const listProjectFiles = oncePerObject((project: Project): readonly string[] => {
   const { files, root } = project;
-  const roots = [root, ...listLoadedParents(project)]
-    .filter(files.admits)
-    .map((folder) => files.system.realPath(folder));
+  const roots = [root, ...listLoadedParents(project)].filter(files.admits).map(files.realPath);
   const walks = [...new Set(roots)].map((folder) => walkProject(files.all, folder));
   const walked = walks.flatMap((walk) => walk.files);
   const inVarsFolders = listVarsFolders(

@@ -22,7 +22,7 @@ import {
 } from '../jinja/group-operands.js';
 import { parseCode, spanOfNode, parseText, type JinjaCode } from '../jinja/parse-code.js';
 import { listProjectFiles } from './all-files.js';
-import { itemsOf, stringsIn } from './fields.js';
+import { stringsOf } from './fields.js';
 import { listCodesOfFile, listCodesOfInventory } from './jinja-codes.js';
 import type { Project } from './model.js';
 import {
@@ -61,7 +61,7 @@ export function listGroupReads(project: Project, others: readonly Source[]): rea
 const listInProject = oncePerObject((project: Project): readonly GroupRead[] => {
   const inHosts = project.plays.flatMap(({ node }) => {
     const hosts = nodeAt(node, 'hosts');
-    return hosts && stringsIn(itemsOf(hosts)).some(isTemplated) ? listInPatterns(hosts) : [];
+    return hosts && stringsOf(hosts).some(isTemplated) ? listInPatterns(hosts) : [];
   });
   const projectFiles = listProjectFiles(project).filter(
     (path) => !/\.(?:md|rst|adoc)$/.test(path) && !classifyPath(project, path).isInCollections,
@@ -97,7 +97,7 @@ function listInFile(project: Project, source: Source): readonly GroupRead[] {
 
 /** The groups that patterns of hosts may name, as in the value of `hosts` or `with_inventory_hostnames`. */
 function listInPatterns(patterns: Node): readonly GroupRead[] {
-  return stringsIn(itemsOf(patterns))
+  return stringsOf(patterns)
     .map((text) =>
       replaceTemplates(text, (code) => {
         const [output] = parseText(code, 'expression').statements;

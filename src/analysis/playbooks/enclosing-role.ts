@@ -7,7 +7,7 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { hasMainFiles } from '../../ansible/files/path-kind.js';
-import { textOf } from './fields.js';
+import { stringAt } from './fields.js';
 import type { PlaybookFolder } from './model.js';
 import type { ProjectFiles } from './project-files.js';
 
@@ -26,11 +26,9 @@ export function findEnclosingRole(
  * form `ansible-role-NAME` or `NAMESPACE.NAME`. With another namespace than the role's, it is somebody else's role.
  */
 export function goesByName(files: ProjectFiles, role: string, written: string): boolean {
-  const meta = ['main.yml', 'main.yaml']
-    .map((name) => join(role, 'meta', name))
-    .find((path) => files.system.kindOf(path) === 'file');
+  const meta = ['main.yml', 'main.yaml'].map((name) => join(role, 'meta', name)).find(files.isFile);
   const info = meta === undefined ? undefined : nodeAt(files.parseIf(meta).root, 'galaxy_info');
-  const read = (key: string): string | undefined => textOf(nodeAt(info, key));
+  const read = (key: string): string | undefined => stringAt(info, key);
   const wanted = splitName(written);
   const ofFolder = splitName(basename(role));
   const namespace = read('namespace') ?? ofFolder.namespace;

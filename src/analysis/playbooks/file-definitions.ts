@@ -11,7 +11,7 @@ import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import type { PlayVarsKind, VarsKind } from '../../inventory/resolve/layer.js';
-import { itemsOf, mapsOf, textOf, entriesIn } from './fields.js';
+import { entriesIn, itemsOf, mapsOf, stringAt, textOf } from './fields.js';
 import { fitsPattern, hasFixedText, isTemplated, toPattern } from '../jinja/name-pattern.js';
 import { listParameters, nameOfRoleEntry } from './roles.js';
 import { listAssigned, listRegistered, readTasks, type Task, listSections } from './tasks.js';
@@ -65,7 +65,7 @@ export const definitionsInInventory = oncePerObject((root: Node): Definitions =>
     const roleOf = new Map<Entry | undefined, string | undefined>();
     walkNodes(root, (node, entry) => {
       for (const item of entry?.key === 'roles' ? mapsOf(node) : [])
-        roleOf.set(findEntry(item, 'vars'), textOf(nodeAt(item, 'role')));
+        roleOf.set(findEntry(item, 'vars'), stringAt(item, 'role'));
       const owner = entry && roleOf.get(entry);
       const kind = owner === undefined ? 'inventory' : 'role_entry_vars';
       const hosts = entry?.key === 'hosts' ? entriesOf(node).map(({ value }) => value) : [];
@@ -148,7 +148,7 @@ function addTasks(add: Add, tasks: readonly Task[]): void {
   const seen = new Set<MapNode>();
   for (const task of tasks) {
     const { node, action, args } = task;
-    const role = action.endsWith('_role') ? textOf(nodeAt(args, 'name')) : undefined;
+    const role = action.endsWith('_role') ? stringAt(args, 'name') : undefined;
     for (const map of [...task.vars, ...mapsOf(nodeAt(args, 'apply', 'vars'))]) {
       // The `vars` of a block come up with each of its tasks.
       if (!addIfNew(seen, map)) continue;

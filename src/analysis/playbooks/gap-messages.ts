@@ -15,6 +15,7 @@ import { asksToOpen, passwordHelp } from '../../inventory/vars-files/read-vars-f
 import { inAbsentSubmodules } from './absent-submodules.js';
 import { lineOf } from './model.js';
 import { distinctGaps, isOfGitCrypt, type Gap } from './project-files.js';
+import { joinFirst } from './first-few.js';
 
 /** Starts a sentence about what could not be read. */
 export const gapLead = 'plays may see other values, because';
@@ -91,9 +92,8 @@ export function describeGaps(
         kind,
         text: span.source.text === '' ? message : `${message} (${lineOf(span)})`,
       }));
-    const names = similar.slice(0, maxNames).map(({ name }) => `\`${name}\``);
-    const rest = similar.length > maxNames ? ` and ${similar.length - maxNames} more` : '';
-    const list = `${names.join(', ')}${rest}`;
+    const names = similar.map(({ name }) => `\`${name}\``);
+    const list = joinFirst(names, maxNames);
     return {
       kind,
       text:

@@ -6,7 +6,7 @@ import { pushAll } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { itemsOf, stringsIn } from './fields.js';
+import { itemsAt, stringsIn } from './fields.js';
 import { type SearchStart, startOfPlay } from './locate-files.js';
 import type { Play, Project, TaskScope, RoleUse } from './model.js';
 import { isTemplated, mayBe } from '../jinja/name-pattern.js';
@@ -98,13 +98,12 @@ export function readHandlers(
   let isComplete = true;
   const add = (list: Node | undefined): void => {
     for (const task of list ? readTasks(list) : []) {
-      if (task.action !== 'import_tasks') pushAll(names, itemsOf(nodeAt(task.node, 'name')));
-      for (const owner of [...task.blocks, task.node])
-        pushAll(names, itemsOf(nodeAt(owner, 'listen')));
+      if (task.action !== 'import_tasks') pushAll(names, itemsAt(task.node, 'name'));
+      for (const owner of [...task.blocks, task.node]) pushAll(names, itemsAt(owner, 'listen'));
       if (!includesTasks(task) || task.action === 'include_tasks') continue;
       const located = locateTasks({ ...place, file: task.node.source.path }, task, resolve);
       isComplete &&= located.gap === undefined;
-      for (const path of located.paths) paths.add(files.system.realPath(path));
+      for (const path of located.paths) paths.add(files.realPath(path));
     }
   };
   if (role === undefined) add(nodeAt(play?.node, 'handlers'));

@@ -10,7 +10,7 @@ import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import { codeOfFile, maskTemplates, type JinjaCode } from '../jinja/parse-code.js';
-import { itemsOf } from './fields.js';
+import { itemsAt, itemsOf } from './fields.js';
 import type { Project } from './model.js';
 import { parseUnlessTemplate } from './read-yaml.js';
 /**
@@ -22,7 +22,7 @@ export function listInventoryExpressions(root: Node): readonly Node[] {
     ...['compose', 'groups'].flatMap((key) =>
       entriesOf(nodeAt(section, key)).map(({ value }) => value),
     ),
-    ...itemsOf(nodeAt(section, 'keyed_groups')).flatMap((item) => nodeAt(item, 'key') ?? []),
+    ...itemsAt(section, 'keyed_groups').flatMap((item) => nodeAt(item, 'key') ?? []),
   ]);
 }
 

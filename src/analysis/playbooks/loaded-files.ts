@@ -10,8 +10,7 @@ import { listBranches } from '../jinja/group-operands.js';
 import { collectFromExpressions, parseCode, spanOfNode } from '../jinja/parse-code.js';
 import { findLookup } from '../jinja/read-access.js';
 import { listProjectFiles } from './all-files.js';
-import { itemsOf, textOf } from './fields.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
+import { itemsAt, itemsOf, textOf } from './fields.js';
 import { listCodesOfFile } from './jinja-codes.js';
 import {
   joinLocated,
@@ -71,7 +70,7 @@ export function listNamedFiles(project: Project): readonly FileReference[] {
 function findNamedFiles(project: Project): readonly FileReference[] {
   const named = project.plays.flatMap((play) =>
     // An entry may be a list of alternatives. They share the span of that list, as the names of one task do.
-    itemsOf(nodeAt(play.node, 'vars_files')).flatMap((span) =>
+    itemsAt(play.node, 'vars_files').flatMap((span) =>
       itemsOf(span).map((item): FileReference => {
         const text = textOf(item) ?? '';
         return {
@@ -103,9 +102,9 @@ function findNamedFiles(project: Project): readonly FileReference[] {
 /** Replaces each folder among the paths with its files, and resolves links. */
 function withRealFiles({ files }: Project, reference: FileReference): FileReference {
   const paths = reference.paths.flatMap((path) =>
-    files.system.kindOf(path) === 'folder' && files.admits(path) ? files.listFiles(path) : path,
+    files.isFolder(path) && files.admits(path) ? files.listFiles(path) : path,
   );
-  return { ...reference, paths: paths.map((path) => files.system.realPath(path)) };
+  return { ...reference, paths: paths.map(files.realPath) };
 }
 
 const loadsVars = (text: string): boolean => /(?:include|load)_vars/.test(text);

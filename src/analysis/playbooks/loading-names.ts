@@ -7,10 +7,9 @@
  */
 import { once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import { findEntry, type MapNode } from '../../formats/yaml/node.js';
+import type { MapNode } from '../../formats/yaml/node.js';
 import { listExtraVars } from '../../ansible/vars-files/extra-vars.js';
-import { itemsOf, mapsOf, stringsIn } from './fields.js';
+import { itemsAt, mapsOf, stringsIn } from './fields.js';
 import { locate, startOfPlay } from './locate-files.js';
 import type { Play, PlaybookFolder, Project } from './model.js';
 import { isTemplated, replaceTemplates } from '../jinja/name-pattern.js';
@@ -19,6 +18,7 @@ import type { ProjectFiles } from './project-files.js';
 import { resolveOne } from './resolve-name.js';
 import { knownValue, notSet, unknownValue, type Value } from './value.js';
 import { createTemplateRunner } from './variables.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 /**
  * Maps of variables, the one with the highest precedence first. `undefined` stands for a source that may set any
@@ -41,7 +41,7 @@ export function resolveOnLoading(
   const read = (variable: string): Value => {
     for (const vars of maps()) {
       if (vars === undefined) return unknownValue('input', span);
-      const value = findEntry(vars, variable)?.value;
+      const value = nodeAt(vars, variable);
       if (value !== undefined) return knownValue(value);
     }
     return notSet;
@@ -69,7 +69,7 @@ function listExtraVarsMaps(files: ProjectFiles): VarsMaps {
 export function resolveInPlay(project: Project, play: Play, name: string, span: Span): string {
   const { node, folder, importVars } = play;
   return resolveOnLoading(name, span, { files: project.files, folder }, () => {
-    const inFiles = itemsOf(nodeAt(node, 'vars_files')).flatMap((entry) =>
+    const inFiles = itemsAt(node, 'vars_files').flatMap((entry) =>
       stringsIn([entry]).flatMap((text) => {
         // A file only may be loaded if its name is a template, or is one of a list of alternatives.
         const { paths, isTemplated: isGuess } = locate(startOfPlay(project, play), 'vars', text);

@@ -57,9 +57,7 @@ export function locate(place: SearchStart, subfolder: string, name: string): Loc
   const callers = /^(?:tasks|handlers)$/.test(subfolder) ? [] : listCallers(place);
   const bases = listBases(place, subfolder, path, callers);
   if (!path.includes(wildcard)) {
-    const base = bases.find(
-      (parent) => project.files.system.kindOf(resolve(parent, path)) !== undefined,
-    );
+    const base = bases.find((parent) => project.files.exists(resolve(parent, path)));
     return { paths: base === undefined ? [] : [resolve(base, path)], isTemplated: false };
   }
   // A name without fixed text would fit every file, so it is tried only in subfolders such as `vars/`.
@@ -130,7 +128,7 @@ function listInWorkingFolder(
   subfolder: string,
 ): readonly string[] {
   if (role === undefined || (subfolder !== 'tasks' && subfolder !== 'handlers')) return [];
-  return [join(project.files.system.realPath(folder.config.start), subfolder)];
+  return [join(project.files.realPath(folder.config.start), subfolder)];
 }
 
 /** The folders of the roles that call the role of a place, innermost first. */
@@ -290,13 +288,13 @@ function listFitting(files: ProjectFiles, base: string, path: string): Located {
     // A file cannot lead further. It stays only at the last segment, or before a `..`, which removes it again.
     const needsFolder = (segments[index + 1] ?? '..') !== '..';
     paths = [...new Set(paths.flatMap(enter))].filter(
-      (entered) => !needsFolder || files.system.kindOf(entered) !== 'file',
+      (entered) => !needsFolder || !files.isFile(entered),
     );
     isCut ||= paths.length > maxCandidates;
     paths = paths.slice(0, maxCandidates);
   }
   return {
-    paths: paths.filter((candidate) => files.system.kindOf(candidate) !== undefined),
+    paths: paths.filter((candidate) => files.exists(candidate)),
     isTemplated: true,
     isCut,
   };

@@ -92,12 +92,15 @@ export const listRoleFolders = oncePerFolder((system, { path, config }) =>
   ].filter((folder) => system.kindOf(folder) === 'folder'),
 );
 
+/** The folders of a role from which Ansible loads files by itself. */
+export const roleParts = ['tasks', 'handlers', 'defaults', 'vars', 'meta'] as const;
+
 /**
  * Whether a folder has YAML files in `tasks/`, `defaults/`, `vars/`, `meta/` or `handlers/`. This check is needed
  * because `roles_path` can name any folder, such as `/`.
  */
 export function hasRoleFiles(system: System, path: string): boolean {
-  return ['tasks', 'defaults', 'vars', 'meta', 'handlers'].some((part) =>
+  return roleParts.some((part) =>
     system
       .listFolder(join(path, part))
       ?.some((name) => /^main(?:\.json)?$|^[^.].*\.ya?ml$/.test(name)),

@@ -1,13 +1,14 @@
 /**
  * The types of a project, its playbooks, plays and roles, as far as they can be read without running them and without
- * knowing any host.
+ * knowing any host. The functions here name and compare the places in its files.
  */
 import { positionAt } from '../../base/source/position.js';
-import type { Span } from '../../base/source/source.js';
+import type { Span, Spanned } from '../../base/source/source.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { stringsAt } from './fields.js';
 import type { ProjectFiles, Gap } from './project-files.js';
+import { pathFrom } from '../../base/source/path-from.js';
 
 export interface Project {
   /** The real path of the folder that is searched. */
@@ -138,8 +139,17 @@ export interface TaskScope {
 }
 
 /** Such as `site.yml:1`. */
-export function lineOf({ source, start }: Span): string {
-  return `${source.name}:${positionAt(source, start).line}`;
+export function lineOf(span: Span): string {
+  return `${span.source.name}:${lineNumberOf(span)}`;
+}
+
+export function lineNumberOf({ source, start }: Span): number {
+  return positionAt(source, start).line;
+}
+
+/** A key that is equal for two spans if they start at the same offset of the same path. */
+export function keyOfSpan({ source, start }: Span): string {
+  return `${source.path}:${start}`;
 }
 
 /** Such as `the play "Deploy" (site.yml:1)`. */
@@ -168,4 +178,24 @@ export function listLoadedParents({ inventoryFolders, plays }: Project): readonl
 /** The paths of the playbook that has a play, and of those that import it with `vars`. A service has none. */
 export function listPlaybookFiles({ node, importVars, service }: Play): readonly string[] {
   return service ? [] : [node, ...importVars].map(({ source }) => source.path);
+}
+
+/** Whether the whole of `inner` is written inside `outer`. An entry that a map has from a merge key is not. */
+export function liesWithin(inner: Span, outer: Span): boolean {
+  return inner.source === outer.source && inner.start >= outer.start && inner.end <= outer.end;
+}
+
+/** The path of the file that has a span, with its symbolic links resolved. */
+export function realFileOf({ files }: Project, { source }: Span): string {
+  return files.realPath(source.path);
+}
+
+/** Like `keyOfSpan`, but a file that is also reached through a symbolic link counts once. */
+export function keyOfRealSpan(project: Project, span: Span): string {
+  return `${realFileOf(project, span)}:${span.start}`;
+}
+
+/** The absolute form of a path that a typed inventory declares, such as the file of a template. */
+export function resolveDeclared({ span, value }: Spanned<string>): string {
+  return pathFrom(span.source, value);
 }

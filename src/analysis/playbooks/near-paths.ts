@@ -26,7 +26,7 @@ export function findNearPath(
   files: ProjectFiles,
   bases: readonly string[],
   name: string,
-  fits = (path: string): boolean => files.system.kindOf(path) !== undefined,
+  fits = files.exists,
 ): NearPath | undefined {
   const segments = name.split('/');
   for (const base of bases)

@@ -8,7 +8,6 @@ import { memo, oncePerKey, oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { displayName } from '../../base/source/display-name.js';
-import { positionAt } from '../../base/source/position.js';
 import { startOf, type Source, type Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -19,6 +18,7 @@ import { isVisible } from '../../ansible/files/hidden-entries.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { addIfNew } from '../../base/data/arrays.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { positionAt } from '../../base/source/position.js';
 
 /** Something that a play needs, and that could not be read. */
 export interface Gap {
@@ -121,6 +121,11 @@ export function readSource(all: Files, path: string): Source | undefined {
   return read.ok ? read.value : undefined;
 }
 
+/** JSON counts too, since Ansible reads it as YAML. */
+export function hasYamlName(path: string): boolean {
+  return /\.(?:ya?ml|json)$/.test(path);
+}
+
 /** For `readIf`: passes all files that are not encrypted as a whole. */
 export const isPlainText: TextTest = (text) => !isVaultText(text);
 
@@ -133,6 +138,11 @@ export interface ProjectFiles {
   /** All files, also those outside the project. */
   readonly all: Files;
   readonly system: System;
+  /** A path with its symbolic links resolved. This and the next three also answer for a path outside the project. */
+  readonly realPath: (path: string) => string;
+  readonly exists: (path: string) => boolean;
+  readonly isFile: (path: string) => boolean;
+  readonly isFolder: (path: string) => boolean;
   /** The file, if its text passes the test and it may be read. */
   readIf(path: string, test?: TextTest): Source | undefined;
   /** Parses the file if its text passes the test. Every value of an encrypted file is sensitive. */
@@ -202,7 +212,7 @@ export function openProjectFiles(
     ...places,
     ...openFolders(all.system, places.admits),
     all,
-    system: all.system,
+    ...wrapSystem(all.system),
     ...keeper,
     keep: <T>(owner: object, compute: () => T) => memo(kept, owner, compute) as T,
     readIf(path, test) {
@@ -234,6 +244,19 @@ export function openProjectFiles(
       if (hasOpened) kept.clear();
       return hasOpened;
     },
+  };
+}
+
+/** The system, with the questions about a path that are asked of it most often. */
+function wrapSystem(
+  system: System,
+): Pick<ProjectFiles, 'system' | 'realPath' | 'exists' | 'isFile' | 'isFolder'> {
+  return {
+    system,
+    realPath: (path) => system.realPath(path),
+    exists: (path) => system.kindOf(path) !== undefined,
+    isFile: (path) => system.kindOf(path) === 'file',
+    isFolder: (path) => system.kindOf(path) === 'folder',
   };
 }
 

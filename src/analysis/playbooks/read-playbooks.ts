@@ -11,9 +11,15 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { notePlaybookInSubmodule } from './absent-submodules.js';
 import { findCollectionAround, findCollectionPlaybook } from './collections.js';
-import { mapsOf, textOf } from './fields.js';
+import { mapsOf, stringAt, textOf } from './fields.js';
 import { resolveOnLoading } from './loading-names.js';
-import type { Play, Playbook, PlaybookFolder, RunCollections } from './model.js';
+import {
+  keyOfSpan,
+  type Play,
+  type Playbook,
+  type PlaybookFolder,
+  type RunCollections,
+} from './model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { noteWrongKind, type ProjectFiles, noteUnfound } from './project-files.js';
 import { taskSections } from './tasks.js';
@@ -81,7 +87,7 @@ function importReader(
   const importing = new Set<string>();
   const follow = importFollower(files, importing);
   const read = (path: string, importVars: readonly MapNode[], run: RunCollections): ReadPlays => {
-    const varsKey = importVars.map(({ source, start }) => `${source.path}:${start}`);
+    const varsKey = importVars.map(keyOfSpan);
     const ofFolder = memo(results, folderOf(path, run), () => new Map<string, ReadPlays>());
     return memo(ofFolder, [system.realPath(path), ...varsKey].join('\n'), () => {
       importing.add(system.realPath(path));
@@ -92,7 +98,7 @@ function importReader(
         const target = node.entries.find(
           (entry) => shortPluginName(entry.key) === 'import_playbook',
         );
-        const name = textOf(nodeAt(node, 'name'));
+        const name = stringAt(node, 'name');
         if (target === undefined)
           return nodeAt(node, 'hosts') === undefined
             ? []
@@ -202,8 +208,7 @@ export function locatePlaybook(
   const name = resolveOnLoading(written, target, { files, folder }, () => vars);
   const plain = resolve(folder.path, name);
   const path =
-    findCollectionPlaybook(files.system, folder, name) ??
-    (files.system.kindOf(plain) === 'file' ? plain : undefined);
+    findCollectionPlaybook(files.system, folder, name) ?? (files.isFile(plain) ? plain : undefined);
   const playbook = { name: written, span: target, noun: 'playbook' } as const;
   if (isTemplated(name)) noteUnfound(files, 'templated', playbook);
   else if (path === undefined) {

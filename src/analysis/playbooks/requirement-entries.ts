@@ -8,7 +8,7 @@ import { posix } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { itemsOf, textOf } from './fields.js';
+import { itemsAt, itemsOf, textOf } from './fields.js';
 
 export interface Requirement {
   readonly type: 'role' | 'collection';
@@ -33,7 +33,7 @@ export const requirementKeys: ReadonlySet<string> = new Set([
 /** A file that is a list has only roles. */
 export const readRequirements = oncePerObject((root: Node): readonly Requirement[] => {
   const roles = itemsOf(root.kind === 'map' ? nodeAt(root, 'roles') : root);
-  const collections = root.kind === 'map' ? itemsOf(nodeAt(root, 'collections')) : [];
+  const collections = root.kind === 'map' ? itemsAt(root, 'collections') : [];
   return [...roles.map(readRole), ...collections.map(readCollection)];
 });
 

@@ -19,7 +19,7 @@ import {
   wildcard,
 } from '../jinja/name-pattern.js';
 import type { ProjectFiles } from './project-files.js';
-import type { Task } from './tasks.js';
+import { findItemName, type Task } from './tasks.js';
 import { guessRole } from './tracked-roles.js';
 import { firstOfEach } from '../../base/data/distinct.js';
 
@@ -55,7 +55,7 @@ function listWritten(written: string, { node, vars }: Task): readonly string[] {
   const [variable = '', ...keys] = /^\{\{ *([\w.]+) *\}\}$/.exec(written)?.[1]?.split('.') ?? [];
   const loop = node.entries.find(({ key }) => /^(?:loop|with_items|with_list)$/.test(key));
   const values =
-    variable === (textOf(nodeAt(node, 'loop_control', 'loop_var')) ?? 'item')
+    variable === findItemName(node)
       ? itemsOf(loop?.value)
       : vars.flatMap((map) => nodeAt(map, variable) ?? []);
   return values.map((value) => textOf(nodeAt(value, ...keys)) ?? written);

@@ -5,7 +5,7 @@
  */
 import { basename, dirname, extname, join, sep } from 'node:path';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
-import { itemsOf, mapsOf, textOf, stringsAt } from './fields.js';
+import { itemsOf, mapsOf, stringAt, stringsAt, textOf } from './fields.js';
 import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
 import { noteRoleInSubmodule } from './absent-submodules.js';
 import { findRole, type RoleSearch } from './locations.js';
@@ -155,7 +155,7 @@ type RolePart = 'defaults' | 'vars' | 'tasks' | 'handlers' | 'meta' | 'templates
 
 /** The argument of `import_role` or `include_role` that replaces `main` in a part of the role, such as `tasks_from`. */
 export function fileArgument(args: MapNode | undefined, part: RolePart): string | undefined {
-  return textOf(nodeAt(args, `${part}_from`));
+  return stringAt(args, `${part}_from`);
 }
 
 /** A key that is equal for the uses of a role that load the same files from these parts. */

@@ -5,11 +5,10 @@
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import type { Span } from '../../base/source/source.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { constructedGroup } from '../../inventory/model/safe-name.js';
 import { renamesGroups } from '../../ansible/vars-files/play-settings.js';
-import { itemsOf, stringsIn } from './fields.js';
+import { itemsAt, stringsIn } from './fields.js';
 import type { Play, Project } from './model.js';
 import {
   fitsPattern,
@@ -135,7 +134,7 @@ const nameArguments: Readonly<Record<Created['how'], Record<Created['kind'], rea
 /** The values in the arguments of `group_by` or `add_host` that name hosts, or groups. */
 export function listCreatedNames({ action, args }: Task, kind: Created['kind']): readonly Node[] {
   const keys = nameArguments[action === 'group_by' ? action : 'add_host'][kind];
-  return keys.flatMap((key) => itemsOf(nodeAt(args, key)));
+  return keys.flatMap((key) => itemsAt(args, key));
 }
 
 /**

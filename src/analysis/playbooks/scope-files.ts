@@ -3,8 +3,7 @@
  * whichever of them run.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { textOf, stringsAt } from './fields.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
+import { stringAt, stringsAt } from './fields.js';
 import { locate, locateForTask, type SearchStart, startOfPlay } from './locate-files.js';
 import type { Play, Project, TaskScope } from './model.js';
 import { passes, type TextTest } from './project-files.js';
@@ -85,7 +84,7 @@ export function listPlayFiles(project: Project, scope: TaskScope): readonly stri
     .filter(({ action }) => action === 'template')
     .flatMap(
       (task) =>
-        locateForTask(task.place, 'templates', textOf(nodeAt(task.args, 'src')) ?? '', task).paths,
+        locateForTask(task.place, 'templates', stringAt(task.args, 'src') ?? '', task).paths,
     );
   const varsFiles = listVarsFiles(project, scope.play);
   return [...new Set([...templates, ...varsFiles])].filter(project.files.admits);
@@ -102,9 +101,7 @@ export function listVarsFiles(project: Project, play: Play): readonly string[] {
  * the empty path.
  */
 export const indexScopes = oncePerObject((project: Project) =>
-  groupedBy(listScopes(project), ({ use }) =>
-    use ? project.files.system.realPath(use.role.path) : '',
-  ),
+  groupedBy(listScopes(project), ({ use }) => (use ? project.files.realPath(use.role.path) : '')),
 );
 
 /** Whether the playbook of a play, or any file of its tasks and roles, has a text that passes the test. */

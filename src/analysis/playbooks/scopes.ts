@@ -10,9 +10,17 @@ import { displayName } from '../../base/source/display-name.js';
 import { stringsAt } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate, locateForTask, noteCut, type SearchStart, startOfPlay } from './locate-files.js';
-import type { Play, PlaybookFolder, Project, Role, RoleUse, TaskScope } from './model.js';
+import {
+  keyOfSpan,
+  type Play,
+  type PlaybookFolder,
+  type Project,
+  type Role,
+  type RoleUse,
+  type TaskScope,
+} from './model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
-import { type Gap, noteUnfound, isGap } from './project-files.js';
+import { hasYamlName, isGap, noteUnfound, type Gap } from './project-files.js';
 import { maxDepth } from './read-playbooks.js';
 import {
   findRoleFiles,
@@ -135,7 +143,7 @@ export function listLinkedRoles({ entries, calls }: Links): readonly RoleUse[] {
 /** A key for the parameters and `vars` that a chain of roles hands down. */
 function describeGiven(chain: readonly RoleUse[]): string {
   const givers = chain.filter(({ params, vars }) => params !== undefined || vars.length > 0);
-  return [...new Set(givers.map(({ node }) => `${node.source.path}:${node.start}`))].join('\n');
+  return [...new Set(givers.map(({ node }) => keyOfSpan(node)))].join('\n');
 }
 
 /**
@@ -215,7 +223,7 @@ function listUnopened({ files }: Project, role: Role): readonly Gap[] {
 
 /** Whether a file in `tasks/` or `handlers/` is YAML, and not a script or a backup. */
 export function isTaskFile(path: string): boolean {
-  return /\.(?:ya?ml|json)$/.test(path) || basename(path) === 'main';
+  return hasYamlName(path) || basename(path) === 'main';
 }
 
 const namesRole = /(?:import|include)_role\b/;
@@ -292,7 +300,7 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
     );
   const callsOfFile = (written: string, isStatic: boolean, inner = search): readonly RoleCall[] => {
     // Links to folders can give one file endlessly many paths, so the path under which it was first met is used.
-    const key = join(files.system.realPath(dirname(written)), basename(written));
+    const key = join(files.realPath(dirname(written)), basename(written));
     const path = memo(firstPaths, key, () => written);
     const gap = checkNesting(project, open, path, isStatic);
     if (gap !== undefined) gaps.add(gap);
@@ -359,7 +367,7 @@ export function locateTasks(
   const part = liesIn(place.project, place.file, 'handlers') ? 'handlers' : 'tasks';
   const located = locateForTask(place, part, name, task);
   const isGuess = located.isTemplated;
-  const existing = located.paths.filter((path) => files.system.kindOf(path) === 'file');
+  const existing = located.paths.filter(files.isFile);
   const paths = existing.filter(
     (path) => files.admits(path) && (!isGuess || /\.ya?ml$/.test(path)),
   );

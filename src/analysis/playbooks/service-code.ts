@@ -3,15 +3,13 @@
  * `diff` needs them to tell which services a changed file affects.
  */
 import { dirname } from 'node:path';
-import { pathFrom } from '../../base/source/path-from.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { taskFiles } from '../../inventory/model/service-files.js';
-import { textOf } from './fields.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
+import { stringAt } from './fields.js';
 import { findRoot } from './find-playbooks.js';
 import { locateForTask } from './locate-files.js';
-import type { Project, Role, TaskScope } from './model.js';
+import { resolveDeclared, type Project, type Role, type TaskScope } from './model.js';
 import { openProject } from './project.js';
 import { listTasks } from './scope-files.js';
 import { contentsOf } from './scopes.js';
@@ -50,9 +48,7 @@ export function findServiceCode(
       scopes.flatMap(({ use }) => use?.role ?? []),
       ({ path }) => path,
     );
-    const declared = [...taskFiles(service.components).values()].map(({ span, value }) =>
-      pathFrom(span.source, value),
-    );
+    const declared = [...taskFiles(service.components).values()].map(resolveDeclared);
     return {
       service,
       roles: roles.map((role) => ({
@@ -73,7 +69,7 @@ export function findServiceCode(
 export function listOwnFiles(project: Project, scope: TaskScope): readonly string[] {
   if (scope.use !== undefined) return scope.taskFiles;
   const sources = listTasks(project, scope, (text) => text.includes('src')).flatMap((task) => {
-    const name = textOf(nodeAt(task.args, 'src'));
+    const name = stringAt(task.args, 'src');
     const part = task.action === 'template' ? 'templates' : 'files';
     return name !== undefined && /^(?:template|copy)$/.test(task.action)
       ? locateForTask(task.place, part, name, task).paths

@@ -7,12 +7,11 @@
  *     - include_tasks: {file: POST_TASKS}
  */
 import { dirname } from 'node:path';
-import { pathFrom } from '../../base/source/path-from.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import type { ServicePlay } from './model.js';
+import { resolveDeclared, type ServicePlay } from './model.js';
 import { serviceVarsKey } from './roles.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { textAt, listOf, mapOf } from './nodes.js';
@@ -54,10 +53,8 @@ function listTasks({ components }: Service): readonly Node[] {
   const { preTasks, roles = [], postTasks } = components;
   const include = (file: typeof preTasks): readonly Node[] => {
     if (file === undefined) return [];
-    const { span, value } = file;
-    return [
-      mapOf(span, 'include_tasks', mapOf(span, 'file', textAt(span, pathFrom(span.source, value)))),
-    ];
+    const { span } = file;
+    return [mapOf(span, 'include_tasks', mapOf(span, 'file', textAt(span, resolveDeclared(file))))];
   };
   return [
     ...include(preTasks),

@@ -2,9 +2,8 @@
  * The module `community.sops.load_vars` loads variables from a file that SOPS has encrypted. We treat it like
  * `include_vars`, except where it sets facts.
  */
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode } from '../../formats/yaml/node.js';
-import { textOf } from './fields.js';
+import { stringAt } from './fields.js';
 import { readCall } from './written-call.js';
 
 export const sopsLoader = 'community.sops.load_vars';
@@ -18,6 +17,6 @@ export function loadsFacts(
   coreVersion = '',
 ): boolean {
   const wantsFacts =
-    /^2\.(?:1\d|20)\./.test(coreVersion) || textOf(nodeAt(args, 'return_method')) === 'facts-only';
+    /^2\.(?:1\d|20)\./.test(coreVersion) || stringAt(args, 'return_method') === 'facts-only';
   return wantsFacts && readCall(node).module === sopsLoader;
 }

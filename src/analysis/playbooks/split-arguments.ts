@@ -19,7 +19,7 @@ const optionOfCommand =
  * `text` is the string of `node`, or what follows the module in `action: copy src=a`. With `isCommand`, most words with
  * `=` belong to the command.
  */
-export function splitArguments(node: Node, text: string, isCommand = false): SplitLine {
+export function splitArguments(node: Node, text: string, isCommand: boolean): SplitLine {
   const entries: Entry[] = [];
   let rest = '';
   let offset = 0;

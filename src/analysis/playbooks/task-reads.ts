@@ -21,6 +21,7 @@ import { findModule, readCall } from './written-call.js';
 import { findTested, holds, nest, type Nested } from '../jinja/read-conditions.js';
 import { optionalBy, type Guard, type NameRead } from '../jinja/read-model.js';
 import { listReadsOfText } from '../jinja/read-text.js';
+import { isTemplate } from '../templates/convert-value.js';
 
 interface YamlReads {
   readonly reads: readonly NameRead[];
@@ -81,7 +82,7 @@ function visitValue({ reads, walked }: Collector, root: Node, tested: Nested | u
     (node, entry) => {
       if (entry && holdsTemplate(entry.key))
         pushAll(reads, listReadsOfText({ value: entry.key, span: entry, form: 'value' }, tested));
-      if (node.kind === 'string' && holdsTemplate(node.value))
+      if (isTemplate(node))
         pushAll(reads, listReadsOfText({ value: node.value, span: node, form: 'value' }, tested));
     },
     walked,

@@ -101,6 +101,11 @@ export function importsTasks(task: Task): boolean {
   return findLoop(task) === undefined && !isTemplated(nameOfFile(task));
 }
 
+/** Whether an action is an import, or the old `include`, which may act as one. */
+export function mayImport(action: string): boolean {
+  return /^(?:import_|include$)/.test(action);
+}
+
 /** Whether a task leads to a role or to other tasks. */
 export function isInclude(task: Task): boolean {
   return includesTasks(task) || task.action.endsWith('_role');
@@ -124,12 +129,16 @@ function isLoop({ key }: Entry): boolean {
   return key === 'loop' || key.startsWith('with_');
 }
 
+/** The name under which a task gets the items of its loop. */
+export function findItemName(task: Node | undefined): string {
+  return textOf(nodeAt(task, 'loop_control', 'loop_var')) ?? 'item';
+}
+
 /** The names of the item and of its index. */
 export function listLoopVariables(task: Task): readonly string[] {
   if (findLoop(task) === undefined) return [];
-  const [item = 'item', index] = ['loop_var', 'index_var'].map((key) =>
-    textOf(nodeAt(task.node, 'loop_control', key)),
-  );
+  const item = findItemName(task.node);
+  const index = textOf(nodeAt(task.node, 'loop_control', 'index_var'));
   return index === undefined ? [item] : [item, index];
 }
 

@@ -7,6 +7,7 @@ import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { keyOfValue } from './nodes.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { keyOfSpan } from './model.js';
 
 /**
  * In place of a node, `undefined` says that nothing sets the variable. Whether a value is a secret is marked on its
@@ -73,7 +74,7 @@ export function oneOf(values: readonly Value[], span: Span): Value {
 /** A key that is equal for equal values. It may hold secrets, so it must not be shown. */
 export function keyOf(value: Value): string {
   return value.kind === 'unknown'
-    ? `${value.cause} ${value.span.source.path}:${value.span.start} ${value.subject ?? ''} ${value.parts ? keyOfValue(value.parts) : ''}`
+    ? `${value.cause} ${keyOfSpan(value.span)} ${value.subject ?? ''} ${value.parts ? keyOfValue(value.parts) : ''}`
     : optionsOf(value)
         .map((node) => node && keyOfValue(node))
         .join('|');

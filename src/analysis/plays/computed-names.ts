@@ -3,9 +3,8 @@
  * `set_fact` with `args: "{{ facts }}"`. A name that nothing else sets may come from them, so it is not called undefined.
  */
 import { oncePerObject } from '../../base/data/memo.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { textOf } from '../playbooks/fields.js';
+import { stringAt } from '../playbooks/fields.js';
 import { isTemplated, mayBe } from '../jinja/name-pattern.js';
 import { listLoopVariables, type Task } from '../playbooks/tasks.js';
 import { globalNames } from '../templates/scopes.js';
@@ -18,7 +17,7 @@ const setters = oncePerObject((_state: State): Step[] => []);
 export function noteComputedArguments(step: TaskStep): void {
   const { action, operand } = step.task;
   const written =
-    (action === 'add_host' ? operand : undefined) ?? textOf(nodeAt(step.node, 'args')) ?? '';
+    (action === 'add_host' ? operand : undefined) ?? stringAt(step.node, 'args') ?? '';
   if (isTemplated(written)) setters(step.run.state).push(step);
 }
 

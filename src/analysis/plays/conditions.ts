@@ -8,7 +8,7 @@
 import { isSelected } from './tags.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { flagOf, itemsOf } from '../playbooks/fields.js';
+import { flagOf, itemsAt } from '../playbooks/fields.js';
 import { isOptional, maySetNothing } from '../playbooks/tasks.js';
 import { lowest, type Value, type Verdict } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
@@ -33,7 +33,7 @@ export function withCondition(scope: Scope, condition: Omit<Condition, 'depth'>)
 /** The scope of the tasks that inherit the keywords of a block, an import, the entry of a role or `apply`. */
 export function withKeywords(outer: Scope, node: Node): Scope {
   if (node.kind !== 'map') return outer;
-  const when = itemsOf(nodeAt(node, 'when'));
+  const when = itemsAt(node, 'when');
   const scope = { ...outer, keywords: [...outer.keywords, node] };
   // A tag such as `never`, or a `failed_when`, adds a condition without a test, which only may hold.
   const tagged = isOptional(node)
@@ -118,7 +118,7 @@ export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts 
 /** Judges what the task itself says, apart from what it inherits. */
 function decideOwn(step: Step, openVariables: () => Variables): Verdict {
   const { task, mayHaveLeftRole } = step;
-  const when = itemsOf(nodeAt(task?.node, 'when'));
+  const when = itemsAt(task?.node, 'when');
   // `isOptional` is `maySetNothing` plus a guess from the tags, which a command line makes needless.
   const mayDoNothing = step.run.interpreter.flags ? maySetNothing : isOptional;
   const isSure =

@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
-import { flagOf, itemsOf, stringsIn, textOf } from '../playbooks/fields.js';
+import { flagOf, itemsOf, stringsOf, textOf } from '../playbooks/fields.js';
 import {
   locateResolved,
   noteUnlocated,
@@ -24,7 +24,7 @@ import { nodeOf } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
 import type { Step } from './trace.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
-import { type Gap, noteUnfound } from '../playbooks/project-files.js';
+import { hasYamlName, noteUnfound, type Gap } from '../playbooks/project-files.js';
 import { keyOfRoles } from './role-scope.js';
 import { byCodeUnit } from '../../base/data/order.js';
 
@@ -34,7 +34,7 @@ interface LookupResult extends Found {
 }
 
 export function placeOf({ run, play, use, parents, node }: Step): SearchStart {
-  const { project } = run.interpreter;
+  const { project } = run;
   return { project, folder: play.folder, role: use?.role, parents, file: node.source.path };
 }
 
@@ -43,7 +43,7 @@ export function subfolderOf({ run, task, node }: Step): string {
   if (task?.action === 'include_vars') return 'vars';
   if (task?.action === 'template') return 'templates';
   if (task?.action === 'copy') return 'files';
-  return liesIn(run.interpreter.project, node.source.path, 'handlers') ? 'handlers' : 'tasks';
+  return liesIn(run.project, node.source.path, 'handlers') ? 'handlers' : 'tasks';
 }
 
 /** Looks up a name. The result is kept, so a task that runs again in the same roles is not looked up again. */
@@ -73,7 +73,7 @@ function joinFound(all: readonly Found[]): Found {
 export function findNamed(step: Step, variables: Variables, written: string): Found {
   const search = searchAsLookup(step, variables, written);
   if (search !== undefined) return search;
-  const { project } = step.run.interpreter;
+  const { project } = step.run;
   return joinFound(
     resolveName(variables, written, step.node).map((name) => {
       const located = locateAt(step, subfolderOf(step), name, step.task);
@@ -167,7 +167,7 @@ export function follow(variables: Variables, node: Node, depth = 0): Node {
  */
 function listNames(variables: Variables, terms: readonly Node[]): readonly string[] {
   const listTexts = (node: Node | undefined): readonly string[] =>
-    stringsIn(itemsOf(node && follow(variables, node)));
+    stringsOf(node && follow(variables, node));
   return terms.flatMap((given) => {
     const term = follow(variables, given);
     if (term.kind !== 'map') return listTexts(term);
@@ -186,7 +186,7 @@ function searchTerms(
   terms: readonly Node[],
   subfolder: string,
 ): Found {
-  const { project } = step.run.interpreter;
+  const { project } = step.run;
   const names = listNames(variables, terms);
   const paths = new Set<string>();
   let isKnown = true;
@@ -194,7 +194,7 @@ function searchTerms(
   for (const written of names) {
     const name = resolveOne(variables, written, step.node);
     const located = locateAt(step, subfolder, name);
-    const files = located.paths.filter((path) => project.files.system.kindOf(path) === 'file');
+    const files = located.paths.filter(project.files.isFile);
     for (const path of files) paths.add(path);
     // The result stays known if a name certainly has no file, or is known and has one.
     isKnown &&= files.length === 0 ? name.reach !== 'open' : name.reach === 'known';
@@ -211,12 +211,12 @@ function searchTerms(
 
 /** The gap of a name that may lead anywhere. */
 export function noteOpenName({ run, node }: Step, name: string): Gap {
-  return noteUnfound(run.interpreter.project.files, 'templated', { name, span: node });
+  return noteUnfound(run.project.files, 'templated', { name, span: node });
 }
 
 /** The files of `include_vars` with `dir`, in the order in which Ansible loads them. */
 export function findInFolder(step: Step, variables: Variables, written: string): Found {
-  const { project } = step.run.interpreter;
+  const { project } = step.run;
   const { files } = project;
   const name = resolveOne(variables, written, step.node);
   const role = step.use?.role.path;
@@ -231,14 +231,14 @@ export function findInFolder(step: Step, variables: Variables, written: string):
   // The files of a folder come before those of its subfolders.
   const sortKey = (path: string): string => `${dirname(path)}\0${path}`;
   const paths = located.paths
-    .filter((path) => files.system.kindOf(path) === 'folder')
+    .filter(files.isFolder)
     .flatMap((folder) =>
       files.listFiles(folder).toSorted((a, b) => byCodeUnit(sortKey(a), sortKey(b))),
     );
   const filters = ['depth', 'files_matching', 'ignore_files', 'extensions'];
   const isFiltered = filters.some((key) => nodeAt(step.task?.args, key) !== undefined);
   return {
-    paths: paths.filter((path) => isFiltered || /\.(?:ya?ml|json)$/.test(path)),
+    paths: paths.filter((path) => isFiltered || hasYamlName(path)),
     isKnown: located.isKnown && !isFiltered,
     gap: noteUnlocated(project, located, { ...name, written }, step.node),
   };

@@ -9,14 +9,14 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { textOf } from '../playbooks/fields.js';
+import { stringAt } from '../playbooks/fields.js';
 import type { RoleUse } from '../playbooks/model.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { isEncrypted } from '../playbooks/project-files.js';
 import { describeCachedRole } from '../playbooks/role-entries.js';
 import { findRoleFiles } from '../playbooks/roles.js';
 import { contentsOf, linksOf, type Links, listLinkedRoles } from '../playbooks/scopes.js';
-import { readTasks, type Task } from '../playbooks/tasks.js';
+import { mayImport, readTasks, type Task } from '../playbooks/tasks.js';
 import { withKeywords, isReachedByAll } from './conditions.js';
 import { roleScope, listUses } from './role-scope.js';
 import type { Flush, HandlerLoad, Step } from './trace.js';
@@ -62,12 +62,12 @@ export function listLoads(
 }
 
 export function listHandlerFiles({ run, use }: Step): readonly string[] {
-  return use ? findRoleFiles(run.interpreter.project.files, use.role, 'handlers', use.args) : [];
+  return use ? findRoleFiles(run.project.files, use.role, 'handlers', use.args) : [];
 }
 
 /** The tasks of an encrypted file are not followed, even with the password. */
 export function readHandlerFile({ run }: Step, path: string): readonly Task[] {
-  const { files } = run.interpreter.project;
+  const { files } = run.project;
   const { root } = isEncrypted(files, path) ? {} : files.parseIf(path);
   return root ? readTasks(root) : [];
 }
@@ -107,8 +107,8 @@ function dropReplaced(
   const tasks = loads.length > 1 ? readHandlerFile(loads[0].role, loads[0].path) : [];
   // Only a fixed name lets one handler replace another, so all loads count if any handler lacks one.
   const keepsAll = tasks.some(({ node, action }) => {
-    const name = textOf(nodeAt(node, 'name'));
-    return name === undefined || isTemplated(name) || /^(?:import_|include$)/.test(action);
+    const name = stringAt(node, 'name');
+    return name === undefined || isTemplated(name) || mayImport(action);
   });
   // With `listen`, the oldest versions run a handler once for each use that they take for another role.
   const listens = tasks.some(({ node }) => nodeAt(node, 'listen'));
@@ -159,7 +159,7 @@ const indexUses = oncePerObject(
  * imports last. The final one puts a role after the roles that it leads to.
  */
 const positionOf = oncePerObject((role: Step): readonly number[] => {
-  const { project } = role.run.interpreter;
+  const { project } = role.run;
   const uses = listUses(role);
   const indexes = uses.map(({ node }, depth) => {
     const places = indexUses(linksOf(project, role.play, uses[depth - 1]));
@@ -175,7 +175,7 @@ function comparePositions(left: readonly number[], right: readonly number[]): nu
 
 /** Made-up starts for all roles with handlers that Ansible loads with the play. */
 const listStaticRoles = oncePerObject((start: Step): readonly Step[] => {
-  const { project } = start.run.interpreter;
+  const { project } = start.run;
   const isStatic = (use: RoleUse, user: RoleUse | undefined): boolean =>
     use.args === undefined ||
     linksOf(project, start.play, user).calls.some((call) => call.use === use && call.isStatic);

@@ -6,7 +6,7 @@
 import { itemAt } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { textOf, stringsAt } from '../playbooks/fields.js';
+import { stringAt, stringsAt } from '../playbooks/fields.js';
 import { isTemplated, mayBe } from '../jinja/name-pattern.js';
 import { readTasks, type Task } from '../playbooks/tasks.js';
 import type { ByHost } from './by-host.js';
@@ -143,7 +143,7 @@ function listNotified(steps: readonly Step[]): readonly string[] {
  * include or import may be anything.
  */
 function isNotified({ use }: Step, { node, action, blocks }: Task, notified: Set<string>): boolean {
-  const name = textOf(nodeAt(node, 'name')) ?? '';
+  const name = stringAt(node, 'name') ?? '';
   const names = [name, ...stringsAt(node, 'listen')];
   const fits = (wanted: string): boolean => {
     // A handler of a role can be notified as `role : name`.

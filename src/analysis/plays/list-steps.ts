@@ -39,7 +39,7 @@ export function indexAt({ steps }: PlayRun, time: number): number {
 
 /** Whether one of the files that a step postpones passes the test. `ifUnread` is the answer for a file that cannot be read. */
 export function hasWantedFile(step: Step, isWanted: FileTest, ifUnread = false): boolean {
-  const { files } = step.run.interpreter.project;
+  const { files } = step.run.project;
   return (step.postponed?.paths ?? []).some((path) => {
     const source = files.readIf(path);
     return source === undefined ? ifUnread : isWanted(source, step);

@@ -6,7 +6,6 @@
 import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import {
   findUnorderedHosts,
   hasFixedOrder,
@@ -16,7 +15,7 @@ import {
 import { matchHosts } from '../../ansible/output/host-pattern.js';
 import type { ReadInventory } from '../../ansible/output/read-back.js';
 import { splitPattern } from '../../inventory/patterns/split-pattern.js';
-import { itemsOf, stringsIn } from '../playbooks/fields.js';
+import { itemsAt, stringsIn, stringsOf } from '../playbooks/fields.js';
 import type { Play } from '../playbooks/model.js';
 import { isTemplated, replaceTemplates, wildcard } from '../jinja/name-pattern.js';
 import { resolveOne } from '../playbooks/resolve-name.js';
@@ -190,11 +189,11 @@ interface Pattern extends PatternTerms {
 }
 
 function readPattern(play: Play, variables: Variables): Pattern {
-  const texts = itemsOf(nodeAt(play.node, 'hosts')).flatMap((node) => {
+  const texts = itemsAt(play.node, 'hosts').flatMap((node) => {
     const [text = ''] = stringsIn([node]);
     if (!isTemplated(text)) return text;
     const value = nodeOf(variables.evaluate(node));
-    return value ? stringsIn(itemsOf(value)) : resolveOne(variables, text, node).text;
+    return value ? stringsOf(value) : resolveOne(variables, text, node).text;
   });
   const parts = texts
     .flatMap((text) => splitPattern({ value: replaceTemplates(text, guessPattern), span: nowhere }))

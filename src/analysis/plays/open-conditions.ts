@@ -7,7 +7,7 @@ import { isSelected, listTags } from './tags.js';
 import { basename } from 'node:path';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { itemsOf, textOf } from '../playbooks/fields.js';
+import { itemsAt, textOf } from '../playbooks/fields.js';
 import { ownDoubt } from './conditions.js';
 import type { Condition, Step, Viewpoint } from './trace.js';
 
@@ -39,7 +39,7 @@ export function describeDoubts(
     ];
   });
   // `ownDoubt` stands for any doubt about the task itself.
-  const ownWhen = doubts.includes(ownDoubt) ? itemsOf(nodeAt(step.node, 'when')) : [];
+  const ownWhen = doubts.includes(ownDoubt) ? itemsAt(step.node, 'when') : [];
   return [
     ...listDoubtsOfPlay(step, host),
     ...(doubts.some(({ reason }) => reason === 'repeated role')
@@ -63,7 +63,7 @@ export function fromWhen(node: Node, step: Step): Doubt {
 function describeInclude(outer: Step, inner: Step, isOnlyWay: boolean): readonly Doubt[] {
   // Only the inner step has the item.
   const reader = outer.task && findLoop(outer.task) ? inner : outer;
-  const when = itemsOf(nodeAt(outer.task?.node, 'when')).map((node) => fromWhen(node, reader));
+  const when = itemsAt(outer.task?.node, 'when').map((node) => fromWhen(node, reader));
   if (isOnlyWay) return when;
   const name = inner.kind === 'role' ? inner.use?.role.name : basename(inner.path ?? '');
   return [...when, { kind: 'choice', written: `the run includes ${name ?? ''}`, include: outer }];

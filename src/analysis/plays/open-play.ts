@@ -85,6 +85,7 @@ export function openPlay(
   });
   const run: PlayRun = {
     interpreter,
+    project: interpreter.project,
     play,
     playbook: entry.playbook,
     index,

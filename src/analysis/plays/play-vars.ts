@@ -9,7 +9,7 @@ import { pushAll } from '../../base/data/arrays.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { isReplaceable } from '../../ansible/layers/own-names.js';
-import { itemsOf, mapsOf, textOf, entriesIn } from '../playbooks/fields.js';
+import { entriesIn, itemsAt, itemsOf, mapsOf, stringAt, textOf } from '../playbooks/fields.js';
 import { locateResolved, noteUnlocated, startOfPlay } from '../playbooks/locate-files.js';
 import { mapAt, undecidedAt } from '../playbooks/nodes.js';
 import type { Gap } from '../playbooks/project-files.js';
@@ -64,7 +64,7 @@ export function listPrompts({ step, names }: NamesAt): readonly PlayLayer[] {
   const { play, interpreter } = step.run;
   const toSource = (prompt: Node): VarsSource => ({
     kind: 'vars_prompt',
-    from: mapAt(prompt, [[textOf(nodeAt(prompt, 'name')) ?? '', undecidedAt(prompt)]]),
+    from: mapAt(prompt, [[stringAt(prompt, 'name') ?? '', undecidedAt(prompt)]]),
     condition: mayApply,
     result: unknownValue('input', prompt),
   });
@@ -147,7 +147,7 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
         : readAnsibleValue(viewpoint, name),
     facts: listGivenFacts(step),
   });
-  for (const entry of itemsOf(nodeAt(play.node, 'vars_files')))
+  for (const entry of itemsAt(play.node, 'vars_files'))
     pushAll(sources, findFirstOf(run, variables, itemsOf(entry)));
   // While it loads a play, Ansible skips the files whose names need a host.
   const gaps = sources.filter(({ gap }) => gap && (host !== noHost || gap.kind !== 'templated'));

@@ -3,8 +3,7 @@
  * "{{ ansible_os_family }}.conf.j2"`, these are the templates that end in `.conf.j2`.
  */
 import { isAbsolute } from 'node:path';
-import { nodeAt } from '../../formats/yaml/look-up.js';
-import { stringsIn, textOf } from '../playbooks/fields.js';
+import { stringAt, stringsIn, textOf } from '../playbooks/fields.js';
 import { locate } from '../playbooks/locate-files.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { templateAt } from '../playbooks/nodes.js';
@@ -22,7 +21,7 @@ export function listPossibleSources(step: TaskStep, host: string): readonly stri
 }
 
 function writtenSource({ task }: TaskStep): string {
-  return textOf(nodeAt(task.args, 'src')) ?? '';
+  return stringAt(task.args, 'src') ?? '';
 }
 
 function locateAll(step: TaskStep, host: string): readonly string[] | undefined {
@@ -43,9 +42,8 @@ function locateAll(step: TaskStep, host: string): readonly string[] | undefined 
         locateNames(step, 'files', globs),
     ),
   );
-  const { files } = step.run.interpreter.project;
-  const isFile = (path: string): boolean =>
-    files.admits(path) && files.system.kindOf(path) === 'file';
+  const { files } = step.run.project;
+  const isFile = (path: string): boolean => files.admits(path) && files.isFile(path);
   return paths?.every(isFile) ? paths : undefined;
 }
 

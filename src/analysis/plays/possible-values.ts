@@ -40,7 +40,7 @@ function listValuesOf(
   step: Step,
 ): readonly PossibleValue[] | undefined {
   if (holdsOneFile === true) {
-    const roots = holds.map((path) => step.run.interpreter.project.files.parseIf(path).root);
+    const roots = holds.map((path) => step.run.project.files.parseIf(path).root);
     return roots.every((root) => root !== undefined)
       ? roots.map((root) => ({ node: root.kind === 'null' ? mapAt(root, []) : root, step }))
       : undefined;

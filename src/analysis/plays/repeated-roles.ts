@@ -67,7 +67,7 @@ export function createRepeatTest(): RepeatTest {
 }
 
 export function allowsDuplicates({ run }: Step, { role }: RoleUse): boolean {
-  const { files } = run.interpreter.project;
+  const { files } = run.project;
   const [path] = findRoleFiles(files, role, 'meta');
   const meta = path && files.parseIf(path, (text) => text.includes('allow_duplicates')).root;
   return meta !== '' && flagOf(nodeAt(meta, 'allow_duplicates')) === true;
@@ -78,7 +78,7 @@ export function allowsDuplicates({ run }: Step, { role }: RoleUse): boolean {
  * imports run again in any case.
  */
 function countsAsRun(parent: Step, use: RoleUse): boolean {
-  const { files } = parent.run.interpreter.project;
+  const { files } = parent.run.project;
   const [path] = findRoleFiles(files, use.role, 'tasks');
   const root = path === undefined ? undefined : files.parseIf(path).root;
   const tasks = root ? readTasks(root) : [];
@@ -93,7 +93,7 @@ function countsAsRun(parent: Step, use: RoleUse): boolean {
 }
 
 function importsRoles({ run, play }: Step, use: RoleUse): boolean {
-  return linksOf(run.interpreter.project, play, use).calls.some(({ isStatic }) => isStatic);
+  return linksOf(run.project, play, use).calls.some(({ isStatic }) => isStatic);
 }
 
 /** The entries of roles that a play has had before, each with the scope of its tasks if a host may run them again. */
@@ -105,7 +105,7 @@ export function noteRepeat(role: Step, scope: Scope | undefined): void {
 
 /** The starts of the roles with tasks that a host gets to, and skips because it has run them. */
 export function listSkippedRoles(run: PlayRun, host: string): readonly Step[] {
-  const { files } = run.interpreter.project;
+  const { files } = run.project;
   return [...repeats(run)].flatMap(([role, scope]) =>
     role.use !== undefined &&
     findRoleFiles(files, role.use.role, 'tasks', role.use.args).length > 0 &&

@@ -183,7 +183,7 @@ function listGlob(access: Access, search: SourceSearch, pattern: string): readon
   const matches = folders.map((candidate) =>
     expandPattern(access.files, candidate, name.replaceAll('*', wildcard))
       .paths.filter((path) => name.startsWith('.') || !basename(path).startsWith('.'))
-      .filter((path) => access.files.system.kindOf(path) === 'file' && mayRead(path)),
+      .filter((path) => access.files.isFile(path) && mayRead(path)),
   );
   return matches.find(({ length }) => length > 0)?.toSorted(byCodePoint) ?? [];
 }
@@ -211,7 +211,7 @@ function listTree(access: Access, search: SourceSearch, term: string): readonly 
   if (root === undefined || !isReadable(access, root, search.home)) return stop(notReadable);
   const ofDisk = unknownFor('run-time', 'it depends on the disk of the controller');
   return listBelow(access, search, root).map((path) => {
-    const isFile = access.files.system.kindOf(path) === 'file';
+    const isFile = access.files.isFile(path);
     const plain = isFile ? { state: 'file', src: path } : { state: 'directory' };
     const fields = {
       root: root + (term.endsWith('/') ? '/' : ''),
@@ -249,9 +249,9 @@ function isReadable({ files, isIgnored }: Access, path: string, home: string | u
   const aboveRole = new Set(
     home === undefined
       ? []
-      : [home, files.system.realPath(home)].flatMap((candidate) => pathAndParents(candidate)),
+      : [home, files.realPath(home)].flatMap((candidate) => pathAndParents(candidate)),
   );
-  return [path, files.system.realPath(path)].every(
+  return [path, files.realPath(path)].every(
     (candidate) =>
       !candidate.split(sep).includes('.git') &&
       !pathAndParents(candidate).some((parent) => !aboveRole.has(parent) && isIgnored(parent)),

@@ -8,6 +8,7 @@ import { containsTemplate } from '../templates/convert-value.js';
 import { noHost } from './hosts.js';
 import { variablesAt } from './read.js';
 import type { RunFlags, Step } from './trace.js';
+import { mayImport } from '../playbooks/tasks.js';
 
 /** The tags of a step, with those that it inherits. One that cannot be evaluated stays a template. */
 export function listTags(step: Step): readonly string[] {
@@ -51,7 +52,7 @@ export function isSelected(step: Step): Verdict {
   if (flags === undefined || step.task === undefined || step.isHandler) return 'yes';
   // The tasks that are made up for a service only lead to its roles and files, as an import does.
   const isOfService = step.play.service !== undefined && step.parent?.kind === 'play';
-  if (isOfService || /^(?:import_|include$)/.test(step.task.action)) return 'yes';
+  if (isOfService || mayImport(step.task.action)) return 'yes';
   const tags = listTags(step);
   if (tags.some(isTemplated)) return 'may';
   return findRefusal(flags, tags) === undefined ? 'yes' : 'no';

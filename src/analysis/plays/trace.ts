@@ -60,6 +60,7 @@ export interface RunFlags {
 /** One run of a play. A play that is imported twice has two. */
 export interface PlayRun {
   readonly interpreter: Interpreter;
+  readonly project: Project;
   readonly play: Play;
   /** The path of the playbook that is run, and its place among the plays there. */
   readonly playbook: string;

@@ -51,7 +51,7 @@ interface Walk extends Walker {
 /** `loading` is the step that `openPlay` has made: the start of the play as Ansible sees it while it loads the play. */
 export function runPlay(loading: Step): void {
   const { run, play } = loading;
-  const { project } = run.interpreter;
+  const { project } = run;
   const walk = createWalk(run.steps, () => loading.time + run.steps.length);
   const start = walk.addStep(loading, loading.scope, { kind: 'play', parent: undefined });
   const { entries, gaps } = linksOf(project, play);
@@ -181,7 +181,7 @@ function parseTasks(
   { run }: Step,
   path: string,
 ): { root?: Node | undefined; gap?: Gap | undefined } {
-  const { files } = run.interpreter.project;
+  const { files } = run.project;
   if (!isEncrypted(files, path) || !files.admits(path)) return files.parseIf(path);
   return { gap: files.keepGap(gapOfFile(files.system, 'encrypted', path, 'is encrypted')) };
 }
@@ -191,13 +191,13 @@ function parseTasks(
  * and the second time stands for all further ones.
  */
 function mayEnter(parent: Step, path: string): boolean {
-  const { project } = parent.run.interpreter;
-  const { system } = project.files;
+  const { project } = parent.run;
+  const { realPath } = project.files;
   const openFiles = listChain(parent)
     .filter((step) => step.path !== undefined)
     .reverse();
   const [lastVisit, earlierVisit] = openFiles.filter(
-    (step) => system.realPath(step.path ?? '') === system.realPath(path),
+    (step) => realPath(step.path ?? '') === realPath(path),
   );
   // Each include adds a condition with a `stretch`. If none was added since the last visit, imports alone have led back
   // here.
@@ -243,7 +243,7 @@ function enterRoles(
 
 function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const { run, play } = parent;
-  const { project } = run.interpreter;
+  const { project } = run;
   const parents = listUses(parent);
   const gap = checkChain(project, parents, use);
   if (gap !== undefined) {

@@ -12,7 +12,7 @@ import { noHost } from './hosts.js';
 import { variablesAt } from './read.js';
 import { memo } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { textOf } from '../playbooks/fields.js';
+import { stringAt, textOf } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import type { ByHost } from './by-host.js';
 import {
@@ -165,7 +165,7 @@ function joinEffects<Change>(
 /** Whether the hosts of a play may be at different tasks, or start in another order than that of the inventory. */
 export function isOutOfStep(step: Step): boolean {
   const { node } = step.play;
-  const strategy = textOf(nodeAt(node, 'strategy')) ?? 'linear';
+  const strategy = stringAt(node, 'strategy') ?? 'linear';
   return findBatchSize(step) !== Infinity || !/linear$|debug$/.test(strategy);
 }
 

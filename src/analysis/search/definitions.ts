@@ -8,7 +8,7 @@ import { mayHaveName } from '../playbooks/word-search.js';
 import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { findKind, hasIniForm } from '../../ansible/files/file-kind.js';
-import { listRoles, listVarsFolders, hasVariablesName } from '../playbooks/all-files.js';
+import { hasVariablesName, listRoles, listVarsFolders } from '../playbooks/all-files.js';
 import {
   computesDefinitions,
   definitionsIn,
@@ -22,10 +22,11 @@ import { listNamedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
 import {
   distinctGaps,
-  type Gap,
-  noteUnfound,
+  hasYamlName,
   isPlainText,
+  noteUnfound,
   passes,
+  type Gap,
 } from '../playbooks/project-files.js';
 import { walkOutsideRoles } from '../playbooks/project-walk.js';
 import { indexNames } from './name-index.js';
@@ -50,17 +51,16 @@ export function findDefinitions(
   name: string | undefined,
   inventory: readonly Source[] = [],
 ): ProjectDefinitions {
-  const { system } = project.files;
+  const { realPath } = project.files;
   const loaded = listLoaded(project);
   // Maps each real path to the path under which the file is searched. A file beats the links to it.
   const paths = new Map<string, string>();
   const index = indexNames(project);
   // The index gives the files that have the name, and those that may compute it in a `set_fact`.
   for (const path of name === undefined ? index.paths : index.list(name, computesDefinitions))
-    if (!paths.has(system.realPath(path)) || system.realPath(path) === path)
-      paths.set(system.realPath(path), path);
+    if (!paths.has(realPath(path)) || realPath(path) === path) paths.set(realPath(path), path);
   for (const path of listUnindexed(project)) memo(paths, path, () => path);
-  for (const { path } of inventory) paths.delete(system.realPath(path));
+  for (const { path } of inventory) paths.delete(realPath(path));
   const inFiles = [...paths.values()].map((path) => searchFile(project, path, name));
   return {
     definitions: [
@@ -82,7 +82,7 @@ export function findDefinitions(
 export function findSetFor({ files, root }: Project, name: string, host: string): readonly Span[] {
   const { files: walked, varsParents } = walkOutsideRoles(files.all, root);
   const inVarsFolders = listVarsFolders(files, varsParents)
-    .filter((folder) => files.system.kindOf(folder) === 'folder')
+    .filter(files.isFolder)
     .flatMap((folder) =>
       files
         .listFiles(folder)
@@ -101,8 +101,7 @@ export function findSetFor({ files, root }: Project, name: string, host: string)
 
 /** The files that a play loads and that the index of names lacks. */
 const listUnindexed = oncePerObject((project: Project): readonly string[] => {
-  const { system } = project.files;
-  const indexed = new Set(indexNames(project).paths.map((path) => system.realPath(path)));
+  const indexed = new Set(indexNames(project).paths.map(project.files.realPath));
   return [...listLoaded(project).kinds.keys()].filter((path) => !indexed.has(path));
 });
 
@@ -179,7 +178,7 @@ const partsOfRoles: Readonly<Record<string, Definition['kind']>> = {
 
 /** What the keys of a map in this file are. Undefined if the file cannot set variables. */
 function findPurpose(project: Project, path: string): Purpose | undefined {
-  const loadedAs = listLoaded(project).kinds.get(project.files.system.realPath(path));
+  const loadedAs = listLoaded(project).kinds.get(project.files.realPath(path));
   const { kind: folderKind, inner } = classifyPath(project, path);
   const names = inner.split(sep);
   const isYaml = hasVariablesName(path);
@@ -204,12 +203,12 @@ const rolesByPath = oncePerObject(
  * be in use.
  */
 function findRolePart(project: Project, path: string): readonly [string, string] | undefined {
-  const { system } = project.files;
   const { role, isInRoles } = classifyPath(project, path);
   for (let part = dirname(path); part !== dirname(part); part = dirname(part)) {
     if (part === project.root) break;
     const home = dirname(part);
-    const name = rolesByPath(project).get(home) ?? rolesByPath(project).get(system.realPath(home));
+    const name =
+      rolesByPath(project).get(home) ?? rolesByPath(project).get(project.files.realPath(home));
     if (name !== undefined) return [name, basename(part)];
     // A folder that only looks like a role counts too, unless it has playbooks and lies outside `roles/`.
     if (home === role && (isInRoles || !project.plays.some((play) => play.folder.path === role)))
@@ -234,7 +233,7 @@ const listLoaded = oncePerObject((project: Project) => {
   for (const { how, paths, span, text, isTemplated } of references) {
     const admitted = paths.filter(files.admits);
     for (const path of admitted)
-      if (!isTemplated || /\.(?:ya?ml|json)$/.test(path))
+      if (!isTemplated || hasYamlName(path))
         memo(kinds, path, () => (how === 'vars_files' ? how : 'include_vars'));
     if (admitted.length > 0 || (paths.length === 0 && spansWithFile.has(span))) continue;
     const kindIfAbsent = isTemplated ? 'templated' : 'missing-file';

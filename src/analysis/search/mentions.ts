@@ -12,7 +12,7 @@ import { wordSearcher, findWord } from '../playbooks/word-search.js';
 import { indexNames, passesNone } from './name-index.js';
 
 function readAll({ files }: Project, paths: readonly string[]): readonly Source[] {
-  const targets = new Set(paths.map((path) => files.system.realPath(path)));
+  const targets = new Set(paths.map(files.realPath));
   return [...targets].flatMap((path) => files.readIf(path) ?? []);
 }
 

@@ -6,7 +6,6 @@
 import { picksVariables } from '../jinja/open-reads.js';
 import { mayReadOpenly } from '../jinja/open-reads.js';
 import { mayHaveName } from '../playbooks/word-search.js';
-import { positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import {
@@ -17,7 +16,7 @@ import {
   type Reads,
   type Use,
 } from '../playbooks/file-reads.js';
-import type { Project } from '../playbooks/model.js';
+import { lineNumberOf, type Project } from '../playbooks/model.js';
 import { fitsPattern } from '../jinja/name-pattern.js';
 import {
   distinctGaps,
@@ -100,14 +99,14 @@ function* searchFiles(
   mayCompute = mayComputeNames,
 ): Generator<Uses> {
   const { files } = project;
-  const inventoryPaths = new Set(inventory.map(({ path }) => files.system.realPath(path)));
+  const inventoryPaths = new Set(inventory.map(({ path }) => files.realPath(path)));
   const find = (reads: Reads): readonly Use[] =>
     mayCompute === hasOpenReads ? findWithOpenReads(reads, name) : reads.find(name);
   for (const source of inventory)
     if (mayHaveName(source, name) || passes(source, mayCompute))
       yield { uses: find(readInventory(files, source)), gaps: [] };
   for (const path of indexNames(project).list(name, mayCompute)) {
-    if (inventoryPaths.has(files.system.realPath(path))) continue;
+    if (inventoryPaths.has(files.realPath(path))) continue;
     const source = files.readIf(path, isPlainText);
     // The file is encrypted or cannot be read. Trying to parse it gives the gap that says why.
     if (source === undefined) {
@@ -134,7 +133,7 @@ function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
       .filter(({ pattern, through }) => through !== 'file' && fitsPattern(pattern, name)),
   ];
   if (open.length === 0) return uses;
-  const lineOf = ({ span }: Pick<Use, 'span'>): number => positionAt(span.source, span.start).line;
+  const lineOf = ({ span }: Pick<Use, 'span'>): number => lineNumberOf(span);
   const listed = new Set(uses.map(lineOf));
   const added = lastOfEach(open, lineOf).filter((read) => !listed.has(lineOf(read)));
   return [...uses, ...added.map(({ span }): Use => ({ how: 'computed', span }))];

@@ -1,9 +1,10 @@
 /** Compares the results of the templates in two values: of one host on both sides of `diff`, or of two hosts. */
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { sameValue } from '../../inventory/resolve/node-differences.js';
 import { containsTemplate, type Path } from './convert-value.js';
 import type { Evaluation } from './template-inventory.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 /**
  * Walks two values side by side, and visits each pair of parts in which either has a template. Two maps are split into
@@ -21,7 +22,7 @@ export function visitTemplatePairs(
   if (left.kind !== 'map' || right.kind !== 'map' || !isPublic) visit(path, left, right);
   else
     for (const { key, value } of right.entries)
-      visitTemplatePairs([...path, key], findEntry(left, key)?.value, value, visit);
+      visitTemplatePairs([...path, key], nodeAt(left, key), value, visit);
 }
 
 /** A secret result is never compared, since that would reveal something about the secret. */

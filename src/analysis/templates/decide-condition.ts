@@ -81,7 +81,7 @@ export const parseWhen = /* @__PURE__ */ oncePerObject(
  * Whether a condition may tell the number `80` from the text `'80'`. That matters up to ansible-core 2.18, where a
  * template gives the text.
  */
-export function dependsOnTypes(node: ExpressionNode): boolean {
+function dependsOnTypes(node: ExpressionNode): boolean {
   if (node.type === 'filter' || node.type === 'test')
     return !/^(?:bool|int|float|string|defined|undefined)$/.test(shortName(node.name));
   const isOperator = node.type === 'logic' || node.type === 'unary' || node.type === 'compare';

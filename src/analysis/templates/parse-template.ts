@@ -110,7 +110,9 @@ function parse(text: string): ParsedTemplate {
 }
 
 /** The expression of a template that is one `{{ … }}` and nothing else. */
-export function findSoleOutput({ statements }: TemplateText): ExpressionNode | undefined {
+export function findSoleOutput({
+  statements,
+}: Pick<TemplateText, 'statements'>): ExpressionNode | undefined {
   const [only, second] = statements;
   return only?.type === 'output' && second === undefined ? only.value : undefined;
 }

@@ -7,7 +7,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { itemsOf, textOf } from '../playbooks/fields.js';
+import { itemsAt, textOf } from '../playbooks/fields.js';
 import { readsIn, type PlacedOpenRead } from '../playbooks/file-reads.js';
 import { hasFixedText } from '../jinja/name-pattern.js';
 import { filterEntries, templateAt } from '../playbooks/nodes.js';
@@ -56,9 +56,9 @@ export function findReaders(
   only?: Source,
 ): readonly Reader[] {
   const { project, keep } = run.interpreter;
-  const { system } = project.files;
+  const { realPath } = project.files;
   const isWanted = ({ source }: Span): boolean =>
-    only === undefined || system.realPath(source.path) === system.realPath(only.path);
+    only === undefined || realPath(source.path) === realPath(only.path);
   const candidates = keep(run, `readers ${name} ${only?.path ?? ''}`, () =>
     listCandidates(run, name, only),
   ).filter(({ step }) => mayReach(step, host));
@@ -175,7 +175,7 @@ export function listLoaded({ node, task }: Pick<Step, 'node' | 'task'>): readonl
   if (task === undefined)
     return [
       ...['hosts', 'serial'].flatMap((key) => nodeAt(node, key) ?? []),
-      ...itemsOf(nodeAt(node, 'roles')).flatMap(listNames),
+      ...itemsAt(node, 'roles').flatMap(listNames),
     ];
   return task.node.entries.flatMap(({ key, value }) =>
     /\bimport_(?:tasks|role)$/.test(key) ? listNames(value) : [],

@@ -10,6 +10,7 @@ import { findTaskDoubts } from '../plays/loops.js';
 import type { GapWrite, PlayRun, TaskStep } from '../plays/trace.js';
 import type { HostRun, HostRuns } from '../answer-model/model.js';
 import { listApplying, type Plays } from './open-plays.js';
+import { keyOfRealSpan } from '../playbooks/model.js';
 
 /** A role counts if any playbook runs it, also if it is not installed. A service is no play, but its roles count. */
 export function listHostRuns(opened: Plays, host: string): HostRuns {
@@ -22,7 +23,7 @@ export function listHostRuns(opened: Plays, host: string): HostRuns {
     const run = planned.run();
     const { name, node, service } = run.play;
     // Environments often share a playbook through links.
-    const key = `${opened.project.files.system.realPath(node.source.path)}:${node.start}`;
+    const key = keyOfRealSpan(opened.project, node);
     if (service === undefined) keepSurest(plays, key, { name, span: node }, judgePlay(run, host));
     for (const step of run.steps)
       if (step.kind === 'role' && step.use && roles.get(step.use.role.name)?.isCertain !== true)

@@ -9,7 +9,7 @@ import { walkNodes } from '../../formats/yaml/walk.js';
 import { listDocuments } from '../../ansible/layers/open-inventory.js';
 import { textOf } from '../playbooks/fields.js';
 import { readsIn } from '../playbooks/file-reads.js';
-import type { Play } from '../playbooks/model.js';
+import { keyOfSpan, type Play } from '../playbooks/model.js';
 import { templateAt } from '../playbooks/nodes.js';
 import { readsByName, listFilesOf } from '../playbooks/reads.js';
 import { nodeOf, verdictOf, type Verdict } from '../playbooks/value.js';
@@ -100,7 +100,7 @@ function findInRun(
     for (const { step, spans } of listCandidates(search, run, runner, sources))
       for (const span of spans) {
         // A place that is certain already is not judged again. Otherwise `yes` replaces `may`, and the first `may` stays.
-        const key = `${span.source.path}:${span.start}`;
+        const key = keyOfSpan(span);
         const verdict = byPlace.get(key)?.isCertain === true ? 'no' : judge(step, span, runner);
         if (verdict === 'yes' || (verdict === 'may' && !byPlace.has(key)))
           byPlace.set(key, { step, runner, span, isCertain: verdict === 'yes' });

@@ -7,7 +7,7 @@
  */
 import { once, oncePerKey } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
-import { findEntry, type MapNode } from '../../formats/yaml/node.js';
+import type { MapNode } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { findDefinitions } from '../search/definitions.js';
 import { isBrokenWith, openSetters } from './setters.js';
@@ -25,6 +25,8 @@ import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResultNote } from '../templates/notes.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { joinFirst } from '../playbooks/first-few.js';
 
 export interface PlayNotes {
   /** For the values of the inventory: whatever a play that applies to one of the hosts sets. */
@@ -69,10 +71,7 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
   const inAnyPlay = (withDefaults: boolean): NoteFinder =>
     perName((name) => {
       const setters = findPlaySetters()(name, withDefaults);
-      const spans = [
-        ...inFolders().flatMap((vars) => findEntry(vars, name)?.value ?? []),
-        ...setters.spans,
-      ];
+      const spans = [...inFolders().flatMap((vars) => nodeAt(vars, name) ?? []), ...setters.spans];
       return [...noteSetters(name, spans, setters.gaps), ...gaps()];
     });
   // The defaults of roles lose to any value of the inventory, so they count only for a variable that it does not set.
@@ -107,7 +106,7 @@ function noteAllTasks(project: Project, name: string): readonly ResultNote[] {
 
 /** Whether the gap is a file of tasks, or one that a task loads. */
 function isRunByTasks(project: Project, { span: { source } }: Gap): boolean {
-  const path = project.files.system.realPath(source.path);
+  const path = project.files.realPath(source.path);
   return (
     liesIn(project, path, 'tasks', 'handlers') ||
     listNamedFiles(project).some(({ how, paths }) => how === 'include_vars' && paths.includes(path))
@@ -156,7 +155,5 @@ function noteGaps(gaps: readonly Gap[]): readonly ResultNote[] {
 }
 
 function placesOf(spans: readonly Span[]): string {
-  const places = [...new Set(spans.map(lineOf))];
-  const rest = places.length > 2 ? ` and ${places.length - 2} more` : '';
-  return places.slice(0, 2).join(', ') + rest;
+  return joinFirst([...new Set(spans.map(lineOf))], 2);
 }

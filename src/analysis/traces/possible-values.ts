@@ -20,6 +20,7 @@ import { listOutside, listWorkOutside, type Step } from './steps.js';
 import { listGaps, readValue, viewHost, type PlayLayer } from './values.js';
 import type { PossibleValue } from '../answer-model/model.js';
 import type { ScopeLayers } from '../plays/read.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 export interface Uncertainty {
   /** Highest first. Values that equal the result are omitted. */
@@ -136,13 +137,11 @@ function withGapsOf(layers: readonly PlayLayer[], gaps: readonly Gap[]): readonl
 
 /** Whether certain layers above it replace each key of its map, so that merging it would change nothing. */
 function isCovered(layer: PlayLayer, above: readonly PlayLayer[], name: string): boolean {
-  const value = findEntry(layer.vars, name)?.value;
+  const value = nodeAt(layer.vars, name);
   if (value?.kind !== 'map' || !above.includes(layer)) return false;
   const maps = above
     .slice(above.indexOf(layer) + 1)
-    .flatMap(({ condition, vars }) =>
-      condition === undefined ? (findEntry(vars, name)?.value ?? []) : [],
-    );
+    .flatMap(({ condition, vars }) => (condition === undefined ? (nodeAt(vars, name) ?? []) : []));
   return value.entries.every(
     (entry) =>
       entry.value.kind !== 'map' &&

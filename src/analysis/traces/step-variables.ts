@@ -136,7 +136,7 @@ function openNotes(
 function noteSetter(step: Step, host: string, name: string): readonly ResultNote[] {
   const isOpen =
     name === 'groups' || name === 'group_names'
-      ? listCreated(step.run.interpreter.project).length > 0
+      ? listCreated(step.run.project).length > 0
       : readValue(step, host, name).kind !== 'known';
   return isOpen ? [{ kind: 'setter', subject: name, text: `a play may set \`${name}\`` }] : [];
 }

@@ -127,7 +127,7 @@ export function startOf(run: PlayRun, host: string): Step {
 function hasWork({ postponed, run }: Step): boolean {
   const namesModule = (text: string): boolean =>
     /^[- ] [\w.]+\.(?!import_|include)\w+:/m.test(text);
-  const { files } = run.interpreter.project;
+  const { files } = run.project;
   return (
     postponed !== undefined &&
     (postponed.paths.some((path) => files.readIf(path, namesModule)) ||
@@ -172,17 +172,16 @@ export function listNamedFiles(
 /** The steps whose task, or whose entry of a role, is written in a file. `path` is its real path. */
 export function listStepsIn(run: PlayRun, path: string): readonly Step[] {
   const { project, keep } = run.interpreter;
-  const { system } = project.files;
+  const { realPath } = project.files;
   const byPath = keep(run, listStepsIn, () => {
     const index = new Map<string, Step[]>();
     for (const step of run.steps) {
       const files = step.postponed?.paths ?? (step.kind === 'file' ? [] : [step.node.source.path]);
-      for (const file of files) memo(index, system.realPath(file), () => []).push(step);
+      for (const file of files) memo(index, realPath(file), () => []).push(step);
     }
     return index;
   });
-  return listSteps(
-    byPath.get(path) ?? [],
-    (source) => system.realPath(source.path) === path,
-  ).filter(({ kind, node }) => kind !== 'file' && system.realPath(node.source.path) === path);
+  return listSteps(byPath.get(path) ?? [], (source) => realPath(source.path) === path).filter(
+    ({ kind, node }) => kind !== 'file' && realPath(node.source.path) === path,
+  );
 }

@@ -7,8 +7,8 @@
  */
 import { dirname, relative, sep } from 'node:path';
 import type { Span } from '../../base/source/source.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
-import type { Play, Project } from '../playbooks/model.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { keyOfSpan, realFileOf, type Play, type Project } from '../playbooks/model.js';
 import { mapAt, textAt, listOf, mapOf } from '../playbooks/nodes.js';
 import { findDoubts } from '../plays/conditions.js';
 import { otherHost } from '../plays/hosts.js';
@@ -22,6 +22,7 @@ import { listLayers, viewHost, type PlayLayer } from './values.js';
 import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
 import { runForAnyHost } from './written-scopes.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 /**
  * The values that one host may have at one step, highest first. Only the last one can be certain. Two words stand for
@@ -47,9 +48,7 @@ export function listCandidates(
     return isMadeUp ? ['tasks', ...places] : places;
   });
   return lastOfEach(lists, (list) =>
-    list
-      .map((place) => (typeof place === 'string' ? place : `${place.source.path}:${place.start}`))
-      .join(),
+    list.map((place) => (typeof place === 'string' ? place : keyOfSpan(place))).join(),
   );
 }
 
@@ -59,7 +58,7 @@ function listPlaces(step: Step, host: string, name: string): Candidates {
   const spans: Candidates[number][] = [];
   // Adds the value of a layer, and says whether that hides all lower ones.
   const addValue = ({ vars, written = vars, condition, hidesLower }: PlayLayer): boolean => {
-    const value = findEntry(written, name)?.value;
+    const value = nodeAt(written, name);
     if (value !== undefined) spans.push(value);
     return value !== undefined && (condition === undefined || hidesLower === true);
   };
@@ -88,7 +87,7 @@ function findViewpoints(
   plays: Plays | undefined,
   owner: Node,
 ): readonly Viewpoint[] {
-  const path = project.files.system.realPath(owner.source.path);
+  const path = realFileOf(project, owner);
   const users = listLoadingPlays(project, path);
   const interpreter = plays?.interpreter() ?? openWithoutInventory(project);
   const runAlone = (play: Play): PlayRun => runForAnyHost(interpreter, play);

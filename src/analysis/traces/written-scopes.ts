@@ -76,7 +76,7 @@ export function indexPossibleSteps(
   const interpreter = openWithoutInventory(project);
   const run = runForAnyHost(interpreter, play);
   return interpreter.keep(run, path, () =>
-    groupedBy(listStepsIn(run, project.files.system.realPath(path)), ({ node }): Node => node),
+    groupedBy(listStepsIn(run, project.files.realPath(path)), ({ node }): Node => node),
   );
 }
 

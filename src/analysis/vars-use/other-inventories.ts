@@ -103,7 +103,7 @@ function listInventories(project: Project, ownPaths: readonly string[]): readonl
   for (const { sources } of findEnvironments(files.all, root, [...configs, ...lookalikes])) {
     const folders = findSourceFolders(files.system, sources);
     for (const path of listSourceFiles(files.system, sources))
-      if (isOther(files.system.realPath(path)))
+      if (isOther(files.realPath(path)))
         pushAll(
           memo(merged, path, () => []),
           folders,

@@ -50,5 +50,5 @@ export function findVarsFolder({ kind, vars: { source } }: FileLayer): string {
 export function isLink(file: FileLayer, { project: { files } }: VarsUse): boolean {
   const folder = findVarsFolder(file);
   const { path } = file.vars.source;
-  return files.system.realPath(path) !== files.system.realPath(folder) + path.slice(folder.length);
+  return files.realPath(path) !== files.realPath(folder) + path.slice(folder.length);
 }

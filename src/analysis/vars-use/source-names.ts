@@ -8,7 +8,7 @@ import { expandRange } from '../../inventory/model/host-range.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
-import { itemsOf, textOf } from '../playbooks/fields.js';
+import { itemsAt, stringAt } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { parseQuietly } from '../playbooks/read-yaml.js';
 
@@ -23,7 +23,7 @@ export function readSourceNames(files: Files, source: Source): SourceNames {
   const kind = findKind(source);
   const mayBeConstructed = kind === 'dynamic' && source.text.includes('constructed');
   const root = mayBeConstructed ? parseQuietly(files, source) : undefined;
-  if (shortPluginName(textOf(nodeAt(root, 'plugin')) ?? '') === 'constructed')
+  if (shortPluginName(stringAt(root, 'plugin') ?? '') === 'constructed')
     return readConstructed(root);
   const words = once(() => listWords(source));
   const mentions: SourceNames['mentions'] = (_kind, name) => name === 'all' || words().has(name);
@@ -36,9 +36,9 @@ function readConstructed(root: Node | undefined): SourceNames {
   const names = new Set(entriesOf(nodeAt(root, 'groups')).map(({ key }) => toGroupName(key)));
   // An empty prefix allows any name.
   const prefixes: string[] = [];
-  for (const item of itemsOf(nodeAt(root, 'keyed_groups'))) {
+  for (const item of itemsAt(root, 'keyed_groups')) {
     const [prefix = '', separator = '_', parent] = ['prefix', 'separator', 'parent_group'].map(
-      (key) => textOf(nodeAt(item, key)),
+      (key) => stringAt(item, key),
     );
     prefixes.push(prefix === '' ? '' : toGroupName(prefix + separator));
     if (parent === undefined) continue;

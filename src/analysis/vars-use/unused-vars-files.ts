@@ -62,7 +62,7 @@ function checkEntry(search: UnusedSearch, entry: string): readonly UnusedFile[] 
   const { use, folder, owners } = search;
   const { files } = use.project;
   const path = join(folder.path, entry);
-  const paths = files.system.kindOf(path) === 'folder' ? files.listFiles(path) : [path];
+  const paths = files.isFolder(path) ? files.listFiles(path) : [path];
   const withoutEndings = entry.replace(sopsEnding, '').replace(wrongEnding, '');
   // The last label of a host's name looks like an extension.
   const stem =

@@ -15,7 +15,7 @@ import { listParts } from '../../formats/yaml/walk.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import { mapsOf, stringsAt } from '../playbooks/fields.js';
-import { type Project, type RoleUse, listPlayFolders } from '../playbooks/model.js';
+import { listPlayFolders, realFileOf, type Project, type RoleUse } from '../playbooks/model.js';
 import { findRoleFiles } from '../playbooks/roles.js';
 import { includesSomething, isTaskFile, locateTasks } from '../playbooks/scopes.js';
 import { importsTasks, includesTasks, readTasks, listSections } from '../playbooks/tasks.js';
@@ -57,13 +57,13 @@ const answersOf = oncePerObject((_project: Project) => new Map<string, boolean>(
  */
 function isGuarded(project: Project, place: Span, failsAtLoad: boolean): boolean {
   if (!failsAtLoad && hasGuardAround(project, place)) return true;
-  const path = project.files.system.realPath(place.source.path);
+  const path = realFileOf(project, place);
   const answers = answersOf(project);
   return memo(answers, `${failsAtLoad} ${path}`, (key) => {
     // Files may include each other in a circle, which ends at this answer.
     answers.set(key, false);
     const entrances = listEntrances(project, path).filter(
-      ({ node }) => project.files.system.realPath(node.source.path) !== path,
+      ({ node }) => realFileOf(project, node) !== path,
     );
     return (
       entrances.length > 0 &&
@@ -91,9 +91,7 @@ function listEntrances(project: Project, path: string): readonly Entrance[] {
   const { files } = project;
   const { kind, role = '' } = classifyPath(project, path);
   const startsHere = (use: RoleUse): boolean =>
-    findRoleFiles(files, use.role, 'tasks', use.args).some(
-      (file) => files.system.realPath(file) === path,
-    );
+    findRoleFiles(files, use.role, 'tasks', use.args).some((file) => files.realPath(file) === path);
   const uses = [
     ...new Set(
       indexScopes(project)
@@ -121,7 +119,7 @@ const indexIncludes = oncePerObject((project: Project) => {
     const [folder = project.openFolder(dirname(file))] = sections.length > 0 ? [] : playFolders;
     for (const task of [root, ...sections].flatMap(readTasks).filter(includesTasks))
       for (const path of locateTasks({ project, folder, role, file }, task).paths)
-        memo(byFile, files.system.realPath(path), () => []).push({
+        memo(byFile, files.realPath(path), () => []).push({
           node: task.node,
           isStatic: importsTasks(task),
         });

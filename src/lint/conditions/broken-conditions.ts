@@ -9,11 +9,10 @@
  * to `templated-conditions.ts`.
  */
 import { parseText } from '../../analysis/jinja/parse-code.js';
-import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
+import { itemsAt, itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import { addIfNew } from '../../base/data/arrays.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { counted } from '../../base/text/counted.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ExpressionNode } from '../../formats/jinja/expressions.js';
 import type { RuleFinding } from '../finding.js';
@@ -26,7 +25,7 @@ import { checkTemplatedCondition } from './templated-conditions.js';
 import { ofValue, openVariableTypes } from './variable-types.js';
 import { listConditions, type Conditions } from './written-conditions.js';
 import { reportWrongType } from './report-wrong-type.js';
-import { findOnlyOutput } from './only-output.js';
+import { findSoleOutput } from '../../analysis/templates/parse-template.js';
 
 export function findBrokenConditions(
   files: LintedFiles,
@@ -67,7 +66,7 @@ function check(conditions: Conditions, lookUp: LookUp): readonly RuleFinding[] {
   // Any other keyword is evaluated after the `when` of its own task.
   const before = keyword === 'when' ? owners.slice(0, -1) : owners;
   let guards = before
-    .flatMap((owner) => itemsOf(nodeAt(owner, 'when')).slice(-maxGuards))
+    .flatMap((owner) => itemsAt(owner, 'when').slice(-maxGuards))
     .flatMap((node) => parseCondition(node) ?? []);
   return itemsOf(value).flatMap((node) => {
     const expression = parseCondition(node);
@@ -96,9 +95,7 @@ function check(conditions: Conditions, lookUp: LookUp): readonly RuleFinding[] {
 }
 
 function parseCondition(node: Node): ExpressionNode | undefined {
-  return node.kind === 'string'
-    ? findOnlyOutput(parseText(node.value, 'expression').statements)
-    : undefined;
+  return node.kind === 'string' ? findSoleOutput(parseText(node.value, 'expression')) : undefined;
 }
 
 /**

@@ -12,9 +12,9 @@
  */
 import { parseText } from '../../analysis/jinja/parse-code.js';
 import { listReadsOfCondition } from '../../analysis/playbooks/task-reads.js';
-import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
-import type { Project } from '../../analysis/playbooks/model.js';
-import type { Task } from '../../analysis/playbooks/tasks.js';
+import { itemsAt, itemsOf, stringAt, textOf } from '../../analysis/playbooks/fields.js';
+import { keyOfSpan, type Project } from '../../analysis/playbooks/model.js';
+import { findItemName, type Task } from '../../analysis/playbooks/tasks.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { identify } from '../../base/diagnostics/folding.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -37,8 +37,6 @@ import {
 } from './result-reads.js';
 import { listConditions, type Conditions } from './written-conditions.js';
 import { foldRepeats } from '../plays/shape-findings.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
-import { findItemName } from './reaching-definitions.js';
 
 /** A quick test for the conditions that are worth parsing. */
 const mayMisread = /fail|succe|change|\bor\b/;
@@ -123,7 +121,7 @@ function isRuledOut(
   const seesRealOutcome = keyword === 'changed_when' || keyword === `${outcome}_when`;
   const isOwnCondition = owners.at(-1) === task.node;
   if (seesRealOutcome && isOwnCondition) return false;
-  if (!itemsOf(nodeAt(task.node, `${outcome}_when`)).some(isFalse)) return false;
+  if (!itemsAt(task.node, `${outcome}_when`).some(isFalse)) return false;
   return outcome === 'changed' || isOwnCondition || !mayFailAnyway(project, task);
 }
 
@@ -137,7 +135,7 @@ const taskTimeout = {
 function mayFailAnyway(project: Project, { node, blocks }: Task): boolean {
   const isLimit = (seconds: string | undefined): boolean =>
     seconds !== undefined && seconds !== '0';
-  const hasTimeout = (owner: Node): boolean => isLimit(textOf(nodeAt(owner, 'timeout')));
+  const hasTimeout = (owner: Node): boolean => isLimit(stringAt(owner, 'timeout'));
   return (
     nodeAt(node, 'until') !== undefined ||
     [...blocks, node].some(hasTimeout) ||

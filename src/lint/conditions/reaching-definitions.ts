@@ -5,7 +5,7 @@
  */
 import type { Definition } from '../../analysis/search/definitions.js';
 import { isPlay } from '../../analysis/file-users/file-users.js';
-import { listPlaybooks } from '../../analysis/file-users/loaded-places.js';
+import { findLoadedUse, listPlaybooks } from '../../analysis/file-users/loaded-places.js';
 import { classifyPath, findVarsParent, type ProjectPlace } from '../../ansible/files/path-kind.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -16,10 +16,8 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { LintedHosts, LintedFiles } from '../inputs.js';
 import { maxPossibles } from './possible-types.js';
-import { textOf } from '../../analysis/playbooks/fields.js';
-import { definitionsOf } from '../plays/ask-project.js';
 import { oncePerRun } from '../plays/caches.js';
-import { findLoadedUse } from '../../analysis/names/scope.js';
+import { listDefinitions } from '../../analysis/names/setters.js';
 
 /** A place that reads a variable. */
 export interface Reader {
@@ -37,9 +35,9 @@ export interface Reader {
 export const indexDefinitions = oncePerRun((files: LintedFiles, hosts: LintedHosts | undefined) => {
   const inlineByName = once(() => groupedBy(listInline(hosts), ({ name }) => name));
   const listAll = oncePerKey((name): readonly Definition[] => {
-    const definitions = definitionsOf(files, name);
+    const definitions = listDefinitions(files, name);
     if (!definitions.some(({ kind }) => kind === 'inventory')) return definitions;
-    // `definitionsOf` gives no values for an inventory file. So the definitions in such a file are replaced with the
+    // `listDefinitions` gives no values for an inventory file. So the definitions in such a file are replaced with the
     // variables that its hosts get from it, which have values.
     const withValues = inlineByName().get(name) ?? [];
     const paths = new Set(withValues.map(({ span }) => span.source.path));
@@ -55,11 +53,6 @@ export const indexDefinitions = oncePerRun((files: LintedFiles, hosts: LintedHos
     return (inFile?.length ?? 0) > maxPossibles ? undefined : inFile;
   };
 });
-
-/** The name under which a task gets the items of its loop. */
-export function findItemName(task: Node | undefined): string {
-  return textOf(nodeAt(task, 'loop_control', 'loop_var')) ?? 'item';
-}
 
 /**
  * The variables that the inventory itself gives its hosts. Each gets the kind of the variables file that it is like:

@@ -6,7 +6,7 @@
 import type { Definition } from '../../analysis/search/definitions.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { keyOfRealSpan, type Project } from '../../analysis/playbooks/model.js';
 import { isInclude, type Task } from '../../analysis/playbooks/tasks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -16,7 +16,6 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listCheckedTasks, type TaskList } from '../plays/checked-tasks.js';
 import { chooseDefinitions, indexDefinitions } from './reaching-definitions.js';
 import type { Conditions } from './written-conditions.js';
-import { keyOfRealSpan } from '../plays/places.js';
 
 /** A task that registers its whole result. */
 export interface Registration {

@@ -9,7 +9,7 @@
  * A `Reader` is the place that evaluates the template. Its `owners` are the play, the blocks and the task around it.
  */
 import { parseText } from '../../analysis/jinja/parse-code.js';
-import { listTaskLists } from '../../analysis/playbooks/tasks.js';
+import { findItemName, listTaskLists } from '../../analysis/playbooks/tasks.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { countBefore } from '../../base/data/arrays.js';
@@ -17,7 +17,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf, type Span, type Spanned } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
-import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
+import { entriesOf, itemsOf } from '../../formats/yaml/look-up.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { listParts } from '../../formats/yaml/walk.js';
 import { shortName } from '../../formats/jinja/expressions.js';
@@ -28,10 +28,10 @@ import {
   indexDefinitions,
   runsWithTester,
   type Reader,
-  findItemName,
 } from './reaching-definitions.js';
 import { keyOf } from './infer-type.js';
-import { findOnlyOutput } from './only-output.js';
+import { findSoleOutput } from '../../analysis/templates/parse-template.js';
+import { childOf } from '../../analysis/playbooks/fields.js';
 
 /** The origins of a value are the written values that it may be. */
 export interface Origins {
@@ -100,7 +100,7 @@ const listOwners = oncePerObject((root: Node): readonly (readonly Node[])[] => {
 function followValue(value: Node | undefined, search: OriginSearch): readonly Node[] {
   if (value === undefined || isSensitive(value) || --search.budget.left < 0) return [];
   if (value.kind !== 'string' || !isTemplated(value.value)) return [value];
-  const expression = findOnlyOutput(parseText(value.value, 'value').statements);
+  const expression = findSoleOutput(parseText(value.value, 'value'));
   if (expression === undefined) return [value];
   const depth = search.depth + 1;
   return depth > maxDepth
@@ -156,7 +156,7 @@ function follow(
 /** The value of a map or list under a key. Without a key, all that it holds. */
 function pick(outer: Node, key: string | undefined): readonly Node[] {
   if (key === undefined) return listParts(outer).slice(0, maxReads);
-  const part = outer.kind === 'list' ? outer.items[Number(key)] : nodeAt(outer, key);
+  const part = childOf(outer, key);
   return part === undefined ? [] : [part];
 }
 

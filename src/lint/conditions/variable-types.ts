@@ -36,11 +36,11 @@ import {
   isAtHand,
   isOfPlays,
   runsWithTester,
-  findItemName,
 } from './reaching-definitions.js';
 import { weighValues } from './weigh-values.js';
 import type { Conditions } from './written-conditions.js';
 import { playsOf } from '../plays/ask-project.js';
+import { findItemName } from '../../analysis/playbooks/tasks.js';
 
 /** A longer chain of variables is not followed, so a cycle ends too. */
 const maxDepth = 6;

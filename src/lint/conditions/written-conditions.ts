@@ -3,7 +3,7 @@
  * reaches them. A condition is the value of `when`, `changed_when`, `failed_when`, `until`, or the `that` of `assert`.
  */
 import { basename, dirname, join } from 'node:path';
-import { findDirectUse } from '../../analysis/file-users/loaded-places.js';
+import { findDirectUse, findLoadedUse } from '../../analysis/file-users/loaded-places.js';
 import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
 import { itemsOf, mapsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -17,7 +17,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
 import { resultKeywords } from '../../analysis/catalog/keywords.js';
-import { findLoadedUse } from '../../analysis/names/scope.js';
+import { assertionsOf } from '../../analysis/catalog/result-scope.js';
 
 /** The conditions of one keyword. Ansible stops at the first that is false. */
 export interface Conditions {
@@ -39,7 +39,7 @@ export const listTaskSources = oncePerObject((project: Project): readonly Source
       (!isOfOtherProject(dirname(path)) || findLoadedUse(project, path)) &&
       !liesIn(project, path, 'files', 'templates'),
   );
-  return [...new Set(paths.map((path) => files.system.realPath(path)))].flatMap(
+  return [...new Set(paths.map(files.realPath))].flatMap(
     (path) => files.readIf(path, (text) => startsWithItem(text) || isOfRole(project, path)) ?? [],
   );
 });
@@ -48,11 +48,10 @@ export const listTaskSources = oncePerObject((project: Project): readonly Source
 function createProjectTest({ files, root }: Project): (folder: string) => boolean {
   const home = findHome(files.all.config());
   const isOfOtherProject = oncePerKey((folder): boolean => {
-    if (home === undefined || !isWithin(root, folder) || files.system.realPath(home) === folder)
+    if (home === undefined || !isWithin(root, folder) || files.realPath(home) === folder)
       return false;
     const isProject =
-      files.system.kindOf(join(folder, 'ansible.cfg')) === 'file' &&
-      basename(dirname(folder)) !== 'roles';
+      files.isFile(join(folder, 'ansible.cfg')) && basename(dirname(folder)) !== 'roles';
     return isProject || (folder !== root && isOfOtherProject(dirname(folder)));
   });
   return isOfOtherProject;
@@ -131,8 +130,9 @@ function listInTasks(root: Node, { play, tasks }: WrittenTasks): readonly Condit
       return value === undefined ? [] : { keyword, value, owners: [...outer, ...blocks, owner] };
     }),
   );
-  const asserted = tasks.flatMap(({ action, args, blocks, node }) => {
-    const value = action === 'assert' ? nodeAt(args, 'that') : undefined;
+  const asserted = tasks.flatMap((task) => {
+    const { blocks, node } = task;
+    const value = assertionsOf(task);
     return value ? { keyword: 'that', value, owners: [...outer, ...blocks, node] } : [];
   });
   return [...ofKeywords, ...asserted];

@@ -5,7 +5,7 @@
  */
 import { basename, dirname, join, normalize, resolve } from 'node:path';
 import { listProjectFiles, listRoles } from '../../analysis/playbooks/all-files.js';
-import { flagOf, itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import { flagOf, stringsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { walkProject } from '../../analysis/playbooks/project-walk.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
@@ -43,7 +43,7 @@ export function mayBeAbsent(task: Task): boolean {
   return (
     flags.some((flag) => flagOf(flag) === true) ||
     flagOf(keywordOf(task, 'failed_when')) === false ||
-    stringsIn(itemsOf(keywordOf(task, 'when'))).some(testsExistence)
+    stringsOf(keywordOf(task, 'when')).some(testsExistence)
   );
 }
 
@@ -113,7 +113,7 @@ export function isMissing(project: Project, named: NamedFile): boolean {
     name,
     owner: { source, start, end },
   } = named;
-  const exists = (path: string): boolean => project.files.system.kindOf(path) !== undefined;
+  const { exists } = project.files;
   if (uncheckableName.test(name) || listCandidates(project, named).some(exists)) return false;
   if (classifyPath(project, source.path).isTest || isThirdParty(project, source.path)) return false;
   // The task's own `dest` often has the same name as its `src`, but does not create that file.

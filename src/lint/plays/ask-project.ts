@@ -1,7 +1,6 @@
 /** The questions that many rules ask the analysis, in terms of the inputs that a rule gets. */
 import { findReads, type NameRead } from '../../analysis/names/reads.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';
-import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
 import { openPlays, type Plays } from '../../analysis/traces/open-plays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
@@ -9,17 +8,10 @@ import type { PlayLayer } from '../../analysis/traces/values.js';
 import { listPossibleVars } from '../../analysis/traces/written-scopes.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { handlersOfScope } from '../../analysis/playbooks/handlers.js';
-
-/** The places in the project and its inventory that set a variable, whether or not a play loads them. */
-export function definitionsOf(
-  { project, sources }: LintedFiles,
-  name: string,
-): readonly Definition[] {
-  return findDefinitions(project, name, sources).definitions;
-}
+import { listDefinitions } from '../../analysis/names/setters.js';
 
 export function isSetAnywhere(files: LintedFiles, name: string): boolean {
-  return definitionsOf(files, name).length > 0;
+  return listDefinitions(files, name).length > 0;
 }
 
 /** The places in the project and its inventory that read a variable. */

@@ -4,7 +4,7 @@
  */
 import { basename } from 'node:path';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { realFileOf, type Project } from '../../analysis/playbooks/model.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { RuleFinding } from '../finding.js';
@@ -16,9 +16,7 @@ export function findBrokenFiles({ project, listUnread }: LintedFiles): readonly 
   const faults = listUnloadableFiles(project);
   if (faults.size === 0) return [];
   // A variables file of a known host has the warning `ansible/unread-vars-file`.
-  const ofHosts = new Set(
-    listUnread().map(({ span }) => project.files.system.realPath(span.source.path)),
-  );
+  const ofHosts = new Set(listUnread().map(({ span }) => realFileOf(project, span)));
   return [...faults].flatMap(([path, fault]) =>
     ofHosts.has(path)
       ? []

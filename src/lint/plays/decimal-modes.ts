@@ -17,8 +17,8 @@ import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { isUnusedThirdParty } from './unused-installed.js';
 import { listWrittenTasks } from './written-tasks.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { keyOfSpan } from '../../analysis/playbooks/model.js';
 
 /** The modules whose `mode` is that of a file, and takes an integer as it is. Others have a `mode` such as `push`. */
 const fileModules: ReadonlySet<string> = new Set(

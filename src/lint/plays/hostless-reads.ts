@@ -17,9 +17,9 @@ import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listVariables } from './inventory-variables.js';
 import { isThirdParty } from './third-party.js';
-import { definitionsOf } from './ask-project.js';
 import { foldRepeats } from './shape-findings.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { listDefinitions } from '../../analysis/names/setters.js';
 
 export function findHostlessReads(
   files: LintedFiles,
@@ -47,7 +47,7 @@ export function findHostlessReads(
 /** The first definition of a variable, if only the inventory and its `group_vars` and `host_vars` set it. */
 function findOnlyInInventory(files: LintedFiles, name: string): Definition | undefined {
   const { use } = files;
-  const definitions = isGiven(name) ? [] : definitionsOf(files, name);
+  const definitions = isGiven(name) ? [] : listDefinitions(files, name);
   // A play may load a file of `group_vars` by its path.
   const needsHost = ({ kind, span }: Definition): boolean =>
     kind === 'inventory' ||

@@ -19,7 +19,7 @@ import type { FolderView, HostLayers } from '../play-views.js';
 import { identifyEntry } from './inventory-variables.js';
 import { playsOf, listWrittenPlays } from './ask-project.js';
 import { foldRepeats } from './shape-findings.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
+import { keyOfSpan } from '../../analysis/playbooks/model.js';
 
 /** The value of `ansible_connection`, if the `type` of a transport decides it. */
 export function findTypedConnection(host: HostLayers): Entry | undefined {

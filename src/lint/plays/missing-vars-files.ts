@@ -4,7 +4,7 @@
  * empty submodule. A path that is absolute, has a template, or has an alternative that exists is not checked.
  */
 import { join, resolve } from 'node:path';
-import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
+import { itemsAt, itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import { locate, startOfPlay } from '../../analysis/playbooks/locate-files.js';
 import { lineOf, type Play, type Project } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -12,7 +12,6 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { Span } from '../../base/source/source.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { LintedCode } from '../inputs.js';
 import { explainKeptOut } from '../../analysis/playbooks/ignore-files.js';
@@ -22,7 +21,7 @@ import { hintIf, foldRepeats } from './shape-findings.js';
 export function findMissingVarsFiles({ project }: LintedCode): readonly Foldable[] {
   const entries = project.plays
     .filter(({ node }) => !project.files.isInstalled(node.source.path))
-    .flatMap((play) => itemsOf(nodeAt(play.node, 'vars_files')).map((entry) => ({ play, entry })));
+    .flatMap((play) => itemsAt(play.node, 'vars_files').map((entry) => ({ play, entry })));
   // A play that is imported several times has its entries each time.
   return [...groupedBy(entries, ({ entry }) => entry)].flatMap(([entry, uses]) => {
     const names = itemsOf(entry).map((item) => textOf(item) ?? '');
@@ -44,7 +43,7 @@ function isCertainlyMissing(project: Project, play: Play, name: string): boolean
   const inVars = join(folder.path, 'vars');
   return (
     !mayBeElsewhere(resolve(folder.path, name)) &&
-    !(project.files.system.kindOf(inVars) === 'folder' && mayBeElsewhere(resolve(inVars, name)))
+    !(project.files.isFolder(inVars) && mayBeElsewhere(resolve(inVars, name)))
   );
 }
 

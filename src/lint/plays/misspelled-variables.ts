@@ -24,8 +24,9 @@ import type { UnreadFinding } from './name-pairs.js';
 import { isThirdParty } from './third-party.js';
 import { unreadTester, missingReaderTester } from './possible-readers.js';
 import { openUnsetReads } from './unset-reads.js';
-import { definitionsOf, readsOf, listVarsOfPlays } from './ask-project.js';
+import { readsOf, listVarsOfPlays } from './ask-project.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { listDefinitions } from '../../analysis/names/setters.js';
 
 /** Shorter names, such as `ip` and `id`, are twins by chance. */
 const minLength = 5;
@@ -118,11 +119,11 @@ export function listOfPlays(
   ofInventory: readonly Variable[],
 ): readonly Variable[] {
   const { files } = project;
-  const taken = new Set(ofInventory.map(({ entry }) => files.system.realPath(entry.source.path)));
+  const taken = new Set(ofInventory.map(({ entry }) => files.realPath(entry.source.path)));
   const variables = listVarsOfPlays(project)
     .filter(
       ({ vars: { source } }) =>
-        !taken.has(files.system.realPath(source.path)) && !files.isInstalled(source.path),
+        !taken.has(files.realPath(source.path)) && !files.isInstalled(source.path),
     )
     .flatMap(({ kind, name, vars }) => {
       const layer = { kind, name, order: undefined, vars };
@@ -134,7 +135,7 @@ export function listOfPlays(
 /** The first read of a name. Undefined if only tasks set the name, since no variable is meant to have it then. */
 function findRead(files: LintedFiles, name: string): Span | undefined {
   const [read] = readsOf(files, name);
-  const definitions = read ? definitionsOf(files, name) : [];
+  const definitions = read ? listDefinitions(files, name) : [];
   const isOfTasks = definitions.every(({ kind }) => /^(?:register|loop_var|set_fact)$/.test(kind));
   return isOfTasks && definitions.length > 0 ? undefined : read?.span;
 }

@@ -18,7 +18,7 @@ import { expectsUnset, type NameRead } from '../../analysis/names/reads.js';
 import { findRarerSlip } from '../../analysis/names/slips.js';
 import { isPassed } from '../../analysis/names/unseen-setters.js';
 import { listReaching } from '../../analysis/traces/reached-files.js';
-import type { Play, Project } from '../../analysis/playbooks/model.js';
+import { keyOfRealSpan, type Play, type Project } from '../../analysis/playbooks/model.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -31,8 +31,8 @@ import { asHint } from '../seriousness.js';
 import { listSuspects, type Suspect } from './suspect-names.js';
 import { isThirdParty } from './third-party.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
-import { definitionsOf, isSetAnywhere, readsOf } from './ask-project.js';
-import { keyOfRealSpan } from './places.js';
+import { isSetAnywhere, readsOf } from './ask-project.js';
+import { listDefinitions } from '../../analysis/names/setters.js';
 
 export function findNeverSet(files: LintedFiles): readonly Foldable[] {
   return [...listNeverSet(files).values()];
@@ -67,7 +67,7 @@ function check(files: LintedFiles, { name, similar, isResult }: Suspect): NeverS
   if (reads.length === 0 || isPartlyDefaulted) return undefined;
   const spans = reads.map(({ span }) => span);
   const listSetters = (candidate: string): readonly Definition[] =>
-    definitionsOf(files, candidate).filter((definition) =>
+    listDefinitions(files, candidate).filter((definition) =>
       isResult ? definition.kind === 'register' : isRelated(project, definition, spans, sources),
     );
   const meant = similar.find((candidate) => listSetters(candidate).length > 0);

@@ -27,7 +27,7 @@ export function findVersionsInPlays({ project, listLayers }: LintedFiles): reado
   ]);
   const inFiles = [...paths].flatMap((path) =>
     files.readIf(path, mayLoseZero) && !ofInventory().has(path)
-      ? (files.parseIf(files.system.realPath(path)).root ?? [])
+      ? (files.parseIf(files.realPath(path)).root ?? [])
       : [],
   );
   return collectFromNodes([...plays.flatMap(listWrittenVars), ...inFiles], (value, entry) =>

@@ -5,7 +5,7 @@
  *     - {dnf: …, register: added, when: flavour == 'new'}
  *     - {command: …, when: added is changed}
  */
-import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
+import { itemsAt, stringAt, textOf } from '../../analysis/playbooks/fields.js';
 import { readsIn, type Reads } from '../../analysis/playbooks/file-reads.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { isInclude, type Task } from '../../analysis/playbooks/tasks.js';
@@ -48,7 +48,7 @@ function checkTaskList(tasks: readonly Task[]): readonly Foldable[] {
     (task) => nodeAt(task.node, 'register') && listConditions(task).length > 0,
   );
   // Only a name that several tasks with a condition register can be lost.
-  const byName = groupedBy(conditional, ({ node }) => textOf(nodeAt(node, 'register')));
+  const byName = groupedBy(conditional, ({ node }) => stringAt(node, 'register'));
   // The latest result under each name, until a task reads it.
   const unread = new Map<string, Registration>();
   // The position of the last task that leads to another file. That file may read any earlier result.
@@ -100,7 +100,7 @@ function isRescue({ blocks, parts }: Task): boolean {
  */
 function listConditions({ blocks, node }: Task): readonly string[] {
   return [...blocks, node]
-    .flatMap((owner) => itemsOf(nodeAt(owner, 'when')))
+    .flatMap((owner) => itemsAt(owner, 'when'))
     .flatMap((condition) => (textOf(condition) ?? '').split(/\band\b/))
     .map((text) => text.replaceAll(/[\s()"']|\| *bool\b/g, ''));
 }

@@ -18,8 +18,8 @@ import { someNames } from '../../base/text/some-names.js';
 import { expandRange } from '../../inventory/model/host-range.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { hintIf } from './shape-findings.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { keyOfSpan } from '../../analysis/playbooks/model.js';
 
 /** Such as `[05:12]`, `[1-3]`, `[0:8:2]` or `[a:f]`. */
 const range = /\[(?:\d+[:-]\d+|[a-z]:[a-z])(?::\d+)?\]/i;

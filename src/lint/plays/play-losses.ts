@@ -7,7 +7,12 @@
  */
 import { listWinners } from '../../ansible/layers/fold.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
-import type { Play, Project, TaskScope } from '../../analysis/playbooks/model.js';
+import {
+  keyOfSpan,
+  type Play,
+  type Project,
+  type TaskScope,
+} from '../../analysis/playbooks/model.js';
 import { findFirstRead } from '../../analysis/playbooks/reads.js';
 import { keyOfFiles } from '../../analysis/playbooks/scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -19,7 +24,6 @@ import type { HostLayers } from '../play-views.js';
 import { identifyEntry, type Variable } from './inventory-variables.js';
 import { scopeViewer } from './scope-views.js';
 import { askWinnersInPlay } from '../../analysis/answers/confirm-reads.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 import { findRival, type Rival } from './rival-value.js';
 import { playsOf } from './ask-project.js';
 

@@ -6,7 +6,7 @@ import { meetsMissingCode } from '../../analysis/names/unseen-on-hosts.js';
 import { listMissing } from '../../analysis/search/project-gaps.js';
 import { isUsed } from '../../analysis/search/uses.js';
 import { listLoadedFiles } from '../../analysis/playbooks/loaded-files.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { realFileOf, type Project } from '../../analysis/playbooks/model.js';
 import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { holdsAnchor } from '../removal-edits.js';
@@ -34,9 +34,7 @@ export const unreadTester = oncePerObject((files: LintedFiles): VariableTest => 
     (name) => !name.startsWith('ansible_') && !isUsed(project, name, files.sources),
   );
   return ({ name, entry }) =>
-    isUnread(name) &&
-    !holdsAnchor(entry) &&
-    !lookedUp().has(project.files.system.realPath(entry.source.path));
+    isUnread(name) && !holdsAnchor(entry) && !lookedUp().has(realFileOf(project, entry));
 });
 
 /** Returns a function that says whether a host with a variable may run a role or task file that could not be read. */

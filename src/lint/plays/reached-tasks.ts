@@ -6,8 +6,14 @@
 import { listLoadingPlays } from '../../analysis/file-users/loaded-places.js';
 import type { Step } from '../../analysis/traces/steps.js';
 import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
-import { flagOf, itemsOf, stringsIn, stringsAt } from '../../analysis/playbooks/fields.js';
-import type { Project, TaskScope } from '../../analysis/playbooks/model.js';
+import {
+  flagOf,
+  itemsAt,
+  stringsAt,
+  stringsIn,
+  stringsOf,
+} from '../../analysis/playbooks/fields.js';
+import { realFileOf, type Project, type TaskScope } from '../../analysis/playbooks/model.js';
 import { listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
 import { keywordOf } from '../../analysis/playbooks/tasks.js';
 import type { Span } from '../../base/source/source.js';
@@ -16,7 +22,7 @@ import type { Node } from '../../formats/yaml/node.js';
 
 /** Whether a play may come to the task at a place in a way that passes the test. */
 export function hasStep(project: Project, task: Span, test: (step: Step) => boolean): boolean {
-  const path = project.files.system.realPath(task.source.path);
+  const path = realFileOf(project, task);
   // Tasks are compared by their offset, since a play that reaches the file through a link has other nodes for it.
   return listLoadingPlays(project, path).some((play) =>
     [...indexPossibleSteps(project, play, path)].some(
@@ -62,14 +68,14 @@ export function isLoaded(step: Step): boolean {
 
 /** Whether a task of the play may notify the handler of a step. */
 function isNotified(step: Step): boolean {
-  const { project } = step.run.interpreter;
+  const { project } = step.run;
   const names = listEnclosing(step).flatMap((owner) => [
     ...stringsAt(owner, 'name'),
     ...stringsAt(owner, 'listen'),
   ]);
   const notified = listDistinctScopes(project, [step.play])
     .flatMap((scope) => listTasks(project, scope, (text) => text.includes('notify')))
-    .flatMap((task) => stringsIn(itemsOf(keywordOf(task, 'notify'))));
+    .flatMap((task) => stringsOf(keywordOf(task, 'notify')));
   // A notification may start with the role of its handler, as in `web : Reload`.
   return notified.some((name) => names.includes(name.replace(/^\S+ : /, '')));
 }
@@ -80,7 +86,7 @@ function isNotified(step: Step): boolean {
  */
 export function stopsOnFailure(step: Step): boolean {
   const isSwitchedOff = (owner: Node): boolean =>
-    itemsOf(nodeAt(owner, 'when')).some((condition) => flagOf(condition) === false);
+    itemsAt(owner, 'when').some((condition) => flagOf(condition) === false);
   const ignoring = listKeywordOwners(step)
     .map((owner) => nodeAt(owner, 'ignore_errors'))
     .findLast(Boolean);

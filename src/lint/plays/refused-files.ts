@@ -4,7 +4,7 @@
  * them.
  */
 import { allCores } from '../../analysis/playbooks/keywords.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { keyOfRealSpan, type Project } from '../../analysis/playbooks/model.js';
 import { checkFile } from '../../analysis/playbooks/refusals/check-file.js';
 import {
   judgeRefusals,
@@ -24,7 +24,6 @@ import type { LintedCode } from '../inputs.js';
 import { listLoadedForms } from './loaded-forms.js';
 import { isThirdParty } from './third-party.js';
 import { isLoadedByPlay, mayBeNeverLoaded } from './unloadable-files.js';
-import { keyOfRealSpan } from './places.js';
 import { hintIf } from './shape-findings.js';
 import { listInvalidPlaybooks } from './play-gaps.js';
 import { lastOfEach } from '../../base/data/distinct.js';
@@ -44,13 +43,13 @@ function holdsForAllCores({ cores = allCores }: Refusal): boolean {
 /** Whether Ansible certainly loads a file: as a playbook that is no test or sample, or through a play. */
 function isLoaded(project: Project, file: string): boolean {
   const { files, playbooks, gaps } = project;
-  const path = files.system.realPath(file);
+  const path = files.realPath(file);
   // `gaps` has the playbooks that could not be read.
   const ofPlaybooks = [
     ...playbooks.flatMap(({ paths }) => paths),
     ...gaps.map(({ span }) => span.source.path),
   ];
-  return ofPlaybooks.some((other) => files.system.realPath(other) === path)
+  return ofPlaybooks.some((other) => files.realPath(other) === path)
     ? !mayBeNeverLoaded(project, path)
     : isLoadedByPlay(project, path);
 }

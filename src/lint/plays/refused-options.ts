@@ -8,8 +8,8 @@ import { endsRun } from '../../analysis/catalog/faults/model.js';
 import { findSpec } from '../../analysis/catalog/role-arguments.js';
 import { listLoadingPlays } from '../../analysis/file-users/loaded-places.js';
 import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
-import { textOf } from '../../analysis/playbooks/fields.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { stringAt } from '../../analysis/playbooks/fields.js';
+import { keyOfSpan, type Project } from '../../analysis/playbooks/model.js';
 import { listSteps, otherHost } from '../../analysis/traces/steps.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -17,7 +17,6 @@ import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { RuleFinding } from '../finding.js';
 import { playsOf } from './ask-project.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 /**
  * Whether a file has an option with `choices` or the type `int`, which are the ones that are checked. Most files have
@@ -27,7 +26,7 @@ function restrictsValues({ files }: Project, path: string): boolean {
   const { root } = files.parseIf(path, (text) => text.includes('argument_specs'));
   return entriesOf(nodeAt(root, 'argument_specs'))
     .flatMap(({ value }) => entriesOf(nodeAt(value, 'options')))
-    .some(({ value }) => nodeAt(value, 'choices') ?? textOf(nodeAt(value, 'type')) === 'int');
+    .some(({ value }) => nodeAt(value, 'choices') ?? stringAt(value, 'type') === 'int');
 }
 
 export function findRefusedOptions(

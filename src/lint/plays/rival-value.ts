@@ -8,6 +8,7 @@ import { textAt } from '../../base/source/source.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { Variable } from './inventory-variables.js';
+import { haveAlikeParts } from '../../analysis/playbooks/fields.js';
 
 export interface Rival {
   readonly winner: Entry;
@@ -59,18 +60,7 @@ export function findRival(
 function mayBeEqual(left: Node, right: Node | undefined): boolean {
   if (right === undefined) return false;
   if (right.kind === 'unknown' || right.kind === 'unset') return true;
-  if (left.kind === 'map')
-    return (
-      right.kind === 'map' &&
-      left.entries.length === right.entries.length &&
-      left.entries.every(({ key, value }) => mayBeEqual(value, findEntry(right, key)?.value))
-    );
-  if (left.kind === 'list')
-    return (
-      right.kind === 'list' &&
-      left.items.length === right.items.length &&
-      left.items.every((item, index) => mayBeEqual(item, right.items[index]))
-    );
+  if (left.kind === 'list' || left.kind === 'map') return haveAlikeParts(left, right, mayBeEqual);
   const describe = (node: Node): string => {
     const text = 'value' in node ? String(node.value) : node.kind;
     if (/^(?:true|yes|false|no)$/i.test(text)) return String(/^[ty]/i.test(text));

@@ -40,7 +40,7 @@ const indexInherited = oncePerObject((project: Project) => {
       ]),
     ].filter((name) => name !== 'ansible.legacy');
     for (const path of names.length === 0 ? [] : listTaskFiles(project, scope))
-      for (const name of names) memo(index, files.system.realPath(path), () => new Set()).add(name);
+      for (const name of names) memo(index, files.realPath(path), () => new Set()).add(name);
   }
   return index;
 });

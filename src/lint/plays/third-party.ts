@@ -18,8 +18,7 @@ export function isThirdParty({ root, files }: Project, path: string): boolean {
       (!isWithin(root, path) || classifyPath({ root, files }, path).isInCollections)) ||
     pathAndParents(path).some(
       (folder) =>
-        folder.length > root.length &&
-        files.system.kindOf(join(folder, 'meta', '.galaxy_install_info')) === 'file',
+        folder.length > root.length && files.isFile(join(folder, 'meta', '.galaxy_install_info')),
     )
   );
 }

@@ -24,8 +24,8 @@ import { listCheckedTasks, type TaskList } from './checked-tasks.js';
 import { failsPlay, hasStep, isLoaded } from './reached-tasks.js';
 import { listSearched } from './searched-collections.js';
 import { listArguments } from './written-arguments.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { keyOfSpan } from '../../analysis/playbooks/model.js';
 
 export function findUnknownWords({ project, coreVersion }: LintedCode): readonly RuleFinding[] {
   const vocabulary = openVocabulary(project, coreVersion);

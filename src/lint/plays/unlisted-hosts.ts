@@ -18,7 +18,7 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
-import { definitionsOf } from './ask-project.js';
+import { listDefinitions } from '../../analysis/names/setters.js';
 
 export function findUnlistedHosts(
   files: LintedFiles,
@@ -33,7 +33,7 @@ export function findUnlistedHosts(
     return groupedBy(reads, ({ name }) => name);
   });
   const isSetElsewhere = (name: string): boolean =>
-    definitionsOf(files, name).some(({ kind }) => !/^(?:inventory|role_defaults)$/.test(kind)) ||
+    listDefinitions(files, name).some(({ kind }) => !/^(?:inventory|role_defaults)$/.test(kind)) ||
     isPassed(project, name);
   const findings = new Map<string, Foldable>();
   // Each unlisted host has a `label` for the message, and the `tag` into whose group `add_host` puts it. A difference is

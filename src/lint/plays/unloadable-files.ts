@@ -24,12 +24,14 @@ import { findYamlFault, type YamlFault } from '../../analysis/playbooks/refusals
 import { listPlaybookFolders } from './ask-project.js';
 import { listInvalidPlaybooks } from './play-gaps.js';
 import { indexIncludes } from '../../analysis/names/read-surroundings.js';
+import { roleParts } from '../../analysis/playbooks/locations.js';
+import { hasYamlName } from '../../analysis/playbooks/project-files.js';
 
 /** Maps the real path of each file to its first fault. */
 export const listUnloadableFiles = oncePerObject(
   (project: Project): ReadonlyMap<string, YamlFault> => {
     const { files } = project;
-    const realPath = (path: string): string => files.system.realPath(path);
+    const { realPath } = files;
     const loaded = new Set(listLoadedPaths(project));
     const playbooks = new Set([...listInvalidPlaybooks(project)].map(realPath));
     const faults = new Map<string, YamlFault>();
@@ -53,7 +55,7 @@ export const listUnloadableFiles = oncePerObject(
  * like a test, a sample or a skeleton.
  */
 export function isLoadedByPlay(project: Project, path: string): boolean {
-  const isThisFile = (other: string): boolean => project.files.system.realPath(other) === path;
+  const isThisFile = (other: string): boolean => project.files.realPath(other) === path;
   const isMeant = (isTemplated: boolean): boolean =>
     !isTemplated || (liesWhereLoaded(project, path) && !mayBeNeverLoaded(project, path));
   // Ansible loads an import with its playbook. It loads an include only when the task runs, so an include counts only if
@@ -73,8 +75,6 @@ export function isLoadedByPlay(project: Project, path: string): boolean {
     )
   );
 }
-
-const roleParts = ['tasks', 'handlers', 'defaults', 'vars', 'meta'] as const;
 
 /** The files that Ansible loads as soon as it enters the role of a scope. */
 function listRoleFiles({ files }: Project, { use }: TaskScope): readonly string[] {
@@ -97,10 +97,6 @@ function listLoadedPaths(project: Project): readonly string[] {
 function mayBeMeant(project: Project, path: string): boolean {
   const { kind } = classifyPath(project, path);
   return hasYamlName(path) && !isNotForAnsible(path) && kind !== 'templates' && kind !== 'files';
-}
-
-function hasYamlName(path: string): boolean {
-  return /\.(?:ya?ml|json)$/.test(path);
 }
 
 /**

@@ -127,7 +127,7 @@ function mayHaveReader({ files, root, playbooks }: Project, folder: string): boo
   const isReader = (name: string): boolean => {
     const path = join(folder, name);
     if (name.startsWith('.') || isNeverInventory(path) || readPlaybooks.has(path)) return false;
-    if (files.system.kindOf(path) !== 'file') return false;
+    if (!files.isFile(path)) return false;
     const source = files.readIf(path);
     return /hosts|inventory/.test(name) || (source !== undefined && findKind(source) !== 'other');
   };

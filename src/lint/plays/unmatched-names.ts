@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { findUnusedVarsFiles } from '../../analysis/vars-use/unused-vars-files.js';
 import { listNamedTargets, type NamedTarget } from '../../analysis/playbooks/named-targets.js';
-import type { Play } from '../../analysis/playbooks/model.js';
+import { keyOfSpan, type Play } from '../../analysis/playbooks/model.js';
 import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -26,7 +26,6 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { findPatternRanges } from './pattern-ranges.js';
 import { findTargets } from './targeted-groups.js';
 import { oncePerRun } from './caches.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 import { hintIf } from './shape-findings.js';
 import { firstOfEach } from '../../base/data/distinct.js';
 

@@ -16,8 +16,8 @@ import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listParsedJinja } from '../syntax/parsed-jinja.js';
 import { hintIf, foldRepeats } from './shape-findings.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { keyOfSpan } from '../../analysis/playbooks/model.js';
 
 export function findPicksByChance(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   const inventory = readBack(hosts.resolved);

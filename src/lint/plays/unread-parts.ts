@@ -6,7 +6,7 @@
 import { listRoleUses } from '../../analysis/search/role-uses.js';
 import { adviseOnSettings, dismissGuesses } from '../../analysis/playbooks/needed-setting.js';
 import { inAbsentSubmodules } from '../../analysis/playbooks/absent-submodules.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { realFileOf, type Project } from '../../analysis/playbooks/model.js';
 import { maxLength, type Gap } from '../../analysis/playbooks/project-files.js';
 import { findYamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -83,10 +83,7 @@ function reportGaps(project: Project): readonly RuleFinding[] {
       return { diagnostic: finding, isCertainFailure };
     }
     // `broken-files.ts` reports this file.
-    if (
-      kind === 'invalid' &&
-      listUnloadableFiles(project).has(project.files.system.realPath(span.source.path))
-    )
+    if (kind === 'invalid' && listUnloadableFiles(project).has(realFileOf(project, span)))
       return [];
     // The message on a submodule that is not checked out has the command for that, so it needs no help.
     const [plural, help] =

@@ -10,7 +10,7 @@
  */
 import { isOfMissingRole } from '../../analysis/names/unseen-setters.js';
 import { listRoles, readDefaults } from '../../analysis/playbooks/all-files.js';
-import type { Project, Role } from '../../analysis/playbooks/model.js';
+import { keyOfSpan, type Project, type Role } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -24,7 +24,6 @@ import { joinPairs, type UnreadFinding } from './name-pairs.js';
 import { unreadTester, missingReaderTester } from './possible-readers.js';
 import { openUnsetReads, type UnsetRead } from './unset-reads.js';
 import { hintIf } from './shape-findings.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 /** An installed role, and the names of its default variables. */
 interface RoleNames {

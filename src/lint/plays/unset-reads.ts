@@ -15,6 +15,7 @@ import { nearest } from '../../base/text/suggest.js';
 import { differInLetters } from '../../base/text/twins.js';
 import type { LintedFiles } from '../inputs.js';
 import { isSetAnywhere, readsOf } from './ask-project.js';
+import { roleParts } from '../../analysis/playbooks/locations.js';
 
 export interface UnsetRead {
   readonly name: string;
@@ -30,7 +31,7 @@ interface UnsetReads {
 }
 
 /** The parts of a role that a play uses. Its tests have variables of their own. */
-const roleFolders = ['tasks', 'handlers', 'templates', 'defaults', 'vars', 'meta'];
+const roleFolders = [...roleParts, 'templates'];
 
 /** Each similar name that is tried costs a search of the project. */
 const maxTries = 3;

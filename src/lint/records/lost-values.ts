@@ -23,6 +23,9 @@ import { findMisreadLines, findQuotedFlags } from '../written/ini-values.js';
 import { findLostText } from '../written/lost-text.js';
 import type { LintRecords } from './record.js';
 
+const misreadLines = rule(['files'], findMisreadLines);
+const losingValues = rule(['files', 'hosts'], findLosingValues);
+
 export const lostValues = {
   'lint/duplicate-host': {
     rules: [rule(['files'], findDuplicateHosts)],
@@ -32,11 +35,11 @@ export const lostValues = {
     rules: [rule(['files'], findDuplicateKeys)],
     subject: 'top key',
   },
-  'lint/vault-in-ini': { rules: [rule(['files'], findMisreadLines)] },
+  'lint/vault-in-ini': { rules: [misreadLines] },
   'lint/lost-text': { rules: [rule(['files'], findLostText)] },
-  'lint/comment-in-value': { rules: [rule(['files'], findMisreadLines)] },
+  'lint/comment-in-value': { rules: [misreadLines] },
   'lint/false-as-string': {
-    rules: [rule(['files'], findMisreadLines), rule(['typed', 'files'], findQuotedFlags)],
+    rules: [misreadLines, rule(['typed', 'files'], findQuotedFlags)],
     subject: 'fold',
   },
   'lint/missing-vars-file': {
@@ -68,7 +71,7 @@ export const lostValues = {
     subject: 'place',
   },
   'import/unused-value': {
-    rules: [rule(['files', 'hosts'], findLosingValues)],
+    rules: [losingValues],
     needs: ['all hosts'],
     subject: 'place',
   },
@@ -89,12 +92,12 @@ export const lostValues = {
     subject: 'fold',
   },
   'import/alphabetical-order': {
-    rules: [rule(['files', 'hosts'], findLosingValues)],
+    rules: [losingValues],
     needs: ['all hosts'],
     namesHosts: true,
   },
   'import/replaced-map': {
-    rules: [rule(['files', 'hosts'], findLosingValues)],
+    rules: [losingValues],
     needs: ['all hosts'],
     namesHosts: true,
   },

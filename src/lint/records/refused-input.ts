@@ -13,6 +13,8 @@ import { findBrokenJinja } from '../syntax/broken-jinja.js';
 import { findUnknownFilters } from '../syntax/unknown-filters.js';
 import type { LintRecords } from './record.js';
 
+const unknownWords = rule(['code'], findUnknownWords);
+
 export const refusedInput = {
   'import/skipped-part': {},
   'import/skipped-file': {},
@@ -29,15 +31,15 @@ export const refusedInput = {
     subject: 'suggestion',
   },
   'lint/unknown-module': {
-    rules: [rule(['code'], findUnknownWords)],
+    rules: [unknownWords],
     subject: 'place',
   },
   'lint/unknown-argument': {
-    rules: [rule(['code'], findUnknownWords), rule(['code'], findIndentedKeywords)],
+    rules: [unknownWords, rule(['code'], findIndentedKeywords)],
     subject: 'place',
   },
   'lint/unknown-choice': {
-    rules: [rule(['code'], findUnknownWords)],
+    rules: [unknownWords],
     subject: 'suggestion',
   },
   'lint/unknown-filter': {

@@ -18,6 +18,8 @@ import { findUnreadFiles } from '../written/vars-files.js';
 import { findWrongTypesInFiles } from '../wrong-types.js';
 import type { LintRecords } from './record.js';
 
+const retiredWords = rule(['files', 'code'], findRetiredWords);
+
 export const unranked = {
   'upstream/no-state': { about: 'machine' },
   'upstream/unknown-group': { about: 'machine' },
@@ -48,12 +50,12 @@ export const unranked = {
   },
   'lint/installed-condition': { rules: [rule(['files'], findBrokenConditions)] },
   'lint/dead-setting': {
-    rules: [rule(['files', 'code'], findRetiredWords)],
+    rules: [retiredWords],
     subject: 'place',
   },
-  'lint/injected-fact': { rules: [rule(['files', 'code'], findRetiredWords)] },
+  'lint/injected-fact': { rules: [retiredWords] },
   'lint/deprecated': {
-    rules: [rule(['files'], findBrokenConditions), rule(['files', 'code'], findRetiredWords)],
+    rules: [rule(['files'], findBrokenConditions), retiredWords],
   },
   'lint/left-undefined': {
     needs: ['another command'],

@@ -18,9 +18,9 @@ import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-fil
 import type { LintedHosts, LintedFiles } from '../inputs.js';
 import { retired } from '../retired/retired-table.js';
 import { listParsedJinja } from './parsed-jinja.js';
-import { keyOfRealSpan } from '../plays/places.js';
 import { oncePerRun } from '../plays/caches.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import { keyOfRealSpan } from '../../analysis/playbooks/model.js';
 
 interface VariableAccess {
   readonly variable: string;

@@ -14,7 +14,7 @@ import { isThirdParty } from '../plays/third-party.js';
 import { checkMerge } from './damaged-templates.js';
 import { failsWithText, type JinjaText } from './jinja-texts.js';
 import { listParsedJinja } from './parsed-jinja.js';
-import { keyOfRealSpan } from '../plays/places.js';
+import { keyOfRealSpan } from '../../analysis/playbooks/model.js';
 
 export function findBrokenJinja(
   files: LintedFiles,

@@ -20,8 +20,8 @@ import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { failsWithText } from './jinja-texts.js';
 import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
-import { keyOfRealSpan } from '../plays/places.js';
-import { findOnlyOutput } from '../conditions/only-output.js';
+import { findSoleOutput } from '../../analysis/templates/parse-template.js';
+import { keyOfRealSpan } from '../../analysis/playbooks/model.js';
 
 /** A quick test for split braces or a conflict marker. Few templates have either. */
 const mayBeDamaged = /\{\s+[{%]|<{7} |>{7} /;
@@ -110,7 +110,7 @@ function checkBraces(
 /** Whether a text is one expression that has a variable, a filter or a lookup. */
 function isJinja(expression: string, isVariable: (name: string) => boolean): boolean {
   const { statements } = parseText(expression, 'expression');
-  const output = findOnlyOutput(statements);
+  const output = findSoleOutput({ statements });
   if (output === undefined || output.type === 'tuple') return false;
   return collectFromExpressions(
     statements,

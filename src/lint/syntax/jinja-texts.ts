@@ -3,7 +3,6 @@
  * template file. `parsed-jinja.ts` collects and parses them for the rules.
  */
 import { codeOfFile, type JinjaCode } from '../../analysis/jinja/parse-code.js';
-import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Task } from '../../analysis/playbooks/tasks.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -12,6 +11,7 @@ import type { SearchStart } from '../../analysis/playbooks/locate-files.js';
 import type { TemplateOptions } from '../../formats/jinja/template-files.js';
 import { failsPlay } from '../plays/reached-tasks.js';
 import { isPlainText } from '../../analysis/playbooks/project-files.js';
+import { isTemplate } from '../../analysis/templates/convert-value.js';
 
 /** Where Ansible evaluates a text. */
 export interface Usage {
@@ -53,7 +53,7 @@ export function listValueTexts(
     if (node.kind === 'list') for (const item of node.items) walk(item, keys);
     if (node.kind === 'map')
       for (const entry of node.entries) walk(entry.value, [...keys, entry.key]);
-    if (node.kind === 'string' && holdsTemplate(node.value) && !isSensitive(node))
+    if (isTemplate(node) && !isSensitive(node))
       texts.push({ value: node.value, span: node, form: 'value', usage, keys });
   };
   walk(value, [key]);

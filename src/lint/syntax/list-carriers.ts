@@ -15,7 +15,7 @@ import { findReader } from '../conditions/value-origins.js';
 import type { JinjaText } from './jinja-texts.js';
 import { findListShape } from './list-shape.js';
 import type { ParsedJinja } from './parsed-jinja.js';
-import { findOnlyOutput } from '../conditions/only-output.js';
+import { findSoleOutput } from '../../analysis/templates/parse-template.js';
 
 /** The keywords that loop over a list, and also open the lists in it. */
 export const nestedLoops = ['with_items', 'with_indexed_items', 'with_nested', 'with_together'];
@@ -44,7 +44,7 @@ export function listCarriers(
   all: readonly ParsedJinja[],
 ): ReadonlySet<string> {
   const names = new Set([...built].flatMap(({ text }) => listHolders(project, text)));
-  const passing = all.filter(({ text, statements }) => text.keys && findOnlyOutput(statements));
+  const passing = all.filter(({ text, statements }) => text.keys && findSoleOutput({ statements }));
   const byWord = groupedBy(
     passing.flatMap(({ text }) => listWords(text.value).map((word) => ({ word, text }))),
     ({ word }) => word,

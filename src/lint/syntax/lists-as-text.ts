@@ -24,9 +24,9 @@ import type { JinjaText } from './jinja-texts.js';
 import { listListReads, listSummands, type ListRead } from './list-readers.js';
 import { findListShape } from './list-shape.js';
 import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
-import { keyOfRealSpan } from '../plays/places.js';
-import { findOnlyOutput } from '../conditions/only-output.js';
 import { listCarriers, listWords, loops, mayBuildList, nestedLoops } from './list-carriers.js';
+import { findSoleOutput } from '../../analysis/templates/parse-template.js';
+import { keyOfRealSpan } from '../../analysis/playbooks/model.js';
 
 /** A place that needs a list, and the written values that it may get. */
 interface ListNeed {
@@ -127,7 +127,7 @@ function listNeeds(
   const lists = loop?.kind === 'list' && nestedLoops.includes(keyword) ? loop.items : [loop];
   const list = lists.find((node) => node === text.span);
   if (list === undefined) return needs;
-  const expression = findOnlyOutput(statements);
+  const expression = findSoleOutput({ statements });
   // A loop that is one expression is followed to its values. Any other text may itself be the list in brackets.
   const ofLoop = expression
     ? listSummands(expression).flatMap((operand) => toNeed({ operand, reader: keyword }))

@@ -10,7 +10,7 @@ import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-fil
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { mayBeAbsent, testsExistence, type NamedFile } from '../plays/absent-files.js';
 import { listParsedJinja } from './parsed-jinja.js';
-import { keyOfRealSpan } from '../plays/places.js';
+import { keyOfRealSpan } from '../../analysis/playbooks/model.js';
 
 const subfolders: ReadonlyMap<string | undefined, NamedFile['subfolder']> = new Map([
   ['file', 'files'],

@@ -6,11 +6,10 @@
 import { dirname } from 'node:path';
 import { parseCode, noOptions } from '../../analysis/jinja/parse-code.js';
 import { locate } from '../../analysis/playbooks/locate-files.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { resolveDeclared, type Project } from '../../analysis/playbooks/model.js';
 import { hasFixedText, toPattern } from '../../analysis/jinja/name-pattern.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { once, memo } from '../../base/data/memo.js';
-import { pathFrom } from '../../base/source/path-from.js';
 import type { Span } from '../../base/source/source.js';
 import type { SyntaxCheck, TemplateOptions } from '../../formats/jinja/template-files.js';
 import { serviceFiles } from '../../inventory/model/service-files.js';
@@ -102,8 +101,7 @@ function listServiceTexts(project: Project, { resolved }: LintedHosts): readonly
         file: path,
       }));
     const usage = { listPlaces, isReached: () => true };
-    if (file)
-      return readTemplate(project, pathFrom(file.span.source, file.value), noOptions, usage);
+    if (file) return readTemplate(project, resolveDeclared(file), noOptions, usage);
     return inline && !isLiteral ? { ...inline, form: 'file', usage } : [];
   });
 }

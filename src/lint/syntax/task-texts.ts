@@ -10,7 +10,7 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { readDelimiters } from '../../analysis/names/read-renderings.js';
 import { listRounds, otherHost, type Step } from '../../analysis/traces/steps.js';
 import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
-import { itemsOf, textOf, entriesIn } from '../../analysis/playbooks/fields.js';
+import { entriesIn, itemsOf, stringAt, textOf } from '../../analysis/playbooks/fields.js';
 import { listSpellings, locate, startOfPlay } from '../../analysis/playbooks/locate-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { hasFixedText, toPattern, isTemplated } from '../../analysis/jinja/name-pattern.js';
@@ -100,7 +100,7 @@ export function listTaskTexts(project: Project): TaskTexts {
       }
       if (task.action === 'assert')
         pushAll(texts, listInConditions(nodeAt(task.args, 'that'), usage));
-      fixedSources.add(basename(textOf(nodeAt(task.args, 'src')) ?? ''));
+      fixedSources.add(basename(stringAt(task.args, 'src') ?? ''));
       if (task.action === 'template') pushAll(texts, listRendered(task, listSteps, fixedSources));
     }
   }

@@ -5,13 +5,12 @@
  *     {{ names | map('uper') }}
  */
 import { spanOfNode, parseCode, collectFromExpressions } from '../../analysis/jinja/parse-code.js';
-import { itemsOf } from '../../analysis/playbooks/fields.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { itemsAt } from '../../analysis/playbooks/fields.js';
+import { keyOfRealSpan, type Project } from '../../analysis/playbooks/model.js';
 import { checkName, openVocabulary } from '../../analysis/vocabulary/check-name.js';
 import { isForOtherVersion } from '../../analysis/vocabulary/version-guards.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { TextRange } from '../../formats/jinja/scan-jinja.js';
 import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-files.js';
 import type { RuleFinding } from '../finding.js';
@@ -21,7 +20,6 @@ import { isWrongInAllVersions, reportWrongWord } from '../wrong-words.js';
 import { failsWithText, nowhere } from './jinja-texts.js';
 import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
 import { listInConditions, listInOwner } from './task-texts.js';
-import { keyOfRealSpan } from '../plays/places.js';
 import { stringOf } from '../../formats/jinja/expressions.js';
 
 /** A filter or test that a text names, with the range of its name. */
@@ -74,7 +72,7 @@ function parseUnusedTasks(project: Project): readonly ParsedJinja[] {
   const tasks = listCheckedTasks(project).flatMap((list) => (list.isUsed ? [] : list.tasks));
   const owners = new Set(tasks.flatMap(({ blocks, node }) => [...blocks, node]));
   const assertions = tasks.flatMap(({ action, args }) =>
-    action === 'assert' ? itemsOf(nodeAt(args, 'that')) : [],
+    action === 'assert' ? itemsAt(args, 'that') : [],
   );
   return [
     ...[...owners].flatMap((owner) => listInOwner(owner, nowhere)),

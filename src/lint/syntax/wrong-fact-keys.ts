@@ -17,8 +17,8 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listWrittenTasks } from '../plays/written-tasks.js';
 import { listAnsibleReads } from './ansible-reads.js';
-import { definitionsOf } from '../plays/ask-project.js';
 import { foldRepeats } from '../plays/shape-findings.js';
+import { listDefinitions } from '../../analysis/names/setters.js';
 
 export function findWrongFactKeys(
   files: LintedFiles,
@@ -64,7 +64,7 @@ function createAddedKeyTest(files: LintedFiles): (key: string) => boolean {
           .map(({ key }) => keyOfFact(key)),
       ),
   );
-  const replacements = once(() => definitionsOf(files, 'ansible_facts'));
+  const replacements = once(() => listDefinitions(files, 'ansible_facts'));
   const moduleWords = once(() => {
     const modules = use.text.findLines(/ansible_facts/, modulePath).map(({ source }) => source);
     return new Set([...new Set(modules)].flatMap(({ text }) => text.match(/\w+/g) ?? []));

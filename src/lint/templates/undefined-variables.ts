@@ -9,7 +9,7 @@
  * reported if a play or role sets it, or if the project passes it with `-e`.
  */
 import { isGiven } from '../../analysis/search/given-names.js';
-import { sortSetters } from '../../analysis/names/setters.js';
+import { listDefinitions, sortSetters } from '../../analysis/names/setters.js';
 import { findSettingSource, hiddenValueTester } from '../../analysis/names/unseen-on-hosts.js';
 import { isPassed } from '../../analysis/names/unseen-setters.js';
 import { findFirstRead } from '../../analysis/playbooks/reads.js';
@@ -25,7 +25,7 @@ import { scopeViewer } from '../plays/scope-views.js';
 import { asHint } from '../seriousness.js';
 import { openMistakeSigns, type Sign } from './mistake-signs.js';
 import { listTemplated, type TemplatedValue } from './templated-values.js';
-import { playsOf, definitionsOf } from '../plays/ask-project.js';
+import { playsOf } from '../plays/ask-project.js';
 import { hintIf } from '../plays/shape-findings.js';
 
 /** A variable that a `value` of the inventory always reads. */
@@ -59,7 +59,7 @@ export function findUndefinedVariables(
   const findSign = openMistakeSigns(files, linted, mayBeHidden);
   // The paths of this inventory and its variables folders. A definition outside them belongs to another environment.
   const homes = once(() =>
-    [...folders, ...sources].map(({ path }) => project.files.system.realPath(path)),
+    [...folders, ...sources].map(({ path }) => project.files.realPath(path)),
   );
   const listViews = once(() => [...scopeViewer(project, linted)()]);
   // Whether a play certainly runs on one of the lacking hosts, and reads the value there.
@@ -80,7 +80,7 @@ export function findUndefinedVariables(
   const check = (name: string, lacks: readonly Lack[]): Foldable | readonly Foldable[] => {
     // The definitions by their origin: this `inventory`, an `other environment`, or the `run`, which may give any host a
     // value.
-    const setters = sortSetters(definitionsOf(files, name), use, homes());
+    const setters = sortSetters(listDefinitions(files, name), use, homes());
     // `gaps` are the sources of the inventory that were not read. One that has the name may set it.
     const isInSource = linted.gaps.some((gap) => gap.mayChangeKnownHosts && gap.mayName(name));
     if (isInSource || setters.has('run') || isPassed(project, name)) return [];

@@ -6,13 +6,13 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Code } from '../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { positionAt } from '../../base/source/position.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
 import { outlineInventories } from './scanned-file.js';
 import { indexSecondNames } from '../../inventory/model/tag-groups.js';
+import { lineNumberOf } from '../../analysis/playbooks/model.js';
 
 /** The codes that explain Ansible's warning about a reserved name. */
 const aboutNames: readonly Code[] = ['lint/replaced-by-ansible', 'lint/missing-prefix'];
@@ -62,7 +62,7 @@ function readName(span: Span): string {
 }
 
 function identifyLine({ span }: Diagnostic): string {
-  return `${positionAt(span.source, span.start).line} ${span.source.path}`;
+  return `${lineNumberOf(span)} ${span.source.path}`;
 }
 
 /** Reports each invalid group where it is written. One that a script or plugin provides is reported at Ansible's warning. */

@@ -12,7 +12,7 @@ import { findUses, findWrittenUses, isCertain } from '../../analysis/search/uses
 import { findKind } from '../../ansible/files/file-kind.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
 import { listIncludeTasks, listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { realFileOf, type Project } from '../../analysis/playbooks/model.js';
 import { findRoleFiles } from '../../analysis/playbooks/roles.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -39,7 +39,7 @@ export function findDottedNames(
   const inMaps = once(() => listLoadedIntoMaps(project));
   const entries = listDottedEntries(files, hosts).filter(
     (entry) =>
-      !inMaps().has(project.files.system.realPath(entry.source.path)) &&
+      !inMaps().has(realFileOf(project, entry)) &&
       !holdsAnchor(entry) &&
       !isUnusedThirdParty(project, entry.source.path),
   );
@@ -82,7 +82,7 @@ function listDottedEntries(files: LintedFiles, hosts: LintedHosts | undefined): 
   ].filter(({ key, source }) => dottedName.test(key) && !isTyped(source));
   return firstOfEach(
     entries,
-    ({ source, start, key }) => `${start} ${key} ${project.files.system.realPath(source.path)}`,
+    ({ source, start, key }) => `${start} ${key} ${project.files.realPath(source.path)}`,
   );
 }
 

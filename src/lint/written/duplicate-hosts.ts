@@ -16,6 +16,7 @@ import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import { listSections, type Section, portOf, writtenValue } from './inventory-lines.js';
 import type { LintedFile } from './scanned-file.js';
+import { keyOfSpan } from '../../analysis/playbooks/model.js';
 
 /** Two lines of a group that have hosts in common. */
 interface Repeat {
@@ -47,20 +48,16 @@ export function listWarningsOfCopies(
   scanned: readonly LintedFile[],
   place: Span,
 ): readonly Diagnostic[] {
-  return indexWarnings(scanned).get(identify(place)) ?? [];
+  return indexWarnings(scanned).get(keyOfSpan(place)) ?? [];
 }
 
 const indexWarnings = oncePerObject((scanned: readonly LintedFile[]) => {
   const index = new Map<string, Diagnostic[]>();
   for (const { earlier, finding } of listFindings(scanned))
     for (const item of finding.severity === 'warning' ? [earlier, ...earlier.children] : [])
-      memo(index, identify(item), () => []).push(finding);
+      memo(index, keyOfSpan(item), () => []).push(finding);
   return index;
 });
-
-function identify({ source, start }: Span): string {
-  return `${start} ${source.path}`;
-}
 
 const listFindings = oncePerObject((scanned: readonly LintedFile[]) =>
   [...groupedBy(listSections(scanned, 'hosts'), ({ group }) => group).values()].flatMap(checkGroup),

@@ -17,6 +17,7 @@ import { type LintedFile, scanFile } from './scanned-file.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { writtenValue } from './inventory-lines.js';
 import { itemAt } from '../../base/data/arrays.js';
+import { spellingOf } from '../../analysis/host-files/trace-writers.js';
 
 export function findDuplicateKeys({ scanned, project }: LintedFiles): readonly Foldable[] {
   return [...scanned, ...scanSuspectTasks(project)].flatMap(checkFile).map((finding) => ({
@@ -76,10 +77,7 @@ const collectMeanings = oncePerObject((item: Item): ReadonlySet<string> => {
   const isList = listKeyword.test(item.key ?? '') && item.children.length > 0;
   return new Set(
     (isList ? item.children : [item]).map((value) =>
-      writtenValue(value)
-        .replace(/^(["'])([a-z/{][^\\]*)\1$/i, '$2')
-        .replace(/^(?:yes|true|on)$/i, 'true')
-        .replace(/^(?:no|false|off)$/i, 'false'),
+      spellingOf(writtenValue(value).replace(/^(["'])([a-z/{][^\\]*)\1$/i, '$2')),
     ),
   );
 });

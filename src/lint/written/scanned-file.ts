@@ -70,7 +70,7 @@ export function scanTaskFiles(project: Project, others: readonly Source[]): read
   );
   const sources = firstOfEach(
     [...listTaskSources(project), ...ofVars, ...ofRoles, ...others],
-    ({ path }) => project.files.system.realPath(path),
+    ({ path }) => project.files.realPath(path),
   );
   return sources.map((source) =>
     source.text.includes('inventory-script:')

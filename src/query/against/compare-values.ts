@@ -1,5 +1,4 @@
 /** Compares two values as `diff` does, except that a secret or unknown part is never equal to anything. */
-import { childOf } from '../../analysis/answers/origins.js';
 import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf } from '../../base/source/source.js';
 import { pathText } from '../../base/text/path-text.js';
@@ -12,6 +11,7 @@ import {
   type Difference,
 } from '../../inventory/resolve/node-differences.js';
 import type { Pair } from './model.js';
+import { childOf, haveAlikeParts } from '../../analysis/playbooks/fields.js';
 
 export interface ValueDifference {
   readonly path: string;
@@ -75,16 +75,7 @@ function widen(leaf: Difference, roots: Pair<Node | undefined>, depth: number): 
 function mayBeEqual(left: Node, right: Node | undefined): boolean {
   if (right === undefined) return false;
   if (left.kind === 'vault' || right.kind === 'vault') return true;
-  if (left.kind === 'list' && right.kind === 'list')
-    return (
-      left.items.length === right.items.length &&
-      left.items.every((item, index) => mayBeEqual(item, right.items[index]))
-    );
-  if (left.kind === 'map' && right.kind === 'map')
-    return (
-      left.entries.length === right.entries.length &&
-      left.entries.every(({ key, value }) => mayBeEqual(value, childOf(right, key)))
-    );
+  if (left.kind === 'list' || left.kind === 'map') return haveAlikeParts(left, right, mayBeEqual);
   return sameValue(left, right);
 }
 

@@ -10,7 +10,7 @@
  *
  * In a pipe, no value is cut, and each line of a variable has its name, so that `grep` works.
  */
-import { lineOf } from '../../analysis/playbooks/model.js';
+import { keyOfSpan, lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { holdsRedacted } from '../../base/secrecy/secrecy.js';
 import { counted } from '../../base/text/counted.js';
@@ -27,7 +27,6 @@ import {
   type VariableDifference,
 } from './model.js';
 import { signs, variableLines } from './variable-lines.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 type Section = readonly [title: string, lines: readonly string[]];
 

@@ -13,11 +13,12 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { holdsRedacted, holdsSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mapParts, listParts } from '../../formats/yaml/walk.js';
+import { mapParts } from '../../formats/yaml/walk.js';
 import type { AlikeHosts } from './explain-hosts.js';
 import { explainText, nodeText } from './explain-text.js';
 import { hasValue } from './list-values.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import { hasUnknownPart } from '../../analysis/playbooks/nodes.js';
 
 type HostValue =
   /** Two of these are equal exactly if they have the same `identity`. */
@@ -127,12 +128,8 @@ function descend(whole: Node, keys: readonly string[]): Written | undefined {
 function classify(node: Node | undefined): HostValue {
   if (node === undefined) return { status: 'unset' };
   if (holdsRedacted(node) || holdsSensitive(node)) return { status: 'secret', node };
-  if (holdsUnknown(node)) return { status: 'unknown', node };
+  if (hasUnknownPart(node)) return { status: 'unknown', node };
   return { status: 'known', node, identity: sortedText(node) };
-}
-
-function holdsUnknown(node: Node): boolean {
-  return node.kind === 'unknown' || listParts(node).some(holdsUnknown);
 }
 
 const sortedText = /* @__PURE__ */ oncePerObject((node: Node) =>

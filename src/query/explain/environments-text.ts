@@ -23,9 +23,9 @@ import {
   nodeJson,
 } from './explain-text.js';
 import { hostsOf } from './explain-hosts.js';
-import { joinFirst } from './first-few.js';
 import { firstOfEach } from '../../base/data/distinct.js';
 import { winnersOf } from './list-values.js';
+import { joinFirst } from '../../analysis/playbooks/first-few.js';
 
 export interface EnvironmentValues {
   readonly name: string;

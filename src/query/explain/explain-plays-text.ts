@@ -3,7 +3,6 @@
  * The text stands below the explanation of the inventory's value (`report.head`), and has a paragraph for each answer:
  * which plays see it, where it is set, and which tasks read it.
  */
-import { limitLines } from './first-few.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import { describeGaps, gapsData } from '../../analysis/playbooks/gap-messages.js';
 import { describePlay, lineOf, type Play } from '../../analysis/playbooks/model.js';
@@ -30,6 +29,7 @@ import { keyOfWinners } from '../../analysis/answers/join-answers.js';
 import { playData, resultData } from './result-text.js';
 import { partAt, listLostInPlays, describeRead } from './short-rows.js';
 import { nameSome } from '../../base/text/some-names.js';
+import { limitLines } from '../../analysis/playbooks/first-few.js';
 
 const maxReads = 8;
 

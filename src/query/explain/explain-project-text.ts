@@ -4,13 +4,14 @@ import { isCertain, type Use } from '../../analysis/search/uses.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { describeGaps, gapsData, summarizeUnread } from '../../analysis/playbooks/gap-messages.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { formatLocation, positionAt } from '../../base/source/position.js';
+import { formatLocation } from '../../base/source/position.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { joinEscaped } from '../../base/text/terminal.js';
 import type { ProjectExplanation } from './explain-project.js';
 import { dataOf, locationData, nodeText, nodeJson } from './explain-text.js';
 import type { ProjectJson } from './explain-json.js';
+import { lineNumberOf } from '../../analysis/playbooks/model.js';
 
 const maxRows = { brief: 3, verbose: 8 };
 const maxLineNumbers = 5;
@@ -148,7 +149,7 @@ function placeLines(lead: string, uses: readonly Use[], limit: number): readonly
   const rows = [...groupedBy(byFile, ([file]) => (byFile.length > limit ? roleOf(file) : file))];
   const shown = rows.slice(0, limit);
   const lines = shown.map(([, [[file, own], ...others]]) => {
-    const numbers = [...new Set(own.map(({ span }) => positionAt(span.source, span.start).line))];
+    const numbers = [...new Set(own.map(({ span }) => lineNumberOf(span)))];
     const rest = numbers.length > maxLineNumbers ? ', …' : '';
     const remark = own.every(({ how }) => how === own[0].how) ? remarks[own[0].how] : '';
     const more =

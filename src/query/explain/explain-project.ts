@@ -2,17 +2,20 @@
 import { findDefinitions, type Definition } from '../../analysis/search/definitions.js';
 import { findUses, isCertain, type Use } from '../../analysis/search/uses.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import {
+  keyOfSpan,
+  lineNumberOf,
+  realFileOf,
+  type Project,
+} from '../../analysis/playbooks/model.js';
 import { isTemplated } from '../../analysis/jinja/name-pattern.js';
 import { distinctGaps, type Gap } from '../../analysis/playbooks/project-files.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
-import { positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { variableName } from '../../inventory/model/safe-name.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 
 export interface ProjectExplanation {
   /** The name of the variable in Ansible. */
@@ -62,8 +65,8 @@ export function explainProject(
     findUses(project, name, documents),
   ];
   // A line of an INI file has other offsets in the layers.
-  const placeOf = ({ source, start }: Span, byLine: boolean): string =>
-    `${project.files.system.realPath(source.path)}:${byLine ? `line ${positionAt(source, start).line}` : start}`;
+  const placeOf = (span: Span, byLine: boolean): string =>
+    `${realFileOf(project, span)}:${byLine ? `line ${lineNumberOf(span)}` : span.start}`;
   const ofHosts = listLayerValues(resolved, [key, name]);
   const places = new Set(
     ofHosts.flatMap(({ span }) => [placeOf(span, true), placeOf(span, false)]),

@@ -8,12 +8,12 @@ import type { Gap } from '../../analysis/playbooks/project-files.js';
 import type { GroupUse, GroupUseKind } from '../../analysis/groups/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { positionAt } from '../../base/source/position.js';
 import { counted } from '../../base/text/counted.js';
 import { namesText } from '../../base/text/fold-ranges.js';
 import type { PlaceJson } from './explain-json.js';
 import { locationData } from './explain-text.js';
-import { limitLines } from './first-few.js';
+import { limitLines } from '../../analysis/playbooks/first-few.js';
+import { lineNumberOf } from '../../analysis/playbooks/model.js';
 
 /** In the order in which they are printed. */
 const labels: Readonly<Record<GroupUseKind, string>> = {
@@ -91,7 +91,7 @@ function listRows(uses: readonly GroupUse[]): readonly string[] {
   return [...groupedBy(uses, ({ span, how }) => `${how} ${span.source.name}`).values()].map(
     (alike) => {
       const [{ kind, span, how }] = alike;
-      const lines = new Set(alike.map((use) => positionAt(use.span.source, use.span.start).line));
+      const lines = new Set(alike.map((use) => lineNumberOf(use.span)));
       const numbers = [...lines].sort((a, b) => a - b).join(', ');
       const names = namesText([...new Set(alike.flatMap(({ name }) => name ?? []))]);
       const place = kind === 'vars_file' ? span.source.name : `${span.source.name}:${numbers}`;

@@ -14,11 +14,10 @@
  */
 import { decidingIn, type Contribution, type Leaf } from '../../ansible/layers/fold.js';
 import { describeLayer, type Layer } from '../../ansible/layers/host-layers.js';
-import { describePlay } from '../../analysis/playbooks/model.js';
+import { describePlay, lineNumberOf } from '../../analysis/playbooks/model.js';
 import { isOldCoreNote } from '../../analysis/templates/notes.js';
 import { maxOf } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { positionAt } from '../../base/source/position.js';
 import { textWidth, truncate, padEnd } from '../../base/text/columns.js';
 import { counted } from '../../base/text/counted.js';
 import type { Style, Terminal } from '../../base/text/styled-terminal.js';
@@ -249,8 +248,7 @@ function mapLines({ leaf: { keys } }: Row, above: Row | undefined, { paint }: Te
 function rowLines(row: Row, { width, paint, nameWidth, fit }: Table): readonly string[] {
   const { leaf, origins, results } = row;
   const origin = origins.at(-1);
-  const line =
-    origin && !hasNoLine(origin) ? positionAt(origin.span.source, origin.span.start).line : '';
+  const line = origin && !hasNoLine(origin) ? lineNumberOf(origin.span) : '';
   const name = indentedKey(leaf.keys);
   const start = `${paint('aside', String(line).padStart(gutter - 2))}  ${paint('title', name)}`;
   const padding = nameWidth - textWidth(name);

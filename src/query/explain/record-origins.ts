@@ -6,6 +6,7 @@ import { textAt, type Span } from '../../base/source/source.js';
 import { parseReferences } from '../../inventory/upstream/reference-text.js';
 import { findRecordAt } from '../../inventory/model/host-owner.js';
 import type { OriginJson } from './explain-json.js';
+import { lineOf } from '../../analysis/playbooks/model.js';
 
 export interface RecordOrigin {
   readonly record: HostRecord;
@@ -40,9 +41,10 @@ export function recordOriginText({ record, field }: RecordOrigin): string {
 }
 
 /** The ID of a row in a CSV file is its line, which is not repeated. */
-export function recordText({ hostSource, id, source, start }: HostRecord): string {
+export function recordText(record: HostRecord): string {
+  const { hostSource, id } = record;
   const isRow = hostSource.type === 'csv' && hostSource.directFile !== undefined;
-  return `${isRow ? '' : `record ${id}  `}${source.name}:${positionAt(source, start).line}`;
+  return `${isRow ? '' : `record ${id}  `}${lineOf(record)}`;
 }
 
 /** The field `records` of JSON output; undefined if there are none. */

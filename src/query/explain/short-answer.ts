@@ -2,7 +2,6 @@
  * The text of `explain HOST VARIABLE`. Its first line is the answer. Then come the places that set the
  * value, a task that reads it, and the doubts that can affect it.
  */
-import { andMore } from './first-few.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import type { DroppedValue } from '../../ansible/layers/dropped-values.js';
 import {
@@ -11,7 +10,7 @@ import {
   listKeywords,
 } from '../../analysis/playbooks/connection-keywords.js';
 import type { Unread } from '../../analysis/playbooks/gap-messages.js';
-import { lineOf } from '../../analysis/playbooks/model.js';
+import { keyOfSpan, lineOf } from '../../analysis/playbooks/model.js';
 import type { ResultNote } from '../../analysis/templates/notes.js';
 import { counted } from '../../base/text/counted.js';
 import { pathText } from '../../base/text/path-text.js';
@@ -49,9 +48,10 @@ import {
 } from './list-values.js';
 import type { PlayPlace, Read } from '../../analysis/answer-model/model.js';
 import { type PlaysReport, focus } from './plays-report.js';
-import { keyOfSpan, keyOfWinners } from '../../analysis/answers/join-answers.js';
+import { keyOfWinners } from '../../analysis/answers/join-answers.js';
 import { toBrief } from './result-text.js';
 import { nameSome } from '../../base/text/some-names.js';
+import { andMore } from '../../analysis/playbooks/first-few.js';
 
 export interface Explanation {
   readonly keys: readonly string[];

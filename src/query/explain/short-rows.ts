@@ -1,5 +1,4 @@
 /** The lines of a short answer that say where a value is set. Each place and each reason stands once. */
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 import type { Read } from '../../analysis/answer-model/model.js';
 import { isConflict, type Contribution, type Leaf } from '../../ansible/layers/fold.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
@@ -22,6 +21,7 @@ import {
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { addIfNew } from '../../base/data/arrays.js';
 import { nameSome } from '../../base/text/some-names.js';
+import { keyOfSpan } from '../../analysis/playbooks/model.js';
 
 export const lineWidth = 120;
 

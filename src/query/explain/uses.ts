@@ -20,6 +20,7 @@ import { withDisabled } from '../../inventory/model/disabled-hosts.js';
 import { maySet } from '../../inventory/resolve/host-files.js';
 import { memo } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import { liesWithin } from '../../analysis/playbooks/model.js';
 
 type VariableLayer =
   | 'group'
@@ -147,7 +148,7 @@ function targetsInHost(
 ): UseTarget[] {
   const definition = withDisabled(inventory)
     .hosts.flatMap(listDefinitions)
-    .find(({ name }) => isInside(name, item));
+    .find(({ name }) => liesWithin(name, item));
   if (definition === undefined) return [];
   const name = definition.entry === undefined ? definition.name.name : textAt(definition.name);
   if (steps[0]?.key === 'vars') return [{ ...inVars(steps, span), layer: 'host', name }];
@@ -183,7 +184,7 @@ export function usesOf(target: UseTarget, resolved: ResolvedInventory): Use[] {
       return usesBy(({ tags }) => tags.some((tag) => tag.name === target.name));
     case 'host':
       return usesBy(({ host }) =>
-        listDefinitions(host).some(({ name }) => isInside(name, target.definition.name)),
+        listDefinitions(host).some(({ name }) => liesWithin(name, target.definition.name)),
       );
     case 'service':
       return usesBy(
@@ -232,7 +233,7 @@ function hasLayer(
   return listDefinitions(host).some(({ entry, name: written }) =>
     entry === undefined
       ? written.source === node.source && written.name === name
-      : isInside(node, entry.node),
+      : liesWithin(node, entry.node),
   );
 }
 
@@ -268,20 +269,16 @@ function usesIn(
     transportKinds.has(layer) && keys.length === 0
       ? matchingLayers.flatMap(({ vars }) =>
           vars.entries
-            .filter((entry) => isInside(entry.value, node))
+            .filter((entry) => liesWithin(entry.value, node))
             .flatMap((entry) => explainLeaves(layers, [entry.key])),
         )
       : explainLeaves(layers, keys);
-  const isTarget = ({ span }: Contribution): boolean => isInside(span, node);
+  const isTarget = ({ span }: Contribution): boolean => liesWithin(span, node);
   return leaves.flatMap((leaf) => {
     const use = { keys: leaf.keys, leaf };
     if (leaf.winners.some(isTarget)) return use;
     return leaf.losers.some(isTarget) ? { ...use, lostTo: decidingIn(leaf) } : [];
   });
-}
-
-function isInside(span: Span, outer: Span): boolean {
-  return span.source === outer.source && span.start >= outer.start && span.end <= outer.end;
 }
 
 /** The services whose components are defined in the file at `path`. */

@@ -5,7 +5,7 @@ import { escapeControls, joinEscaped } from '../../base/text/terminal.js';
 import { describeConditions } from './describe-conditions.js';
 import type { RenderedHost, ShownFile } from './render-host.js';
 import { countCauses, textOfParts, type Cause } from './show-content.js';
-import { andMore } from '../explain/first-few.js';
+import { andMore } from '../../analysis/playbooks/first-few.js';
 
 /** A longer destination does not move the other lines. */
 const maxColumn = 50;

@@ -28,8 +28,8 @@ import { overlayAlone } from '../../inventory/resolve/overlay.js';
 import { listKeptTransports } from '../../inventory/resolve/transport-kinds.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { keyOfSpan } from '../../analysis/answers/join-answers.js';
 import { oneLineJson } from '../explain/one-line-json.js';
+import { keyOfSpan } from '../../analysis/playbooks/model.js';
 
 /** The context needed to convert definitions. */
 interface DefinitionContext {

@@ -25,8 +25,8 @@ import {
 } from './look-up-value.js';
 import { notesText } from './notes-text.js';
 import { lastOfEach } from '../../base/data/distinct.js';
-import { joinFirst } from '../explain/first-few.js';
 import { hasPublicTemplate } from '../../analysis/templates/convert-value.js';
+import { joinFirst } from '../../analysis/playbooks/first-few.js';
 
 export interface ValueRequest {
   readonly path: string;

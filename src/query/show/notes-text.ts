@@ -2,7 +2,7 @@
 import { type ResultNote, distinctNotes, isOldCoreNote } from '../../analysis/templates/notes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { joinEscaped } from '../../base/text/terminal.js';
-import { limitLines } from '../explain/first-few.js';
+import { limitLines } from '../../analysis/playbooks/first-few.js';
 
 const maxNotes = 20;
 

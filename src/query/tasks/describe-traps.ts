@@ -7,7 +7,7 @@ import type { Trap } from '../../analysis/catalog/traps.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { didYouMean, nearest } from '../../base/text/suggest.js';
-import { limitLines } from '../explain/first-few.js';
+import { limitLines } from '../../analysis/playbooks/first-few.js';
 
 type Labeller = (task: Named) => string;
 

@@ -6,8 +6,8 @@ import { describeConditions, joinConditions } from '../render/describe-condition
 import { mayFailLead, type ListedTask, type TaskStatus } from './describe-entry.js';
 import type { ListedPlay } from './list-tasks.js';
 import { shownText, subjectKeys, type Shown } from './show-arguments.js';
-import { limitLines } from '../explain/first-few.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { limitLines } from '../../analysis/playbooks/first-few.js';
 
 /** The items of one task that have the same status. */
 type Items = readonly [ListedTask, ...ListedTask[]];

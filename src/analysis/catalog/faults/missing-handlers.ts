@@ -1,5 +1,5 @@
 /** The fault of a call that always reports a change, and notifies a handler which its play does not have. */
-import { itemsOf, stringsIn } from '../../playbooks/fields.js';
+import { stringsOf } from '../../playbooks/fields.js';
 import { handlersOfPlay } from '../../playbooks/handlers.js';
 import { isTemplated } from '../../jinja/name-pattern.js';
 import { findKeyword } from '../../plays/conditions.js';
@@ -16,9 +16,9 @@ const errorOnMissingHandler = {
 export function findMissingHandler(call: Call): Fault | undefined {
   const { step, notifies } = call;
   if (notifies.length === 0 || step.isHandler || !alwaysChanges(call)) return undefined;
-  const { project } = step.run.interpreter;
+  const { project } = step.run;
   if (project.files.all.config().get(errorOnMissingHandler)?.value === false) return undefined;
-  const name = stringsIn(itemsOf(findKeyword(step, 'notify'))).find(
+  const name = stringsOf(findKeyword(step, 'notify')).find(
     (written) => written !== '' && !isTemplated(written) && !mayHaveHandler(step, written),
   );
   return name === undefined ? undefined : toFault({ kind: 'missing handler', name }, step.node);

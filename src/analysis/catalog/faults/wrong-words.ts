@@ -6,7 +6,7 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
-import { itemsOf, stringsIn, stringsAt } from '../../playbooks/fields.js';
+import { stringsAt, stringsOf } from '../../playbooks/fields.js';
 import { isTemplated } from '../../jinja/name-pattern.js';
 import { findKeyword } from '../../plays/conditions.js';
 import type { Interpreter, TaskStep } from '../../plays/trace.js';
@@ -54,8 +54,7 @@ export function findWrongInCondition(step: TaskStep, condition: Node): Fault | u
 
 /** Undefined if the task is meant for another version of ansible-core, which has the word. */
 function toWordFault({ run, node }: TaskStep, word: WrongWord | undefined): Fault | undefined {
-  if (word === undefined || isForOtherVersion(run.interpreter.project, word, node))
-    return undefined;
+  if (word === undefined || isForOtherVersion(run.project, word, node)) return undefined;
   const givesResult = 'module' in word && !pureActions.test(word.module);
   return toFault({ kind: 'wrong word', word }, node, { isCertain: isCertain(word), givesResult });
 }
@@ -84,7 +83,7 @@ function checkAt(step: TaskStep, args: CheckedCall['args']): readonly WrongWord[
     listSearched: () => [
       ...search.collections,
       ...stringsAt(step.play.node, 'collections'),
-      ...stringsIn(itemsOf(findKeyword(step, 'collections'))),
+      ...stringsOf(findKeyword(step, 'collections')),
     ],
     folder: search.folder,
   });

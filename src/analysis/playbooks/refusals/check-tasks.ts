@@ -14,7 +14,7 @@ import {
   type MapNode,
   type Node,
 } from '../../../formats/yaml/node.js';
-import { itemsOf, entriesIn } from '../fields.js';
+import { entriesIn, itemsAt, itemsOf } from '../fields.js';
 import { allCores, isTaskKeyword, keywordsOf } from '../keywords.js';
 import { checkKeys, checkValues, findSlip, isText, quoteKey, mustBe } from './check-fields.js';
 import type { Findings, Form, Refusal } from './model.js';
@@ -48,7 +48,7 @@ export function checkTaskList(list: ListNode, form: Form, { refusals, imports }:
 }
 
 function checkBlock(block: MapNode, isNestedHandler: boolean): readonly Refusal[] {
-  const hasTasks = itemsOf(nodeAt(block, 'block')).length > 0;
+  const hasTasks = itemsAt(block, 'block').length > 0;
   const ofParts = block.entries.flatMap((entry): Refusal | [] => {
     const { key, value } = entry;
     if (!blockParts.includes(key)) return [];

@@ -1,11 +1,11 @@
 /** Decides whether Ansible fails to load a file, because of its syntax or because its variables are no map. */
-import { positionAt } from '../../../base/source/position.js';
 import { startOf, type Span } from '../../../base/source/source.js';
 import type { Files } from '../../../ansible/files/files.js';
 import { isNoMapOfVariables } from '../../../inventory/vars-files/read-vars-file.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { maxLength } from '../project-files.js';
 import { findFaultInText } from './yaml-faults.js';
+import { lineNumberOf } from '../model.js';
 
 export interface LoadFault {
   readonly kind: 'syntax' | 'no map';
@@ -34,7 +34,7 @@ export function findLoadFault(
   const fault = findFaultInText(files, path);
   if (fault !== undefined) {
     const { span, cause } = fault;
-    const { line } = positionAt(span.source, span.start);
+    const line = lineNumberOf(span);
     // The parser's own words may come from the file, so its code stands for them.
     const detail = parsed?.ok === false ? parsed.error.code : cause;
     const reason = `\`${span.source.name}\` has an error in line ${line} (${detail})`;

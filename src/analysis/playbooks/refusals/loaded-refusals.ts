@@ -136,7 +136,7 @@ function collect(project: Project, play: Play, first: readonly Part[]): Loaded {
 /** A key that is equal for parts which load the same. */
 function identify({ files }: Project, part: RoleUse | LoadedFile): string {
   return 'form' in part
-    ? [files.system.realPath(part.place.file), part.form, part.place.role?.path].join('\n')
+    ? [files.realPath(part.place.file), part.form, part.place.role?.path].join('\n')
     : keyOfLoadedFiles(part, 'tasks', 'handlers', 'vars', 'defaults');
 }
 

@@ -6,8 +6,7 @@
  * The record is a *write*: a change that later steps see. Its *doubts* are the conditions for it that only a run decides.
  */
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { nodeAt } from '../../../formats/yaml/look-up.js';
-import { textOf } from '../../playbooks/fields.js';
+import { stringAt } from '../../playbooks/fields.js';
 import type { RoleUse } from '../../playbooks/model.js';
 import { isTemplated } from '../../jinja/name-pattern.js';
 import { exposeRole, listImports } from '../../playbooks/role-order.js';
@@ -50,7 +49,7 @@ function listExposures(
   { use, path }: Target,
 ): readonly Exposure[] {
   const { play, task, run } = step;
-  const { project } = run.interpreter;
+  const { project } = run;
   // The roles of an import are exposed from the start of the play, unless its name was not known then.
   if (!task.action.startsWith('include') && !hasLateName(step)) return [];
   const mayImport =
@@ -106,7 +105,7 @@ const asRepeated = oncePerObject((exposure: Exposure): Exposure => ({
 function hasLateName({ task, scope, node }: TaskStep): boolean {
   const name =
     task.operand ??
-    ['name', 'role', 'file'].map((key) => textOf(nodeAt(task.args, key))).find(Boolean) ??
+    ['name', 'role', 'file'].map((key) => stringAt(task.args, key)).find(Boolean) ??
     '';
   return isTemplated(scope.search.resolve?.(name, node) ?? name);
 }

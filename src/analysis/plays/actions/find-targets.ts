@@ -6,7 +6,7 @@
 import { join, relative, sep } from 'node:path';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Entry } from '../../../formats/yaml/node.js';
-import { textOf } from '../../playbooks/fields.js';
+import { stringAt, textOf } from '../../playbooks/fields.js';
 import { locate } from '../../playbooks/locate-files.js';
 import type { RoleUse } from '../../playbooks/model.js';
 import { hasFixedText, isTemplated, toPattern } from '../../jinja/name-pattern.js';
@@ -41,7 +41,7 @@ export interface Choice {
 export function findTargets(step: TaskStep, variables: Variables, iteration: Iteration): Choice {
   if (iteration.gap) return { iteration, targets: [], isKnown: false, gaps: [iteration.gap] };
   if (!includesTasks(step.task)) return { iteration, ...findRoles(step, variables) };
-  const { files } = step.run.interpreter.project;
+  const { files } = step.run.project;
   const name = nameOfFile(step.task);
   const { paths, isKnown, gap } = findNamed(step, variables, name);
   // A name without fixed text, such as `{{ hook }}`, fits every file.
@@ -53,7 +53,7 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
     !(isWild && leadsBack(step, path, name));
   const targets = paths
     .filter((path) => isKnown || isCandidate(path))
-    .filter((path) => files.system.kindOf(path) === 'file')
+    .filter(files.isFile)
     .map((path) => ({ key: path, path }));
   // For a known name, a path was dropped above only if it is not a file.
   const missing =
@@ -69,10 +69,7 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
  */
 function leadsBack({ use, run }: TaskStep, path: string, name: string): boolean {
   const isMain = use !== undefined && path === join(use.role.path, 'tasks', 'main.yml');
-  return (
-    isMain ||
-    run.interpreter.project.files.readIf(path, (text) => text.includes(name)) !== undefined
-  );
+  return isMain || run.project.files.readIf(path, (text) => text.includes(name)) !== undefined;
 }
 
 /**
@@ -100,7 +97,7 @@ function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteratio
     const fitting = results.filter((result) => 'key' in result);
     if (reach === 'open' || (reach === 'fitting' && fitting.length === 0))
       gaps.push(
-        noteUnfound(run.interpreter.project.files, 'templated', {
+        noteUnfound(run.project.files, 'templated', {
           name: written,
           span: node,
           noun: 'role',
@@ -153,7 +150,7 @@ function toTarget(use: RoleUse): Target {
 /** One use for each file that a `tasks_from` with a template fits. */
 function listEntryPoints(step: TaskStep, use: RoleUse): readonly RoleUse[] {
   const { role, args } = use;
-  const from = textOf(nodeAt(args, 'tasks_from')) ?? '';
+  const from = stringAt(args, 'tasks_from') ?? '';
   if (args === undefined || !isTemplated(from)) return [use];
   const home = role.path + sep + 'tasks';
   const place = { ...placeOf(step), role, parents: [], file: home + sep + 'main' };

@@ -11,7 +11,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { itemsOf, stringsIn } from '../../playbooks/fields.js';
+import { itemsAt, stringsIn } from '../../playbooks/fields.js';
 import { fitsPattern, isTemplated, mayBe, toPattern } from '../../jinja/name-pattern.js';
 import { resolveName, type ResolvedName } from '../../playbooks/resolve-name.js';
 import {
@@ -216,7 +216,7 @@ function resolveArguments(
       })),
     );
   };
-  return keys.flatMap((key) => itemsOf(nodeAt(step.task.args, key)).flatMap(resolve));
+  return keys.flatMap((key) => itemsAt(step.task.args, key).flatMap(resolve));
 }
 
 /** `groups: "web,db"` names two groups. */

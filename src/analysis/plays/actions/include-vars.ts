@@ -8,7 +8,7 @@
 import { once } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
-import { textOf } from '../../playbooks/fields.js';
+import { stringAt } from '../../playbooks/fields.js';
 import type { Found } from '../../playbooks/locate-files.js';
 import { mapAt, undecidedAt } from '../../playbooks/nodes.js';
 import { resolveOne } from '../../playbooks/resolve-name.js';
@@ -75,7 +75,7 @@ export function includeVars(step: TaskStep): void {
 
 function findFiles(step: TaskStep, variables: Variables, { gap }: Iteration): Found {
   if (gap !== undefined) return { paths: [], isKnown: false, gap };
-  const folder = textOf(nodeAt(step.task.args, 'dir'));
+  const folder = stringAt(step.task.args, 'dir');
   return folder === undefined
     ? findNamed(step, variables, nameOfFile(step.task))
     : findInFolder(step, variables, folder);
@@ -100,7 +100,7 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
     // The files that one task loads together replace each other's maps.
     return paths.length > 1 ? (names) => replacing(stack(names)) : stack;
   });
-  const name = textOf(nodeAt(args, 'name'));
+  const name = stringAt(args, 'name');
   if (name === undefined)
     return {
       iteration,

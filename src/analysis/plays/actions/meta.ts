@@ -4,8 +4,7 @@
  * Whether the play has ended for a host is a verdict: `yes`, `no`, or `may` if only a run decides.
  */
 import { isSelected } from '../tags.js';
-import { nodeAt } from '../../../formats/yaml/look-up.js';
-import { textOf } from '../../playbooks/fields.js';
+import { stringAt } from '../../playbooks/fields.js';
 import { isTemplated } from '../../jinja/name-pattern.js';
 import type { Verdict } from '../../playbooks/value.js';
 import { findDoubts, toVerdict } from '../conditions.js';
@@ -16,7 +15,7 @@ import { commonVerdict, holdsForAny } from '../verdicts.js';
 export function meta(step: TaskStep, walker: Walker): void {
   const { run, task, hasEnded: hasEndedBefore } = step;
   if (isSelected(step) === 'no') return;
-  const word = task.operand ?? textOf(nodeAt(task.args, 'free_form')) ?? '';
+  const word = task.operand ?? stringAt(task.args, 'free_form') ?? '';
   if (word === 'flush_handlers') walker.flushHandlers(step);
   if (word === 'end_role') run.mayHaveLeftRole = true;
   if (!/^end_(?:host|play|batch)$/.test(word) && !isTemplated(word)) return;

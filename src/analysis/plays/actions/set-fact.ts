@@ -45,7 +45,7 @@ export function setFact(step: TaskStep): void {
 }
 
 /** Sets each key to the result of its value. The keys and the values may be templates. */
-export function setFacts(step: TaskStep, entries: readonly Entry[]): void {
+function setFacts(step: TaskStep, entries: readonly Entry[]): void {
   const { keep } = step.run.interpreter;
   // An earlier step may see this write too, as in the next iteration of a looped include. Evaluating the task for that
   // step could need the step's own result, so it gets these layers, which are guessed from the text alone.

@@ -4,7 +4,6 @@
  * that no host ever has. That also holds for the roles that the bumped one brings in, and for any task whose old
  * value is one of its defaults.
  */
-import { keyOfSpan } from '../../../analysis/answers/join-answers.js';
 import { findReceiver } from '../../../analysis/catalog/files-of-hosts.js';
 import type { Call } from '../../../analysis/catalog/model.js';
 import { otherHost, type Step } from '../../../analysis/traces/steps.js';
@@ -21,6 +20,7 @@ import type { Bump } from '../../versions/find-bumps.js';
 import type { Origins } from '../../tasks/reach/causes.js';
 import { findGivenValue } from '../../../analysis/traces/given-value.js';
 import { listPresent } from '../../model/both.js';
+import { keyOfSpan } from '../../../analysis/playbooks/model.js';
 
 interface Entries {
   readonly files: readonly FileChange[];

@@ -3,7 +3,6 @@
  * which say what each side writes there. Hosts with the same change share one entry, which also names its causes and
  * failures.
  */
-import { keyOfSpan } from '../../../analysis/answers/join-answers.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
 import { showsHole, type FileWrite } from '../../../analysis/host-files/model.js';
 import { pushAll } from '../../../base/data/arrays.js';
@@ -30,6 +29,7 @@ import { orderRecipients } from './name-causes.js';
 import { memoizePairs } from '../../inventory/host-sets.js';
 import { byText, indexBy } from '../../model/lists.js';
 import { latestOf } from '../../inventory/pair-lists.js';
+import { keyOfSpan } from '../../../analysis/playbooks/model.js';
 
 /**
  * Returns a function that says whether the file of a changed call is among the `pairs`, so that its task need not
